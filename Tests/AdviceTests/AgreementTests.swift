@@ -17,14 +17,14 @@ import Testing
 
     /// Three to five masters with zero to two replicas, on two to five hosts, in any order.
     private static func draw(_ number: Int) -> SystemModel? {
-        var dice = RandomStream(seed: 20, replication: UInt64(number), purpose: .scheduler, entity: 0)
-        let (masters, replicas, hosts) = (3 + dice.below(3), dice.below(3), 2 + dice.below(4))
+        var rng = RandomStream(seed: 20, replication: UInt64(number), purpose: .scheduler, entity: 0)
+        let (masters, replicas, hosts) = (3 + rng.below(3), rng.below(3), 2 + rng.below(4))
         let shape = ClusterShape(masters: masters, replicasPerMaster: replicas)
         var model = try? Models.load(
             "six-processes", "cluster.masters=\(masters)", "cluster.replicas-per-master=\(replicas)")
         model?.deployment = .processes(
             ProcessDeployment(
-                hosts: (0..<hosts).map { "h\($0)" }, placement: (0..<shape.nodes).map { _ in dice.below(hosts) },
+                hosts: (0..<hosts).map { "h\($0)" }, placement: (0..<shape.nodes).map { _ in rng.below(hosts) },
                 storage: .local))
         return model
     }

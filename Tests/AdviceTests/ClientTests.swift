@@ -98,26 +98,26 @@ import Testing
     }
 
     @Test func pauses() {
-        var dice = RandomStream(seed: 1, replication: 0, purpose: .client, entity: 0)
+        var rng = RandomStream(seed: 1, replication: 0, purpose: .client, entity: 0)
         func range(_ backOff: BackOff, after failure: Int, left: Int = 3, rest: Int64 = 9_000) -> [Int64] {
-            let drawn = (0..<2_000).map { _ in backOff.pause(after: failure, left: left, rest: rest, &dice) }
+            let drawn = (0..<2_000).map { _ in backOff.pause(after: failure, left: left, rest: rest, &rng) }
             return [drawn.min() ?? 0, drawn.max() ?? 0]
         }
         #expect(range(.doubling(first: 10, longest: 50), after: 3) == [40, 40])
         #expect(range(.doubling(first: 10, longest: 50), after: 9) == [50, 50])
-        #expect(range(.upperHalf(first: 100, longest: 200), after: 2) == [100, 199])
+        #expect(range(.equalJitter(first: 100, longest: 200), after: 2) == [100, 199])
         #expect(range(.atLeast(10, longest: 30), after: 1) == [10, 29])
         #expect(range(.atLeast(10, longest: 30), after: 2) == [10, 30])
-        #expect(range(.anything(first: 20, longest: 50), after: 5)[1] == 50)
-        #expect(range(.shareOfRest, after: 1) == [0, 0])
-        #expect(range(.shareOfRest, after: 2)[1] == 999)
+        #expect(range(.fullJitter(first: 20, longest: 50), after: 5)[1] == 50)
+        #expect(range(.remainingTimeJitter, after: 1) == [0, 0])
+        #expect(range(.remainingTimeJitter, after: 2)[1] == 999)
     }
 
     @Test func lookingChangesNothing() throws {
         let model = try Models.load("two-nodes-six-pods")
         let fault = ClientStudy.defaultScenario(model)
         let plain = ClusterSimulation(model: model, scenario: fault, seed: 9).replicate(3)
-        struct Glances: WorldObserver {
+        struct SamplingObserver: WorldObserver {
             mutating func look(at time: Int64, _ world: ClusterSimulation) -> Int64? {
                 for p in 0..<world.processCount {
                     _ = world.slots(accordingTo: p, at: time)
@@ -126,7 +126,7 @@ import Testing
                 return time + 70_000_000
             }
         }
-        var glances = Glances()
+        var glances = SamplingObserver()
         let watched = ClusterSimulation(model: model, scenario: fault, seed: 9)
             .replicate(3, observedBy: &glances, from: -1_000_000_000)
         #expect(watched == plain)

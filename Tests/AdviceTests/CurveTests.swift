@@ -39,7 +39,7 @@ import Testing
             ServingChange(time: -5, part: 0, process: 1), ServingChange(time: 10, part: 0, process: -1),
             ServingChange(time: 30, part: 0, process: 2), ServingChange(time: 40, part: 0, process: -1),
         ]
-        #expect(MaintenanceStudy.charges(changes, pods: 3, until: 100) == [0, 20, 60])
+        #expect(MaintenanceStudy.downtimeByPod(changes, pods: 3, until: 100) == [0, 20, 60])
     }
 
     /// A pause shorter than 0.8 node timeouts causes no promotion; one of twice the timeout does.

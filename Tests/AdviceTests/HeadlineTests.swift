@@ -17,8 +17,8 @@ import Testing
     private let brief = Effort(replications: 6, seed: 1, workers: 2)
 
     /// The end states of four runs.
-    private func looks(_ model: SystemModel, _ scenario: Scenario) -> LastLooks {
-        let looks = LastLooks(model, scenario)
+    private func looks(_ model: SystemModel, _ scenario: Scenario) -> RunEndDetails {
+        let looks = RunEndDetails(model, scenario)
         _ = Runner(model: model, scenario: scenario, seed: 1, onEnd: { looks.note($0, $1) })
             .run(replications: 4, workers: 2)
         return looks
@@ -53,7 +53,7 @@ import Testing
         let before = try restart(model)
         #expect(before.anySlot.p50.value > 1e9)
         let changes = MaintenanceChanges([before], Advisor(model, runs: brief.replications), nil)
-        let best = try #require(try changes.ofRestart())
+        let best = try #require(try changes.bestForRestart())
         #expect(best.title.hasPrefix("Add a readiness probe that waits"))
         #expect(best.measure.before.value == before.anySlot.p50.value)
         #expect(best.measure.after.value < 0.2e9 && best.measure.effect == .better)
@@ -68,7 +68,7 @@ import Testing
         let sentence = try #require(row.remains?.sentence)
         #expect(sentence.hasPrefix("Slots 10923-16383 have no replica at the end: redis-2 stays Pending until w3"))
         #expect(sentence.contains("its volume is bound to c") && sentence.contains("anti-affinity keeps it off w6"))
-        let best = try #require(try MaintenanceChanges([row], Advisor(model), nil).ofPendingPods())
+        let best = try #require(try MaintenanceChanges([row], Advisor(model), nil).bestForPendingPods())
         #expect(best.title == "Add a spare worker like w3 in c")
         #expect(best.measure.before.value == 1 && best.measure.after.value == 0)
     }

@@ -66,7 +66,7 @@ import Testing
         guard case .kubernetes(let deployment) = loaded.model.deployment else { return }
         let scenario = try loaded.scenario(named: "drain")
         let simulation = ClusterSimulation(
-            model: loaded.model.budgeted([deployment.oneAtATime]), scenario: scenario, seed: 3)
+            model: loaded.model.withPDBs([deployment.oneAtATime]), scenario: scenario, seed: 3)
         simulation.recorder.keepsStory = true
         #expect(!simulation.replicate(0).missing.contains(.drain))
         let story = simulation.recorder.story
@@ -85,7 +85,7 @@ import Testing
         var budget = deployment.oneAtATime
         budget.rule = .minAvailable(.count(6))
         let scenario = try loaded.scenario(named: "drain")
-        let simulation = ClusterSimulation(model: loaded.model.budgeted([budget]), scenario: scenario, seed: 3)
+        let simulation = ClusterSimulation(model: loaded.model.withPDBs([budget]), scenario: scenario, seed: 3)
         let outcome = simulation.replicate(0)
         #expect(outcome.recovered && outcome.missing == .drain)
     }
@@ -143,7 +143,7 @@ import Testing
         let changes = [(-9, 0), (-5, -1), (-2, 1), (4, -1), (10, 0)].map { time, process in
             ServingChange(time: time, part: 0, process: process)
         }
-        #expect(MaintenanceStudy.charges(changes, pods: 2, until: 20) == [0, 6])
+        #expect(MaintenanceStudy.downtimeByPod(changes, pods: 2, until: 20) == [0, 6])
     }
 
     @Test func bareProcessesAreNotDrained() throws {

@@ -21,13 +21,13 @@ extension Assessment {
     }
 
     /// The losses of all workers and zones, as simulated.
-    func losses() throws -> MachineLosses {
-        MachineLosses(state, try results(of: .loseWorker) + results(of: .loseZone))
+    func losses() throws -> WorkerLosses {
+        WorkerLosses(state, try results(of: .loseWorker) + results(of: .loseZone))
     }
 }
 
 extension Advisor {
-    convenience init(_ model: SystemModel, homes: [ServerHome] = [], processor: MoreProcessor? = nil, runs: Int = 4) {
+    convenience init(_ model: SystemModel, homes: [DataDirectory] = [], processor: CPUProposal? = nil, runs: Int = 4) {
         self.init(Assessment(model, runs: runs), homes: homes, processor: processor, runs: runs)
     }
 }

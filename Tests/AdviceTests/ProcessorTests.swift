@@ -15,7 +15,7 @@ struct ProcessorTests {
         var faster = model
         faster.environment.process.loading = .constant(then)
         faster.environment.process.fullCopy = .constant(then)
-        let processor = MoreProcessor(model: faster, limit: (200, 1000), request: (0, 500))
+        let processor = CPUProposal(model: faster, limit: (200, 1000), request: (0, 500))
         let proposal = try #require(
             Advisor(model, processor: processor).proposals.first { $0.kind == .moreProcessor })
         #expect(proposal.title == "limits.cpu 1 instead of 200m, and requests.cpu 500m instead of none")
@@ -29,12 +29,12 @@ struct ProcessorTests {
         let judged = try Self.judged(loading: 60e9, then: 6e9)
         let measure = try #require(judged.measures.first { $0.name.hasPrefix("a deleted master's pod has its data") })
         #expect(measure.effect == .better && measure.before.value - measure.after.value > 40e9)
-        #expect(judged.isWorthTelling)
+        #expect(judged.isWorthReporting)
     }
 
     @Test("Nothing is proposed if no time is saved")
     func useless() throws {
         let judged = try Self.judged(loading: 1e6, then: 1e6)
-        #expect(judged.verdict == .useless && !judged.isWorthTelling)
+        #expect(judged.verdict == .useless && !judged.isWorthReporting)
     }
 }

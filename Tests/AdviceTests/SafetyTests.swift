@@ -94,7 +94,7 @@ import Testing
         let table = SafetyTable(model)
         #expect(!table.situations.isKnown && table.situations.all.count == 8)
         // Two workers are never safe: one always holds two of three masters.
-        #expect(MachineLosses(ClusterState(model), []).anySurvived == 0)
+        #expect(WorkerLosses(ClusterState(model), []).anySurvived == 0)
         let (one, other) = (table.machines[0].losesMajority, table.machines[1].losesMajority)
         #expect(abs(one + other - 1) < 1e-9)
     }

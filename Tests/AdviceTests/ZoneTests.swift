@@ -132,7 +132,7 @@ struct ZoneTests {
             deployment.files = [ServerFiles(identity: .container, dataset: .container)]
             deployment.changeRoster { $0.changeSets { $0.volumeClaimTemplates = [] } }
         }
-        let homes = [ServerHome(directory: "/data", volume: nil)]
+        let homes = [DataDirectory(directory: "/data", volume: nil)]
         let proposal = try #require(Advisor(model, homes: homes).proposals.first)
         #expect(proposal.kind == .ownClaims)
         #expect(proposal.apply.contains("  - {name: data, mountPath: \"/data\"}"))
@@ -147,7 +147,7 @@ struct ZoneTests {
 
     @Test("An emptyDir is replaced by a claim of the same name, and persistent storage gets no new claim")
     func emptyDirectories() throws {
-        let homes = [ServerHome(directory: "/data", volume: "files")]
+        let homes = [DataDirectory(directory: "/data", volume: "files")]
         let lost = try Self.model(nil) { deployment in
             deployment.files = [ServerFiles(identity: .pod, dataset: .pod)]
         }

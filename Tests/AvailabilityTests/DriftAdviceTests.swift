@@ -26,15 +26,15 @@ struct DriftAdviceTests {
     func cheapestCureThatWorks(ring: Ring, kind: Proposal.Kind) throws {
         var model = try ring.state().model
         if kind == .hostnameSpread { model = model.handingOver }
-        let cure = try #require(try advisor(ClusterState(model)).cure())
-        #expect(cure.proposal.kind == kind)
-        #expect(try #require(try cure.year?.forecast()).workerExposure.value < 0.05)
+        let driftFix = try #require(try advisor(ClusterState(model)).driftFix())
+        #expect(driftFix.proposal.kind == kind)
+        #expect(try #require(try driftFix.year?.forecast()).workerExposure.value < 0.05)
     }
 
     @Test("Advice to make pods wait for their worker requires a hook, because it would otherwise add downtime")
     func spreadNeedsHook() throws {
         let state = try Ring().state(["environment.operations.upgradeTime=20min"])
-        #expect(try advisor(state).cure(mayWait: true) == nil)
+        #expect(try advisor(state).driftFix(mayWait: true) == nil)
     }
 
     @Test("The spread constraint is advised before a PodDisruptionBudget can rule it out")

@@ -12,7 +12,7 @@ import Testing
 struct RuleTests {
     @Test(arguments: [(shards: 3, workers: 3), (4, 5), (7, 6)])
     func countingFindsTheSameFatalWorkers(shards: Int, workers: Int) throws {
-        let site = Site(try Ring(shards: shards, workers: workers, zones: 3).state())
+        let site = FixedTopology(try Ring(shards: shards, workers: workers, zones: 3).state())
         var random = RandomStream(key: 7)
         var fatal = 0
         for _ in 0..<150 {

@@ -120,15 +120,15 @@ struct LoadTests {
     @Test("A container that has used its CPU quota is throttled until the next 100 ms period")
     func quota() {
         let second: Int64 = 1_000_000_000
-        var alone = ProcessorQuota(cores: 0.15, hasChild: false)
+        var alone = CPUQuota(cores: 0.15, hasChild: false)
         #expect(alone.run(second / 100, at: 0) == second / 100)
         // 5 ms of quota remain in this period, and 15 ms in the next.
         #expect(alone.run(second / 100, at: second / 50) == second / 10 + second / 200)
-        var beside = ProcessorQuota(cores: 0.15, hasChild: true)
+        var beside = CPUQuota(cores: 0.15, hasChild: true)
         #expect(beside.run(second / 100, at: 0) == second / 10 + second / 400)
         // The child has used up the quota by now.
         #expect(beside.run(1, at: second / 5 + second / 50) == 3 * second / 10 + 1)
-        var free = ProcessorQuota(cores: 2, hasChild: true)
+        var free = CPUQuota(cores: 2, hasChild: true)
         #expect(free.run(5 * second, at: 7) == 5 * second + 7)
     }
 

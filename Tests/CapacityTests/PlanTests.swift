@@ -53,7 +53,7 @@ struct PlanTests {
     func oneOwner() throws {
         let model = try Self.model { Self.quiet(&$0) }
         var system = model.model
-        system.standing.slots = [nil, 0...16383, nil]
+        system.initialState.slots = [nil, 0...16383, nil]
         let owned = CapacityModel(system, directives: model.directives, volumeBytes: nil, demand: model.demand)
         #expect(owned.shardShares == [0, 1, 0])
         #expect(CapacityPlan(owned, seed: 1, replications: 2).limits.allSatisfy { !$0.factor.isNaN })

@@ -22,9 +22,10 @@ struct ProcessorShareTests {
         PodSpec(containers: [Container(requests: ContainerResources(cpuMilli: milli, memoryBytes: memory))])
     }
 
-    private static func worker(cores: Int, _ pods: [PodSpec], _ version: KubernetesVersion = .current) -> CrowdedWorker
+    private static func worker(cores: Int, _ pods: [PodSpec], _ version: KubernetesVersion = .current)
+        -> OverloadedWorker
     {
-        var worker = CrowdedWorker(allocatableMilli: cores * 1000, version)
+        var worker = OverloadedWorker(allocatableMilli: cores * 1000, version)
         for pod in pods { worker.add(pod) }
         return worker
     }
@@ -122,14 +123,14 @@ struct ProcessorShareTests {
     @Test("A CPU limit is raised to one core, and a request as far as the worker has room")
     func rise() throws {
         let limited = try Self.model("limits: {cpu: 200m}").read().withDataset
-        let free = try #require(limited.withMoreProcessor)
+        let free = try #require(limited.withMoreCPU)
         #expect(free.rise.limit?.now == 200 && free.rise.limit?.then == 1000 && free.rise.request == nil)
         let loading = limited.model.environment.process.loading.mean
         #expect((loading / free.model.environment.process.loading.mean - 5).magnitude < 0.01)
-        #expect(try Self.model("limits: {cpu: '1'}").read().withDataset.withMoreProcessor == nil)
+        #expect(try Self.model("limits: {cpu: '1'}").read().withDataset.withMoreCPU == nil)
         // Each worker has 800m left for two servers. A request of 500m out of 4 cores gives half a core.
         let crowded = try Self.model("requests: {cpu: 100m}").read(Self.busy("1")).withDataset
-        let more = try #require(crowded.withMoreProcessor)
+        let more = try #require(crowded.withMoreCPU)
         #expect(more.rise.limit == nil && more.rise.request?.now == 100 && more.rise.request?.then == 500)
         #expect((more.rise.cores - Self.half).magnitude < 1e-9)
         let (before, after) = (crowded.model.environment.process, more.model.environment.process)

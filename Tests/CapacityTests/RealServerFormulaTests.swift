@@ -12,7 +12,7 @@ import Testing
 @Suite(
     "The formulas hold on a real server",
     .enabled(
-        if: FileManager.default.isExecutableFile(atPath: FormulaMeasurements.usualBinary),
+        if: FileManager.default.isExecutableFile(atPath: FormulaMeasurements.defaultBinary),
         "NO SERVER BINARY: formulas are not checked; install redis-server"))
 struct RealServerFormulaTests {
     static let measurements = FormulaMeasurements()

@@ -15,17 +15,17 @@ struct NFSLockTests {
     ) -> (refused: Bool, seconds: Double?) {
         var settings = Environment.NFS()
         settings.version = version
-        var dice = RandomStream(key: key)
+        var rng = RandomStream(key: key)
         var lock = NodesConfLock()
         lock.take(by: 0, createdFile: createdFile)
-        lock.fallSilent(at: 0, stillRuns: false, settings, &dice)
+        lock.fallSilent(at: 0, stillRuns: false, settings, &rng)
         var time: Int64 = 0
         var refused = false
         while time < 600 * NFSWorld.second {
             if let back = hostReturnsAfter, time == NFSWorld.seconds(back) {
-                lock.hostReturned(at: time, settings, &dice)
+                lock.hostReturned(at: time, settings, &rng)
             }
-            switch lock.request(by: host, at: time, settings, &dice) {
+            switch lock.request(by: host, at: time, settings, &rng) {
             case .granted: return (refused, Double(time) / 1e9)
             case .refused:
                 refused = true
@@ -86,11 +86,11 @@ struct NFSLockTests {
     }
 
     @Test func `a second server is refused while the first runs`() {
-        var dice = RandomStream(key: 1)
+        var rng = RandomStream(key: 1)
         var lock = NodesConfLock()
         lock.take(by: 0, createdFile: true)
         for hour in 0..<12 {
-            #expect(lock.request(by: 1, at: Int64(hour) * 3600 * NFSWorld.second, Environment.NFS(), &dice) == .refused)
+            #expect(lock.request(by: 1, at: Int64(hour) * 3600 * NFSWorld.second, Environment.NFS(), &rng) == .refused)
         }
     }
 

@@ -22,7 +22,7 @@ struct PlaceLossTests {
         let root = #filePath.split(separator: "/").dropLast(3).joined(separator: "/")
         let settings = ["cluster.masters=12"] + (layout.isEmpty ? [] : [layout])
         let loaded = try ModelReader.read(directory: "/\(root)/models/six-processes", overrides: settings)
-            .standing(toAsk: name)
+            .withLayout(forScenario: name)
         let simulation = ClusterSimulation(
             model: loaded.model, scenario: try loaded.scenario(named: name), seed: 1)
         simulation.recorder.keepsStory = true

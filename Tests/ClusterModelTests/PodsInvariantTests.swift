@@ -10,30 +10,30 @@ import Testing
 struct PodsInvariantTests {
     private static let second = 1_000_000_000.0
 
-    private func duration(_ dice: inout RandomStream, _ range: ClosedRange<Double>) -> Int64 {
-        Int64((range.lowerBound + dice.uniform() * (range.upperBound - range.lowerBound)) * Self.second)
+    private func duration(_ rng: inout RandomStream, _ range: ClosedRange<Double>) -> Int64 {
+        Int64((range.lowerBound + rng.uniform() * (range.upperBound - range.lowerBound)) * Self.second)
     }
 
-    private func action(_ dice: inout RandomStream) -> Action {
-        let pod = Target.pod("redis-app-\(dice.below(6))")
-        let node = Target.node(["node1", "node2", "master"][dice.below(3)])
-        return switch dice.below(8) {
-        case 0, 1: .deletePod(pod, graceSeconds: dice.chance(0.5) ? nil : 3)
+    private func action(_ rng: inout RandomStream) -> Action {
+        let pod = Target.pod("redis-app-\(rng.below(6))")
+        let node = Target.node(["node1", "node2", "master"][rng.below(3)])
+        return switch rng.below(8) {
+        case 0, 1: .deletePod(pod, graceSeconds: rng.chance(0.5) ? nil : 3)
         case 2: .kill(pod, restartAfter: nil, newAddress: false)
         case 3: .terminate(pod, restartAfter: nil, newAddress: false)
-        case 4: .freeze(pod, duration: duration(&dice, 1...40))
-        case 5: .crashNode(node, duration: duration(&dice, 5...450))
-        case 6: .cutNode(node, duration: duration(&dice, 5...450))
-        default: .nfs(.stall, .all, duration: duration(&dice, 1...30))
+        case 4: .freeze(pod, duration: duration(&rng, 1...40))
+        case 5: .crashNode(node, duration: duration(&rng, 5...450))
+        case 6: .cutNode(node, duration: duration(&rng, 5...450))
+        default: .nfs(.stall, .all, duration: duration(&rng, 1...30))
         }
     }
 
     private func faults(_ seed: UInt64) -> [(at: Double, action: Action)] {
-        var dice = RandomStream(seed: seed, replication: 0, purpose: .test, entity: 0)
+        var rng = RandomStream(seed: seed, replication: 0, purpose: .test, entity: 0)
         var at = 0.0
-        return (0..<(2 + dice.below(3))).map { _ in
-            defer { at += dice.uniform() * 60 }
-            return (at, action(&dice))
+        return (0..<(2 + rng.below(3))).map { _ in
+            defer { at += rng.uniform() * 60 }
+            return (at, action(&rng))
         }
     }
 

@@ -61,14 +61,14 @@ struct PodsVolumeTests {
                 podIP: "10.0.\(deployment.placement?[pod] == "node1" ? 1 : 2).\(150 + pod)")
         }
         model.deployment = .kubernetes(deployment)
-        model.standing = StandingCluster()
+        model.initialState = InitialClusterState()
         let scenario = Scenario(
             name: "test", question: "", parameters: [],
             timeline: [.init(at: 0, action: .deletePod(.pod("redis-app-0"), graceSeconds: nil))],
             horizon: 60 * PodsReference.second)
         let simulation = ClusterSimulation(model: model, scenario: scenario, seed: 1)
         let story = simulation.tell(0)
-        #expect(story.cast.contains { $0.line.contains("10.0.1.150") })
+        #expect(story.initialNodeLines.contains { $0.line.contains("10.0.1.150") })
         // The next address in the worker's range.
         #expect(!story.times("Ready at 10.0.1.156", of: 0).isEmpty)
     }

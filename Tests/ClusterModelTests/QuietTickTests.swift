@@ -36,7 +36,7 @@ struct QuietTickTests {
         for seed in UInt64(1)...3 {
             let fast = ClusterSimulation(model: loaded.model, scenario: steps, seed: seed)
             let plain = ClusterSimulation(model: loaded.model, scenario: steps, seed: seed)
-            plain.makesUpForQuietTicks = false
+            plain.batchesQuietTicks = false
             for replication in 0..<8 {
                 let one = fast.replicate(replication)
                 let other = plain.replicate(replication)

@@ -96,7 +96,7 @@ struct ServerRestartTests {
     func emptyMaster() throws {
         let loaded = try model("cluster.masters=3")
         var system = loaded.model
-        system.standing.slots = [0...8191, 8192...16383, nil]
+        system.initialState.slots = [0...8191, 8192...16383, nil]
         let simulation = ClusterSimulation(
             model: system, scenario: try loaded.scenario(named: "rolling-restart"), seed: 1)
         simulation.recorder.keepsStory = true

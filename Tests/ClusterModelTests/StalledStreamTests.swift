@@ -27,15 +27,15 @@ struct StalledStreamTests {
     /// The times from the first packet to its retries, in seconds. They are means over 20 connections whose peer was
     /// cut off (data), and over 40 unanswered connects, between two namespaces on Linux 6.18.
     @Test(arguments: [
-        (Retransmission.ofData, [0.208, 0.634, 1.467, 3.131, 6.53, 13.19, 26.51]),
-        (.ofConnects(linear: 4), [1.017, 2.042, 3.065, 4.089, 5.12]),
+        (Retransmission.forData, [0.208, 0.634, 1.467, 3.131, 6.53, 13.19, 26.51]),
+        (.forConnects(linear: 4), [1.017, 2.042, 3.065, 4.089, 5.12]),
     ])
     func `TCP tries again when a real kernel does`(series: Retransmission, measured: [Double]) {
-        var dice = RandomStream(key: 7)
+        var rng = RandomStream(key: 7)
         var means = Array(repeating: 0.0, count: measured.count)
         let starts = 400
         for _ in 0..<starts {
-            let start = Int64(dice.uniform() * 1e12)
+            let start = Int64(rng.uniform() * 1e12)
             var attempt = start
             for index in measured.indices {
                 attempt = series.attempt(after: attempt + 1, since: start)

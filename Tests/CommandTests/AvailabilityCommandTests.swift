@@ -73,7 +73,7 @@ struct AvailabilityCommandTests {
         (["--slo", "100%"], "a percentage"), (["--fail-on", "availability"], "write availability:99.95%"),
         (["--counts", "/nonexistent"], "no event counts"),
     ])
-    func wrongInput(options: [String], message: String) throws {
+    func invalidInput(options: [String], message: String) throws {
         let result = try Self.ask(Self.safe, options)
         #expect([1, 64].contains(result.status) && result.errors.contains(message) && result.output.isEmpty)
     }
@@ -101,5 +101,7 @@ struct AvailabilityCommandTests {
     }
 
     @Test(arguments: [(0.999869, "99.986 %"), (0.9995, "99.950 %"), (0.99999999, "99.9999990 %"), (0.75, "75 %")])
-    func availabilityIsRoundedDown(fraction: Double, text: String) { #expect(YearWords.availability(fraction) == text) }
+    func availabilityIsRoundedDown(fraction: Double, text: String) {
+        #expect(YearFormat.availability(fraction) == text)
+    }
 }

@@ -1,12 +1,12 @@
 import Foundation
 import Testing
 
-@Suite("rehearse compare", .enabled(if: LoneServer.canRun, LoneServer.advice))
+@Suite("rehearse compare", .enabled(if: SingleServer.canRun, SingleServer.advice))
 struct CompareTests {
     /// Starts a comparison with a model's single-step scenario `x`, and runs the shell lines once it is recording.
     /// `$TOOL` is its pid, and `shown` its output. Without replicas the forecast takes a quarter of the time.
     private func compare(_ model: String, step: String, then lines: String) throws -> Tool.Result {
-        try LoneServer.shell(
+        try SingleServer.shell(
             """
             redis-cli -h $HOST CLUSTER ADDSLOTSRANGE 0 16383 >/dev/null
             cp -r '\(Tool.package.path)/\(model)' model
@@ -65,14 +65,14 @@ struct CompareTests {
 
     @Test("A node that doesn't answer is reported before the forecast")
     func unreachable() throws {
-        let result = try LoneServer.shell(
+        let result = try SingleServer.shell(
             "\"$REHEARSE\" compare $HOST:1 '\(Tool.package.path)/\(Tool.sixProcesses)' 2>&1; echo \"ended $?\"")
         #expect(result.output.hasSuffix("ended 69\n") && !result.output.contains("simulating"), "\(result.output)")
     }
 
     @Test("Ctrl-C during the forecast records nothing")
     func interrupted() throws {
-        let result = try LoneServer.shell(
+        let result = try SingleServer.shell(
             """
             "$REHEARSE" compare $HOST '\(Tool.package.path)/\(Tool.sixProcesses)' --scenario kill-master \\
                 --replications 1000000 -o r.jsonl 2>errors & TOOL=$!

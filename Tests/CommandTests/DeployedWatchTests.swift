@@ -33,9 +33,9 @@ struct DeployedWatchTests {
 
     @Test(
         "The servers' live configuration counts, with or without the right to read ConfigMaps",
-        .enabled(if: LoneServer.canRun, LoneServer.advice), arguments: ["touch admin", "true"])
+        .enabled(if: SingleServer.canRun, SingleServer.advice), arguments: ["touch admin", "true"])
     func liveConfiguration(rights: String) throws {
-        let result = try LoneServer.shell(
+        let result = try SingleServer.shell(
             Self.kubectl + """
                 \(rights); "$REHEARSE" import $HOST -o mine --watch 1s --probes 0 --kubernetes app=redis >/dev/null
                 echo "import $?"; stat -c %a mine/kubernetes/objects.json; "$REHEARSE" check mine
@@ -66,9 +66,9 @@ struct DeployedWatchTests {
 
     @Test(
         "TLS sessions resume, and a damaged web configuration keeps TLS, client certificates and passwords",
-        .enabled(if: LoneServer.canRun && hasClients, "install redis-server, curl and openssl"))
+        .enabled(if: SingleServer.canRun && hasClients, "install redis-server, curl and openssl"))
     func reload() throws {
-        let result = try LoneServer.shell(
+        let result = try SingleServer.shell(
             #"""
             redis-cli -h $HOST cluster addslotsrange 0 16383 >/dev/null
             openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -keyout key -out cert \

@@ -3,7 +3,7 @@ import Testing
 
 @Suite(
     "The ACLs that the help recommends are valid and sufficient",
-    .enabled(if: LoneServer.canRun, LoneServer.advice))
+    .enabled(if: SingleServer.canRun, SingleServer.advice))
 struct DocumentedUserTests {
     @Test(
         "No command is denied",
@@ -12,7 +12,7 @@ struct DocumentedUserTests {
         ])
     func enough(command: String, line: String) throws {
         let model = Tool.package.appending(path: Tool.sixProcesses).path
-        let result = try LoneServer.shell(
+        let result = try SingleServer.shell(
             """
             MODEL=\(model)
             redis-cli -h $HOST cluster addslotsrange 0 16383 >/dev/null

@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-@Suite("The failback script on real servers", .enabled(if: LoneServer.canRun, LoneServer.advice))
+@Suite("The failback script on real servers", .enabled(if: SingleServer.canRun, SingleServer.advice))
 struct FailbackScriptTests {
     /// Six servers with a password, of which the masters 1 and 2 share host a.
     private static let cluster = #"""

@@ -62,12 +62,12 @@ struct FollowedAdviceTests {
         #expect(lines.contains { $0.contains("timeout 2 \(client) $replica CLUSTER FAILOVER") }, "\(lines)")
     }
 
-    @Test("A hook finds the password in redis.conf, and does not print it", .enabled(if: LoneServer.canRun))
+    @Test("A hook finds the password in redis.conf, and does not print it", .enabled(if: SingleServer.canRun))
     func password() throws {
         let lines = try hook(ClusterDump(directives: ["requirepass \"s3 cret\"", "masterauth \"s3 cret\""]))
         #expect(!lines.joined().contains("s3 cret"))
         let login = try #require(lines.first { $0.contains("export REDISCLI_AUTH=") })
-        let result = try LoneServer.shell(
+        let result = try SingleServer.shell(
             """
             redis-cli -h $HOST CONFIG SET requirepass 's3 cret' >/dev/null; echo 'requirepass "s3 cret"' >redis.conf
             \(login.replacing("/conf/redis.conf", with: "redis.conf"))

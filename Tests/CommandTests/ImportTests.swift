@@ -48,9 +48,9 @@ struct ImportTests {
 
     @Test(
         "A cluster with a password becomes a model that every command accepts and that omits the password",
-        .enabled(if: LoneServer.canRun, LoneServer.advice))
+        .enabled(if: SingleServer.canRun, SingleServer.advice))
     func cluster() throws {
-        let result = try LoneServer.shell(
+        let result = try SingleServer.shell(
             Self.pair + """
                 for PORT in 6379 6380; do
                   redis-cli -h $HOST -p $PORT config set cluster-node-timeout 4000 masterauth s3cret requirepass s3cret
@@ -79,9 +79,9 @@ struct ImportTests {
 
     @Test(
         "Denied commands are reported, INFO fills the gaps, and the pods' workers become the hosts",
-        .enabled(if: LoneServer.canRun, LoneServer.advice))
+        .enabled(if: SingleServer.canRun, SingleServer.advice))
     func limited() throws {
-        let result = try LoneServer.shell(
+        let result = try SingleServer.shell(
             """
             redis-cli -h $HOST cluster addslotsrange 0 16383 >/dev/null
             redis-cli -h $HOST acl setuser few on '>pw' '+cluster|nodes' +info +hello +auth >/dev/null
@@ -102,9 +102,10 @@ struct ImportTests {
         #expect(output.contains("appendonly no\n") && !output.contains("cluster-node-timeout"))
     }
 
-    @Test("A server's own state and settings survive the import", .enabled(if: LoneServer.canRun, LoneServer.advice))
+    @Test(
+        "A server's own state and settings survive the import", .enabled(if: SingleServer.canRun, SingleServer.advice))
     func ownState() throws {
-        let result = try LoneServer.shell(
+        let result = try SingleServer.shell(
             Self.pair + """
                 redis-cli -h $HOST -p 6380 config set maxmemory 1kb repl-timeout 77 >/dev/null
                 "$REHEARSE" import $HOST -o mine --watch 1s --probes 0 >/dev/null 2>&1; "$REHEARSE" check mine 2>&1
@@ -113,9 +114,9 @@ struct ImportTests {
         #expect(result.output.contains(":6380: repl-timeout is 77, not 60"))
     }
 
-    @Test("A server without cluster mode is rejected", .enabled(if: LoneServer.canRun, LoneServer.advice))
+    @Test("A server without cluster mode is rejected", .enabled(if: SingleServer.canRun, SingleServer.advice))
     func noCluster() throws {
-        let result = try LoneServer.shell(#""$REHEARSE" import $HOST -o mine --watch 1s; echo "$?"; ls -a"#)
+        let result = try SingleServer.shell(#""$REHEARSE" import $HOST -o mine --watch 1s; echo "$?"; ls -a"#)
         #expect(result.errors.contains("no master owns slots"), "\(result.errors)")
         #expect(result.output.hasPrefix("1\n") && !result.output.contains("mine"))
     }

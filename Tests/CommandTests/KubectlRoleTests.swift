@@ -151,13 +151,15 @@ struct KubectlRoleTests {
         #expect(!result.output.contains("Roles are assumed"))
     }
 
-    @Test("A real server's answers are used, without its password", .enabled(if: LoneServer.canRun, LoneServer.advice))
+    @Test(
+        "A real server's answers are used, without its password", .enabled(if: SingleServer.canRun, SingleServer.advice)
+    )
     func realServer() throws {
         let login = "env: [{name: REDISCLI_AUTH, valueFrom: {secretKeyRef: {name: a, key: b}}}], args:"
         let set = Self.objects.replacing("replicas: 6", with: "replicas: 1").replacing("args:", with: login)
         let result = try Tool.shell("pwd")
         let plugin = result.output.trimmingCharacters(in: .newlines) + "/packaging/kubectl-rehearse"
-        let answer = try LoneServer.shell(
+        let answer = try SingleServer.shell(
             """
             redis-cli -h $HOST cluster addslotsrange 0 16383 >/dev/null
             redis-cli -h $HOST config set maxmemory 1kb cluster-node-timeout 4321 requirepass s3cret >/dev/null

@@ -28,9 +28,9 @@ struct PatchScriptTests {
         #expect(result.output.contains("MANUAL STEP: start a new, empty server (process 3) on host 192.0.2.2"))
     }
 
-    @Test("The script stops at NOAUTH and at ERR", .enabled(if: LoneServer.canRun))
+    @Test("The script stops at NOAUTH and at ERR", .enabled(if: SingleServer.canRun))
     func stops() throws {
-        let result = try LoneServer.shell(
+        let result = try SingleServer.shell(
             """
             {
               echo "\(String(repeating: "a", count: 40)) $HOST:6379@16379 master - 0 1 1 connected 0-16383"

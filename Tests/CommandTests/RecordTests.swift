@@ -34,9 +34,9 @@ struct RecordTests {
 
     @Test(
         "Records until interrupted, reads notes from standard input, prints a summary, and overwrites nothing",
-        .enabled(if: LoneServer.canRun, LoneServer.advice))
+        .enabled(if: SingleServer.canRun, SingleServer.advice))
     func session() throws {
-        let result = try LoneServer.shell(
+        let result = try SingleServer.shell(
             """
             mkfifo input; "$REHEARSE" record $HOST -o r.jsonl --interval 20ms --note 'at first' <input 2>errors &
             TOOL=$!; exec 3>input; echo 'typed' >&3; echo '' >&3
@@ -59,9 +59,9 @@ struct RecordTests {
     }
 
     @Test(
-        "Piped notes keep their order", .enabled(if: LoneServer.canRun, LoneServer.advice))
+        "Piped notes keep their order", .enabled(if: SingleServer.canRun, SingleServer.advice))
     func order() throws {
-        let result = try LoneServer.shell(
+        let result = try SingleServer.shell(
             """
             mkfifo input; "$REHEARSE" record $HOST -o r.jsonl <input 2>errors & TOOL=$!
             exec 3>input; seq -f 'note %g' 1 300 >&3
@@ -74,9 +74,9 @@ struct RecordTests {
 
     @Test(
         "The recording is still valid after kill -9",
-        .enabled(if: LoneServer.canRun, LoneServer.advice))
+        .enabled(if: SingleServer.canRun, SingleServer.advice))
     func killed() throws {
-        let result = try LoneServer.shell(
+        let result = try SingleServer.shell(
             """
             "$REHEARSE" record $HOST -o r.jsonl --interval 5ms </dev/null 2>/dev/null & TOOL=$!
             until grep -q '"kind":"view"' r.jsonl 2>/dev/null; do kill -0 $TOOL || exit 9; sleep 0.02; done
@@ -88,9 +88,9 @@ struct RecordTests {
 
     @Test(
         "Pods come from kubectl, by their addresses",
-        .enabled(if: LoneServer.canRun, LoneServer.advice))
+        .enabled(if: SingleServer.canRun, SingleServer.advice))
     func pods() throws {
-        let result = try LoneServer.shell(
+        let result = try SingleServer.shell(
             """
             cat >kubectl <<END
             #!/bin/sh
@@ -109,9 +109,9 @@ struct RecordTests {
 
     @Test(
         "The live view appears only on a terminal",
-        .enabled(if: LoneServer.canRun, LoneServer.advice))
+        .enabled(if: SingleServer.canRun, SingleServer.advice))
     func watching() throws {
-        let result = try LoneServer.shell(
+        let result = try SingleServer.shell(
             """
             "$REHEARSE" record $HOST -o a.jsonl --watch --duration 500ms </dev/null 2>/dev/null | wc -c
             export TERM=xterm
@@ -124,9 +124,9 @@ struct RecordTests {
 
     @Test(
         "The live view does not pass escape sequences to the terminal",
-        .enabled(if: LoneServer.canRun, LoneServer.advice))
+        .enabled(if: SingleServer.canRun, SingleServer.advice))
     func escapes() throws {
-        let result = try LoneServer.shell(
+        let result = try SingleServer.shell(
             """
             export TERM=xterm; note=$(printf 'a\\033]0;title\\007b')
             script -qec "$REHEARSE record $HOST -o r.jsonl --watch --duration 1s --note '$note'" screen \\

@@ -67,10 +67,10 @@ enum Tool {
     }
 
     /// Long enough for any command here on a busy machine. A tool that hangs fails its test instead of blocking it.
-    private static let patience: TimeInterval = 300
+    private static let timeout: TimeInterval = 300
 
     private static func finish(_ running: Running) throws -> Result {
-        let deadline = Date(timeIntervalSinceNow: patience)
+        let deadline = Date(timeIntervalSinceNow: timeout)
         while running.process.isRunning {
             if Date() > deadline { kill(running.process.processIdentifier, SIGKILL) }
             Thread.sleep(forTimeInterval: 0.02)

@@ -2,7 +2,7 @@ import Foundation
 import Testing
 
 /// The output of commands for live clusters that are unhealthy, or are not clusters.
-@Suite("Unhealthy clusters", .enabled(if: LoneServer.canRun, LoneServer.advice))
+@Suite("Unhealthy clusters", .enabled(if: SingleServer.canRun, SingleServer.advice))
 struct UnwellClusterTests {
     /// A master with all slots and a key at `$HOST`, and its replica at port 6380, which announces another port if
     /// `$ANNOUNCED` is set. `serve PORT` restarts a server.
@@ -28,7 +28,7 @@ struct UnwellClusterTests {
     @Test("A partitioned master's view is ignored, and its keys are not added to its successor's")
     func cutOff() throws {
         let model = Tool.package.appending(path: Tool.sixProcesses).path
-        let result = try LoneServer.shell(
+        let result = try SingleServer.shell(
             Self.pair + """
                 kill -9 $SERVER; redis-cli -h $HOST -p 6380 cluster failover takeover >/dev/null
                 until redis-cli -h $HOST -p 6380 cluster nodes | grep -q 'myself,master'; do sleep 0.02; done
@@ -50,7 +50,7 @@ struct UnwellClusterTests {
 
     @Test("Unreachable nodes are reported as soon as that is certain, and in the recording's summary")
     func unreachable() throws {
-        let result = try LoneServer.shell(
+        let result = try SingleServer.shell(
             "ANNOUNCED='--cluster-announce-port 7'\n" + Self.pair + """
                 "$REHEARSE" record $HOST -o r.jsonl --duration 1s </dev/null; echo "record $?"
                 """)
@@ -64,7 +64,7 @@ struct UnwellClusterTests {
         "If commands on keys are denied, the values are estimated and marked as estimates",
         arguments: ["strlen", "type", "memory|usage"])
     func missingRights(command: String) throws {
-        let result = try LoneServer.shell(
+        let result = try SingleServer.shell(
             """
             redis-cli -h $HOST cluster addslotsrange 0 16383 >/dev/null
             until redis-cli -h $HOST set key value | grep -q OK; do sleep 0.05; done
@@ -79,7 +79,7 @@ struct UnwellClusterTests {
     @Test("record, import and capacity reject a Sentinel")
     func sentinel() throws {
         let model = Tool.package.appending(path: Tool.sixProcesses).path
-        let result = try LoneServer.shell(
+        let result = try SingleServer.shell(
             """
             echo >s.conf; redis-server s.conf --sentinel --bind $HOST --port 26379 >log2 & echo $! >s.pid
             trap 'kill -9 $SERVER $(cat s.pid); rm -rf $DIR' EXIT

@@ -76,7 +76,7 @@ struct WatchTests {
 
     @Test(
         "A killed master is one incident with a verdict, even if the recorder is killed during it",
-        .enabled(if: LoneServer.canRun, LoneServer.advice))
+        .enabled(if: SingleServer.canRun, SingleServer.advice))
     func incident() throws {
         let result = try Self.shell(
             """
@@ -102,7 +102,7 @@ struct WatchTests {
 
     @Test(
         "NOREPLICAS, OOM and MISCONF are downtime, which a restarted recorder finds although its seed is dead",
-        .enabled(if: LoneServer.canRun, LoneServer.advice))
+        .enabled(if: SingleServer.canRun, SingleServer.advice))
     func refusals() throws {
         let result = try Self.shell(
             timeout: 60_000,
@@ -134,7 +134,7 @@ struct WatchTests {
 
     @Test(
         "--once reports fatal losses in the textfile collector's format",
-        .enabled(if: LoneServer.canRun, LoneServer.advice))
+        .enabled(if: SingleServer.canRun, SingleServer.advice))
     func once() throws {
         let result = try Self.shell(
             """

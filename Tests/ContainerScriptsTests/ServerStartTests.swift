@@ -17,9 +17,9 @@ struct ServerStartTests {
     ])
     func whoMakesRoom(text: String, bash: Bool, ash: Bool) {
         let script = ShellScript(text)
-        #expect(Shell.bash.makesRoom(forLastOf: script) == bash)
-        #expect(Shell.ash.makesRoom(forLastOf: script) == ash)
-        #expect(!Shell.dash.makesRoom(forLastOf: script))
+        #expect(Shell.bash.execsLastCommand(forLastOf: script) == bash)
+        #expect(Shell.ash.execsLastCommand(forLastOf: script) == ash)
+        #expect(!Shell.dash.execsLastCommand(forLastOf: script))
     }
 
     // MARK: Containers
@@ -58,11 +58,11 @@ struct ServerStartTests {
             (["bash", "-o", "pipefail", "-c", "gosu redis /usr/bin/valkey-server /c.conf --port 1"], nil),
             (["bash", "-c", "echo redis-server starts; redis-server /c.conf --port 1"], nil),
         ] as [([String], String?)])
-    func seenServers(command: [String], keeper: String?) {
+    func seenServers(command: [String], pid1Shell: String?) {
         let isArguments = command[0] == "/c.conf"
         let start = isArguments ? start([], command) : start(command)
         #expect(start.file == "/c.conf" && start.options == ["--port", "1"] && start.unseen == nil)
-        #expect(start.keeper == keeper)
+        #expect(start.pid1Shell == pid1Shell)
     }
 
     @Test func whatVariablesSay() {
@@ -72,7 +72,7 @@ struct ServerStartTests {
         let script = start(["sh", "-c", "/s/start.sh"], image: "mine/cache:7-alpine")
         #expect(script.file == "/conf/redis.conf" && script.options == ["--port", "7000"])
         // The script is the first process by then, and waits for its server.
-        #expect(script.keeper == "bash")
+        #expect(script.pid1Shell == "bash")
     }
 
     @Test(
@@ -81,9 +81,9 @@ struct ServerStartTests {
             ([], "the image's own command", nil), (["/s/circle.sh"], "a cycle of scripts", "sh"),
             (["bash", "-c", "export A=1\n/opt/entry.sh /opt/run.sh\n"], "/opt/entry.sh /opt/run.sh", nil),
         ] as [([String], String, String?)])
-    func unseenServers(command: [String], unseen: String, keeper: String?) {
+    func unseenServers(command: [String], unseen: String, pid1Shell: String?) {
         let start = start(command)
         #expect(start.unseen == unseen && start.file == nil && start.options == [])
-        #expect(start.keeper == keeper)
+        #expect(start.pid1Shell == pid1Shell)
     }
 }

@@ -26,7 +26,7 @@ struct ShellRunTests {
     /// One line for each command. `?` marks conditional commands.
     private func lines(_ text: String, hostname: String? = nil) -> [String] {
         run(text, hostname: hostname).commands.map { command in
-            (command.isDoubtful ? "? " : "") + command.words.map(ShellText.plain).joined(separator: " ")
+            (command.mayNotRun ? "? " : "") + command.words.map(ShellText.plain).joined(separator: " ")
         }
     }
 

@@ -60,7 +60,7 @@ struct WrittenFileTests {
         ] as [(String, [String])])
     func appendedLines(script: String, lines: [String]) {
         let written = written(script)
-        #expect(known(written) == lines && written?.original?.path == "/f" && written?.unfollowed == [])
+        #expect(known(written) == lines && written?.original?.path == "/f" && written?.unsupportedEdits == [])
     }
 
     /// echo behaves differently in Debian's sh and in busybox's.
@@ -96,8 +96,8 @@ struct WrittenFileTests {
         "envsubst >> /f", #"sed -i 's/\(a\)\1/b/' /f"#, #"sed -i 's/a\{9\}/b/' /f"#, #"sed -i 's/a/\U&/' /f"#,
     ])
     func unfollowedCommands(script: String) {
-        #expect(written(script)?.unfollowed.count == 1)
-        #expect(written("grep a /f; chown redis /f; " + script)?.unfollowed.count == 1)
+        #expect(written(script)?.unsupportedEdits.count == 1)
+        #expect(written("grep a /f; chown redis /f; " + script)?.unsupportedEdits.count == 1)
     }
 
     /// A script must not be able to fill memory or to run for hours.
@@ -107,7 +107,7 @@ struct WrittenFileTests {
         let grown = String(repeating: "sed -i 's/a/aaaaaaaaaaaaaaaaaaaa/g' /f; ", count: 300)
         #expect(written("echo a > /f; " + grown)?.size ?? 0 < 5 << 20)
         #expect(known(written(String(repeating: "echo a >> /f\n", count: 5000)))?.count == 5000)
-        #expect(written("x " + String(repeating: "/f ", count: 20_000))?.unfollowed.count == 1)
+        #expect(written("x " + String(repeating: "/f ", count: 20_000))?.unsupportedEdits.count == 1)
         #expect(written("printf '%s%s%s' " + String(repeating: "a ", count: 30_000) + "> /f")?.size ?? 0 < 1 << 20)
     }
 }

@@ -8,7 +8,7 @@ import Testing
 @Suite("The search for a design")
 struct DesignSearchTests {
     /// Decides by a function of the design, in place of a simulation.
-    private struct RuleJudge: DesignJudge {
+    private struct RuleEvaluator: DesignEvaluator {
         let verdict: (ClusterDesign) -> Shortfall.Cause?
         var failsProof: (ClusterDesign) -> Bool = { _ in false }
         var screened = 0
@@ -24,7 +24,7 @@ struct DesignSearchTests {
         }
     }
 
-    private func menu(keys: Double = 1e6, writes: Double = 1000) -> DesignMenu {
+    private func menu(keys: Double = 1e6, writes: Double = 1000) -> DesignSpace {
         var demand = Demand()
         (demand.keys, demand.writes) = (Demand.Amount(keys), Demand.Amount(writes))
         let sample = SystemModel(
@@ -32,7 +32,7 @@ struct DesignSearchTests {
             shape: ClusterShape(masters: 3, replicasPerMaster: 0),
             deployment: .processes(ProcessDeployment(hosts: ["a"], placement: [0, 0, 0], storage: .local)),
             environment: Environment())
-        return DesignMenu(like: sample, directives: SizingDirectives(), demand: demand, fixed: .init())
+        return DesignSpace(like: sample, directives: SizingDirectives(), demand: demand, fixed: .init())
     }
 
     private let zoneGoal = Goal(events: [(.loseZone, 15_000_000_000)])
@@ -68,7 +68,7 @@ struct DesignSearchTests {
         [3, 6, 9])
     func exhaustive(keys: Double, leastWorkers: Int) throws {
         let menu = menu(keys: keys)
-        var judge = RuleJudge { design in
+        var judge = RuleEvaluator { design in
             if design.layout.workers < leastWorkers { return .other }
             return design.nodeTimeout > 5000 ? .slowEvent : nil
         }
@@ -85,7 +85,7 @@ struct DesignSearchTests {
 
     @Test("Each cheaper choice has a reason")
     func reasons() throws {
-        var judge = RuleJudge { $0.nodeTimeout > 5000 ? .slowEvent : nil }
+        var judge = RuleEvaluator { $0.nodeTimeout > 5000 ? .slowEvent : nil }
         let search = try DesignSearch(menu(), goal: zoneGoal, judge: &judge)
         #expect(search.cheapest?.layout == ClusterLayout(shards: 3, replicas: 1, workers: 3, zones: 3))
         let subjects = Set(search.rejections.map(\.subject))
@@ -98,13 +98,13 @@ struct DesignSearchTests {
 
     @Test("A design that passes the search but not its proof is not the answer")
     func unproven() throws {
-        var judge = RuleJudge(verdict: { _ in nil }, failsProof: { $0.nodeTimeout == 10000 })
+        var judge = RuleEvaluator(verdict: { _ in nil }, failsProof: { $0.nodeTimeout == 10000 })
         #expect(try DesignSearch(menu(), goal: zoneGoal, judge: &judge).cheapest?.nodeTimeout == 5000)
     }
 
     @Test("A goal that nothing meets names its condition after a bounded search")
     func unmet() throws {
-        var judge = RuleJudge { _ in .slowYear }
+        var judge = RuleEvaluator { _ in .slowYear }
         let search = try DesignSearch(menu(), goal: Goal(events: []), judge: &judge)
         #expect(search.cheapest == nil && search.obstacle?.condition == "drain")
         #expect(search.skipped > 0 && judge.screened < 30)

@@ -44,9 +44,9 @@ struct KnownDistribution: Sendable, CustomStringConvertible {
 @Suite struct DistributionTests {
     @Test(arguments: KnownDistribution.all, [1, 2, 3] as [UInt64])
     func samplesFollowTheDistributionFunction(known: KnownDistribution, seed: UInt64) {
-        var dice = stream(seed)
+        var rng = stream(seed)
         let n = 30_000
-        let samples = (0..<n).map { _ in Double(known.distribution.sample(&dice)) }.sorted()
+        let samples = (0..<n).map { _ in Double(known.distribution.sample(&rng)) }.sorted()
         var distance = 0.0
         for (index, value) in samples.enumerated() {
             let p = known.probabilityBelow(value)
@@ -64,19 +64,19 @@ struct KnownDistribution: Sendable, CustomStringConvertible {
     }
 
     @Test(arguments: KnownDistribution.all) func meansAreTheMeansOfTheSamples(known: KnownDistribution) {
-        var dice = stream(11)
+        var rng = stream(11)
         var tally = Tally()
-        for _ in 0..<200_000 { tally.add(Double(known.distribution.sample(&dice))) }
+        for _ in 0..<200_000 { tally.add(Double(known.distribution.sample(&rng))) }
         let error = tally.standardDeviation / Double(tally.count).squareRoot()
         #expect((tally.mean - known.distribution.mean).magnitude < 5 * error, "\(known): \(tally.mean)")
     }
 
     /// Every sample is within 0.1 % of the quantile of its uniform draw, far into both tails.
     @Test(arguments: KnownDistribution.all) func chordsStayCloseToTheQuantiles(known: KnownDistribution) {
-        var dice = stream(12)
+        var rng = stream(12)
         for _ in 0..<20_000 {
-            var copy = dice
-            let sample = Double(known.distribution.sample(&dice))
+            var copy = rng
+            let sample = Double(known.distribution.sample(&rng))
             let p = (Double(copy.next() >> 12) + 0.5) * 0x1p-52
             let exact = known.distribution.quantile(p)
             if (sample - exact).magnitude > 1e-3 * exact + 1 { Issue.record("\(known): \(sample) at \(p)") }
@@ -94,14 +94,14 @@ struct KnownDistribution: Sendable, CustomStringConvertible {
     }
 
     @Test func constantsAndOffsetsAreExact() throws {
-        var dice = stream(4)
-        for _ in 0..<100 { #expect(Distribution.constant(300e9).sample(&dice) == 300_000_000_000) }
-        #expect(Distribution.constant(0).sample(&dice) == 0)
+        var rng = stream(4)
+        for _ in 0..<100 { #expect(Distribution.constant(300e9).sample(&rng) == 300_000_000_000) }
+        #expect(Distribution.constant(0).sample(&rng) == 0)
         let later = try Distribution.uniform(0, 10).shifted(by: 1000)
-        for _ in 0..<1000 { #expect((1000...1010).contains(later.sample(&dice))) }
+        for _ in 0..<1000 { #expect((1000...1010).contains(later.sample(&rng))) }
         #expect(later.mean == 1005)
         #expect(try Distribution.lognormal(p50: 1e6, p99: 5e6).scaled(by: 2) == .lognormal(p50: 2e6, p99: 10e6))
-        #expect(Distribution.lognormal(p50: 1e6, p99: 1e6).sample(&dice) == 1_000_000)
+        #expect(Distribution.lognormal(p50: 1e6, p99: 1e6).sample(&rng) == 1_000_000)
     }
 
     @Test func extremeArgumentsGiveNumbersWithinBounds() throws {
@@ -113,8 +113,8 @@ struct KnownDistribution: Sendable, CustomStringConvertible {
         ]
         for form in forms {
             let distribution = try Distribution(form)
-            var dice = stream(5)
-            let samples = (0..<20_000).map { _ in distribution.sample(&dice) }
+            var rng = stream(5)
+            let samples = (0..<20_000).map { _ in distribution.sample(&rng) }
             #expect(samples.allSatisfy { $0 >= 0 && $0 <= 1 << 60 }, "\(form)")
             var last = 0.0
             for p in stride(from: 0.0, through: 1, by: 0x1p-8) {

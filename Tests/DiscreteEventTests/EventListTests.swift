@@ -135,24 +135,24 @@ private final class ListUnderTest<Payload: BitwiseCopyable> {
     }
 
     @Test(arguments: 0..<40) func agreesWithANaiveList(seed: UInt64) {
-        var dice = RandomStream(seed: seed, replication: 0, purpose: .test, entity: 1)
+        var rng = RandomStream(seed: seed, replication: 0, purpose: .test, entity: 1)
         let list = ListUnderTest<Int64>(minimumCapacity: 0)
         var naive = NaiveList()
         var tokens: [(EventToken, (time: Int64, order: Int))] = []
         // Few distinct times produce ties. Alternating fill and drain phases exercise growth and reuse.
         for step in 0..<2500 {
             let filling = step / 250 % 2 == 0
-            switch dice.below(filling ? 6 : 12) {
+            switch rng.below(filling ? 6 : 12) {
             case 0..<4:
-                let time = list.now + Int64(dice.below(40))
+                let time = list.now + Int64(rng.below(40))
                 tokens.append((list.schedule(Int64(step), at: time), naive.schedule(Int64(step), at: time)))
             case 4 where !tokens.isEmpty:
-                for _ in 0..<(1 + dice.below(4)) {
-                    let (token, order) = tokens[dice.below(tokens.count)]
+                for _ in 0..<(1 + rng.below(4)) {
+                    let (token, order) = tokens[rng.below(tokens.count)]
                     check(list.cancel(token) == naive.cancel(order), seed, step)
                 }
             default:
-                let horizon = dice.chance(0.5) ? Int64.max : list.now + Int64(dice.below(6))
+                let horizon = rng.chance(0.5) ? Int64.max : list.now + Int64(rng.below(6))
                 let expected = naive.next(notAfter: horizon)
                 let unlimited = horizon == .max && expected != nil
                 let payload = unlimited ? list.next() : list.next(notAfter: min(horizon, 1 << 61))
@@ -176,14 +176,14 @@ private final class ListUnderTest<Payload: BitwiseCopyable> {
 
     @Test(arguments: [10, 300]) func startsAgainAsNew(pending: Int) {
         func trace(_ list: ListUnderTest<Int>) -> [Int64] {
-            var dice = RandomStream(seed: 5, replication: 0, purpose: .test, entity: 2)
+            var rng = RandomStream(seed: 5, replication: 0, purpose: .test, entity: 2)
             var taken: [Int64] = []
-            var tokens = (0..<pending).map { list.schedule($0, at: Int64(dice.below(1000))) }
+            var tokens = (0..<pending).map { list.schedule($0, at: Int64(rng.below(1000))) }
             for _ in 0..<2000 {
                 guard let payload = list.next() else { break }
                 taken.append(list.now * 1000 + Int64(payload))
-                if dice.chance(0.9) { tokens[payload] = list.schedule(payload, at: list.now + Int64(dice.below(100))) }
-                if dice.chance(0.1) { _ = list.cancel(tokens[dice.below(pending)]) }
+                if rng.chance(0.9) { tokens[payload] = list.schedule(payload, at: list.now + Int64(rng.below(100))) }
+                if rng.chance(0.1) { _ = list.cancel(tokens[rng.below(pending)]) }
             }
             return taken
         }
@@ -198,13 +198,13 @@ private final class ListUnderTest<Payload: BitwiseCopyable> {
     enum Increments: CaseIterable {
         case even, exponential, farAndNear, tied, growing
 
-        func next(_ dice: inout RandomStream, _ step: Int) -> Int64 {
+        func next(_ rng: inout RandomStream, _ step: Int) -> Int64 {
             switch self {
-            case .even: Int64(dice.below(1_000_000))
-            case .exponential: Distribution.exponential(mean: 1e6).sample(&dice)
-            case .farAndNear: dice.chance(0.1) ? Int64(dice.below(1 << 50)) : Int64(dice.below(1000))
-            case .tied: Int64(dice.below(3)) * 1000
-            case .growing: Int64(dice.below(1 << (step / 1000)))
+            case .even: Int64(rng.below(1_000_000))
+            case .exponential: Distribution.exponential(mean: 1e6).sample(&rng)
+            case .farAndNear: rng.chance(0.1) ? Int64(rng.below(1 << 50)) : Int64(rng.below(1000))
+            case .tied: Int64(rng.below(3)) * 1000
+            case .growing: Int64(rng.below(1 << (step / 1000)))
             }
         }
     }
@@ -213,7 +213,7 @@ private final class ListUnderTest<Payload: BitwiseCopyable> {
     @Test(arguments: Increments.allCases, [400, 3000])
     func agreesWithANaiveListInCrowds(increments: Increments, size: Int) {
         let seed = UInt64(size)
-        var dice = RandomStream(seed: seed, replication: 0, purpose: .test, entity: 3)
+        var rng = RandomStream(seed: seed, replication: 0, purpose: .test, entity: 3)
         let list = ListUnderTest<Int64>(minimumCapacity: 16)
         var naive = NaiveList()
         var tokens: [(EventToken, (time: Int64, order: Int))] = []
@@ -221,14 +221,14 @@ private final class ListUnderTest<Payload: BitwiseCopyable> {
             for step in 0..<12_000 {
                 // Fill the list to its size, hold it there, and drain it at the end.
                 let target = step < 9000 ? size : 0
-                if naive.pending.count < target || dice.chance(0.5) && step < 9000 {
-                    let time = list.now + increments.next(&dice, step)
+                if naive.pending.count < target || rng.chance(0.5) && step < 9000 {
+                    let time = list.now + increments.next(&rng, step)
                     let payload = Int64(step)
                     tokens.append((list.schedule(payload, at: time), naive.schedule(payload, at: time)))
                 }
                 if naive.pending.count >= target {
                     for _ in 0..<(step < 9000 ? 1 : 2) {
-                        let horizon = dice.chance(0.9) ? 1 << 61 : list.now + increments.next(&dice, 0)
+                        let horizon = rng.chance(0.9) ? 1 << 61 : list.now + increments.next(&rng, 0)
                         let expected = naive.next(notAfter: horizon)
                         check(list.next(notAfter: horizon) == expected?.payload, seed, step)
                         if let expected { check(list.now == expected.time, seed, step) }
@@ -238,7 +238,7 @@ private final class ListUnderTest<Payload: BitwiseCopyable> {
                 // Bursts of cancellations.
                 if step % 3000 > 2700 {
                     for _ in 0..<10 {
-                        let (token, event) = tokens[dice.below(tokens.count)]
+                        let (token, event) = tokens[rng.below(tokens.count)]
                         check(list.cancel(token) == naive.cancel(event), seed, step)
                     }
                 }

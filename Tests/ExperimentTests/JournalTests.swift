@@ -17,7 +17,7 @@ struct JournalTests {
         }
         return Sweep(
             alternatives: alternatives, statistics: statistics,
-            plan: ReplicationPlan(replications: 12), seed: 3)
+            plan: RunCountPlan(replications: 12), seed: 3)
     }
 
     private static func file() -> String {

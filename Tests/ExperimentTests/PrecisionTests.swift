@@ -28,7 +28,7 @@ struct PrecisionTests {
         let (model, scenario) = try Shipped.sixProcesses()
         let goal = PrecisionGoal(
             .quantile(.anySlotUnserved, 0.5), within: Limit(value: 0.05, text: "5%"), isRelative: true)
-        let plan = ReplicationPlan(minimum: 20, maximum: 400, goal: goal)
+        let plan = RunCountPlan(minimum: 20, maximum: 400, goal: goal)
         let counts = try [1, 2].map { workers in
             let table = OutcomeTable(capacity: plan.maximum)
             let isDone = Runner(model: model, scenario: scenario, seed: 7).run(plan, into: table, workers: workers)
@@ -45,7 +45,7 @@ struct PrecisionTests {
         let (model, scenario) = try Shipped.sixProcesses()
         let goal = PrecisionGoal(
             .quantile(.anySlotUnserved, 0.99), within: Limit(value: 1000, text: "1us"), isRelative: false)
-        let plan = ReplicationPlan(minimum: 4, maximum: 10, goal: goal)
+        let plan = RunCountPlan(minimum: 4, maximum: 10, goal: goal)
         let table = OutcomeTable(capacity: plan.maximum)
         #expect(Runner(model: model, scenario: scenario, seed: 1).run(plan, into: table, workers: 2))
         let reached = try #require(plan.reached(by: table))

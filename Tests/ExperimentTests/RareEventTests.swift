@@ -19,11 +19,11 @@ struct RareEventTests {
                 meter.tilted(delay, lower: $0.lower, upper: $0.upper, extreme: $0.extreme)
             }
             return WeightedTrial(meter: meter) { replication in
-                var dice = RandomStream(seed: seed, replication: UInt64(replication), purpose: .test, entity: 0)
+                var rng = RandomStream(seed: seed, replication: UInt64(replication), purpose: .test, entity: 0)
                 var sum = 0.0
                 for _ in 0..<count {
-                    sum += Double(tilted[0].sample(&dice)) / 1e9
-                    _ = tilted[1].sample(&dice)
+                    sum += Double(tilted[0].sample(&rng)) / 1e9
+                    _ = tilted[1].sample(&rng)
                 }
                 return sum > limit ? 1 : sum / limit * 0.999
             }
@@ -47,7 +47,7 @@ struct RareEventTests {
         let found = try #require(
             sampler(1, limit: limit, seed: 1).estimate(
                 exploration: 1000, maximum: 20_000, precision: 0.15, workers: 2))
-        #expect(!found.isVague && found.meanWeight.interval.contains(1), "\(found), seed 1")
+        #expect(!found.isUnreliable && found.meanWeight.interval.contains(1), "\(found), seed 1")
         #expect((found.estimate.value / truth - 1).magnitude < 0.3, "\(found.estimate), seed 1")
         #expect(found.causes.first?.delay == "matters" && found.causes.first?.isLong == true, "\(found.causes)")
         #expect(found.searched < 40_000)
@@ -59,7 +59,7 @@ struct RareEventTests {
         #expect(truth > 5e-7 && truth < 2e-6)
         let found = try #require(
             sampler(3, limit: 19.1, seed: 2).estimate(exploration: 2000, maximum: 40_000, precision: 0.15, workers: 2))
-        #expect(!found.isVague, "\(found), seed 2")
+        #expect(!found.isUnreliable, "\(found), seed 2")
         #expect((found.estimate.value / truth - 1).magnitude < 0.4, "\(found.estimate), truth \(truth), seed 2")
     }
 
@@ -87,12 +87,12 @@ struct RareEventTests {
     func weights() {
         let meter = TailMeter()
         let tilted = meter.tilted(.lognormal(p50: 1e6, p99: 1e8), lower: 0.1, upper: 0.2, extreme: 0.01)
-        var dice = RandomStream(seed: 5, replication: 0, purpose: .test, entity: 0)
+        var rng = RandomStream(seed: 5, replication: 0, purpose: .test, entity: 0)
         var (sum, sumOfLong, largest) = (0.0, 0.0, 0.0)
         let count = 200_000
         for _ in 0..<count {
             meter.reset()
-            let value = tilted.sample(&dice)
+            let value = tilted.sample(&rng)
             let weight = exp(meter.logWeight)
             sum += weight
             if Double(value) > 1e8 { sumOfLong += weight }
@@ -123,7 +123,7 @@ struct RareEventTests {
         // The master is back after 3 s, unless its start is slow enough for the election at about 5 s.
         let settings = ["environment.process.startUp=lognormal(p50 50ms, p99 6s)"]
         let (model, scenario) = try Shipped.killAndReturn(settings)
-        let event = ReplicationEvent(.promoted, .holds(true))
+        let event = RunEvent(.promoted, .holds(true))
         let table = Runner(model: model, scenario: scenario, seed: 1).run(replications: 500, workers: 2)
         let plain = try #require(Statistic.probability(event).estimate(from: table.values(of: .probability(event))))
         let found = try #require(

@@ -23,7 +23,7 @@ struct StatisticTests {
 
     @Test("Proportions use Wilson intervals, means Student's t, and quantiles order statistics")
     func intervals() throws {
-        let event = Statistic.probability(ReplicationEvent(.promoted, .holds(true)))
+        let event = Statistic.probability(RunEvent(.promoted, .holds(true)))
         let yes = (0..<100).map { $0 < 90 ? 1.0 : 0.0 }
         let share = try #require(event.estimate(from: yes))
         #expect(share.value == 0.9 && share.interval == Proportion(90, of: 100)?.wilson())
@@ -54,7 +54,7 @@ struct StatisticTests {
     @Test("A verdict is decided only if the whole interval is on one side of the limit")
     func verdicts() {
         let yes = (0..<1000).map { $0 < 950 ? 1.0 : 0.0 }
-        let share = Statistic.probability(ReplicationEvent(.recovered, .holds(true)))
+        let share = Statistic.probability(RunEvent(.recovered, .holds(true)))
         #expect(Verdict(expectation(share, .atLeast, 0.9), yes).answer == .met)
         #expect(Verdict(expectation(share, .atLeast, 0.95), yes).answer == .undecided)
         #expect(Verdict(expectation(share, .atLeast, 0.99), yes).answer == .missed)
@@ -68,7 +68,7 @@ struct StatisticTests {
     @Test("When verdicts are combined, missed takes precedence, then undecided")
     func joint() {
         let yes = (0..<1000).map { $0 < 950 ? 1.0 : 0.0 }
-        let share = Statistic.probability(ReplicationEvent(.recovered, .holds(true)))
+        let share = Statistic.probability(RunEvent(.recovered, .holds(true)))
         let all = [0.9, 0.95, 0.99].map { Verdict(expectation(share, .atLeast, $0), yes) }
         #expect(Verdict.joint([]) == nil)
         #expect(Verdict.joint([all[0]]) == .met)

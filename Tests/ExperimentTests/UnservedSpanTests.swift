@@ -35,7 +35,7 @@ struct UnservedSpanTests {
         let scenario = try loaded.scenario(named: "delete-pod")
         let table = Runner(model: loaded.model, scenario: scenario, seed: 1).run(replications: 9, workers: 2)
         let outages = (0..<9).map { table[$0].anySlotUnserved }
-        let cases = ExampleCase.all(of: table, loaded.model, scenario, seed: 1)
+        let cases = ExampleRun.all(of: table, loaded.model, scenario, seed: 1)
         #expect(cases.map(\.name) == ["median", "99th percentile"])
         #expect(cases.map { outages[$0.replication] } == [outages.sorted()[4], outages.max()])
         for example in cases {

@@ -80,7 +80,7 @@ struct FindingTests {
         let model = try SmallManifests.model(container: "args: [redis-server, --dir, /tmp, --cluster-enabled, \"yes\"]")
         let findings = try findings(model)
         #expect(findings.first?.sentence.contains("nodes.conf, which holds a server's identity") == true, "\(findings)")
-        let homes = try model.read().serverHomes
+        let homes = try model.read().serverDirectories
         #expect(homes.count == 1 && homes[0] == ("/tmp", nil))
     }
 
@@ -287,11 +287,11 @@ struct FindingTests {
     @Test func podsThatNeverStart() throws {
         let model = try ScratchModel(copyOf: "two-nodes-six-pods")
         let larger = try model.read(["cluster.masters=4"]).model
-        let warnings = PodsThatWait.warnings(of: larger, path: "here").map(\.description)
+        let warnings = UnschedulablePods.warnings(of: larger, path: "here").map(\.description)
         #expect(
             warnings.count == 1
                 && warnings[0].hasPrefix("here:1:1: 2 of 8 pods never start, beginning with redis-app-6"))
-        #expect(PodsThatWait.warnings(of: try model.read().model, path: "here").isEmpty)
+        #expect(UnschedulablePods.warnings(of: try model.read().model, path: "here").isEmpty)
     }
 
     /// The effect of NFS on a server depends on which operations wait for it.

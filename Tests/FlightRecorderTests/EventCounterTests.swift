@@ -7,9 +7,9 @@ import Testing
 @Suite("Counts of failures, drains and restarts")
 struct EventCounterTests {
     /// Six servers on three workers; server `n` is pod `redis-(n-1)`.
-    private struct Watched {
+    private struct WatchedCluster {
         private var cluster = SmallCluster()
-        private var standing = ClusterStanding()
+        private var liveState = LiveClusterState()
         private var counter = EventCounter()
         private var workers = [1: "a", 2: "b", 3: "c", 4: "b", 5: "c", 6: "a"]
         private var lives: [Int: (run: Int, address: Int)] = [:]
@@ -33,14 +33,14 @@ struct EventCounterTests {
 
         private mutating func add(_ entries: Recording.Entry...) {
             for entry in entries {
-                standing.add(entry)
+                liveState.add(entry)
                 counter.add(entry)
             }
         }
 
         mutating func wait(seconds: Int64) {
             cluster.now += seconds * 1_000_000
-            counter.advance(to: cluster.now, standing)
+            counter.advance(to: cluster.now, liveState)
         }
 
         mutating func silence(_ nodes: Int..., kind: ObservedSilence.Kind) {
@@ -74,14 +74,14 @@ struct EventCounterTests {
     }
 
     @Test func rollingRestart() {
-        var watched = Watched()
+        var watched = WatchedCluster()
         for node in SmallCluster.nodes.reversed() { watched.replacePod(node) }
         #expect(watched.counts() == [0, 0, 1, 0])
     }
 
     @Test("An upgrade counts one drain for each worker, and a deleted pod counts as nothing")
     func drains() {
-        var watched = Watched()
+        var watched = WatchedCluster()
         watched.replacePod(2)
         #expect(watched.counts() == [0, 0, 0, 0])
         for (node, worker) in [(1, "b"), (6, "c"), (1, "a"), (2, "a"), (4, "a"), (3, "b"), (5, "b"), (6, "b")] {
@@ -92,7 +92,7 @@ struct EventCounterTests {
 
     @Test("A worker that is silent for a minute has failed once, however long it stays away")
     func failures() {
-        var watched = Watched()
+        var watched = WatchedCluster()
         watched.silence(1, 6, kind: .timeout)
         watched.wait(seconds: 20)
         watched.silence(1, 6, kind: .answers)
@@ -104,15 +104,15 @@ struct EventCounterTests {
     }
 
     @Test func crash() {
-        var watched = Watched()
+        var watched = WatchedCluster()
         watched.silence(3, kind: .refused)
         watched.restart(3, isNewPod: false)
         #expect(watched.counts() == [0, 0, 0, 1])
     }
 
     @Test("While the recorder is cut off, neither time nor failures are counted")
-    func blindness() {
-        var watched = Watched()
+    func blindDetectionDelay() {
+        var watched = WatchedCluster()
         watched.wait(seconds: 100)
         watched.silence(1, 2, 3, 4, 5, 6, kind: .timeout)
         watched.wait(seconds: 500)

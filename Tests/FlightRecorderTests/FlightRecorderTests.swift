@@ -7,7 +7,7 @@ import Testing
 @Suite("The flight recorder")
 struct FlightRecorderTests {
     /// Runs a recorder on a simulated clock, with heartbeats once a second and full views every 30 s.
-    struct Flight {
+    struct RecorderHarness {
         var recorder = FlightRecorder()
         var cluster = SmallCluster()
         /// The finished recordings and the current one.
@@ -18,7 +18,7 @@ struct FlightRecorderTests {
         init() {
             cluster.now = 100_000
             take(cluster.whole())
-            perform(recorder.takeWhole(cluster.whole()))
+            perform(recorder.takeSnapshot(cluster.whole()))
         }
 
         mutating func take(_ entries: [Recording.Entry]) { perform(recorder.take(entries)) }
@@ -42,7 +42,7 @@ struct FlightRecorderTests {
             for _ in 0..<seconds {
                 cluster.now += 1_000_000
                 take([cluster.status(2, [:])])
-                if cluster.now / 1_000_000 % 30 == 0 { perform(recorder.takeWhole(cluster.whole())) }
+                if cluster.now / 1_000_000 % 30 == 0 { perform(recorder.takeSnapshot(cluster.whole())) }
                 perform(recorder.look(at: cluster.now))
                 largestMemory = max(largestMemory, recorder.memory.weight)
             }
@@ -51,16 +51,16 @@ struct FlightRecorderTests {
 
     @Test("A healthy cluster leaves no recording")
     func calm() {
-        var flight = Flight()
+        var flight = RecorderHarness()
         flight.pass(seconds: 600)
         #expect(flight.recordings.isEmpty && !flight.recorder.isRecording)
-        #expect(flight.recorder.history.standing.shards.map(\.writes) == [.accepted, .accepted, .accepted])
-        #expect(flight.recorder.history.standing.shards.map(\.replicasInSync) == [1, 1, 1])
+        #expect(flight.recorder.history.liveState.shards.map(\.writes) == [.accepted, .accepted, .accepted])
+        #expect(flight.recorder.history.liveState.shards.map(\.replicasInSync) == [1, 1, 1])
     }
 
     @Test("A killed master gives one recording, from 30 s before to 2 min after")
     func incident() throws {
-        var flight = Flight()
+        var flight = RecorderHarness()
         flight.pass(seconds: 100)
         let killed = flight.cluster.now
         for batch in flight.cluster.killFirst() { flight.take(batch) }
@@ -85,7 +85,7 @@ struct FlightRecorderTests {
 
     @Test("A server that returns later and catches up is not a separate incident")
     func belated() {
-        var flight = Flight()
+        var flight = RecorderHarness()
         flight.pass(seconds: 60)
         var batches = flight.cluster.killFirst()
         // The last six batches are the server's return.
@@ -107,7 +107,7 @@ struct FlightRecorderTests {
 
     @Test("A connection that is lost and restored is neither an incident nor downtime")
     func lostConnection() {
-        var flight = Flight()
+        var flight = RecorderHarness()
         flight.pass(seconds: 60)
         flight.take([flight.cluster.silence(1, .refused)])
         flight.cluster.now += 100_000
@@ -123,39 +123,39 @@ struct FlightRecorderTests {
 
     @Test("A master that rejects the recorder, as after a password change, counts as unknown and not as down")
     func barred() {
-        var flight = Flight()
+        var flight = RecorderHarness()
         flight.pass(seconds: 60)
         flight.take([flight.cluster.silence(1, .refused)])
         flight.cluster.now += 100_000
         flight.take([flight.cluster.silence(1, .timeout, isRefusal: true)])
         flight.pass(seconds: 60)
         #expect(flight.recordings.isEmpty)
-        #expect(flight.recorder.history.standing.shards.map(\.writes) == [.unknown, .accepted, .accepted])
+        #expect(flight.recorder.history.liveState.shards.map(\.writes) == [.unknown, .accepted, .accepted])
         #expect(flight.recorder.history.timeWithoutWrites(at: flight.cluster.now).allSatisfy { $0.microseconds == 0 })
     }
 
     @Test("Downtime is counted by shard, and promotions as elected or manual")
     func history() {
-        var flight = Flight()
+        var flight = RecorderHarness()
         flight.pass(seconds: 60)
         for batch in flight.cluster.killFirst() { flight.take(batch) }
         let history = flight.recorder.history
         // The others refuse writes while slots have no master. Outages begin in the middle of a polling interval.
         #expect(
             history.timeWithoutWrites(at: flight.cluster.now).map(\.microseconds) == [8_025_000, 2_025_000, 2_025_000])
-        #expect(history.elections == 1 && history.orders == 0)
+        #expect(history.elections == 1 && history.manualFailovers == 0)
         flight.pass(seconds: 300)
         for batch in flight.cluster.failBack() { flight.take(batch) }
-        #expect(flight.recorder.history.elections == 1 && flight.recorder.history.orders == 1)
+        #expect(flight.recorder.history.elections == 1 && flight.recorder.history.manualFailovers == 1)
         #expect(flight.recordings.count == 2)
     }
 
     @Test("A recorder that reaches no server assumes its own fault and counts no downtime")
     func blind() {
-        var flight = Flight()
+        var flight = RecorderHarness()
         flight.pass(seconds: 60)
         for node in SmallCluster.nodes { flight.take([flight.cluster.silence(node, .timeout)]) }
-        #expect(flight.recorder.history.standing.isBlind)
+        #expect(flight.recorder.history.liveState.isBlind)
         flight.cluster.now += 20_000_000
         for node in SmallCluster.nodes {
             flight.take([flight.cluster.silence(node, .answers), flight.cluster.view(node)])
@@ -165,7 +165,7 @@ struct FlightRecorderTests {
 
     @Test("Memory does not grow over a simulated week with an incident every hour")
     func week() {
-        var flight = Flight()
+        var flight = RecorderHarness()
         var first = 0
         for hour in 1...7 * 24 {
             // Only a quarter of each hour is simulated; in the rest only the clock advances.
@@ -177,13 +177,13 @@ struct FlightRecorderTests {
         }
         #expect(flight.recordings.count == 168 && !flight.isOpen)
         #expect(flight.largestMemory < first + first / 10)
-        #expect(flight.recorder.history.elections == 84 && flight.recorder.history.orders == 84)
+        #expect(flight.recorder.history.elections == 84 && flight.recorder.history.manualFailovers == 84)
         #expect(flight.recorder.history.outages.isEmpty)
     }
 
     @Test("The history also has a limit in bytes, and keeps the newest entries")
     func memory() throws {
-        var memory = FlightMemory(longest: 600_000_000, heaviest: 50_000)
+        var memory = FlightBuffer(longest: 600_000_000, maxBytes: 50_000)
         var cluster = SmallCluster()
         for minute in 1...60 {
             cluster.now = Int64(minute) * 30_000_000
@@ -196,7 +196,7 @@ struct FlightRecorderTests {
     @Test("The oldest incidents are removed by age and by size, but never the one being written")
     func retention() {
         let rule = Retention(longest: 100, largest: 50)
-        let kept = (0..<6).map { Retention.Kept(name: "\($0)", bytes: 20, time: Int64($0) * 30) }
+        let kept = (0..<6).map { Retention.StoredIncident(name: "\($0)", bytes: 20, time: Int64($0) * 30) }
         // Only 50 of 120 bytes may stay. The first incident is still growing, and the second is also too old.
         #expect(rule.outdated(kept, now: 150, growing: "0").map(\.name) == ["1", "2", "3", "4"])
         #expect(rule.outdated(Array(kept.prefix(2)), now: 130, growing: nil).map(\.name) == ["0"])

@@ -6,9 +6,9 @@ import Testing
 
 @Suite("The recorder reports only the health that it has seen")
 struct HealthTests {
-    private typealias Flight = FlightRecorderTests.Flight
+    private typealias RecorderHarness = FlightRecorderTests.RecorderHarness
 
-    private func metrics(_ history: ClusterHistory, _ facts: RecorderFacts = RecorderFacts()) -> [String] {
+    private func metrics(_ history: ClusterHistory, _ facts: RecorderStatus = RecorderStatus()) -> [String] {
         MetricText.plain.text(of: ClusterMetrics.all(history, at: history.now, facts)).split(separator: "\n")
             .map(String.init)
     }
@@ -23,7 +23,7 @@ struct HealthTests {
         "A master that refuses writes counts as downtime and as an incident",
         arguments: ["NOREPLICAS", "OOM", "MISCONF"])
     func refusal(error: String) throws {
-        var flight = Flight()
+        var flight = RecorderHarness()
         flight.pass(seconds: 60)
         flight.take([flight.cluster.status(2, ["write_error": error])])
         flight.pass(seconds: 200)
@@ -34,15 +34,15 @@ struct HealthTests {
         flight.take([flight.cluster.status(2, ["write_error": "none"])])
         let recording = Recording(
             header: .init(startedAt: 1, interval: 50_000), entries: try #require(flight.recordings.first))
-        #expect(IncidentAccount(recording).sentence(forecast: nil) == "shard 2: 200.0 s without writes (\(error))")
+        #expect(IncidentSummary(recording).sentence(forecast: nil) == "shard 2: 200.0 s without writes (\(error))")
     }
 
     @Test("A replica that is out of memory stops no writes")
     func fullReplica() {
-        var flight = Flight()
+        var flight = RecorderHarness()
         flight.pass(seconds: 60)
         flight.take([flight.cluster.status(5, ["write_error": "OOM"])])
-        #expect(flight.recordings.isEmpty && flight.recorder.history.standing.shards.allSatisfy { !$0.isDown })
+        #expect(flight.recordings.isEmpty && flight.recorder.history.liveState.shards.allSatisfy { !$0.isDown })
     }
 
     @Test("A master that was never reached, or that does not answer INFO, has no writable series")
@@ -82,8 +82,8 @@ struct HealthTests {
     @Test("A recorder that has fallen behind claims nothing")
     func behind() {
         let history = history(SmallCluster().whole())
-        var facts = RecorderFacts()
-        (facts.survival, facts.isBehind) = (LiveSurvival(history.standing, .addresses), true)
+        var facts = RecorderStatus()
+        (facts.survival, facts.isBehind) = (LiveSurvival(history.liveState, .addresses), true)
         let lines = metrics(history, facts)
         #expect(lines.contains("rehearse_recorder_ready 0") && lines.contains("rehearse_survival_known 0"))
         for prefix in ["rehearse_shard_writable", "rehearse_server", "rehearse_node_loss"] {
@@ -93,21 +93,22 @@ struct HealthTests {
 
     @Test("Readiness names each reason")
     func readiness() {
-        let standing = history(SmallCluster().whole()).standing
-        var facts = RecorderFacts()
-        #expect(facts.reasonNotReady(standing) == nil)
+        let liveState = history(SmallCluster().whole()).liveState
+        var facts = RecorderStatus()
+        #expect(facts.reasonNotReady(liveState) == nil)
         facts.contactProblem = "10.0.0.1:6379: refused"
-        #expect(facts.reasonNotReady(ClusterStanding()) == "no server answers: 10.0.0.1:6379: refused")
+        #expect(facts.reasonNotReady(LiveClusterState()) == "no server answers: 10.0.0.1:6379: refused")
         (facts.podProblem, facts.importProblem) = ("forbidden", "exit 1")
-        #expect(facts.reasonNotReady(standing) == "the pods can't be listed: forbidden; the last import failed: exit 1")
+        #expect(
+            facts.reasonNotReady(liveState) == "the pods can't be listed: forbidden; the last import failed: exit 1")
     }
 
     @Test("A replica that must not fail over, or is loading, could not take over")
     func replicas() {
         var cluster = SmallCluster()
         cluster.noFailover = [4]
-        let standing = history(cluster.whole() + [cluster.status(5, ["loading": "1"])]).standing
-        #expect(standing.shards.map(\.replicasInSync) == [0, 0, 1])
+        let liveState = history(cluster.whole() + [cluster.status(5, ["loading": "1"])]).liveState
+        #expect(liveState.shards.map(\.replicasInSync) == [0, 0, 1])
     }
 
     @Test("A server that is reached through a Service is labelled with its own address")
@@ -126,13 +127,13 @@ struct HealthTests {
         entries.append(.silence(ObservedSilence(interval: interval, observer: SmallCluster.id(1), kind: .timeout)))
         (cluster.now, cluster.masters[0]) = (16_100_000, 4)
         entries += (2...6).map { cluster.change($0, [1, 4]) }
-        let account = IncidentAccount(Recording(header: .init(startedAt: 1, interval: 50_000), entries: entries))
+        let account = IncidentSummary(Recording(header: .init(startedAt: 1, interval: 50_000), entries: entries))
         #expect(account.sentence(forecast: nil) == "shard 1: 6.1 to 7.1 s without writes")
     }
 
     @Test("Twenty minutes of faults a minute apart are split between two faults")
     func splitAtPause() {
-        var flight = Flight()
+        var flight = RecorderHarness()
         flight.pass(seconds: 60)
         for _ in 0..<10 {
             for batch in flight.cluster.killFirst() { flight.take(batch) }
@@ -143,13 +144,13 @@ struct HealthTests {
         let recordings = flight.recordings.map { Recording(header: .init(startedAt: 1, interval: 1), entries: $0) }
         #expect(recordings.count == 4 && recordings.allSatisfy { $0.end < 400_000_000 })
         // No failover is lost, and none is recorded twice.
-        #expect(recordings.map { IncidentAccount($0).failovers }.reduce(0, +) == 20)
+        #expect(recordings.map { IncidentSummary($0).failovers }.reduce(0, +) == 20)
     }
 
     @Test("An incident that never pauses is split too, but downtime without changes is not")
     func splitWithoutPause() {
         for (isBusy, count) in [(true, 3), (false, 1)] {
-            var flight = Flight()
+            var flight = RecorderHarness()
             flight.pass(seconds: 60)
             flight.take([flight.cluster.status(2, ["write_error": "OOM"])])
             for turn in 0..<150 {

@@ -16,9 +16,9 @@ struct LiveSurvivalTests {
     }
 
     private func survival(_ entries: [Recording.Entry], _ placement: LiveSurvival.Placement = listed) -> LiveSurvival {
-        var standing = ClusterStanding()
-        for entry in entries { standing.add(entry) }
-        return LiveSurvival(standing, placement)
+        var liveState = LiveClusterState()
+        for entry in entries { liveState.add(entry) }
+        return LiveSurvival(liveState, placement)
     }
 
     private func ratios(_ losses: [LossSurvival]) -> [String: Double] {
@@ -32,7 +32,7 @@ struct LiveSurvivalTests {
         #expect(ratios(survival(entries).workers) == ["a": 1, "b": 1, "c": 1])
         entries += cluster.killFirst().flatMap(\.self)
         #expect(ratios(survival(entries).workers) == ["a": 1, "b": 0, "c": 1])
-        #expect(survival(entries).doubt == nil)
+        #expect(survival(entries).unknownReason == nil)
     }
 
     @Test("The worker of a master whose replica can't replace it is fatal")
@@ -80,7 +80,7 @@ struct LiveSurvivalTests {
             (survival(whole + SmallCluster.nodes.map { cluster.silence($0, .timeout) }), "no server answers"),
         ]
         for (found, words) in cases {
-            #expect(found.workers.isEmpty && found.doubt?.contains(words) == true, "\(words): \(found)")
+            #expect(found.workers.isEmpty && found.unknownReason?.contains(words) == true, "\(words): \(found)")
         }
     }
 
@@ -95,15 +95,15 @@ struct LiveSurvivalTests {
     @Test("A zone is survived only if the zone of every worker is known")
     func zones() {
         let known = survival(cluster.whole(), .pods(listedAt: 0, zones: ["a": "east", "b": "east", "c": "west"]))
-        #expect(ratios(known.zones) == ["east": 0, "west": 1] && known.doubt == nil)
+        #expect(ratios(known.zones) == ["east": 0, "west": 1] && known.unknownReason == nil)
         let partly = survival(cluster.whole(), .pods(listedAt: 0, zones: ["a": "east", "c": "west"]))
         #expect(partly.zones.isEmpty && partly.workers.count == 3)
-        #expect(partly.doubt == "the zone of a worker is unknown")
+        #expect(partly.unknownReason == "the zone of a worker is unknown")
     }
 
     @Test("A forecast lowers a ratio only while it is current, and never raises one")
     func forecast() {
-        var facts = RecorderFacts()
+        var facts = RecorderStatus()
         facts.survival = survival(cluster.whole() + [cluster.silence(4, .timeout)])
         var forecast = SimulatedForecast(madeAt: 0, cluster: "then")
         forecast.workers = [LossSurvival(name: "a", survival: 0.9), LossSurvival(name: "b", survival: 0.25)]

@@ -28,7 +28,7 @@ struct IncidentTests {
         "freeze-15s": 400, "lab-nt-15s": 400,
     ]
 
-    static func table(_ incident: Incidents.Incident) throws -> (table: OutcomeTable, observed: ObservedCase?) {
+    static func table(_ incident: Incidents.Incident) throws -> (table: OutcomeTable, observed: IncidentObservation?) {
         let (model, scenario) = try incident.load()
         let table = Runner(model: model, scenario: scenario, seed: 1)
             .run(replications: replications[incident.scenario] ?? 40, workers: 2)
@@ -91,7 +91,7 @@ struct IncidentTests {
         // A single trial may well take 7.9 s, but the median of 100 trials can't.
         #expect(try check(.measured(.milestone(.failed), seen: 7.9e9, low: 7.9e9, high: 7.9e9, trials: 1)))
         #expect(try !check(.measured(.milestone(.failed), seen: 7.9e9, low: 7.9e9, high: 7.9e9, trials: 100)))
-        let promoted = ReplicationEvent(.promoted, .holds(true))
+        let promoted = RunEvent(.promoted, .holds(true))
         #expect(try check(.counted(promoted, times: 5, trials: 5)))
         #expect(try !check(.counted(promoted, times: 0, trials: 5)))
         // A milestone that never occurs in the forecast has an infinite time there.

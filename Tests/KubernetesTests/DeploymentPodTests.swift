@@ -27,7 +27,7 @@ struct CurrentEvictionTests {
 
     private func verdict(_ pod: Pod, healthy: Int, alwaysAllow: Bool = false) -> EvictionVerdict {
         var budget = PodDisruptionBudget(name: "b", selector: selector, rule: .maxUnavailable(.count(1)))
-        budget.letsUnhealthyGo = alwaysAllow
+        budget.alwaysAllowsUnhealthyEviction = alwaysAllow
         return EvictionVerdict(evicting: pod, budgets: [budget], version: .current) { _ in (healthy, 6) }
     }
 

@@ -20,12 +20,12 @@ struct KubeletTests {
 
     /// The values that kubelets write to cpu.shares, and to cpu.weight under cgroup v2.
     @Test("a pod's cgroup weight follows its request, and is the minimum without one")
-    func processorWeight() {
+    func cpuShares() {
         let requests = [0, 1, 100, 500, 1000, 4000, 256_000, .max]
         #expect(
-            requests.map(KubernetesVersion.v117.processorWeight)
+            requests.map(KubernetesVersion.v117.cpuShares)
                 == [2, 2, 102, 512, 1024, 4096, 262_144, 262_144])
-        #expect(requests.map(KubernetesVersion.current.processorWeight) == [1, 1, 4, 20, 39, 157, 10_000, 10_000])
+        #expect(requests.map(KubernetesVersion.current.cpuShares) == [1, 1, 4, 20, 39, 157, 10_000, 10_000])
     }
 
     @Test("a pod's QoS class follows from all its containers, or from its pod-level resources")
@@ -42,7 +42,7 @@ struct KubeletTests {
         let nothing = Container(requests: ContainerResources(cpuMilli: 0), limits: some)
         #expect(PodSpec(containers: [nothing]).qualityOfService == .burstable)
         #expect(PodSpec(containers: [limited], podLevel: PodLevelResources()).qualityOfService == .guaranteed)
-        #expect(KubernetesVersion.current.processorWeight(ofRequest: .min) == 1)
+        #expect(KubernetesVersion.current.cpuShares(ofRequest: .min) == 1)
         let whole = PodLevelResources(limits: some)
         #expect(PodSpec(containers: [free], podLevel: whole).qualityOfService == .guaranteed)
     }
@@ -50,11 +50,11 @@ struct KubeletTests {
     @Test("the first probe runs in the first period after the initial delay")
     func firstProbe() {
         let probe = ReadinessProbe(initialDelaySeconds: 15, periodSeconds: 10)
-        #expect(probe.firstTry(.v117, phase: 0.25) == 22_500_000_000)
-        #expect(probe.firstTry(.v117, phase: 0.5) == 15 * second)
-        #expect(probe.firstTry(.current, phase: 0.25) == 20_250_000_000)
-        #expect(ReadinessProbe().firstTry(.v117, phase: 0.5) == 5 * second)
-        #expect(ReadinessProbe().firstTry(.current, phase: 0.5) == second / 2)
+        #expect(probe.firstProbeDelay(.v117, phase: 0.25) == 22_500_000_000)
+        #expect(probe.firstProbeDelay(.v117, phase: 0.5) == 15 * second)
+        #expect(probe.firstProbeDelay(.current, phase: 0.25) == 20_250_000_000)
+        #expect(ReadinessProbe().firstProbeDelay(.v117, phase: 0.5) == 5 * second)
+        #expect(ReadinessProbe().firstProbeDelay(.current, phase: 0.5) == second / 2)
     }
 
     /// The sync that stops a container knows only when the previous container ended.
@@ -77,7 +77,7 @@ struct KubeletTests {
         #expect(probe.tick(from: 0, phase: 3 * second) == 3 * second)
         #expect(probe.tick(from: 3 * second, phase: 3 * second) == 3 * second)
         #expect(probe.tick(from: 3 * second + 1, phase: 3 * second) == 13 * second)
-        #expect(probe.patience == 21 && probe.patienceAtStart == 20)
+        #expect(probe.failureWindow == 21 && probe.startupWindow == 20)
     }
 
     @Test("ten minutes without a restart reset the back-off")

@@ -7,9 +7,9 @@ struct SchedulerPropertyTests {
     @Test("never crashes, and chooses a feasible node with the top score", arguments: KubernetesVersion.allCases)
     func properties(version: KubernetesVersion) {
         for key in UInt64(0)..<400 {
-            var dice = ObjectDice(random: RandomStream(key: key))
-            let objects = dice.objects()
-            let pod = dice.pod(name: "incoming", bound: false)
+            var rng = ObjectGenerator(random: RandomStream(key: key))
+            let objects = rng.objects()
+            let pod = rng.pod(name: "incoming", bound: false)
             let decision = Scheduler(version: version).evaluate(pod: pod, in: objects, explainingAll: true)
             let feasible = decision.nodes.filter(\.feasible)
             #expect(decision.nodes.map(\.node) == objects.nodes.map(\.name), "key \(key)")
@@ -33,11 +33,11 @@ struct SchedulerPropertyTests {
     @Test("a study of random clusters is complete", arguments: KubernetesVersion.allCases)
     func studies(version: KubernetesVersion) {
         for key in UInt64(0)..<40 {
-            var dice = ObjectDice(random: RandomStream(key: key))
-            let objects = dice.objects()
+            var rng = ObjectGenerator(random: RandomStream(key: key))
+            let objects = rng.objects()
             var set = ReferenceCluster.statefulSet(policy: key % 2 == 0 ? .orderedReady : .parallel)
-            set.replicas = dice.random.below(4)
-            set.template.spec = dice.pod(name: "", bound: false).spec
+            set.replicas = rng.random.below(4)
+            set.template.spec = rng.pod(name: "", bound: false).spec
             let study = PlacementStudy(objects: objects, roster: PodRoster(set), version: version)
             let distribution = study.distribution(trials: 20, seed: key, limit: 500)
             #expect(abs(distribution.probability { _ in true } - 1) < 1e-12, "key \(key)")
@@ -79,7 +79,7 @@ struct SchedulerPropertyTests {
 }
 
 /// Generates objects from small vocabularies, so that names, labels and selectors often match.
-struct ObjectDice {
+struct ObjectGenerator {
     var random: RandomStream
 
     private let keys = ["app", "zone", "kubernetes.io/hostname", "topology.kubernetes.io/zone"]
@@ -87,7 +87,7 @@ struct ObjectDice {
 
     private mutating func pick<T>(_ items: [T]) -> T { items[random.below(items.count)] }
 
-    private mutating func some<T>(_ most: Int, _ make: (inout ObjectDice) -> T) -> [T] {
+    private mutating func some<T>(_ most: Int, _ make: (inout ObjectGenerator) -> T) -> [T] {
         var made: [T] = []
         for _ in 0..<random.below(most + 1) { made.append(make(&self)) }
         return made
@@ -118,23 +118,23 @@ struct ObjectDice {
 
     mutating func pod(name: String, bound: Bool) -> Pod {
         var spec = PodSpec(
-            containers: some(2) { dice in
+            containers: some(2) { rng in
                 Container(
-                    image: dice.pick(["redis", "redis:7", "host:5000/x"]),
-                    requests: ContainerResources(cpuMilli: dice.random.below(800), memoryBytes: dice.random.below(900)))
+                    image: rng.pick(["redis", "redis:7", "host:5000/x"]),
+                    requests: ContainerResources(cpuMilli: rng.random.below(800), memoryBytes: rng.random.below(900)))
             })
         spec.affinity.pod = affinity()
         spec.affinity.podAnti = affinity()
-        spec.affinity.node.preferred = some(2) { dice in
+        spec.affinity.node.preferred = some(2) { rng in
             PreferredNodeTerm(
-                weight: 1 + dice.random.below(100),
-                term: NodeSelectorTerm(matchExpressions: dice.some(2) { $0.requirement() }))
+                weight: 1 + rng.random.below(100),
+                term: NodeSelectorTerm(matchExpressions: rng.some(2) { $0.requirement() }))
         }
         spec.tolerations = some(2) { Toleration(key: $0.pick($0.keys), operator: .exists) }
-        spec.topologySpreadConstraints = some(2) { dice in
+        spec.topologySpreadConstraints = some(2) { rng in
             TopologySpreadConstraint(
-                maxSkew: 1 + dice.random.below(2), topologyKey: dice.pick(dice.keys),
-                whenUnsatisfiable: dice.pick([.doNotSchedule, .scheduleAnyway]), labelSelector: dice.selector())
+                maxSkew: 1 + rng.random.below(2), topologyKey: rng.pick(rng.keys),
+                whenUnsatisfiable: rng.pick([.doNotSchedule, .scheduleAnyway]), labelSelector: rng.selector())
         }
         let node = bound ? pick(["n0", "n1", "n2", "n3", "gone"]) : nil
         return Pod(

@@ -42,14 +42,14 @@ struct LabTests {
             try #require(Servers.binary), loaded.model, try loaded.scenario(named: "x", overrides: []), options)
     }
 
-    private final class Told: @unchecked Sendable {
+    private final class Collector: @unchecked Sendable {
         var lines: [TrialLine] = []
         var failures: [String] = []
     }
 
     /// Runs the lab's trial, and returns its outcome and its recording.
     private func hold(_ lab: Lab, in scratch: Scratch) async throws -> (outcome: TrialOutcome, recording: Recording) {
-        let told = Told()
+        let told = Collector()
         let held = try await lab.run { progress in
             switch progress {
             case .finished(let line): told.lines.append(line)

@@ -49,9 +49,9 @@ struct LeftoverTests {
         // The keeper's arguments name it.
         let binary = ServerBinary(path: scratch.path + "/redis-server", product: "redis", version: "7.0.15")
         let model = try ModelReader.read(directory: LabTests.package.path + "/models/six-processes").model
-        var dice = RandomStream(key: 1)
+        var rng = RandomStream(key: 1)
         // It has one host.
-        await #expect(throws: LabError.self) { try await LabCluster(binary, model, hosts: 2, nil, dice: &dice) }
+        await #expect(throws: LabError.self) { try await LabCluster(binary, model, hosts: 2, nil, rng: &rng) }
         let entries = try FileManager.default.contentsOfDirectory(atPath: "/proc").filter { Int32($0) != nil }
         let keepers = entries.filter { pid in
             let arguments = try? String(contentsOfFile: "/proc/\(pid)/cmdline", encoding: .utf8)

@@ -27,7 +27,7 @@ struct LogEventTests {
     static let lines: [Line] = [
         line("redis 6.2.5", ". *** NODE <A> possibly failing", .suspected(a)),
         line("redis 6.2.5", "* Marking node <A> as failing (quorum reached).", .failed(a)),
-        line("redis 6.2.5", "* FAIL message received from <B> about <A>", .toldFailed(a)),
+        line("redis 6.2.5", "* FAIL message received from <B> about <A>", .failReceived(a)),
         line("redis 6.2.5", "* Clear FAIL state for node <A>: master without slots is reachable again.", .cleared(a)),
         line("redis 6.2.5", "# Cluster state changed: ok", .stateOk),
         line(
@@ -42,11 +42,11 @@ struct LogEventTests {
         line("redis 7.0.15", "# Taking over the master (user request).", .takenOver),
         line("redis 7.0.15", "* Successful partial resynchronization with master.", .synchronised),
         line("redis 7.4", "* Marking node <A> (redis-2) as failing (quorum reached).", .failed(a)),
-        line("redis 7.4", "* FAIL message received from <B> (x) about <A> ()", .toldFailed(a)),
+        line("redis 7.4", "* FAIL message received from <B> (x) about <A> ()", .failReceived(a)),
         line("redis 7.4", "* Clear FAIL state for node <A> ():replica is reachable again.", .cleared(a)),
         line("valkey 9.1.2", "* NODE <A> (127.224.125.3:16204) possibly failing.", .suspected(a)),
         line("valkey 9.1.2", "* Marking node <A> (127.224.125.3:16204) as failing (quorum reached).", .failed(a)),
-        line("valkey 9.1.2", "* FAIL message received from <B> (127.224.125.6:16204) about <A> (n)", .toldFailed(a)),
+        line("valkey 9.1.2", "* FAIL message received from <B> (127.224.125.6:16204) about <A> (n)", .failReceived(a)),
         line(
             "valkey 9.1.2", "* Clear FAIL state for node <A> (127.224.125.7:16204): replica is reachable again.",
             .cleared(a)),

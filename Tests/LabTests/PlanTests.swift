@@ -17,8 +17,9 @@ struct PlanTests {
                 isMaster: owns, ownsSlots: owns, master: owns ? nil : process % 3,
                 slots: owns ? [process % 3 * 100...process % 3 * 100 + 99] : [])
         },
-        isRunning: [true, false, true, true, true, true], hosts: [("a", [0, 1, 5]), ("b", [2, 3, 4])], struck: [[1]],
-        struckSlots: [[100...199]])
+        isRunning: [true, false, true, true, true, true], hosts: [("a", [0, 1, 5]), ("b", [2, 3, 4])],
+        pastTargets: [[1]],
+        pastTargetSlots: [[100...199]])
 
     @Test(
         "Targets are resolved by the current roles",
@@ -29,16 +30,16 @@ struct PlanTests {
             (.all, [0, 1, 2, 3, 4, 5]), (.replicasOf(.process(2)), [5]), (.union([.process(3), .process(0)]), [3, 0]),
         ])
     func resolution(target: Target, expected: [Int]) {
-        var dice = RandomStream(key: 1)
-        #expect(Self.targets.resolve(target, &dice) == expected)
+        var rng = RandomStream(key: 1)
+        #expect(Self.targets.resolve(target, &rng) == expected)
     }
 
     @Test("Each master is drawn about as often as the others")
     func fairness() {
         var counts = [Int](repeating: 0, count: 6)
         for trial in 0..<3000 {
-            var dice = RandomStream(seed: 1, replication: UInt64(trial), purpose: .fault, entity: 0)
-            let drawn = Self.targets.resolve(.masters(count: 1), &dice)
+            var rng = RandomStream(seed: 1, replication: UInt64(trial), purpose: .fault, entity: 0)
+            let drawn = Self.targets.resolve(.masters(count: 1), &rng)
             #expect(drawn.count == 1)
             for process in drawn { counts[process] += 1 }
         }
@@ -49,26 +50,26 @@ struct PlanTests {
     @Test("A shard is a master and its replicas")
     func shard() {
         for key in 0..<20 {
-            var dice = RandomStream(key: UInt64(key))
-            let drawn = Self.targets.resolve(.shard, &dice)
+            var rng = RandomStream(key: UInt64(key))
+            let drawn = Self.targets.resolve(.shard, &rng)
             #expect([[0, 3], [2, 5], [4]].contains(drawn))
         }
     }
 
     @Test("The agenda returns due actions by time, and then in their original order")
-    func agenda() {
+    func schedule() {
         let kill = Action.kill(.masters(count: 1), restartAfter: nil, newAddress: false)
         let scenario = Scenario(
             name: "x", question: "", parameters: [],
             timeline: [Scenario.Step(at: 5, action: kill), Scenario.Step(at: 0, action: kill)], horizon: 10)
-        var agenda = Agenda(scenario)
-        agenda.add(.thaw([1]), at: 5)
-        #expect(agenda.take(dueAt: 0)?.entry == .step(1))
-        #expect(agenda.take(dueAt: 4) == nil)
-        #expect(agenda.next == 5)
-        #expect(agenda.take(dueAt: 9)?.entry == .step(0))
-        #expect(agenda.take(dueAt: 9)?.entry == .thaw([1]))
-        #expect(agenda.isEmpty)
+        var schedule = StepSchedule(scenario)
+        schedule.add(.thaw([1]), at: 5)
+        #expect(schedule.take(dueAt: 0)?.entry == .step(1))
+        #expect(schedule.take(dueAt: 4) == nil)
+        #expect(schedule.next == 5)
+        #expect(schedule.take(dueAt: 9)?.entry == .step(0))
+        #expect(schedule.take(dueAt: 9)?.entry == .thaw([1]))
+        #expect(schedule.isEmpty)
     }
 
     static let impossible: [Action] = [
@@ -111,13 +112,13 @@ struct PlanTests {
         ])
     func suspicions(product: String, version: String, level: String, isComplete: Bool) {
         let binary = ServerBinary(path: "/x", product: product, version: version)
-        #expect(binary.logLevel == level && binary.logsEverySuspicion == isComplete)
+        #expect(binary.logLevel == level && binary.logsEveryPFail == isComplete)
     }
 
     @Test("A wait times out only after 20 checks, even if its deadline has passed")
-    func patience() {
-        var patience = Patience(.zero)
-        #expect((1...20).map { _ in patience.isOver() } == Array(repeating: false, count: 19) + [true])
+    func retries() {
+        var retries = RetryLimit(.zero)
+        #expect((1...20).map { _ in retries.isOver() } == Array(repeating: false, count: 19) + [true])
     }
 
     @Test("A server's configuration has only directives that it supports, and not the model's port")

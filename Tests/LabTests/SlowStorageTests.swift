@@ -14,8 +14,8 @@ struct SlowStorageTests {
             directory: LabTests.package.path + "/models/six-on-nfs", overrides: ["appendonly=no"] + settings
         ).model
         let storage = isSlow ? try SlowStorageSettings(model.environment, model.deployment) : nil
-        var dice = RandomStream(key: Moment.now.monotonic)
-        let cluster = try await LabCluster(try #require(Servers.binary), model, hosts: 1, storage, dice: &dice)
+        var rng = RandomStream(key: Moment.now.monotonic)
+        let cluster = try await LabCluster(try #require(Servers.binary), model, hosts: 1, storage, rng: &rng)
         do {
             try await cluster.start()
             let ping = try await time { _ = try await cluster.text(0, "PING") }

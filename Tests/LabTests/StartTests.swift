@@ -13,8 +13,8 @@ struct StartTests {
     @Test("Servers do not start in step")
     func phases() async throws {
         let model = try ModelReader.read(directory: LabTests.package.path + "/models/six-processes").model
-        var dice = RandomStream(key: Moment.now.monotonic)
-        let cluster = try await LabCluster(try #require(Servers.binary), model, hosts: 1, nil, dice: &dice)
+        var rng = RandomStream(key: Moment.now.monotonic)
+        let cluster = try await LabCluster(try #require(Servers.binary), model, hosts: 1, nil, rng: &rng)
         do {
             try await cluster.start()
             var starts: [Double] = []
@@ -39,7 +39,7 @@ struct StartTests {
             defer { setpriority(which, 0, usual) }
             let child = try ChildProcess("/bin/sleep", ["10"])
             defer { kill(child.pid, SIGKILL) }
-            child.takeOnPriority()
+            child.inheritPriority()
             return (getpriority(which, id_t(child.pid)), getpriority(which, id_t(getpid())))
         }.value
         #expect(values.0 == values.1)

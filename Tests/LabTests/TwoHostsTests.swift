@@ -57,7 +57,7 @@ enum NetworkNamespaces {
     /// Network namespaces and bridges need root, and a kernel that allows creating them.
     static let areAllowed: Bool = {
         let name = "rlabtest\(getpid())"
-        guard geteuid() == 0, let ip = ServerBinary.alongPath("ip"),
+        guard geteuid() == 0, let ip = ServerBinary.findInPath("ip"),
             let bridge = try? ChildProcess(ip, ["link", "add", name, "type", "bridge"]), bridge.succeeds(within: 5000)
         else {
             FileHandle.standardError.write(Data("NO NETWORK NAMESPACES HERE: tests of --hosts 2 are skipped\n".utf8))

@@ -28,7 +28,7 @@ struct PodTests {
     }
 
     /// Collects the output of a pod watch as it arrives.
-    private final class Told: Sendable {
+    private final class Collector: Sendable {
         let pods: AsyncStream<[PodObservation]>
         let problems: AsyncStream<String>
         private let continuations: (AsyncStream<[PodObservation]>.Continuation, AsyncStream<String>.Continuation)
@@ -63,7 +63,7 @@ struct PodTests {
         try PodTests.list.write(toFile: directory.path(of: "list"), atomically: true, encoding: .utf8)
         let watch = KubernetesPods(
             selector: "app=redis,tier in (cache)", namespace: "prod", kubectl: try kubectl(script, in: directory))
-        let told = Told()
+        let told = Collector()
         told.begin(watch)
         var answers = told.pods.makeAsyncIterator()
         #expect(await answers.next()?.count == 3)
@@ -106,7 +106,7 @@ struct PodTests {
             (directory.path(of: "none"), "none"),
         ] {
             let watch = KubernetesPods(selector: "app=redis", namespace: nil, kubectl: program)
-            let told = Told()
+            let told = Collector()
             told.begin(watch)
             var problems = told.problems.makeAsyncIterator()
             #expect(await problems.next()?.contains(words) == true)

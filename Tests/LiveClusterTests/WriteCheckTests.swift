@@ -9,7 +9,7 @@ struct WriteCheckTests {
     private static func info(_ fields: String) -> InfoReply {
         let healthy = "role:master used_memory:1000 maxmemory:0 rdb_last_bgsave_status:ok aof_enabled:0 "
         return InfoReply(
-            bytes: Array((healthy + fields).replacing(" ", with: "\r\n").utf8), keeping: StatusFields.readOfInfo)
+            bytes: Array((healthy + fields).replacing(" ", with: "\r\n").utf8), keeping: StatusFields.usedInfoFields)
     }
 
     @Test(
@@ -64,10 +64,10 @@ struct RecorderTimeTests {
     @Test("Polling is fast for seconds after the start or a late answer, and for minutes after a change")
     func pace() {
         var options = RecordingOptions()
-        options.restInterval = .seconds(1)
-        var pace = Pace(options, at: start)
+        options.idleInterval = .seconds(1)
+        var pace = PollingRate(options, at: start)
         func isAtRest(stirredAt second: Int, isCertain: Bool, after pause: Int) -> Bool {
-            _ = pace.stir(at: start + .seconds(second), isCertain: isCertain)
+            _ = pace.noteActivity(at: start + .seconds(second), isCertain: isCertain)
             _ = pace.look(at: start + .seconds(second + pause))
             return pace.isAtRest
         }

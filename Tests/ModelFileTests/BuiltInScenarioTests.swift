@@ -43,7 +43,7 @@ struct BuiltInScenarioTests {
     }
 
     /// Faults that hit all servers, or one server permanently.
-    @Test func ofTheWhole() throws {
+    @Test func clusterWideScenarios() throws {
         let pods = try SmallManifests.model(container: "args: [--cluster-enabled, \"yes\"]").read()
         func first(_ name: String, _ overrides: [String] = []) throws -> Action? {
             try pods.scenario(named: name, overrides: overrides).timeline.first?.action

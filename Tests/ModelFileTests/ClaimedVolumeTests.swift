@@ -24,7 +24,7 @@ struct ClaimedVolumeTests {
         #expect(
             said(loaded)
                 == "the default StorageClass is not among the manifests: every node is assumed to reach its volumes")
-        #expect(PodsThatWait.warnings(of: loaded.model, path: "").isEmpty)
+        #expect(UnschedulablePods.warnings(of: loaded.model, path: "").isEmpty)
         #expect(!loaded.findings.contains { $0.sentence.contains("Pending") })
     }
 

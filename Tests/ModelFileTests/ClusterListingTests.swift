@@ -47,8 +47,8 @@ struct ClusterListingTests {
         #expect(deployment.hosts == ["10.0.0.1", "10.0.0.2", "10.0.0.3"])
         #expect(deployment.placement == [0, 1, 2, 1, 2, 0])
         #expect(deployment.name(of: 3) == "10.0.0.2:6379")
-        #expect(model.standing.slots == [0...5460, 5461...10922, 10923...16383])
-        #expect(model.standing.configEpochs == [1, 2, 3])
+        #expect(model.initialState.slots == [0...5460, 5461...10922, 10923...16383])
+        #expect(model.initialState.configEpochs == [1, 2, 3])
     }
 
     @Test func saysThatOneWhoReachesNobodyKnowsLittle() throws {
@@ -107,7 +107,7 @@ struct ClusterListingTests {
     func asItIsPasted(text: String) throws {
         let plain = try Self.read(Self.six).model
         let model = try Self.read([text]).model
-        #expect(model.shape == plain.shape && model.standing == plain.standing)
+        #expect(model.shape == plain.shape && model.initialState == plain.initialState)
     }
 
     @Test func slotsInPiecesAreCounted() throws {
@@ -115,7 +115,7 @@ struct ClusterListingTests {
         lines[1] = Self.line(1, "10.0.0.1:6379@16379", "myself,master", "0-99 200-5460")
         lines[2] = Self.line(2, "10.0.0.2:6380@16380", "master", "100-199 5461-10922")
         let loaded = try Self.read(lines)
-        #expect(loaded.model.standing.slots == [0...5360, 5361...10922, 10923...16383])
+        #expect(loaded.model.initialState.slots == [0...5360, 5361...10922, 10923...16383])
         #expect(loaded.assumed.contains { $0.text.contains("several ranges") })
     }
 
@@ -188,7 +188,7 @@ struct ClusterListingTests {
         let deposed = Self.line(1, "10.0.0.1:6379@16379", "slave \(Self.id(4))").replacing(" 0 0 1 ", with: " 0 0 9 ")
         let promoted = Self.line(4, "10.0.0.2:6379@16379", "master", "0-5460").replacing(" 0 0 4 ", with: " 0 0 9 ")
         let model = try Self.read(Self.six + [deposed, promoted]).model
-        #expect(model.standing.nodeIDs?.first == NodeName(Self.id(4)) && model.shape.pairing == [1, 2, 0])
+        #expect(model.initialState.nodeIDs?.first == NodeName(Self.id(4)) && model.shape.pairing == [1, 2, 0])
     }
 
     @Test func aLineThatWasCutOffIsAnError() throws {
@@ -229,7 +229,7 @@ struct ClusterListingTests {
         guard case .kubernetes(let deployment) = loaded.model.deployment else { return #expect(Bool(false), "pods") }
         #expect(deployment.roster.names.prefix(3) == ["redis-3", "redis-4", "redis-5"])
         #expect(loaded.model.shape.pairing == [1, 2, 0])
-        #expect(loaded.model.standing.nodeIDs?.first == NodeName(Self.id(1)))
+        #expect(loaded.model.initialState.nodeIDs?.first == NodeName(Self.id(1)))
         #expect(!loaded.warnings.contains { $0.what.contains("CLUSTER NODES") })
     }
 

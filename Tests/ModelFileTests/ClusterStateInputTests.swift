@@ -118,7 +118,7 @@ struct ClusterStateInputTests {
 
     @Test func replicaOfReplica() throws {
         let loaded = try read(Six.listing([3: Six.line(3, at: "192.0.2.1:6380"), 6: Six.line(6, master: 3)]))
-        #expect(loaded.model.hinderedReplicas == [6: .chained] && loaded.verdict(losingServer: 0) == .fails(.shardLost))
+        #expect(loaded.model.impairedReplicas == [6: .chained] && loaded.verdict(losingServer: 0) == .fails(.shardLost))
         #expect(loaded.finding("replica-cannot-take-over")?.advice.contains("CLUSTER REPLICATE") == true)
     }
 
@@ -139,9 +139,9 @@ struct ClusterStateInputTests {
     @Test func idleMastersAreMissingReplicas() throws {
         let idle = try read(Six.listing([4: Six.line(4, "master"), 5: Six.line(5, "master")]))
         #expect(idle.model.shape.pairing == [0, 1, 2])
-        #expect(idle.model.hinderedReplicas == [4: .emptyMaster, 5: .emptyMaster])
+        #expect(idle.model.impairedReplicas == [4: .emptyMaster, 5: .emptyMaster])
         let newShard = try read(Six.listing([6: Six.line(6, "master"), 7: Six.line(7, master: 6)]))
-        #expect(newShard.model.shape.masters == 4 && newShard.model.hinderedReplicas.isEmpty)
+        #expect(newShard.model.shape.masters == 4 && newShard.model.impairedReplicas.isEmpty)
     }
 
     @Test(arguments: ["a-N.b.c.use1.cache.amazonaws.com:6379@1122", "192.0.2.N:6379@16379,a.redis.cache.windows.net"])
@@ -155,16 +155,17 @@ struct ClusterStateInputTests {
     @Test func realSlotNumbers() throws {
         let lines = [0: Six.line(0, slots: "0-9 20-5460 16383"), 2: Six.line(2, slots: "10-19 10923-16382")]
         let model = try read(Six.listing(lines)).model
-        let named = model.standing.layout(model.shape).parts.map(model.standing.slotText)
+        let named = model.initialState.layout(model.shape).parts.map(model.initialState.slotText)
         #expect(named == ["0-9,20-5460,16383", "10-19,10923-16382", "5461-10922"])
     }
 
     @Test func slotsWithoutMaster() throws {
         let listing = Six.listing([0: Six.line(0, slots: "10-5400")])
         let loaded = try read(listing)
-        #expect(loaded.model.standing.unownedSlots == 70 && loaded.finding("unowned-slots") != nil)
+        #expect(loaded.model.initialState.unownedSlots == 70 && loaded.finding("unowned-slots") != nil)
         #expect(
-            loaded.model.standing.slots?[0] == 0...5460 && loaded.model.standing.slotText(of: 0...5460) == "10-5400")
+            loaded.model.initialState.slots?[0] == 0...5460
+                && loaded.model.initialState.slotText(of: 0...5460) == "10-5400")
         #expect(!loaded.model.conf.requireFullCoverage && loaded.verdict(losingServer: 0).needs == [.configuration])
         #expect(try read(listing, set: ["cluster-require-full-coverage=no"]).verdict(losingServer: 0).isSurvival)
         #expect(try read(listing, set: ["cluster-require-full-coverage=yes"]).state.isDownAlready)

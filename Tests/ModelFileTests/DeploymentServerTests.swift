@@ -72,7 +72,7 @@ struct DeploymentServerTests {
         #expect(set.controller == .deployment && set.podManagementPolicy == .parallel && set.minReadySeconds == 7)
         #expect(set.updateStrategy == .rollingUpdate(partition: 0) && set.volumeClaimTemplates.isEmpty)
         // A pod whose volume exists has no reason to wait.
-        #expect(PodsThatWait.warnings(of: loaded.model, path: "").isEmpty)
+        #expect(UnschedulablePods.warnings(of: loaded.model, path: "").isEmpty)
         let understood = loaded.understood.map { "\($0.subject): \($0.text)" }
         #expect(
             understood.contains { $0.hasPrefix("6 Deployments: cache-0 to cache-5, 1 pod each, recreated at once") })

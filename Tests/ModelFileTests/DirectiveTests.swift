@@ -41,7 +41,7 @@ struct DirectiveTests {
         var redis = RedisConfReader(engine: try #require(Engine(rawValue: "redis:8")), log: log)
         redis.apply("repl-rdb-channel", value: "yes", at: .option("repl-rdb-channel"), origin: "")
         var conf = reader.conf
-        conf.copiesOnOwnConnection = redis.conf.copiesOnOwnConnection
+        conf.usesRDBChannel = redis.conf.usesRDBChannel
         try log.throwIfFailed()
         var taken = RedisConf()
         for directive in RedisConf.directives {

@@ -27,7 +27,7 @@ struct ExpressionTests {
         #expect(try expectation("milestones.healed.p99 < 12 s") == healed)
         #expect(try expectation("anySlotUnserved p99.9<=1.5min").statistic == .quantile(.anySlotUnserved, 0.999))
         let recovered = try expectation("probabilities.recovered >= 99%")
-        #expect(recovered.statistic == .probability(ReplicationEvent(.recovered, .holds(true))))
+        #expect(recovered.statistic == .probability(RunEvent(.recovered, .holds(true))))
         #expect(recovered.limit.value == 0.99)
         #expect(try expectation("recovered >= 0.99").limit.value == 0.99)
         #expect(try expectation("writesLost mean < 2").statistic == .mean(.figure(.writesLost)))
@@ -35,7 +35,7 @@ struct ExpressionTests {
         #expect("\(long)" == "P(outage.anySlot > 10s) < 1%")
         #expect(
             try expectation("P(not recovered) < 1%").statistic
-                == .probability(ReplicationEvent(.recovered, .holds(false))))
+                == .probability(RunEvent(.recovered, .holds(false))))
     }
 
     @Test(

@@ -77,7 +77,7 @@ struct HostLayoutTests {
             """, to: "environment.yaml")
         let loaded = try model.read()
         let places = try deployment(loaded.model).places
-        #expect(places.map(\.spoken) == ["zone x", "zone y", "rack x1", "rack x2"])
+        #expect(places.map(\.displayName) == ["zone x", "zone y", "rack x1", "rack x2"])
         #expect(places.first?.machines == ["h1", "h2"])
         let scenario = try loaded.scenario(named: "lose-rack", overrides: ["scenario.rack=x2"])
         #expect(scenario.timeline[0].action == .crashNode(.union([.node("h2")]), duration: nil))
@@ -116,8 +116,8 @@ struct HostLayoutTests {
     func usual() throws {
         let loaded = try ShippedModels.read("six-processes", ["cluster.masters=50"])
         #expect(Set(["lose-rack", "lose-half-zone", "lose-zone"]).isSubset(of: loaded.scenarioNames))
-        #expect(try deployment(loaded.standing(toAsk: "kill-masters").model).hosts == ["host"])
-        let spread = loaded.standing(toAsk: "lose-rack")
+        #expect(try deployment(loaded.withLayout(forScenario: "kill-masters").model).hosts == ["host"])
+        let spread = loaded.withLayout(forScenario: "lose-rack")
         #expect(try servers("rack", spread.model).count == 12)
         let flags = "--set cluster.zones=3 --set cluster.racks-per-zone=4"
         #expect(spread.warnings.contains { $0.instead.contains(flags) })

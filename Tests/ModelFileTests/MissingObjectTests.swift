@@ -94,7 +94,7 @@ struct MissingObjectTests {
         let loaded = try model(pod: pod).read()
         let nodes = try deployment(loaded).objects.nodes
         #expect(nodes.count == count && Set(nodes.map(\.zone)) == Set(zones))
-        #expect(PodsThatWait.warnings(of: loaded.model, path: "").isEmpty)
+        #expect(UnschedulablePods.warnings(of: loaded.model, path: "").isEmpty)
         let warning = try #require(loaded.warnings.first { $0.what == "no Node objects describe the workers" })
         #expect(warning.why.hasPrefix("\(count) identical workers are assumed"))
         #expect(warning.instead.hasPrefix("run kubectl get nodes -o yaml > "))
@@ -102,7 +102,7 @@ struct MissingObjectTests {
 
     @Test func nodesWithoutTheirStatus() throws {
         let loaded = try model((1...3).map { "kind: Node\nmetadata: {name: w\($0)}\n" }).read()
-        #expect(PodsThatWait.warnings(of: loaded.model, path: "").isEmpty)
+        #expect(UnschedulablePods.warnings(of: loaded.model, path: "").isEmpty)
         #expect(
             loaded.findings.contains { $0.sentence.hasPrefix("the capacity of w1, w2, w3 is not in") })
     }

@@ -90,14 +90,14 @@ struct ObservedTests {
                 + "{quantity: not recovered, seen: yes, trials: 5, note: n}")
         let scratch = try model(text)
         let observed = try #require(try scratch.read().scenario(named: "t").observed)
-        let late = ReplicationEvent(.anySlotUnserved, .compares(.above, Limit(value: 60e9, text: "60s")))
+        let late = RunEvent(.anySlotUnserved, .compares(.above, Limit(value: 60e9, text: "60s")))
         #expect(
             observed.facts.map(\.finding) == [
                 .measured(.milestone(.failed), seen: 2e9, low: 1.5e9, high: 3e9, trials: 5),
                 .measured(.figure(.elections), seen: 2, low: 1, high: 3, trials: 1),
-                .counted(ReplicationEvent(.promoted, .holds(true)), times: 0, trials: 1),
+                .counted(RunEvent(.promoted, .holds(true)), times: 0, trials: 1),
                 .counted(late, times: 2, trials: 9),
-                .counted(ReplicationEvent(.recovered, .holds(false)), times: 5, trials: 5),
+                .counted(RunEvent(.recovered, .holds(false)), times: 5, trials: 5),
             ])
         #expect(observed.source == "s")
     }
@@ -106,9 +106,9 @@ struct ObservedTests {
         let model = try ScratchModel(copyOf: "two-hosts")
         try model.replace(
             "  cluster:\n", by: "  cluster:\n    created: {slots: [none, 0-16383, none]}\n", in: "environment.yaml")
-        let standing = try model.read().model.standing
-        #expect(standing.slots == [nil, 0...16383, nil])
-        #expect((0..<3).map { standing.part(ofMaster: $0) } == [nil, 0, nil])
+        let initialState = try model.read().model.initialState
+        #expect(initialState.slots == [nil, 0...16383, nil])
+        #expect((0..<3).map { initialState.part(ofMaster: $0) } == [nil, 0, nil])
         try model.replace("[none, 0-16383, none]", by: "[none, none, none]", in: "environment.yaml")
         #expect(throws: ModelError.self) { try model.read() }
     }

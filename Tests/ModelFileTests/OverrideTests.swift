@@ -67,7 +67,7 @@ struct OverrideTests {
     @Test func theModelsOwnSizeIsNoOther() throws {
         let plain = try ShippedModels.read("two-nodes-six-pods").model
         let same = try ShippedModels.read("two-nodes-six-pods", ["cluster.masters=3"]).model
-        #expect(plain.standing != StandingCluster() && same.standing == plain.standing)
+        #expect(plain.initialState != InitialClusterState() && same.initialState == plain.initialState)
     }
 
     @Test func environment() throws {

@@ -20,7 +20,7 @@ struct PastedTextTests {
 
     private func check(_ text: String, _ note: Comment? = nil) throws {
         let (plain, found) = (try read([Self.six.joined(separator: "\n")]).model, try read([text]).model)
-        #expect(found.shape == plain.shape && found.standing == plain.standing, note)
+        #expect(found.shape == plain.shape && found.initialState == plain.initialState, note)
     }
 
     private static func lines(_ edit: (Int, String) -> String) -> String {
@@ -119,14 +119,14 @@ struct PastedTextTests {
             "# Server\nredis_version:7.0.15\ntcp_port:6380\n# Replication\nrole:slave\nmaster_host:10.0.0.2\n"
             + "master_port:6380\nmaster_link_status:down\nmaster_sync_in_progress:0\n"
         let loaded = try read([Self.six.joined(separator: "\n"), info])
-        let endpoints = try #require(loaded.model.standing.endpoints)
+        let endpoints = try #require(loaded.model.initialState.endpoints)
         let lost = try #require(endpoints.firstIndex(of: .init(ip: "10.0.0.3", port: 6380)))
-        #expect(loaded.model.hinderedReplicas == [lost: .linkDown])
+        #expect(loaded.model.impairedReplicas == [lost: .linkDown])
         #expect(loaded.warnings.contains { $0.what == "10.0.0.3:6380: without a link to its master" })
         #expect(!Situations(loaded.model).likeliest.losing(machine: "10.0.0.2").recovers)
         let whole = info.replacing("status:down", with: "status:up")
         let well = try read([Self.six.joined(separator: "\n"), whole]).model
-        #expect(well.hinderedReplicas.isEmpty && Situations(well).likeliest.losing(machine: "10.0.0.2").recovers)
+        #expect(well.impairedReplicas.isEmpty && Situations(well).likeliest.losing(machine: "10.0.0.2").recovers)
     }
 
     @Test(arguments: [

@@ -19,9 +19,9 @@ struct QuantityTests {
         #expect(UnitText.bytes("1.000") == nil && UnitText.bytes("1.500B") == nil && UnitText.bytes("1,000") == 1000)
         #expect(UnitText.bytes("1.5KB") == 1500 && UnitText.bytes("0.125MiB") == 131_072)
         #expect(UnitText.thousandsOrDecimals("1.500")! == ("1500", "1.5"))
-        #expect(UnitText.machineBytes("64") == nil && UnitText.machineBytes("65536") == nil)
+        #expect(UnitText.hostBytes("64") == nil && UnitText.hostBytes("65536") == nil)
         #expect(
-            UnitText.machineBytes("64GiB") == 68_719_476_736 && UnitText.machineBytes("68719476736") == 68_719_476_736)
+            UnitText.hostBytes("64GiB") == 68_719_476_736 && UnitText.hostBytes("68719476736") == 68_719_476_736)
     }
 
     @Test func bandwidths() {

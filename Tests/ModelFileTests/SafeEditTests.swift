@@ -168,7 +168,7 @@ struct SafeEditTests {
     @Test func aChartWithoutTheKeyGetsAPatch() throws {
         let text = Self.manifest(Self.options, metadata: ", labels: {helm.sh/chart: own-1.0.0}")
         let (files, model) = try apply(Self.probe, to: text)
-        #expect(files.beyondChart == ["readinessProbe"] && files.patches.count == 1)
+        #expect(files.unsupportedByChart == ["readinessProbe"] && files.patches.count == 1)
         guard case .kubernetes(let deployment) = model.deployment else { return }
         #expect(deployment.containers[0].readinessProbe?.waitsForLink == true)
     }

@@ -30,15 +30,15 @@ struct ServerReportTests {
     }
 
     @Test(arguments: [
-        (["master_link_status": "down", "master_link_down_since_seconds": "70"], Hindrance.linkDown),
+        (["master_link_status": "down", "master_link_down_since_seconds": "70"], ReplicaProblem.linkDown),
         (["master_link_status": "down", "master_link_down_since_seconds": "-1"], .neverSynced),
         (["master_link_status": "down", "master_link_down_since_seconds": "1790000000"], .neverSynced),
         (["master_link_status": "down", "master_sync_in_progress": "1"], .neverSynced),
         (["loading": "1"], .neverSynced),
     ])
-    func replicaOutOfSync(_ info: [String: String], _ hindrance: Hindrance) throws {
+    func replicaOutOfSync(_ info: [String: String], _ replicaProblem: ReplicaProblem) throws {
         let loaded = try read([3: Six.report(3, info: info)])
-        #expect(loaded.model.servers[3].health == Fact(.cannotTakeOver(hindrance), .server))
+        #expect(loaded.model.servers[3].health == Fact(.cannotTakeOver(replicaProblem), .server))
         #expect(loaded.verdict(losingServer: 0) == .fails(.shardLost) && loaded.verdict(losingServer: 1).isSurvival)
         #expect(loaded.finding("replica-cannot-take-over")?.severity == .problem && loaded.warns("192.0.2.4:6379"))
     }
@@ -156,33 +156,33 @@ struct ServerReportTests {
     @Test func replicationSectionOfReplicas() throws {
         let both = Self.replication(of: "192.0.2.2") + Self.replication(of: "192.0.2.3", link: "up")
         let loaded = try read(info: both)
-        #expect(loaded.model.hinderedReplicas == [4: .linkDown])
+        #expect(loaded.model.impairedReplicas == [4: .linkDown])
         #expect(loaded.model.servers[5].health == Fact(.ready, .server))
-        #expect(try Six.read(["nodes.txt": Six.listing() + both]).model.hinderedReplicas == [4: .linkDown])
+        #expect(try Six.read(["nodes.txt": Six.listing() + both]).model.impairedReplicas == [4: .linkDown])
     }
 
     @Test func replicaOfAnAddressThatIsGone() throws {
         let info = Self.replication(of: "192.0.2.200")
         let own = try read(info: info, Six.listing([5: Six.line(5, "myself,slave")]))
-        #expect(own.model.hinderedReplicas == [5: .linkDown])
+        #expect(own.model.impairedReplicas == [5: .linkDown])
         let unmatched = try read(info: info)
         #expect(unmatched.model.servers[5].health.origin == .unknown && !unmatched.verdict(losingServer: 0).isSurvival)
     }
 
     @Test func eitherOfTwoReplicas() throws {
         let loaded = try read(info: Self.replication(of: "192.0.2.1"), Six.listing([6: Six.line(6, master: 0)]))
-        #expect(loaded.model.hinderedReplicas.count == 1 && !loaded.verdict(losingServer: 3).isSurvival)
+        #expect(loaded.model.impairedReplicas.count == 1 && !loaded.verdict(losingServer: 3).isSurvival)
     }
 
     @Test func replicationSectionOfMaster() throws {
         let info = "role:master\nconnected_slaves:1\nslave0:ip=192.0.2.4,port=6379,state=wait_bgsave,offset=0,lag=0\n"
         let loaded = try read(info: info, Six.listing([6: Six.line(6, master: 0)]))
-        #expect(loaded.model.hinderedReplicas == [3: .neverSynced, 6: .linkDown])
+        #expect(loaded.model.impairedReplicas == [3: .neverSynced, 6: .linkDown])
     }
 
     @Test func folderOfAnEarlierImport() throws {
         let model = try ScratchModel(copyOf: "earlier-import").read().model
-        #expect(model.hinderedReplicas.keys.map(model.name(ofProcess:)) == ["127.77.0.5:7611"])
+        #expect(model.impairedReplicas.keys.map(model.name(ofProcess:)) == ["127.77.0.5:7611"])
         #expect(model.conf.nodeTimeout == 5000 && model.evidence.unreadConfiguration.isEmpty)
     }
 }

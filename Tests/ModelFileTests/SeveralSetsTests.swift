@@ -74,7 +74,7 @@ struct SeveralSetsTests {
             by: "metadata: {name: redis-shard-1}\nspec:\n  replicas: 3",
             in: "kubernetes/redis.yaml")
         let uneven = try model.read().model.shape
-        #expect(uneven.pairing == [0, 1, 2, 1] && uneven.spoken == "3 masters with 4 replicas in total")
+        #expect(uneven.pairing == [0, 1, 2, 1] && uneven.displayName == "3 masters with 4 replicas in total")
     }
 
     /// One StatefulSet for each server.

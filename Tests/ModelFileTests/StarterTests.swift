@@ -19,7 +19,7 @@ struct StarterTests {
     private func expectSame(_ before: LoadedModel, _ after: LoadedModel) {
         let (one, other) = (before.model, after.model)
         #expect(one.engine == other.engine && one.shape == other.shape && one.conf == other.conf)
-        #expect(one.standing == other.standing)
+        #expect(one.initialState == other.initialState)
         switch (one.deployment, other.deployment) {
         case (.processes(let one), .processes(let other)):
             #expect(one.hosts == other.hosts && one.placement == other.placement && one.storage == other.storage)
@@ -30,7 +30,7 @@ struct StarterTests {
         default: Issue.record("another deployment")
         }
         let relevant = { (model: SystemModel) in
-            model.environment.provenance.filter { Understanding.isRelevant($0.path, model) }
+            model.environment.provenance.filter { ModelInterpretation.isRelevant($0.path, model) }
                 .map { "\($0.path)=\($0.value)" }
         }
         #expect(relevant(one) == relevant(other))
@@ -45,7 +45,7 @@ struct StarterTests {
 
     @Test func pinnedPodsOfAStandingCluster() throws {
         let (before, after) = try readBack(try ScratchModel(at: ShippedModels.path("two-nodes-six-pods")))
-        #expect(before.model.standing != StandingCluster())
+        #expect(before.model.initialState != InitialClusterState())
         expectSame(before, after)
     }
 

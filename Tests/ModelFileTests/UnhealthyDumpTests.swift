@@ -63,15 +63,15 @@ struct UnhealthyDumpTests {
     }
 
     @Test(arguments: [
-        ("slave,nofailover", Hindrance.noFailover), ("slave,fail?", .outOfSync), ("slave,fail", .outOfSync),
+        ("slave,nofailover", ReplicaProblem.noFailover), ("slave,fail?", .outOfSync), ("slave,fail", .outOfSync),
         ("master", .emptyMaster),
     ])
-    func replicaThatIsFlagged(_ flags: String, _ hindrance: Hindrance) throws {
+    func replicaThatIsFlagged(_ flags: String, _ replicaProblem: ReplicaProblem) throws {
         let loaded = try model(Self.listing([3: flags])).read()
         #expect(fatal(loaded) == ["w1"])
-        #expect(Array(loaded.model.hinderedReplicas.values) == [hindrance])
+        #expect(Array(loaded.model.impairedReplicas.values) == [replicaProblem])
         #expect(problem(of: "pod/redis-3", loaded).hasSuffix("it can't replace a master"))
-        #expect(loaded.model.standing.slots?.count == 3)
+        #expect(loaded.model.initialState.slots?.count == 3)
     }
 
     @Test(arguments: [
@@ -119,7 +119,7 @@ struct UnhealthyDumpTests {
     func sameSize(_ hasPods: Bool) throws {
         let model = try hasPods ? model() : ScratchModel()
         try model.write(Self.listing([3: "slave,nofailover"]), to: "nodes.txt")
-        #expect(try model.read(["cluster.masters=3"]).model.hinderedReplicas.count == 1)
+        #expect(try model.read(["cluster.masters=3"]).model.impairedReplicas.count == 1)
         #expect(try model.read(["cluster.masters=4"]).model.shape.masters == 4)
     }
 
@@ -192,7 +192,7 @@ struct UnhealthyDumpTests {
         #expect(fatal(try read(Self.listing([1: "master,fail"])), among: hosts) == hosts)
         #expect(fatal(try read(Self.listing([1: "master,noaddr"])), among: hosts) == hosts)
         // Without a majority, healthy replicas wait too.
-        #expect(try read(Self.listing([0: "master,fail", 1: "master,fail"])).model.hinderedReplicas.isEmpty)
+        #expect(try read(Self.listing([0: "master,fail", 1: "master,fail"])).model.impairedReplicas.isEmpty)
         // One master of three is no quorum, so the cluster is down whichever host is lost.
         #expect(fatal(try read(Self.listing([0: "master,fail?", 1: "master,fail?"])), among: hosts) == hosts)
         #expect(fatal(try read(Self.listing() + Self.line(6, "master")), among: hosts).isEmpty)

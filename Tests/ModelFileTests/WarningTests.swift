@@ -34,7 +34,7 @@ struct WarningTests {
 
     @Test func sizingFollowsMoreDirectives() throws {
         let model = try ScratchModel(copyOf: "six-processes")
-        let loaded = try ModelReader.readToSize(
+        let loaded = try ModelReader.readForSizing(
             [model.path], observed: ["appendonly=no", "maxmemory=2gb", "tcp-backlog=5"],
             overrides: ["appendonly=yes", "maxmemory=1gb", "appendfsync=no", "timeout=3"])
         #expect(loaded.warnings.map(\.place) == [.option("timeout=3")])

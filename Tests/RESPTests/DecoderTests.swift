@@ -29,9 +29,9 @@ struct DecoderTests {
 
     @Test("Concatenated replies are decoded wherever they are split", arguments: 0..<200)
     func randomChunks(seed: Int) {
-        var dice = SeededGenerator(seed: UInt64(seed))
-        let fixtures = (0..<20).compactMap { _ in Fixture.all.randomElement(using: &dice) }
-        let chunks = (0..<50).map { _ in Int.random(in: 1...40, using: &dice) }
+        var rng = SeededGenerator(seed: UInt64(seed))
+        let fixtures = (0..<20).compactMap { _ in Fixture.all.randomElement(using: &rng) }
+        let chunks = (0..<50).map { _ in Int.random(in: 1...40, using: &rng) }
         let decoded = Decoded(fixtures.flatMap(\.bytes), chunks: chunks)
         #expect(decoded.values == fixtures.map(\.value), "seed \(seed)")
         #expect(decoded.error == nil && decoded.isComplete, "seed \(seed)")
@@ -39,19 +39,19 @@ struct DecoderTests {
 
     @Test("A damaged reply gives the same values and the same error wherever it is split", arguments: 0..<400)
     func damaged(seed: Int) {
-        var dice = SeededGenerator(seed: UInt64(seed))
-        var bytes = (0..<5).compactMap { _ in Fixture.all.randomElement(using: &dice) }.flatMap(\.bytes)
-        for _ in 0..<Int.random(in: 1...3, using: &dice) {
-            let position = Int.random(in: bytes.indices, using: &dice)
-            switch Int.random(in: 0..<3, using: &dice) {
-            case 0: bytes[position] = UInt8.random(in: 0...255, using: &dice)
-            case 1: bytes[position] = Array("+-:$*_,#(!=%~>|;.?\r\n0123456789".utf8).randomElement(using: &dice) ?? 0
+        var rng = SeededGenerator(seed: UInt64(seed))
+        var bytes = (0..<5).compactMap { _ in Fixture.all.randomElement(using: &rng) }.flatMap(\.bytes)
+        for _ in 0..<Int.random(in: 1...3, using: &rng) {
+            let position = Int.random(in: bytes.indices, using: &rng)
+            switch Int.random(in: 0..<3, using: &rng) {
+            case 0: bytes[position] = UInt8.random(in: 0...255, using: &rng)
+            case 1: bytes[position] = Array("+-:$*_,#(!=%~>|;.?\r\n0123456789".utf8).randomElement(using: &rng) ?? 0
             default: bytes.removeSubrange(position..<min(bytes.count, position + 3))
             }
             if bytes.isEmpty { return }
         }
         let limits = RESPLimits(depth: 3, elements: 40, bulkBytes: 64, lineBytes: 48, valueBytes: 128)
-        let chunks = (0..<50).map { _ in Int.random(in: 1...20, using: &dice) }
+        let chunks = (0..<50).map { _ in Int.random(in: 1...20, using: &rng) }
         let whole = Decoded(whole: bytes, limits: limits)
         #expect(Decoded(bytes, chunks: [1], limits: limits) == whole, "seed \(seed): \(bytes)")
         #expect(Decoded(bytes, chunks: chunks, limits: limits) == whole, "seed \(seed): \(bytes)")

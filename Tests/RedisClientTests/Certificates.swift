@@ -31,10 +31,10 @@ final class Certificates: Sendable {
                 "-CAcreateserial", "-days", "2", "-extfile", path("\(name).ext"), "-out", path("\(name).crt"),
             ])
         }
-        try makeUseless()
+        try makeUnusable()
     }
 
-    private func makeUseless() throws {
+    private func makeUnusable() throws {
         try openssl([
             "x509", "-req", "-in", path("client.csr"), "-CA", path("ca.crt"), "-CAkey", path("ca.key"),
             "-CAcreateserial", "-days", "-1", "-out", path("expired.crt"),

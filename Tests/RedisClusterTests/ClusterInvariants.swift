@@ -70,7 +70,7 @@ final class ClusterInvariants {
     private func checkPulses(_ p: Int) {
         for index in cluster.nodes[p].table.peers.indices where cluster.nodes[p].table.peers[index].inUse {
             let peer = cluster.nodes[p].table.peers[index]
-            if cluster.nodes[p].table.peers.pulse(PeerIndex(index)).pointee.flags != .ofPulse(peer) {
+            if cluster.nodes[p].table.peers.gossipState(PeerIndex(index)).pointee.flags != .gossipStateFlags(peer) {
                 violate(p, "has an old pulse of peer \(index)")
             }
             if Int(cluster.nodes[p].table.contacts[peer.contact.number]) != index {

@@ -100,16 +100,16 @@ struct ClusterViewTests {
 
     @Test("damaged text never crashes the parser, and parsed text round-trips", arguments: 0..<8 as Range<UInt64>)
     func damage(_ seed: UInt64) throws {
-        var dice = RandomStream(seed: seed, replication: 0, purpose: .test, entity: 0)
+        var rng = RandomStream(seed: seed, replication: 0, purpose: .test, entity: 0)
         let original = Array(try Self.fixture("reference-nodes.conf").utf8)
         for round in 0..<250 {
             var bytes = original
-            for _ in 0...dice.below(4) {
-                let position = dice.below(bytes.count)
-                switch dice.below(3) {
-                case 0: bytes[position] = UInt8(truncatingIfNeeded: dice.next())
+            for _ in 0...rng.below(4) {
+                let position = rng.below(bytes.count)
+                switch rng.below(3) {
+                case 0: bytes[position] = UInt8(truncatingIfNeeded: rng.next())
                 case 1: bytes.remove(at: position)
-                default: bytes.insert(contentsOf: Array(",:@-[]> \n".utf8).suffix(dice.below(9)), at: position)
+                default: bytes.insert(contentsOf: Array(",:@-[]> \n".utf8).suffix(rng.below(9)), at: position)
                 }
             }
             guard let view = try? ClusterView(parsing: String(decoding: bytes, as: UTF8.self)) else { continue }

@@ -57,27 +57,27 @@ struct CompactStateTests {
     /// A pulse covers about 18 hours. Servers can be cut off for longer, clocks are set back, and entries are reused.
     @Test("Pong times are kept to the second, however old they are", arguments: 0..<4 as Range<UInt64>)
     func pongs(seed: UInt64) {
-        var dice = RandomStream(key: seed)
+        var rng = RandomStream(key: seed)
         var bus = ClusterBus(layout: .evenly(masters: 3), nodes: 6)
         var table = NodeTable()
         var heard: [Milliseconds] = []
         func contact(_ node: Int, at address: Int) -> Contact { bus.contact(NodeID(node), at: Address(address)) }
         for node in 0..<12 {
             heard.append(node == 3 ? 0 : 1_700_000_000_000 + Milliseconds(node) * 40_000_000)
-            table.add(Peer(contact(node, at: node), flags: .master), pongReceived: heard[node], &dice)
+            table.add(Peer(contact(node, at: node), flags: .master), pongReceived: heard[node], &rng)
         }
         for step in 0..<400 {
-            let node = dice.below(12)
+            let node = rng.below(12)
             let index = table.index(of: NodeID(node))
-            let now = 1_700_000_000_000 + Milliseconds(step) * 5_000_000 - Milliseconds(dice.below(3) * 70_000_000)
-            switch dice.below(8) {
+            let now = 1_700_000_000_000 + Milliseconds(step) * 5_000_000 - Milliseconds(rng.below(3) * 70_000_000)
+            switch rng.below(8) {
             case 0: table.move(index, to: Address(100 + step), &bus)
             case 1:
                 table.remove(index)
                 heard[node] = now
-                table.add(Peer(contact(node, at: node), flags: .master), pongReceived: now, &dice)
+                table.add(Peer(contact(node, at: node), flags: .master), pongReceived: now, &rng)
             default:
-                table.hear(pongOf: index, at: now)
+                table.record(pongOf: index, at: now)
                 heard[node] = now
             }
             for (node, time) in heard.enumerated() {
@@ -91,14 +91,14 @@ struct CompactStateTests {
     @Test("A line shared by many nodes.conf files is stored once, and each file restores its own lines")
     func savedLines() {
         var bus = ClusterBus(layout: .evenly(masters: 3), nodes: 6)
-        var dice = NodeDice(
+        var rng = NodeRNGs(
             gossip: RandomStream(key: 1), election: RandomStream(key: 2), table: RandomStream(key: 3))
         let names = (0..<4).map { NodeName(high: $0, middle: 0, low: 0) }
-        let ids = names.map { bus.mint($0) }
+        let ids = names.map { bus.register($0) }
         var node = ClusterNode(conf: RedisConf())
-        node.startFresh(id: ids[0], at: 1, &dice, &bus)
+        node.startFresh(id: ids[0], at: 1, &rng, &bus)
         for id in ids.dropFirst() {
-            node.table.add(Peer(bus.contact(id, at: Address(id) + 1), flags: .master), pongReceived: 5, &dice.table)
+            node.table.add(Peer(bus.contact(id, at: Address(id) + 1), flags: .master), pongReceived: 5, &rng.table)
         }
         var (first, second, third) = (SavedConfig(), SavedConfig(), SavedConfig())
         node.save(into: &first, &bus)
@@ -114,7 +114,7 @@ struct CompactStateTests {
         #expect(Set(third.lines).subtracting(first.lines).count == 1)
         for saved in [first, second, third] {
             var restarted = ClusterNode(conf: RedisConf())
-            restarted.start(from: saved, at: 1000, &dice, &bus)
+            restarted.start(from: saved, at: 1000, &rng, &bus)
             #expect(restarted.table.count == 4 && restarted.id == ids[0])
             for id in ids.dropFirst() {
                 let index = restarted.table.index(of: id)

@@ -3,7 +3,7 @@ import RedisCluster
 
 /// Random faults on a `ManualCluster`, tick by tick. They depend only on the seed.
 struct FaultScript {
-    private var dice: RandomStream
+    private var rng: RandomStream
     private let allowed: Set<Kind>
     /// The chance of a fault in each tick.
     private let rate: Double
@@ -13,18 +13,18 @@ struct FaultScript {
     }
 
     init(seed: UInt64, rate: Double, allowed: Set<Kind> = Set(Kind.allCases).subtracting([.loseConfig])) {
-        dice = RandomStream(seed: seed, replication: 1, purpose: .test, entity: 0)
+        rng = RandomStream(seed: seed, replication: 1, purpose: .test, entity: 0)
         self.rate = rate
         self.allowed = allowed
     }
 
     /// Injects at most one fault.
     mutating func strike(_ cluster: ManualCluster) {
-        guard dice.chance(rate) else { return }
-        let kind = Kind.allCases[dice.below(Kind.allCases.count)]
-        let p = dice.below(cluster.nodes.count)
-        let q = dice.below(cluster.nodes.count)
-        let manner = dice.below(3)
+        guard rng.chance(rate) else { return }
+        let kind = Kind.allCases[rng.below(Kind.allCases.count)]
+        let p = rng.below(cluster.nodes.count)
+        let q = rng.below(cluster.nodes.count)
+        let manner = rng.below(3)
         guard allowed.contains(kind) else { return }
         // With more than a third of the nodes down, there would be little to test.
         let absent = cluster.lives.filter { $0.state != .running }.count

@@ -12,8 +12,8 @@ final class ManualCluster {
     var bus: ClusterBus
     /// Nodes cannot be copied, so they do not fit into an array.
     let nodes: UnsafeMutableBufferPointer<ClusterNode>
-    var dice: [NodeDice] = []
-    var lives: [Life] = []
+    var rng: [NodeRNGs] = []
+    var lives: [ServerProcess] = []
     var network = ManualNetwork()
     /// Packets wait for `deliver` instead of arriving at once.
     var deliversByHand = false
@@ -32,7 +32,7 @@ final class ManualCluster {
     var onEffect: ((Int, Effect) -> Void)?
 
     /// One server process and its volume.
-    struct Life {
+    struct ServerProcess {
         var state = State.running
         var address: Address
         /// nodes.conf as last written.
@@ -52,11 +52,11 @@ final class ManualCluster {
             let stream = { (purpose: StreamPurpose) in
                 RandomStream(seed: seed, replication: 0, purpose: purpose, entity: UInt64(p))
             }
-            dice.append(
-                NodeDice(gossip: stream(.gossip), election: stream(.election), table: stream(.nodeTable)))
+            rng.append(
+                NodeRNGs(gossip: stream(.gossip), election: stream(.election), table: stream(.nodeTable)))
             nodes.initializeElement(at: p, to: ClusterNode(conf: conf, rules: rules))
-            nodes[p].startFresh(id: bus.mint(ManualCluster.name(p)), &dice[p], &bus)
-            lives.append(Life(address: bus.mint(ip: "10.0.0.\(p + 1)", port: 6379)))
+            nodes[p].startFresh(id: bus.register(ManualCluster.name(p)), &rng[p], &bus)
+            lives.append(ServerProcess(address: bus.register(ip: "10.0.0.\(p + 1)", port: 6379)))
         }
     }
 
@@ -92,7 +92,7 @@ final class ManualCluster {
             peer.dataReceived = now
             peer.replicationOffset = 1000
             peer.configEpoch = UInt64((q < masters ? q : (q - masters) % masters) + 1)
-            nodes[p].table.add(peer, pongReceived: now, &dice[p].table)
+            nodes[p].table.add(peer, pongReceived: now, &rng[p].table)
         }
         nodes[p].table.move(ClusterNode.myself, to: lives[p].address, &bus)
         nodes[p].table.peers[0].configEpoch = p < masters ? UInt64(p + 1) : 0
@@ -163,7 +163,7 @@ final class ManualCluster {
 
     private func handle(_ p: Int, _ input: Input) {
         var effects = Effects()
-        nodes[p].handle(input, at: now, dice: &dice[p], bus: &bus, effects: &effects)
+        nodes[p].handle(input, at: now, rng: &rng[p], bus: &bus, effects: &effects)
         for position in effects.indices { perform(effects[position], p) }
     }
 
@@ -213,15 +213,15 @@ final class ManualCluster {
     /// A new process on the volume of the old one, or on an empty one.
     func restart(_ p: Int, newAddress: Bool = false, lostConfig: Bool = false) {
         guard lives[p].state == .dead else { return }
-        if newAddress { lives[p].address = bus.mint(ip: "10.0.1.\(p + 1)", port: 6379) }
+        if newAddress { lives[p].address = bus.register(ip: "10.0.1.\(p + 1)", port: 6379) }
         lives[p].state = .running
         lives[p].connects = .normal
         if lostConfig {
             let name = NodeName(high: UInt64.max - UInt64(p), middle: UInt64(bus.names.count), low: 0)
-            nodes[p].startFresh(id: bus.mint(name), &dice[p], &bus)
+            nodes[p].startFresh(id: bus.register(name), &rng[p], &bus)
             nodes[p].save(into: &lives[p].disk, &bus)
         } else {
-            nodes[p].start(from: lives[p].disk, at: now, &dice[p], &bus)
+            nodes[p].start(from: lives[p].disk, at: now, &rng[p], &bus)
         }
     }
 

@@ -37,7 +37,8 @@ extension ManualCluster {
         switch observation.kind {
         case .voteRefused: words.append(VoteRefusal(rawValue: observation.value).map { "because \($0)" } ?? "")
         case .commandRefused: words.append(CommandRefusal(rawValue: observation.value).map { "\"\($0.text)\"" } ?? "")
-        case .cannotFailover: words.append(FailoverObstacle(rawValue: observation.value).map { "because \($0)" } ?? "")
+        case .cannotFailover:
+            words.append(CantFailoverReason(rawValue: observation.value).map { "because \($0)" } ?? "")
         default: if observation.value != 0 { words.append(String(observation.value)) }
         }
         return words.joined(separator: " ")

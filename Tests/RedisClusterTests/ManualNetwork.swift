@@ -8,7 +8,7 @@ enum ConnectOutcome: String { case normal, refused, silent, unreachable }
 struct ManualNetwork {
     var links: [Link] = []
     /// In the order sent.
-    var parcels: [Parcel] = []
+    var parcels: [InFlightData] = []
     private(set) var parcelsSent = 0
     /// The last link that each node opened to each of its peers. Used only for lookups, never iterated.
     private var newest: [Int: ConnectionID] = [:]
@@ -37,7 +37,7 @@ struct ManualNetwork {
         }
     }
 
-    struct Parcel {
+    struct InFlightData {
         var link: ConnectionID
         var toAcceptor: Bool
         var content: Content
@@ -61,7 +61,7 @@ struct ManualNetwork {
         return ConnectionID(links.count - 1)
     }
 
-    mutating func post(_ parcel: Parcel) {
+    mutating func post(_ parcel: InFlightData) {
         parcels.append(parcel)
         parcelsSent += 1
     }
@@ -79,12 +79,12 @@ struct ManualNetwork {
 
     mutating func heal() { cuts.removeAll() }
 
-    func receiver(_ parcel: Parcel) -> Int {
+    func receiver(_ parcel: InFlightData) -> Int {
         let link = links[Int(parcel.link)]
         return parcel.toAcceptor ? link.acceptor : link.opener
     }
 
-    func sender(_ parcel: Parcel) -> Int {
+    func sender(_ parcel: InFlightData) -> Int {
         let link = links[Int(parcel.link)]
         return parcel.toAcceptor ? link.opener : link.acceptor
     }
@@ -96,12 +96,12 @@ extension ManualCluster {
             bus.release(message)
             return
         }
-        let parcel = ManualNetwork.Parcel(link: id, toAcceptor: toAcceptor, content: .message(message))
+        let parcel = ManualNetwork.InFlightData(link: id, toAcceptor: toAcceptor, content: .message(message))
         if tracesMessages { note(p, "sends \(describe(message)) to \(receiverLabel(parcel))") }
         network.post(parcel)
     }
 
-    private func receiverLabel(_ parcel: ManualNetwork.Parcel) -> String {
+    private func receiverLabel(_ parcel: ManualNetwork.InFlightData) -> String {
         let q = network.receiver(parcel)
         return q < 0 ? "nobody" : "n\(q + 1)"
     }
@@ -180,12 +180,12 @@ extension ManualCluster {
         return lost
     }
 
-    private func isPicked(_ parcel: ManualNetwork.Parcel, _ filter: ManualNetwork.Filter) -> Bool {
+    private func isPicked(_ parcel: ManualNetwork.InFlightData, _ filter: ManualNetwork.Filter) -> Bool {
         guard case .message(let message) = parcel.content else { return true }
         return filter.matches(bus[message].type, network.sender(parcel), network.receiver(parcel))
     }
 
-    private func isHeld(_ parcel: ManualNetwork.Parcel) -> Bool {
+    private func isHeld(_ parcel: ManualNetwork.InFlightData) -> Bool {
         let link = network.links[Int(parcel.link)]
         if network.isCut(link.opener, link.acceptor) { return true }
         let receiver = network.receiver(parcel)
@@ -194,7 +194,7 @@ extension ManualCluster {
         return link.acceptor >= 0 && outcome(link) == .silent && (parcel.toAcceptor || !link.isEstablished)
     }
 
-    private func arrive(_ parcel: ManualNetwork.Parcel) {
+    private func arrive(_ parcel: ManualNetwork.InFlightData) {
         let link = network.links[Int(parcel.link)]
         switch parcel.content {
         case .message(let message):
@@ -219,7 +219,7 @@ extension ManualCluster {
     }
 
     private func isDeliverable(
-        _ parcel: ManualNetwork.Parcel, _ link: ManualNetwork.Link, _ message: MessageRef
+        _ parcel: ManualNetwork.InFlightData, _ link: ManualNetwork.Link, _ message: MessageRef
     ) -> Bool {
         let from = network.sender(parcel)
         let to = network.receiver(parcel)
@@ -228,7 +228,7 @@ extension ManualCluster {
         return lives[to].state == .running && !network.losses.contains { $0.matches(type, from, to) }
     }
 
-    private func read(_ message: MessageRef, _ parcel: ManualNetwork.Parcel, _ link: ManualNetwork.Link) {
+    private func read(_ message: MessageRef, _ parcel: ManualNetwork.InFlightData, _ link: ManualNetwork.Link) {
         if parcel.toAcceptor {
             let source = LinkRef.accepted(parcel.link, link.acceptorPeer)
             step(link.acceptor, .received(message, source, from: link.openerAddress, local: link.address))
@@ -238,7 +238,7 @@ extension ManualCluster {
         }
     }
 
-    private func end(_ parcel: ManualNetwork.Parcel, _ link: ManualNetwork.Link) {
+    private func end(_ parcel: ManualNetwork.InFlightData, _ link: ManualNetwork.Link) {
         if parcel.toAcceptor {
             guard link.acceptor >= 0, link.acceptorOpen else { return }
             network.links[Int(parcel.link)].acceptorOpen = false

@@ -7,13 +7,13 @@ import Testing
 struct RandomFaultTests {
     /// Size, directives and faults, all from the seed.
     private static func cluster(_ seed: UInt64) -> ManualCluster {
-        var dice = RandomStream(seed: seed, replication: 0, purpose: .test, entity: 1)
+        var rng = RandomStream(seed: seed, replication: 0, purpose: .test, entity: 1)
         var conf = RedisConf()
-        conf.nodeTimeout = [1000, 2000][dice.below(2)]
-        conf.allowReplicaMigration = dice.below(2) == 0
-        conf.requireFullCoverage = dice.below(3) != 0
+        conf.nodeTimeout = [1000, 2000][rng.below(2)]
+        conf.allowReplicaMigration = rng.below(2) == 0
+        conf.requireFullCoverage = rng.below(3) != 0
         let cluster = ManualCluster.running(
-            masters: 3 + dice.below(2), replicas: 1 + dice.below(2), seed: seed, conf: conf)
+            masters: 3 + rng.below(2), replicas: 1 + rng.below(2), seed: seed, conf: conf)
         cluster.isMuted = true
         return cluster
     }

@@ -80,7 +80,7 @@ extension ManualCluster {
             let index = Int(try peer(p, q, command))
             let time = { (key: String) in try command.values[key].map { self.now + (try command.duration($0)) } }
             if let value = try time("ping") { nodes[p].table.peers[index].pingSent = value }
-            if let value = try time("pong") { nodes[p].table.hear(pongOf: PeerIndex(index), at: value) }
+            if let value = try time("pong") { nodes[p].table.record(pongOf: PeerIndex(index), at: value) }
             if let value = try time("data") { nodes[p].table.peers[index].dataReceived = value }
             if let value = try time("linked") { nodes[p].table.linksCreated[index] = value }
             if let value = try time("failed") { nodes[p].table.note(value, as: \.failed, of: PeerIndex(index)) }

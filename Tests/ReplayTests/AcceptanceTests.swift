@@ -10,25 +10,25 @@ struct AcceptanceTests {
 
     static func recorder(_ scenario: String, _ overrides: [String] = []) throws -> SimulatedRecorder {
         SimulatedRecorder(
-            try Rehearsed.model(), try Rehearsed.scenario(scenario, horizon: 6_000_000_000, overrides), seed: 8)
+            try ReplayModel.model(), try ReplayModel.scenario(scenario, horizon: 6_000_000_000, overrides), seed: 8)
     }
 
     static func replay(_ recording: Recording) throws -> RecordingReplay {
-        try RecordingReplay(recording, base: try Rehearsed.model(), options: options)
+        try RecordingReplay(recording, base: try ReplayModel.model(), options: options)
     }
 
     @Test("Topology, epochs, slots and configuration are those of the recording")
     func reconstruction() throws {
         let recorder = try Self.recorder("kill-master")
         let recording = recorder.record(0)
-        let base = try Rehearsed.model(["cluster-node-timeout=9000", "cluster.masters=5"])
+        let base = try ReplayModel.model(["cluster-node-timeout=9000", "cluster.masters=5"])
         let found = try Reconstruction(recording, base: base)
         #expect(found.model.shape.masters == 3)
         #expect(found.model.shape.nodes == 6)
         #expect(found.model.conf.nodeTimeout == 1000)
-        #expect(found.model.standing.configEpochs == [1, 2, 3])
-        #expect(found.model.standing.slots == [0...5460, 5461...10922, 10923...16383])
-        #expect(found.model.standing.nodeIDs == found.names)
+        #expect(found.model.initialState.configEpochs == [1, 2, 3])
+        #expect(found.model.initialState.slots == [0...5460, 5461...10922, 10923...16383])
+        #expect(found.model.initialState.nodeIDs == found.names)
         #expect(found.caveats.isEmpty, "\(found.caveats)")
         let held = try Reconstruction(recording, base: base, held: ["cluster-node-timeout"])
         #expect(held.model.conf.nodeTimeout == 9000)
@@ -37,10 +37,10 @@ struct AcceptanceTests {
     @Test("Servers that the lab cut off together are placed on the same host")
     func hosts() throws {
         var recording = try Self.recorder("kill-master").record(0)
-        let names = try Reconstruction(recording, base: try Rehearsed.model()).names
+        let names = try Reconstruction(recording, base: try ReplayModel.model()).names
         let note = Note(at: 1_000_000, text: "cut", action: "cut", targets: [names[2], names[3]])
         recording.entries.append(.note(note))
-        guard case .processes(let found) = try Reconstruction(recording, base: try Rehearsed.model()).model.deployment
+        guard case .processes(let found) = try Reconstruction(recording, base: try ReplayModel.model()).model.deployment
         else {
             Issue.record("not a model of processes")
             return
@@ -59,7 +59,7 @@ struct AcceptanceTests {
     func engine(product: String, version: String, engine: Engine?, isNearest: Bool) throws {
         var recorder = try Self.recorder("kill-master")
         (recorder.product, recorder.version) = (product, version)
-        let base = try Rehearsed.model()
+        let base = try ReplayModel.model()
         let found = try Reconstruction(recorder.record(0), base: base)
         #expect(found.model.engine == engine ?? base.engine)
         let caveat =
@@ -70,7 +70,7 @@ struct AcceptanceTests {
     @Test("Differences between a live cluster and the model are reported as settings")
     func differences() throws {
         let recording = try Self.recorder("kill-master").record(0)
-        let base = try Rehearsed.model(["cluster-node-timeout=9000", "cluster.masters=5"])
+        let base = try ReplayModel.model(["cluster-node-timeout=9000", "cluster.masters=5"])
         var comparison = LiveComparison(header: recording.header, base: base)
         _ = comparison.take(recording.entries)
         #expect(comparison.differences == ["cluster-node-timeout=1000", "cluster.masters=3"])
@@ -96,7 +96,8 @@ struct AcceptanceTests {
         #expect(!noted.isInferred && inferred.isInferred)
         let (one, other) = (try #require(noted.steps.first), try #require(inferred.steps.first))
         #expect(noted.steps.count == 1 && inferred.steps.count == 1)
-        #expect(one.action.spoken == "killed" && other.action.spoken == "killed" && one.targets == other.targets)
+        #expect(
+            one.action.displayName == "killed" && other.action.displayName == "killed" && one.targets == other.targets)
         #expect(other.interval.after <= one.middle && one.middle <= other.interval.before)
         let (away, guessed) = (try #require(one.action.duration), try #require(other.action.duration))
         #expect(abs(away - guessed) < 200_000_000, "\(away) and \(guessed) ns")
@@ -107,21 +108,21 @@ struct AcceptanceTests {
         var frozen = try Self.recorder("freeze-master", ["scenario.for=3s"])
         frozen.writesNotes = false
         let freeze = try #require(try Self.replay(frozen.record(0)).scenario.steps.first)
-        #expect(freeze.action.spoken.hasPrefix("stopped answering"))
+        #expect(freeze.action.displayName.hasPrefix("stopped answering"))
         let order = Scenario(
             name: "order", question: "", parameters: [],
             timeline: [Scenario.Step(at: 0, action: .failover(.process(4), .plain))], horizon: 4_000_000_000)
-        var ordered = SimulatedRecorder(try Rehearsed.model(), order, seed: 8)
+        var ordered = SimulatedRecorder(try ReplayModel.model(), order, seed: 8)
         ordered.writesNotes = false
         let replay = try Self.replay(ordered.record(0))
-        #expect(replay.scenario.steps.map(\.action.spoken) == ["ordered to fail over"])
+        #expect(replay.scenario.steps.map(\.action.displayName) == ["ordered to fail over"])
         #expect(replay.violation == nil)
     }
 
     @Test("A replica that is loading after a full resync is not treated as a fault")
     func copies() throws {
         let still = Scenario(name: "still", question: "", parameters: [], timeline: [], horizon: 9_000_000_000)
-        var recording = SimulatedRecorder(try Rehearsed.model(), still, seed: 8).record(0)
+        var recording = SimulatedRecorder(try ReplayModel.model(), still, seed: 8).record(0)
         let replica = try #require(recording.entries.compactMap(\.observer).last)
         let times =
             [(ObservedSilence.Kind.loading, 3_000_000), (.answers, 4_000_000)] as [(ObservedSilence.Kind, Int64)]
@@ -137,7 +138,7 @@ struct AcceptanceTests {
     @Test("A recording in which nothing happened is too little data")
     func nothingHappened() throws {
         let still = Scenario(name: "still", question: "", parameters: [], timeline: [], horizon: 3_000_000_000)
-        let replay = try Self.replay(SimulatedRecorder(try Rehearsed.model(), still, seed: 8).record(0))
+        let replay = try Self.replay(SimulatedRecorder(try ReplayModel.model(), still, seed: 8).record(0))
         #expect(replay.findings.isEmpty)
         #expect(Judgement([replay], Agreement([replay])).verdict == .tooLittleData)
     }
@@ -148,7 +149,7 @@ struct AcceptanceTests {
         let end: Int64 = 1_400_000
         recording.entries.removeAll { $0.time > end }
         let replay = try RecordingReplay(
-            recording, base: try Rehearsed.model(), options: ReplayOptions(replications: 1000, seed: 2, jobs: 2))
+            recording, base: try ReplayModel.model(), options: ReplayOptions(replications: 1000, seed: 2, jobs: 2))
         #expect(Judgement([replay], Agreement([replay])).verdict == .tooLittleData)
     }
 

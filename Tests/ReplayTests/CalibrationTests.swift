@@ -12,8 +12,8 @@ struct CalibrationTests {
 
     @Test("Many recordings of the model itself agree with it", arguments: ["kill-master", "freeze-master"])
     func itsOwnRecordingsAgree(_ name: String) throws {
-        let model = try Rehearsed.model()
-        let recorder = SimulatedRecorder(model, try Rehearsed.scenario(name, horizon: 4_000_000_000), seed: 77)
+        let model = try ReplayModel.model()
+        let recorder = SimulatedRecorder(model, try ReplayModel.scenario(name, horizon: 4_000_000_000), seed: 77)
         let replays = try (0..<Self.recordings).map { number in
             try RecordingReplay(
                 recorder.record(number), base: model, options: ReplayOptions(replications: 100, seed: 5, jobs: 2),
@@ -34,15 +34,15 @@ struct CalibrationTests {
     /// where 1 in 50 is expected.
     @Test("Entries from long before the fault don't affect the prediction")
     func longLead() throws {
-        let model = try Rehearsed.model()
+        let model = try ReplayModel.model()
         var recorder = SimulatedRecorder(
-            model, try Rehearsed.scenario("freeze-master", horizon: 2_500_000_000), seed: 79)
+            model, try ReplayModel.scenario("freeze-master", horizon: 2_500_000_000), seed: 79)
         recorder.lead = 3_000_000_000
         let ranks = try (0..<40).flatMap { number in
             try RecordingReplay(
                 recorder.record(number), base: model, options: ReplayOptions(replications: 100, seed: 5, jobs: 2),
                 number: number
-            ).findings.filter { $0.seen.sighting.kind == .suspected }.compactMap(\.rank)
+            ).findings.filter { $0.seen.viewChange.kind == .suspected }.compactMap(\.rank)
         }
         #expect(ranks.count > 150)
         #expect(ranks.count { $0 < 0.01 || $0 > 0.99 } <= 8, "\(ranks.sorted())")
@@ -51,12 +51,12 @@ struct CalibrationTests {
     /// Users and the lab stop recording once the cluster has recovered, so a quick failover makes a short recording.
     @Test("Recordings that end right after recovery agree with the model")
     func endedInTime() throws {
-        let model = try Rehearsed.model()
-        let whole = SimulatedRecorder(model, try Rehearsed.scenario("kill-master"), seed: 78)
+        let model = try ReplayModel.model()
+        let whole = SimulatedRecorder(model, try ReplayModel.scenario("kill-master"), seed: 78)
         let replays = try (0..<24).map { number in
             let healed = whole.simulation.replicate(number)[.healed]
             let recorder = SimulatedRecorder(
-                model, try Rehearsed.scenario("kill-master", horizon: healed + 1_100_000_000), seed: 78)
+                model, try ReplayModel.scenario("kill-master", horizon: healed + 1_100_000_000), seed: 78)
             return try RecordingReplay(
                 recorder.record(number), base: model, options: ReplayOptions(replications: 200, seed: 5, jobs: 2),
                 number: number)
@@ -71,9 +71,9 @@ struct CalibrationTests {
     /// Changes later than 3 s after the start are seen 900 ms late: the recording machine stalled.
     @Test("Late observations by a stalled recorder don't count against the model")
     func standstill() throws {
-        let model = try Rehearsed.model()
+        let model = try ReplayModel.model()
         let recorder = SimulatedRecorder(
-            model, try Rehearsed.scenario("kill-master", horizon: 5_000_000_000), seed: 77)
+            model, try ReplayModel.scenario("kill-master", horizon: 5_000_000_000), seed: 77)
         var recording = recorder.record(1)
         recording.entries = recording.entries.map { entry in
             guard case .change(var change) = entry, change.interval.before > 3_000_000 else { return entry }

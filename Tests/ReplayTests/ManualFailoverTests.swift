@@ -8,7 +8,7 @@ import Testing
 struct ManualFailoverTests {
     private func record(_ timeline: [Scenario.Step]) throws -> Recording {
         let scenario = Scenario(name: "it", question: "", parameters: [], timeline: timeline, horizon: 5_000_000_000)
-        var recorder = SimulatedRecorder(try Rehearsed.model(), scenario, seed: 8)
+        var recorder = SimulatedRecorder(try ReplayModel.model(), scenario, seed: 8)
         recorder.writesNotes = false
         return recorder.record(0)
     }
@@ -21,9 +21,9 @@ struct ManualFailoverTests {
         ])
         let replay = try AcceptanceTests.replay(recording)
         let steps = replay.scenario.steps
-        try #require(steps.map(\.action.spoken) == ["killed", "ordered to fail over"])
+        try #require(steps.map(\.action.displayName) == ["killed", "ordered to fail over"])
         #expect(abs(steps[1].middle - steps[0].middle - 3_000_000) < 200_000)
-        let promotions = replay.findings.filter { $0.seen.sighting.kind == .promoted }
+        let promotions = replay.findings.filter { $0.seen.viewChange.kind == .promoted }
         #expect(promotions.count == 6)
         for finding in promotions {
             let median = try #require(finding.prediction.quantile(0.5))
@@ -34,7 +34,7 @@ struct ManualFailoverTests {
     @Test("A failover to a replica that was down at the start can't be replayed, so it is not a disagreement")
     func returningReplica() throws {
         var recording = try record([Scenario.Step(at: 3_000_000_000, action: .failover(.process(4), .plain))])
-        let replica = try Reconstruction(recording, base: try Rehearsed.model()).names[4]
+        let replica = try Reconstruction(recording, base: try ReplayModel.model()).names[4]
         recording.entries = recording.entries.compactMap { entry in
             if entry.observer == replica { return nil }
             guard case .view(var seen) = entry else { return entry }

@@ -17,7 +17,7 @@ struct RecorderTroubleTests {
     }
 
     private static func quiet() throws -> Recording {
-        SimulatedRecorder(try Rehearsed.model(), still, seed: 8).record(0)
+        SimulatedRecorder(try ReplayModel.model(), still, seed: 8).record(0)
     }
 
     private static func silence(
@@ -31,7 +31,7 @@ struct RecorderTroubleTests {
 
     private static func verdict(_ recording: Recording) throws -> Judgement {
         let replay = try RecordingReplay(
-            recording, base: try Rehearsed.model(), options: ReplayOptions(replications: 1000, seed: 2, jobs: 2))
+            recording, base: try ReplayModel.model(), options: ReplayOptions(replications: 1000, seed: 2, jobs: 2))
         return Judgement([replay], Agreement([replay]))
     }
 
@@ -49,7 +49,7 @@ struct RecorderTroubleTests {
         var another = server
         (another.at, another.runID) = (3_051_000, "another")
         recording.add([.server(another)])
-        #expect(try AcceptanceTests.replay(recording).scenario.steps.map(\.action.spoken) == ["killed"])
+        #expect(try AcceptanceTests.replay(recording).scenario.steps.map(\.action.displayName) == ["killed"])
     }
 
     @Test("A server that rejects the recorder is alive, unless its port was closed before")
@@ -63,7 +63,7 @@ struct RecorderTroubleTests {
                 Self.silence(node, .refused, from: 2_950_000, to: 3_000_000),
                 Self.silence(node, .timeout, from: start, to: start + 50_000, isRefusal: true),
             ])
-            return try AcceptanceTests.replay(recording).scenario.steps.map(\.action.spoken)
+            return try AcceptanceTests.replay(recording).scenario.steps.map(\.action.displayName)
         }
         #expect(try actions(refusedFrom: 3_000_000) == [])
         #expect(try actions(refusedFrom: 3_700_000) == ["killed"])
@@ -85,7 +85,7 @@ struct RecorderTroubleTests {
     func blindSpots(scenario: String) throws {
         let recording = try Self.recording(scenario)
         let victim = try #require(try AcceptanceTests.replay(recording).victims.first)
-        let names = try Reconstruction(recording, base: try Rehearsed.model()).names
+        let names = try Reconstruction(recording, base: try ReplayModel.model()).names
         var few = recording
         // Four of six nodes never answered.
         few.entries.removeAll { entry in entry.observer.map { $0 != names[victim] && $0 != names[5] } ?? false }
@@ -97,7 +97,7 @@ struct RecorderTroubleTests {
     func lateBeginning() throws {
         var recording = try Self.recording("kill-master")
         let victim = try #require(try AcceptanceTests.replay(recording).victims.first)
-        let name = try Reconstruction(recording, base: try Rehearsed.model()).names[victim]
+        let name = try Reconstruction(recording, base: try ReplayModel.model()).names[victim]
         // The recording starts 1 s before the fault. Make it start 0.2 s after it, before any PFAIL.
         recording.begin(at: 1_200_000)
         #expect(!recording.entries.contains { $0.observer == name })
@@ -114,7 +114,7 @@ struct RecorderTroubleTests {
             timeline: [
                 Scenario.Step(at: 0, action: .kill(.process(0), restartAfter: 3_000_000_000, newAddress: false))
             ], horizon: 9_000_000_000)
-        var recorder = SimulatedRecorder(try Rehearsed.model(), scenario, seed: 8)
+        var recorder = SimulatedRecorder(try ReplayModel.model(), scenario, seed: 8)
         recorder.writesNotes = false
         var recording = recorder.record(0)
         var returned: (node: NodeName, time: Int64)?
@@ -136,7 +136,7 @@ struct RecorderTroubleTests {
         #expect(returned != nil)
         let step = try #require(try AcceptanceTests.replay(recording).scenario.steps.first)
         let away = try #require(step.action.duration)
-        #expect(step.action.spoken == "killed" && abs(away - 3_000_000_000) < 200_000_000, "\(away) ns")
+        #expect(step.action.displayName == "killed" && abs(away - 3_000_000_000) < 200_000_000, "\(away) ns")
     }
 
     @Test("A partition without a note, between nodes that all answer, is too little data")
@@ -149,7 +149,7 @@ struct RecorderTroubleTests {
                     action: .partition(
                         [.process(0), .union((1..<6).map { .process($0) })], duration: 4_000_000_000))
             ], horizon: 9_000_000_000)
-        let recording = SimulatedRecorder(try Rehearsed.model(), scenario, seed: 8).record(0)
+        let recording = SimulatedRecorder(try ReplayModel.model(), scenario, seed: 8).record(0)
         #expect(recording.notes.isEmpty)
         let judgement = try Self.verdict(recording)
         #expect(judgement.verdict == .tooLittleData, "\(judgement.reasons)")
@@ -161,7 +161,7 @@ struct RecorderTroubleTests {
     func lateWord() throws {
         var recording = try Self.recording("kill-and-return", ["scenario.after=3s"])
         let victim = try #require(try AcceptanceTests.replay(recording).victims.first)
-        let name = try Reconstruction(recording, base: try Rehearsed.model()).names[victim]
+        let name = try Reconstruction(recording, base: try ReplayModel.model()).names[victim]
         let shown = recording.entries.compactMap { entry -> (observer: NodeName, line: ClusterView.Node)? in
             guard case .change(let change) = entry, change.observer != name,
                 let line = change.lines.first(where: { $0.id == name && $0.flags.has(.replica) })
@@ -180,19 +180,19 @@ struct RecorderTroubleTests {
             recording.entries.append(
                 .change(ObservedChange(interval: interval, observer: observer, lines: [said], gone: [])))
         }
-        #expect(try AcceptanceTests.replay(recording).scenario.steps.map(\.action.spoken) == ["killed"])
+        #expect(try AcceptanceTests.replay(recording).scenario.steps.map(\.action.displayName) == ["killed"])
         let judgement = try Self.verdict(recording)
         #expect(judgement.verdict != .disagrees, "\(judgement.reasons)")
     }
 
     @Test("If CONFIG GET is denied, the node timeout is inferred from PFAIL times", arguments: ["1000", "2500"])
     func unknownTimeout(milliseconds: String) throws {
-        let model = try Rehearsed.model(["cluster-node-timeout=\(milliseconds)"])
+        let model = try ReplayModel.model(["cluster-node-timeout=\(milliseconds)"])
         var recorder = SimulatedRecorder(
-            model, try Rehearsed.scenario("kill-master", horizon: 9_000_000_000), seed: 8)
-        recorder.tellsConfiguration = false
+            model, try ReplayModel.scenario("kill-master", horizon: 9_000_000_000), seed: 8)
+        recorder.reportsConfiguration = false
         let recording = recorder.record(0)
-        let base = try Rehearsed.model(["cluster-node-timeout=15000"])
+        let base = try ReplayModel.model(["cluster-node-timeout=15000"])
         let found = try Reconstruction(recording, base: base)
         #expect("\(found.model.conf.nodeTimeout)" == milliseconds && found.nodeTimeoutSource == .reckoned)
         #expect(found.caveats.contains { $0.contains("do not report cluster-node-timeout") })
@@ -207,10 +207,10 @@ struct RecorderTroubleTests {
     @Test("Without a PFAIL the node timeout is unknown, so the recording is too little data")
     func noSuspicion() throws {
         var recorder = SimulatedRecorder(
-            try Rehearsed.model(),
-            try Rehearsed.scenario("kill-and-return", horizon: 5_000_000_000, ["scenario.after=200ms"]),
+            try ReplayModel.model(),
+            try ReplayModel.scenario("kill-and-return", horizon: 5_000_000_000, ["scenario.after=200ms"]),
             seed: 8)
-        (recorder.tellsConfiguration, recorder.writesNotes) = (false, false)
+        (recorder.reportsConfiguration, recorder.writesNotes) = (false, false)
         let judgement = try Self.verdict(recorder.record(0))
         #expect(judgement.verdict == .tooLittleData)
         #expect(judgement.reasons.contains { $0.contains("--set cluster-node-timeout=MS") }, "\(judgement.reasons)")

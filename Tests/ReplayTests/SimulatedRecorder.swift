@@ -15,7 +15,7 @@ struct SimulatedRecorder {
     var lead: Int64 = 1_000_000_000
     var writesNotes = true
     /// Whether CONFIG GET is allowed.
-    var tellsConfiguration = true
+    var reportsConfiguration = true
     var product = "redis"
     var version = "7.0.15"
 
@@ -55,7 +55,7 @@ struct SimulatedRecorder {
         guard let own = view.nodes.first(where: { $0.flags.has(.myself) }) else { return nil }
         let conf = simulation.model.conf
         let settings =
-            !tellsConfiguration
+            !reportsConfiguration
             ? []
             : [
                 ObservedServer.Setting(name: "cluster-node-timeout", value: String(conf.nodeTimeout)),
@@ -191,7 +191,7 @@ struct SimulatedRecorder {
 }
 
 /// The shipped model that recordings are made of and compared with.
-enum Rehearsed {
+enum ReplayModel {
     static func path(_ name: String) -> String {
         URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../../models/\(name)").path
     }

@@ -12,9 +12,9 @@ struct WrongModelTests {
     @Test("Half the node timeout is noticed in a single recording, and named", arguments: [true, false])
     func halfTheTimeout(_ writesNotes: Bool) throws {
         var recorder = SimulatedRecorder(
-            try Rehearsed.model(), try Rehearsed.scenario("kill-master", horizon: 4_000_000_000), seed: 3)
+            try ReplayModel.model(), try ReplayModel.scenario("kill-master", horizon: 4_000_000_000), seed: 3)
         recorder.writesNotes = writesNotes
-        let wrong = try Rehearsed.model(["cluster-node-timeout=500"])
+        let wrong = try ReplayModel.model(["cluster-node-timeout=500"])
         let replay = try RecordingReplay(
             recorder.record(0), base: wrong, held: ["cluster-node-timeout"], options: Self.options)
         #expect(replay.scenario.isInferred == !writesNotes)
@@ -34,14 +34,16 @@ struct WrongModelTests {
                 Scenario.Step(
                     at: 0, action: .kill(.process(0), restartAfter: 6_000_000_000, newAddress: false))
             ], horizon: 9_000_000_000)
-        let recording = SimulatedRecorder(try Rehearsed.model(), scenario, seed: 3).record(0)
+        let recording = SimulatedRecorder(try ReplayModel.model(), scenario, seed: 3).record(0)
         func replay(_ timeout: String) throws -> RecordingReplay {
             try RecordingReplay(
-                recording, base: try Rehearsed.model(["cluster-node-timeout=\(timeout)"]),
+                recording, base: try ReplayModel.model(["cluster-node-timeout=\(timeout)"]),
                 held: ["cluster-node-timeout"], options: Self.options)
         }
         let (wrong, right) = (try replay("3000"), try replay("1000"))
-        #expect(wrong.loneliness < 0.0021 && right.loneliness > 0.0021, "\(wrong.loneliness) \(right.loneliness)")
+        #expect(
+            wrong.outlierSurprise < 0.0021 && right.outlierSurprise > 0.0021,
+            "\(wrong.outlierSurprise) \(right.outlierSurprise)")
         #expect(Judgement([wrong], Agreement([wrong])).verdict == .disagrees)
         let judgement = Judgement([right], Agreement([right]))
         #expect(judgement.verdict == .agrees, "\(judgement.reasons)")
@@ -58,9 +60,9 @@ struct WrongModelTests {
             "environment.nfs.rtt=200us",
         ]
         let recorder = SimulatedRecorder(
-            try Rehearsed.model(slow, named: "six-on-nfs"),
-            try Rehearsed.scenario("kill-master", horizon: 4_000_000_000), seed: 4)
-        let base = try Rehearsed.model(fast, named: "six-on-nfs")
+            try ReplayModel.model(slow, named: "six-on-nfs"),
+            try ReplayModel.scenario("kill-master", horizon: 4_000_000_000), seed: 4)
+        let base = try ReplayModel.model(fast, named: "six-on-nfs")
         let replays = try (0..<6).map { number in
             try RecordingReplay(
                 recorder.record(number), base: base, options: ReplayOptions(replications: 150, seed: 9, jobs: 2),
@@ -78,7 +80,7 @@ struct WrongModelTests {
     @Test("A model that ignores ranks is noticed")
     func ignoredRanks() throws {
         let overrides = ["cluster-node-timeout=2000", "cluster.replicas-per-master=2", "environment.load=100"]
-        let model = try Rehearsed.model(overrides)
+        let model = try ReplayModel.model(overrides)
         let scenario = Scenario(
             name: "lag", question: "", parameters: [],
             timeline: [
@@ -106,7 +108,8 @@ struct WrongModelTests {
     @Test("A freeze that is noted as a kill is noticed")
     func anotherFault() throws {
         let recorder = SimulatedRecorder(
-            try Rehearsed.model(), try Rehearsed.scenario("freeze-master", horizon: 8_000_000_000, ["scenario.for=4s"]),
+            try ReplayModel.model(),
+            try ReplayModel.scenario("freeze-master", horizon: 8_000_000_000, ["scenario.for=4s"]),
             seed: 6)
         var recording = recorder.record(2)
         recording.entries = recording.entries.compactMap { entry in
@@ -115,7 +118,7 @@ struct WrongModelTests {
             return .note(note)
         }
         let replay = try RecordingReplay(
-            recording, base: try Rehearsed.model(), options: ReplayOptions(replications: 100, seed: 9, jobs: 2))
+            recording, base: try ReplayModel.model(), options: ReplayOptions(replications: 100, seed: 9, jobs: 2))
         let judgement = Judgement([replay], Agreement([replay]))
         #expect(judgement.verdict == .disagrees, "\(judgement.reasons)")
         #expect(judgement.reasons.contains { $0.contains("never refused a connection") }, "\(judgement.reasons)")

@@ -47,9 +47,9 @@ struct PageTests {
     func inputs() {
         let recordings = (1...6).map { "lab/kill-\($0).jsonl" }
         #expect(
-            FileList(paths: ["m/environment.yaml"] + recordings).spoken
+            FileList(paths: ["m/environment.yaml"] + recordings).displayName
                 == "m/environment.yaml, lab/: 6 files, kill-1.jsonl to kill-6.jsonl")
-        #expect(FileList(paths: Array(recordings[..<2]) + ["b"]).spoken == "lab/kill-1.jsonl, lab/kill-2.jsonl, b")
+        #expect(FileList(paths: Array(recordings[..<2]) + ["b"]).displayName == "lab/kill-1.jsonl, lab/kill-2.jsonl, b")
     }
 
     @Test("A replay beside a forecast is its validation")
@@ -173,7 +173,7 @@ struct PageTests {
             figure.numbers?.rows == [["declared failed", "5.00 s", "2.00 s", "6.00 s", "10.00 s", "50.0 %", "100.0 %"]])
         let blank = String(repeating: " ", count: 11)
         #expect(
-            figure.chart.inLetters.first
+            figure.chart.asText.first
                 == "declared failed  " + blank + String(repeating: "=", count: 18) + "o=====|"
                 + String(repeating: "=", count: 24))
     }
@@ -257,7 +257,7 @@ struct TruthfulPageTests {
         #expect(ChartScript(chart: short).text.contains("set ytics ('a' 1.0") && short.height < long.height)
         // A phone has room for only a few characters beside a bar.
         let middling = Chart.horizontal([("draining node1", bar)], axis: Chart.Axis("s"))
-        #expect(!middling.y.ticksStandAbove && middling.forNarrowScreens.y.ticksStandAbove)
+        #expect(!middling.y.hasLabelsAboveTicks && middling.forNarrowScreens.y.hasLabelsAboveTicks)
     }
 
     private static let sweep = """

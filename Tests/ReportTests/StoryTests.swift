@@ -43,11 +43,11 @@ enum SampleStory {
             """
     }
 
-    static func reel(victim: String = "a0") throws -> StoryReel {
+    static func playback(victim: String = "a0") throws -> StoryPlayback {
         let result = try Samples.result(text(victim: victim), as: TimelineResult.self)
-        var builder = StoryReelBuilder(
+        var builder = StoryPlaybackBuilder(
             try #require(result.scene), before: result.before, story: result.story, horizon: 60_000)
-        return builder.reel(end: "All is well.")
+        return builder.playback(end: "All is well.")
     }
 
     static func page(victim: String = "a0") throws -> String {
@@ -59,20 +59,23 @@ enum SampleStory {
 struct StoryTests {
     @Test("Moments have their text, state changes and chapter titles")
     func moments() throws {
-        let reel = try SampleStory.reel()
+        let playback = try SampleStory.playback()
         #expect(
-            reel.moments.map(\.clock) == ["Before", "0.000 s", "5.000 s", "6.000 s", "7.000 s", "7.001 s", "60.000 s"])
+            playback.moments.map(\.clock) == [
+                "Before", "0.000 s", "5.000 s", "6.000 s", "7.000 s", "7.001 s", "60.000 s",
+            ])
         #expect(
-            reel.moments.map { $0.chapter?.title } == [
+            playback.moments.map { $0.chapter?.title } == [
                 nil, "the fault", "first PFAIL", "flagged FAIL", "a1 is master", "every slot accepts writes",
                 "the end",
             ])
-        #expect(reel.moments[1].lines.map(\.text) == ["FAULT: a0 killed", "Slots 0-8191 accept no writes any more."])
-        #expect(reel.moments[5].lines.map(\.text) == ["Every slot accepts writes again."])
-        let notes = reel.moments[2].cues.filter { $0.trait.name == "note" }.map(\.trait.value)
+        #expect(
+            playback.moments[1].lines.map(\.text) == ["FAULT: a0 killed", "Slots 0-8191 accept no writes any more."])
+        #expect(playback.moments[5].lines.map(\.text) == ["Every slot accepts writes again."])
+        let notes = playback.moments[2].cues.filter { $0.trait.name == "note" }.map(\.trait.value)
         #expect(notes == ["down, PFAIL on 1 server", "suspects a0"])
-        #expect(reel.ending.servers.map(\.isMaster) == [true, true, true, false])
-        #expect(reel.ending.slots[0].master == "a1")
+        #expect(playback.ending.servers.map(\.isMaster) == [true, true, true, false])
+        #expect(playback.ending.slots[0].master == "a1")
     }
 
     /// Applies the data as the script does, which gives the picture that a reader sees after jumping to the end.
@@ -86,7 +89,7 @@ struct StoryTests {
         #expect((json["weights"] as? [Int])?.count == cues.count)
         var shown: [String: String] = [:]
         for cue in cues.joined() { shown["\(cue[0]) \(cue[1])"] = cue[2] }
-        let ending = try SampleStory.reel().ending
+        let ending = try SampleStory.playback().ending
         let parts =
             ending.servers.indices.map(ScenePart.server) + ending.slots.indices.map(ScenePart.slots)
             + ending.machines.indices.map(ScenePart.machine) + [.summary]

@@ -73,7 +73,7 @@ struct ScannerTests {
         var ledger = RequestLedger(shards: shards)
         for time in [10, 30, 40] { ledger.answer(5, nil, at: UInt64(time)) }
         ledger.answer(0, nil, at: 35)
-        ledger.strike(at: 50)
+        ledger.markFault(at: 50)
         ledger.answer(5, "CLUSTERDOWN", at: 60)
         ledger.answer(5, "MOVED", at: 61)
         ledger.fail(5, "lost")

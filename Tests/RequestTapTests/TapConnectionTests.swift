@@ -8,25 +8,25 @@ import Testing
 
 /// The data that passes between two ends, and how it is recorded.
 struct TapConnectionTests {
-    private final class Told: Sendable {
+    private final class Collector: Sendable {
         let events = Mutex<[String]>([])
         var isOver: Bool { events.withLock { $0.last == "over" } }
     }
 
     /// The test's own ends of a client's and a server's connection, with the tap between them.
-    private struct Ends {
+    private struct SocketPair {
         let client: CInt
         let server: CInt
-        let told = Told()
+        let told = Collector()
         /// Keeps the connection until it is over.
-        let held: Bound<Held>
+        let held: Bound<ConnectionBox>
 
-        final class Held { var connection: TapConnection? }
+        final class ConnectionBox { var connection: TapConnection? }
 
         init() async throws {
             let queue = EventQueue()
-            held = Bound(Held(), to: queue)
-            let (one, other) = (try Ends.pair(), try Ends.pair())
+            held = Bound(ConnectionBox(), to: queue)
+            let (one, other) = (try SocketPair.pair(), try SocketPair.pair())
             (client, server) = (one.0, other.0)
             let keys = CommandKeys(.array([.array([.bulkString(Array("get".utf8)), .integer(2), .null, .integer(1)])]))
             let names = ReplyScanner.Names(old: Array("127.1.2.".utf8), new: Array("127.1.3.".utf8))
@@ -70,7 +70,7 @@ struct TapConnectionTests {
     }
 
     @Test func aServerThatEndsLeavesRequestsOpen() async throws {
-        let ends = try await Ends()
+        let ends = try await SocketPair()
         ends.write("GET foo\r\nGET bar\r\nGET foo\r\n", to: ends.client)
         #expect(ends.read(27, from: ends.server) == "GET foo\r\nGET bar\r\nGET foo\r\n")
         ends.write("$1\r\nx\r\n-MOVED 5061 127.1.2.3:7000\r\n", to: ends.server)
@@ -85,7 +85,7 @@ struct TapConnectionTests {
 
     /// Data that a client doesn't read stays with the server once the buffers are full.
     @Test func aClientThatDoesNotReadHoldsTheServerUp() async throws {
-        let ends = try await Ends()
+        let ends = try await SocketPair()
         LocalAddress.setUp(ends.server)
         let piece = [UInt8](repeating: UInt8(ascii: "x"), count: 1 << 16)
         var (sent, idle) = (0, 0)
@@ -106,7 +106,7 @@ struct TapConnectionTests {
 
     /// Both sides close while much of the server's output is still unsent, so there is no owner left to notify.
     @Test func aClientMayEndAfterItsServer() async throws {
-        let ends = try await Ends()
+        let ends = try await SocketPair()
         ends.write("+", to: ends.server)
         // More than a socket holds, but less than the backlog at which the server is paused.
         let piece = [UInt8](repeating: UInt8(ascii: "x"), count: 1 << 16)

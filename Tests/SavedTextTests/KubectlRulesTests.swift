@@ -45,7 +45,7 @@ struct KubectlRulesTests {
     @Test func nestingLimitHoldsInSkippedFields() throws {
         let nested = String(repeating: "[", count: 200) + String(repeating: "]", count: 200)
         let text = "metadata: {managedFields: \(nested)}\n"
-        let unread = YAMLUnread(
+        let unread = YAMLSkippedKeys(
             everywhere: ["metadata": ["managedFields"]], inItems: [:], ofKind: "Pod", without: [], text)
         let problem = #expect(throws: YAMLProblem.self) {
             try YAMLParser.documents(of: text, YAMLLimits(depth: 100, values: 1000, documents: 1), leavingOut: unread)

@@ -44,8 +44,8 @@ struct WordTests {
 
     @Test func longDashes() {
         func edited(_ line: String) -> String {
-            var signs = LookalikeSigns()
-            return signs.plain(line)
+            var lookalikes = LookalikeCharacters()
+            return lookalikes.plain(line)
         }
         #expect(
             edited("redis-cli –-cluster create –cluster-replicas 1 —a x")

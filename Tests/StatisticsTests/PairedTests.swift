@@ -24,12 +24,12 @@ import Testing
     }
 
     private func sample(_ seed: UInt64, _ count: Int) -> (first: [Double], second: [Double]) {
-        var dice = RandomStream(seed: seed, replication: 0, purpose: .test, entity: 1)
+        var rng = RandomStream(seed: seed, replication: 0, purpose: .test, entity: 1)
         var (first, second): ([Double], [Double]) = ([], [])
         for _ in 0..<count {
-            let shared = dice.uniform()
-            first.append(shared + 0.2 * dice.uniform())
-            second.append(shared + 0.2 * dice.uniform() + 0.1)
+            let shared = rng.uniform()
+            first.append(shared + 0.2 * rng.uniform())
+            second.append(shared + 0.2 * rng.uniform() + 0.1)
         }
         return (first, second)
     }

@@ -7,7 +7,7 @@ import Testing
 struct StatusServerTests {
     private static func server(_ access: StatusAccess = StatusAccess()) throws -> StatusServer {
         try StatusServer([StatusServer.Address(host: "127.0.0.1", port: 0)], access: access) { question in
-            question.path == "/there" ? StatusAnswer(question.accept ?? "anything") : .notFound
+            question.path == "/there" ? StatusResponse(question.accept ?? "anything") : .notFound
         }
     }
 
@@ -79,10 +79,10 @@ struct StatusServerTests {
         #expect(try status("/there", "other:secret") == "401")
         #expect(try status("/there", "prom:secret") == "200")
         #expect(try status("/healthz") == "404")
-        #expect(throws: StatusServerError.self) { try server.renew(StatusAccess()) }
+        #expect(throws: StatusServerError.self) { try server.reload(StatusAccess()) }
         #expect(try status("/there") == "401")
         access.users = ["new": try #require(access.users["prom"])]
-        try server.renew(access)
+        try server.reload(access)
         #expect(try status("/there", "prom:secret") == "401")
         #expect(try status("/there", "new:secret") == "200")
     }

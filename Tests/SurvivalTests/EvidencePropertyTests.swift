@@ -16,7 +16,7 @@ import Testing
 /// Draws a true cluster, prints its files, drops some of them, and reads the rest with the real readers.
 @Suite("With less evidence, a cluster that truly fails never passes")
 struct EvidencePropertyTests {
-    private static func read(_ cluster: TrueCluster, _ evidence: Evidences) throws -> LoadedModel? {
+    private static func read(_ cluster: TrueCluster, _ evidence: EvidenceKinds) throws -> LoadedModel? {
         let scratch = try ScratchModel()
         let files = cluster.files(evidence)
         for file in files { try scratch.write(file.text, to: file.name) }
@@ -32,10 +32,10 @@ struct EvidencePropertyTests {
     }
 
     /// Each kind of evidence is dropped alone, and some are dropped together at random.
-    private static func subsets(seed: Int) -> [Evidences] {
+    private static func subsets(seed: Int) -> [EvidenceKinds] {
         var random = RandomStream(seed: 45, replication: UInt64(seed), purpose: .fault, entity: 0)
-        return (0..<8).map { Evidences.all.subtracting(Evidences(rawValue: 1 << $0)) }
-            + (0..<8).map { _ in Evidences(rawValue: random.below(256) | random.below(2)) }
+        return (0..<8).map { EvidenceKinds.all.subtracting(EvidenceKinds(rawValue: 1 << $0)) }
+            + (0..<8).map { _ in EvidenceKinds(rawValue: random.below(256) | random.below(2)) }
     }
 
     @Test("With all the evidence, every verdict is the true one and assumes nothing", arguments: 0..<80)
@@ -75,7 +75,7 @@ struct EvidencePropertyTests {
     @Test("The gate, the overview, advise, check and watch's losses agree", arguments: 0..<16)
     func commandsAgree(seed: Int) throws {
         let cluster = TrueCluster(seed: seed)
-        let evidence = seed.isMultiple(of: 2) ? Evidences.all : [.manifests, .pods, .nodes, .job, .configuration]
+        let evidence = seed.isMultiple(of: 2) ? EvidenceKinds.all : [.manifests, .pods, .nodes, .job, .configuration]
         let loaded = try #require(try Self.read(cluster, evidence))
         let state = ClusterState(loaded.model)
         let assessment = Assessment(state, Effort(replications: 2, seed: 1, workers: 1))
@@ -91,8 +91,8 @@ struct EvidencePropertyTests {
         #expect(overview.workers?.allSatisfy { $0.verdict.verdict == .survives } == rule.isSurvival)
         // A gate that may pass takes 300 runs, which AssessmentTests covers.
         if !rule.isSurvival { #expect(try assessment.judge(.loseWorker, within: 3600e9).verdict == rule) }
-        let losses = MachineLosses(state, assessment.knownResults(of: .loseWorker))
-        let advice = MachineLossesText(losses: losses, table: SafetyTable(state)).verdict
+        let losses = WorkerLosses(state, assessment.knownResults(of: .loseWorker))
+        let advice = WorkerLossesText(losses: losses, table: SafetyTable(state)).verdict
         for place in ["worker", "host"] {
             #expect(rule.isSurvival || !advice.hasPrefix("The loss of any one \(place) is survived."), "\(advice)")
         }

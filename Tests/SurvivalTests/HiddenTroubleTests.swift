@@ -5,10 +5,11 @@ import Testing
 
 @Suite("A cluster with visible problems is not treated as healthy")
 struct HiddenTroubleTests {
-    private static let usual: Evidences = Evidences.all.subtracting(.reports)
+    private static let usual: EvidenceKinds = EvidenceKinds.all.subtracting(.reports)
 
     /// The state of a safe cluster after an edit of its files.
-    private func state(_ evidence: Evidences = usual, _ old: String = "", _ new: String = "") throws -> ClusterState {
+    private func state(_ evidence: EvidenceKinds = usual, _ old: String = "", _ new: String = "") throws -> ClusterState
+    {
         let cluster = try #require(
             (0..<200).lazy.map(TrueCluster.init).first { cluster in
                 cluster.survivesAnyWorker && !cluster.hasAntiAffinity && cluster.servers.count == 6

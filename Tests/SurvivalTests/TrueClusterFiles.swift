@@ -1,18 +1,18 @@
 /// The kinds of evidence that a user may or may not pass.
-struct Evidences: OptionSet, CustomStringConvertible {
+struct EvidenceKinds: OptionSet, CustomStringConvertible {
     let rawValue: Int
 
-    static let manifests = Evidences(rawValue: 1)
-    static let pods = Evidences(rawValue: 2)
-    static let nodes = Evidences(rawValue: 4)
-    static let zoneLabels = Evidences(rawValue: 8)
-    static let clusterNodes = Evidences(rawValue: 16)
-    static let reports = Evidences(rawValue: 32)
+    static let manifests = EvidenceKinds(rawValue: 1)
+    static let pods = EvidenceKinds(rawValue: 2)
+    static let nodes = EvidenceKinds(rawValue: 4)
+    static let zoneLabels = EvidenceKinds(rawValue: 8)
+    static let clusterNodes = EvidenceKinds(rawValue: 16)
+    static let reports = EvidenceKinds(rawValue: 32)
     /// The Job that created the cluster, which states the number of replicas.
-    static let job = Evidences(rawValue: 64)
+    static let job = EvidenceKinds(rawValue: 64)
     /// Without it, the StatefulSet starts its servers by a script of the image.
-    static let configuration = Evidences(rawValue: 128)
-    static let all = Evidences(rawValue: 255)
+    static let configuration = EvidenceKinds(rawValue: 128)
+    static let all = EvidenceKinds(rawValue: 255)
 
     var description: String {
         let names = ["manifests", "pods", "nodes", "labels", "CLUSTER NODES", "reports", "job", "configuration"]
@@ -22,7 +22,7 @@ struct Evidences: OptionSet, CustomStringConvertible {
 
 /// The files that kubectl, redis-cli and `kubectl rehearse` print for a true cluster.
 extension TrueCluster {
-    func files(_ evidence: Evidences) -> [(name: String, text: String)] {
+    func files(_ evidence: EvidenceKinds) -> [(name: String, text: String)] {
         var objects: [String] = []
         if evidence.contains(.manifests) {
             objects += [statefulSet(evidence)] + (evidence.contains(.configuration) ? [configMap] : [])
@@ -64,7 +64,7 @@ extension TrueCluster {
         """
     }
 
-    private func statefulSet(_ evidence: Evidences) -> String {
+    private func statefulSet(_ evidence: EvidenceKinds) -> String {
         let term = "{topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: redis}}}"
         let rule = "{podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [\(term)]}}"
         let isConfigured = evidence.contains(.configuration)
@@ -120,7 +120,7 @@ extension TrueCluster {
             """
     }
 
-    private func node(_ number: Int, _ evidence: Evidences) -> String {
+    private func node(_ number: Int, _ evidence: EvidenceKinds) -> String {
         let zone = evidence.contains(.zoneLabels) ? ", topology.kubernetes.io/zone: z\(zones[number])" : ""
         return """
             kind: Node

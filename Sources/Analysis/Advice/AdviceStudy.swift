@@ -23,7 +23,7 @@ package struct AdviceStudy {
     /// One row for each permanent loss of a worker or zone, each loss of a server, and a storage outage.
     package private(set) var faults: [FaultRow] = []
     /// Nil if interrupted before they were simulated.
-    package private(set) var losses: MachineLosses?
+    package private(set) var losses: WorkerLosses?
     package private(set) var plan = AdvicePlan()
     /// The operator's action after the worst worker loss; nil if no loss is fatal, or if nothing helps.
     package private(set) var rescue: (machine: String, intervention: Intervention)?
@@ -40,7 +40,7 @@ package struct AdviceStudy {
         let (model, standard) = (assessment.model, StandardFaults(assessment.model))
         var results = try assessment.results(of: .loseWorker)
         if !assessment.state.domains.isEmpty { results += try assessment.results(of: .loseZone) }
-        let losses = MachineLosses(assessment.state, results)
+        let losses = WorkerLosses(assessment.state, results)
         self.losses = losses
         faults = (losses.losses + losses.domains).compactMap { loss in
             loss.result.map { FaultRow("lose \(loss.name)", $0.aftermath, $0.downtime, $0.obstacle) }
@@ -65,7 +65,7 @@ package struct AdviceStudy {
         }
         for (model, scenario) in cases {
             guard let outcomes = assessment.effort.settledOutcomes(model, scenario),
-                let aftermath = Aftermath(outcomes, isWell: outcomes.map(\.recovered)),
+                let aftermath = Aftermath(outcomes, hasRecovered: outcomes.map(\.recovered)),
                 let outage = Durations(outcomes.map(\.anySlotOutage))
             else { throw Interrupted() }
             faults.append(FaultRow(scenario.name, aftermath, outage, Outcome.Obstacle.mostFrequent(in: outcomes)))

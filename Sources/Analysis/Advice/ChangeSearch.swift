@@ -11,21 +11,21 @@ package struct ChangeSearch {
     /// The result of one run.
     package struct End: Sendable {
         /// The cluster has recovered.
-        package var isWell: Bool
+        package var hasRecovered: Bool
         /// Recovered with nothing missing: no replica, pod or eviction.
-        package var isWhole: Bool
+        package var isFullyRecovered: Bool
         /// The time in which some slot has no master that accepts writes, ns; infinite if it does not end.
         package var outage: Double
 
-        package init(isWell: Bool, isWhole: Bool, outage: Double) {
-            self.isWell = isWell
-            self.isWhole = isWhole
+        package init(hasRecovered: Bool, isFullyRecovered: Bool, outage: Double) {
+            self.hasRecovered = hasRecovered
+            self.isFullyRecovered = isFullyRecovered
             self.outage = outage
         }
 
         init(_ outcome: Outcome) {
             self.init(
-                isWell: outcome.recovered, isWhole: outcome.recovered && outcome.missing.isEmpty,
+                hasRecovered: outcome.recovered, isFullyRecovered: outcome.recovered && outcome.missing.isEmpty,
                 outage: outcome.anySlotOutage)
         }
     }
@@ -52,8 +52,8 @@ package struct ChangeSearch {
 
         private func estimate(_ ends: [End]) -> Estimate? {
             switch self {
-            case .well: Share(ends.count(where: \.isWell), of: ends.count)?.estimate
-            case .whole: Share(ends.count(where: \.isWhole), of: ends.count)?.estimate
+            case .well: Share(ends.count(where: \.hasRecovered), of: ends.count)?.estimate
+            case .whole: Share(ends.count(where: \.isFullyRecovered), of: ends.count)?.estimate
             case .outage: Durations(ends.map(\.outage))?.p50
             }
         }
@@ -74,13 +74,13 @@ package struct ChangeSearch {
     /// The total number of runs that all changes may use.
     private let budget: Int
     private let reader: ChangeReader?
-    private var homes: [ServerHome]?
+    private var homes: [DataDirectory]?
 
     /// - Parameters:
     ///   - before: the forecast's runs, in order.
     ///   - homes: where the servers keep nodes.conf; without them a claim is proposed, but not written into files.
     package init(
-        _ model: SystemModel, _ scenario: Scenario, before: [End], homes: [ServerHome]? = nil,
+        _ model: SystemModel, _ scenario: Scenario, before: [End], homes: [DataDirectory]? = nil,
         reader: ChangeReader? = nil
     ) {
         self.model = model
@@ -151,8 +151,8 @@ package struct ChangeSearch {
     }
 
     private var goal: Goal? {
-        if before.contains(where: { !$0.isWell }) { return .well }
-        if before.contains(where: { !$0.isWhole }) { return .whole }
+        if before.contains(where: { !$0.hasRecovered }) { return .well }
+        if before.contains(where: { !$0.isFullyRecovered }) { return .whole }
         guard let outage = Durations(before.map(\.outage)) else { return nil }
         return outage.p50.value > ChangeSearch.negligible ? .outage : nil
     }
@@ -164,9 +164,9 @@ package struct ChangeSearch {
         let actions = scenario.timeline.map(\.action)
         let runsHooks = actions.contains { $0.impact == .gracefulStop }
         let isRollout = actions.contains { if case .rollingRestart = $0 { true } else { false } }
-        let drained = actions.flatMap(\.drainedMachines)
+        let drained = actions.flatMap(\.drainedWorkers)
         let isAboutEvictions = !drained.isEmpty && goal != .whole
-        let usual = StandardFaults(model).deployment?.files.map { ServerHome(directory: $0.directory, volume: nil) }
+        let usual = StandardFaults(model).deployment?.files.map { DataDirectory(directory: $0.directory, volume: nil) }
         let all = Proposals(ClusterState(model), homes: homes ?? usual ?? [], reader: reader)
         let first: [Proposal.Kind] = [
             .connection, .lazyFlush, .handOver, .dataBeforeNext, .safeDrain, .ownClaims, .spareWorker,
@@ -176,7 +176,7 @@ package struct ChangeSearch {
             switch proposal.kind {
             case .connection, .ownClaims, .lazyFlush: return true
             case .handOver: return runsHooks
-            case .dataBeforeNext: return isRollout || isAboutEvictions && all.faults.deployment?.isBudgeted == true
+            case .dataBeforeNext: return isRollout || isAboutEvictions && all.faults.deployment?.hasPDB == true
             case .safeDrain: return isAboutEvictions
             // Pods stay bound to a dead worker, however many other workers there are.
             case .spareWorker: return false
@@ -185,8 +185,8 @@ package struct ChangeSearch {
             // Placement decides whether a fault is survived. A newly added worker would be the only one that keeps its
             // power.
             case .anotherWorker, .anotherWorkerThenReplicas:
-                return !hitsEveryMachine && isQuicklyArranged && goal == .well
-            default: return isQuicklyArranged && goal == .well
+                return !hitsEveryMachine && canEnumeratePlacements && goal == .well
+            default: return canEnumeratePlacements && goal == .well
             }
         }
         let spare = goal == .outage ? nil : drained.first.flatMap(all.spareWorker)
@@ -200,7 +200,7 @@ package struct ChangeSearch {
     }
 
     /// With an unknown placement, all placements of many pods would have to be enumerated; `advise` does that.
-    private var isQuicklyArranged: Bool {
+    private var canEnumeratePlacements: Bool {
         guard let deployment = StandardFaults(model).deployment else { return true }
         return deployment.placement != nil || model.shape.nodes <= 12
     }

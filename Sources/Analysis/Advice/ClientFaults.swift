@@ -12,18 +12,18 @@ package struct ClientFaults {
         faults = StandardFaults(model)
     }
 
-    package var all: [Scenario] { ([master] + [machine, zone].compactMap(\.self)).map(watchedForClients) }
+    package var all: [Scenario] { ([master] + [machine, zone].compactMap(\.self)).map(withClientHorizon) }
 
-    package var ofMaster: Scenario { watchedForClients(master) }
+    package var ofMaster: Scenario { withClientHorizon(master) }
 
     var master: Scenario {
-        var scenario = faults.silenceOfMaster
+        var scenario = faults.unresponsiveMaster
         if !faults.isKubernetes { scenario.name = "a dead master" }
         return scenario
     }
 
     /// Some clients refresh the topology once a minute, or time out a connection after a minute.
-    private func watchedForClients(_ scenario: Scenario) -> Scenario {
+    private func withClientHorizon(_ scenario: Scenario) -> Scenario {
         var scenario = scenario
         scenario.horizon += 120_000_000_000
         return scenario
@@ -41,7 +41,7 @@ package struct ClientFaults {
         let zones = faults.domains.filter { $0.key == faults.domains.first?.key }
         guard let worst = worst(of: zones.map(\.machines)), let zone = zones.first(where: { $0.machines == worst })
         else { return nil }
-        return scenario("the loss of \(zone.spoken)", losing: worst)
+        return scenario("the loss of \(zone.displayName)", losing: worst)
     }
 
     private func scenario(_ name: String, losing machines: [String]) -> Scenario {

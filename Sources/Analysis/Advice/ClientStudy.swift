@@ -21,7 +21,7 @@ package struct ClientStudy: Sendable {
     package let remains: EndState?
     package let isComplete: Bool
 
-    private struct Course: Sendable {
+    private struct RunSummary: Sendable {
         var back: [Double]
         var servers: Double
         var remains: String?
@@ -41,15 +41,15 @@ package struct ClientStudy: Sendable {
             model.engine.rules.endsPause
             ? nil : conf.manualFailoverTimeout * ManualFailover.pauseFactor * 1_000_000
         let reader = EndStateReader(model, scenario)
-        let results = effort.map(model, scenario) { simulation, index -> Course in
+        let results = effort.map(model, scenario) { simulation, index -> RunSummary in
             simulation.recorder.keepsServing = true
-            var watch = ClientWatch(
+            var watch = ClientObserver(
                 pairs: pairs, seed: seed, replication: index, start: -ClientStudy.lead, pause: pause)
             let outcome = simulation.replicate(index, observedBy: &watch, from: -ClientStudy.lead)
             let last = simulation.recorder.servingChanges.last { $0.time > 0 && $0.process >= 0 }?.time ?? 0
             let servers = outcome.unservedAtHorizon ? Double.infinity : outcome.anySlotUnserved == 0 ? 0 : Double(last)
             let remains = index < EndState.looks ? reader.sentence(simulation, outcome) : nil
-            return Course(back: watch.back(by: scenario.horizon), servers: servers, remains: remains)
+            return RunSummary(back: watch.back(by: scenario.horizon), servers: servers, remains: remains)
         }
         guard let results else {
             rows = []
@@ -76,7 +76,7 @@ extension ClientStudy {
     /// The alternative configuration of the same library that recovers soonest, for the first library that has one. Nil
     /// if none does.
     package var bestChange: BestChange? {
-        let changes = rows.filter(\.client.isAsItComes).lazy.compactMap { plain in
+        let changes = rows.filter(\.client.hasDefaultSettings).lazy.compactMap { plain in
             let others = rows.filter { $0.access == plain.access && $0.client.library == plain.client.library }.map {
                 other in
                 BestChange(

@@ -48,11 +48,11 @@ struct EndStateReader: Sendable {
         faults = StandardFaults(model)
         var (lost, drained): ([String], [String]) = ([], [])
         for step in scenario.timeline {
-            if step.action.kind == .machineFault {
+            if step.action.kind == .workerFault {
                 let isBack = step.action.duration.map { step.at + $0 < scenario.horizon } ?? false
                 if !isBack { lost += step.action.machines }
             }
-            drained += step.action.drainedMachines
+            drained += step.action.drainedWorkers
             if case .uncordon = step.action { drained.removeAll(where: step.action.machines.contains) }
         }
         (self.lost, self.drained) = (lost, drained)
@@ -67,7 +67,7 @@ struct EndStateReader: Sendable {
     private func keys(_ simulation: ClusterSimulation, _ outcome: Outcome) -> String? {
         guard outcome.missing.contains(.keys) else { return nil }
         let emptied = simulation.emptiedShards
-        let masters = model.standing.masters(model.shape).count
+        let masters = model.initialState.masters(model.shape).count
         let whose =
             emptied.count == masters
             ? "All keys are lost"
@@ -85,7 +85,7 @@ struct EndStateReader: Sendable {
             // After a resharding, the slots may belong to a different shard.
             let first = piece.holder.map { model.shape.master(of: $0) ?? $0 } ?? piece.master
             return Shard(
-                slots: model.standing.realSlots(of: piece.slots), master: server < 0 ? nil : server,
+                slots: model.initialState.realSlots(of: piece.slots), master: server < 0 ? nil : server,
                 servers: [first] + model.shape.replicas(of: first))
         }
         if !outcome.recovered {
@@ -96,7 +96,7 @@ struct EndStateReader: Sendable {
             }
             let slots =
                 unserved.isEmpty
-                ? "The cluster has not recovered" : "\(Shard.spoken(unserved, of: shards)) refuse writes"
+                ? "The cluster has not recovered" : "\(Shard.displayName(unserved, of: shards)) refuse writes"
             return "\(slots) at the end: \(outcome.obstacle.rawValue)."
         }
         let waiting = (0..<model.shape.nodes).filter { !alive.contains($0) }
@@ -108,13 +108,13 @@ struct EndStateReader: Sendable {
                 let missing = waiting.filter { pod in lonely.contains { $0.servers.contains(pod) } }
                 let refused = model.defect == .refusedReplicas ? ": \(Defect.refusedReplicas.rawValue)" : ""
                 let why = missing.isEmpty ? refused : ": \(absence(of: missing, simulation, alive))"
-                return "\(Shard.spoken(lonely, of: shards)) have no replica at the end\(why)."
+                return "\(Shard.displayName(lonely, of: shards)) have no replica at the end\(why)."
             }
         }
         if outcome.missing.contains(.pod), !waiting.isEmpty { return absence(of: waiting, simulation, alive) + "." }
         if outcome.missing.contains(.successor) {
             let chains = (0..<model.shape.nodes).compactMap { server in
-                simulation.sourceInBetween(of: server).map { (replica: server, source: $0) }
+                simulation.intermediateSource(of: server).map { (replica: server, source: $0) }
             }
             if let chain = chains.first {
                 let (replica, source) = (faults.name(of: chain.replica), faults.name(of: chain.source))
@@ -135,7 +135,7 @@ struct EndStateReader: Sendable {
         var servers: [Int]
 
         /// "Slots 0-5460 and 10923-16383", or how many masters they belong to.
-        static func spoken(_ shards: [Shard], of all: [Shard]) -> String {
+        static func displayName(_ shards: [Shard], of all: [Shard]) -> String {
             var ranges: [(slots: ClosedRange<Int>, owner: Int)] = []
             let owned = shards.flatMap { shard in shard.slots.map { (slots: $0, owner: shard.owner) } }
             for shard in owned.sorted(by: { $0.slots.lowerBound < $1.slots.lowerBound }) {
@@ -177,13 +177,14 @@ struct EndStateReader: Sendable {
             ? "\(names[0]) has no replica"
             : "\(names[0]) and its \(replicas.count == 1 ? "only replica" : "replicas") "
                 + "\(EndStateReader.list(Array(replicas))) were \(together(machines, servers.count))"
-        let until = [homecoming(of: shards, simulation), rescue(of: shards[0], simulation, alive)].compactMap(\.self)
+        let until = [awaitedWorkersText(of: shards, simulation), rescue(of: shards[0], simulation, alive)].compactMap(
+            \.self)
         let ends = until.isEmpty ? "" : " until \(EndStateReader.list(until, "or"))"
         let more = Set(shards.map(\.owner)).count > 1 ? " The same applies to the other affected shards." : ""
         let rest =
             areOthersDown && model.conf.requireFullCoverage
             ? " All other slots refuse writes too (cluster-require-full-coverage)." : ""
-        return "\(Shard.spoken(shards, of: all)) refuse writes\(ends): \(who).\(more)\(rest)"
+        return "\(Shard.displayName(shards, of: all)) refuse writes\(ends): \(who).\(more)\(rest)"
     }
 
     /// Other remedies for an operator: uncordoning a drained worker, or deleting a pod by force if other workers can
@@ -219,7 +220,7 @@ struct EndStateReader: Sendable {
     }
 
     /// Which workers would bring the slots back; nil if none is awaited.
-    private func homecoming(of shards: [Shard], _ simulation: ClusterSimulation) -> String? {
+    private func awaitedWorkersText(of shards: [Shard], _ simulation: ClusterSimulation) -> String? {
         var awaited: [[String]] = []
         for shard in shards {
             let machines = Set(shard.servers.compactMap { machine(of: $0, simulation) }).intersection(lost).sorted()
@@ -238,7 +239,7 @@ struct EndStateReader: Sendable {
         guard machines.allSatisfy(lost.contains) else { return "\(all) down" }
         if machines.count == 1 { return "\(all) on \(machines[0])" }
         let domain = faults.domains.first { machines.allSatisfy($0.machines.contains) }
-        if let domain, !machines.isEmpty { return "\(all) in \(domain.spoken)" }
+        if let domain, !machines.isEmpty { return "\(all) in \(domain.displayName)" }
         return "on \(EndStateReader.list(machines)), which are down"
     }
 

@@ -199,7 +199,7 @@ package struct FalseFailovers: Sendable {
         _ model: SystemModel, _ mechanism: Mechanism, lengths: [Int64], runs: [Int], _ effort: Effort
     ) -> [Bool]? {
         let faults = StandardFaults(model)
-        let patience = (3 * model.conf.nodeTimeout + 5000) * 1_000_000
+        let stallTimeout = (3 * model.conf.nodeTimeout + 5000) * 1_000_000
         let scenarios = lengths.map { length in
             let master = Target.masters(count: 1)
             let action: Action =
@@ -208,12 +208,12 @@ package struct FalseFailovers: Sendable {
                 case .stall: .nfs(.stall, .all, duration: length)
                 case .cut: .cutNode(.workerOf(master), duration: length)
                 }
-            return faults.scenario("disturbance", action, horizon: length + patience)
+            return faults.scenario("disturbance", action, horizon: length + stallTimeout)
         }
         let jobs = runs.enumerated().map { Effort.Job(scenario: $0.offset, run: $0.element) }
         return effort.map(model, scenarios, jobs: jobs) { simulation, run in
             guard let scenario = simulation.scenario else { return false }
-            var watch = SettleWatch(scenario, patience: patience, waitsForKubernetes: false)
+            var watch = SettlingObserver(scenario, stallTimeout: stallTimeout, waitsForKubernetes: false)
             return simulation.replicate(run, observedBy: &watch, from: 0).promoted
         }
     }

@@ -72,7 +72,7 @@ package struct InterventionSearch {
         var rescued = scenario
         rescued.timeline += candidate.actions.map { Scenario.Step(at: at, action: $0) }
         // Servers without Kubernetes may have restarts pending, which a settled cluster does not show.
-        rescued.horizon = max(scenario.horizon, at + (faults.isKubernetes ? faults.horizon : model.usualHorizon))
+        rescued.horizon = max(scenario.horizon, at + (faults.isKubernetes ? faults.horizon : model.standardHorizon))
         let outcomes =
             faults.isKubernetes
             ? effort.settledOutcomes(model, rescued, count: count) : effort.outcomes(model, rescued, count: count)
@@ -111,7 +111,7 @@ package struct InterventionSearch {
     private var uncordon: Candidate? {
         var drained: [String] = []
         for step in scenario.timeline {
-            drained += step.action.drainedMachines
+            drained += step.action.drainedWorkers
             if case .uncordon(let target) = step.action { drained.removeAll(where: target.machines.contains) }
         }
         guard !drained.isEmpty else { return nil }
@@ -124,10 +124,10 @@ package struct InterventionSearch {
 
     /// Recreated pods have new addresses, but each server knows the others by their old ones.
     private var meet: Candidate? {
-        let isOfAll = scenario.timeline.contains { step in
+        let hitsAllServers = scenario.timeline.contains { step in
             if case .deletePod(.all, _) = step.action { true } else { false }
         }
-        guard isOfAll, faults.isKubernetes, model.shape.nodes > 1 else { return nil }
+        guard hitsAllServers, faults.isKubernetes, model.shape.nodes > 1 else { return nil }
         let others = Array(1..<model.shape.nodes)
         return Candidate(
             title: "Run CLUSTER MEET with the new addresses",
@@ -137,7 +137,7 @@ package struct InterventionSearch {
 
     /// Workers that don't come back.
     private var lost: [String] {
-        scenario.timeline.map(\.action).filter { $0.kind == .machineFault && $0.duration == nil }.flatMap(\.machines)
+        scenario.timeline.map(\.action).filter { $0.kind == .workerFault && $0.duration == nil }.flatMap(\.machines)
     }
 
     private var force: Candidate? {

@@ -19,7 +19,7 @@ struct MaintenanceChanges {
     private static let negligible = 100e6
 
     /// The best change for the downtime of a rolling restart.
-    func ofRestart() throws(Interrupted) -> BestChange? {
+    func bestForRestart() throws(Interrupted) -> BestChange? {
         let restarts = rows.filter { $0.work.work == .rollingRestart && $0.end == .done }
         guard let plain = restarts.first(where: { !$0.work.failoverFirst }),
             plain.anySlot.p50.value > MaintenanceChanges.negligible
@@ -50,7 +50,7 @@ struct MaintenanceChanges {
 
     /// The best change for the worst drain's downtime. The order of evictions decides it, so the median may show
     /// nothing.
-    func ofWorstDrain() throws(Interrupted) -> BestChange? {
+    func bestForWorstDrain() throws(Interrupted) -> BestChange? {
         let drains = rows.filter { row in
             guard case .drain = row.work.work else { return false }
             return row.end == .done && !row.work.failoverFirst && !row.work.hasBudget
@@ -71,7 +71,7 @@ struct MaintenanceChanges {
     }
 
     /// The best change for pods that are unschedulable while their worker is drained.
-    func ofPendingPods() throws(Interrupted) -> BestChange? {
+    func bestForPendingPods() throws(Interrupted) -> BestChange? {
         let stranding = rows.first { row in
             guard case .drain = row.work.work, row.end == .done else { return false }
             return !row.work.failoverFirst && !row.work.hasBudget && row.aftermath.withoutPod.value > 0.5

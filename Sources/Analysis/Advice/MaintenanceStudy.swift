@@ -50,7 +50,7 @@ package struct MaintenanceStudy: Sendable {
         package let remains: EndState?
         package let end: End
         /// The drained worker had no pod in any run.
-        package let movesNobody: Bool
+        package let evictsNoPod: Bool
         package let drift: Drift?
     }
 
@@ -66,7 +66,7 @@ package struct MaintenanceStudy: Sendable {
         let restarts: [Work] = hasSeveralSets ? [.rollingRestart, .restartInTurn] : [.rollingRestart]
         let upgrades: [Work] = SampleSize(model).isLarge ? [] : [.upgrade(workers: faults.occupied)]
         // The controller ignores PDBs, so a rolling restart is the same with one.
-        let budgets = faults.deployment?.isBudgeted == true ? [false] : [false, true]
+        let budgets = faults.deployment?.hasPDB == true ? [false] : [false, true]
         let works =
             restarts.map { ($0, [false]) } + faults.occupied.map { (.drain(workers: [$0]), budgets) }
             + upgrades.map { ($0, [false]) }
@@ -92,12 +92,14 @@ package struct MaintenanceStudy: Sendable {
         pods = (0..<model.shape.nodes).map(faults.name(of:))
         isComplete = rows.count == cases.count
         let changes = MaintenanceChanges(rows, Advisor(Assessment(ClusterState(model), effort), reader: reader), reader)
-        bestChange = isComplete ? try? changes.ofRestart() ?? changes.ofWorstDrain() ?? changes.ofPendingPods() : nil
+        bestChange =
+            isComplete
+            ? try? changes.bestForRestart() ?? changes.bestForWorstDrain() ?? changes.bestForPendingPods() : nil
     }
 
     package static func row(_ model: SystemModel, _ work: Case, _ effort: Effort) -> Row? {
         guard let deployment = StandardFaults(model).deployment else { return nil }
-        let changed = work.hasBudget ? model.budgeted([deployment.oneAtATime]) : model
+        let changed = work.hasBudget ? model.withPDBs([deployment.oneAtATime]) : model
         let goal = MaintenanceGoal(work: work.work, deployment: deployment)
         var steps = [Scenario.Step(at: 0, action: work.work.action)]
         if work.failoverFirst { steps.insert(Scenario.Step(at: 0, action: .handOverBeforeStop), at: 0) }
@@ -108,7 +110,7 @@ package struct MaintenanceStudy: Sendable {
         guard let anySlot = Durations(results.map(\.outcome.anySlotOutage)),
             let worst = Durations(results.map(\.outcome.worstSlotOutage)),
             let aftermath = Aftermath(
-                results.map(\.outcome), isWell: results.map { $0.isDone && $0.outcome.recovered }),
+                results.map(\.outcome), hasRecovered: results.map { $0.isDone && $0.outcome.recovered }),
             let done = Share(results.count(where: \.isDone), of: results.count)
         else { return nil }
         let pods = 0..<model.shape.nodes
@@ -118,15 +120,15 @@ package struct MaintenanceStudy: Sendable {
             byPod: pods.compactMap { pod in Summary(results.map { $0.byPod[pod] })?.meanEstimate() },
             caused: pods.compactMap { pod in Summary(results.map { $0.caused[pod] })?.meanEstimate() },
             aftermath: aftermath, done: done,
-            length: goal.isNobodyReplaced ? nil : Durations(results.map { $0.doneAt.map(Double.init) ?? .infinity }),
+            length: goal.replacesNoPod ? nil : Durations(results.map { $0.doneAt.map(Double.init) ?? .infinity }),
             remains: EndState(results.map(\.remains)),
-            end: goal.isNobodyReplaced ? .nobodyReplaced : done.count > 0 ? .done : isStuck ? .never : .underWay,
-            movesNobody: goal.isDrain && results.allSatisfy { $0.outcome.victims.isEmpty && $0.isDone },
+            end: goal.replacesNoPod ? .nobodyReplaced : done.count > 0 ? .done : isStuck ? .never : .underWay,
+            evictsNoPod: goal.isDrain && results.allSatisfy { $0.outcome.victims.isEmpty && $0.isDone },
             drift: Drift(results.map(\.situations), in: ClusterState(model)))
     }
 
     /// The result of one run of a restart or drain.
-    private struct Course: Sendable {
+    private struct RunSummary: Sendable {
         var outcome: Outcome
         var byPod: [Double]
         var caused: [Double]
@@ -142,8 +144,8 @@ package struct MaintenanceStudy: Sendable {
     /// Runs every run until it is over.
     private static func watch(
         _ model: SystemModel, _ scenario: Scenario, _ goal: MaintenanceGoal, _ effort: Effort
-    ) -> [Course]? {
-        let (reader, fresh) = (EndStateReader(model, scenario), WorkWatch(goal, settling: model))
+    ) -> [RunSummary]? {
+        let (reader, fresh) = (EndStateReader(model, scenario), MaintenanceObserver(goal, settling: model))
         return effort.map(model, scenario) { simulation, index in
             simulation.recorder.keepsServing = true
             var watch = fresh
@@ -154,17 +156,17 @@ package struct MaintenanceStudy: Sendable {
             for span in UnservedSpan.all(changes, victims: outcome.victims, until: horizon) where span.server >= 0 {
                 caused[span.server] += Double(span.until - span.from)
             }
-            return Course(
-                outcome: outcome, byPod: charges(changes, pods: simulation.processCount, until: horizon),
+            return RunSummary(
+                outcome: outcome, byPod: downtimeByPod(changes, pods: simulation.processCount, until: horizon),
                 caused: caused, isDone: goal.isReached(outcome, simulation), doneAt: watch.doneAt,
-                isOver: watch.hasSeenEnough,
+                isOver: watch.canStop,
                 remains: index < EndState.looks ? reader.sentence(simulation, outcome) : nil,
                 situations: (simulation.firstSituation, simulation.lastSituation))
         }
     }
 
     /// The downtime of each slot range, ns, attributed to the pod that served it last.
-    static func charges(_ changes: [ServingChange], pods: Int, until end: Int64) -> [Double] {
+    static func downtimeByPod(_ changes: [ServingChange], pods: Int, until end: Int64) -> [Double] {
         var charged = [Double](repeating: 0, count: pods)
         let parts = (changes.map(\.part).max() ?? -1) + 1
         for part in 0..<parts {

@@ -36,7 +36,7 @@ package struct SafetyTable: Sendable {
             SafetyTable.row(worker, state) { situation, server in situation.machines[server] == worker }
         }
         domains = state.domains.map { domain in
-            SafetyTable.row(domain.spoken, state, domain) { situation, server in
+            SafetyTable.row(domain.displayName, state, domain) { situation, server in
                 situation.machines[server].map(domain.machines.contains) ?? false
             }
         }

@@ -7,13 +7,13 @@ package import Statistics
 package struct ShardRecovery: Sendable {
     package let replications: Int
     /// Shards in which some slots have no master that accepts writes.
-    package let unwritable: Course
+    package let unwritable: RecoveryCurve
     /// The unwritable shards whose master is gone and has not been replaced.
-    package let masterless: Course
+    package let masterless: RecoveryCurve
     /// Evenly spaced times in ns after the fault, until nothing changes any more in 95 % of runs.
     package let moments: [Int64]
 
-    package struct Course: Sendable {
+    package struct RecoveryCurve: Sendable {
         /// The peak number of shards.
         package let most: Estimate
         /// The times from which at most half as many shards, and no shards, are out of service; ns.
@@ -32,15 +32,17 @@ package struct ShardRecovery: Sendable {
 
     /// Nil if in half of the runs no two shards refuse writes at once, or if the table has no shard counts.
     package init?(_ table: OutcomeTable) {
-        let courses = Array(table.shardCourses)
+        let courses = Array(table.shardHistories)
         let unwritable = courses.map { ShardSteps($0) { $0.unwritable } }
         let masterless = courses.map { ShardSteps($0) { $0.masterless } }
         guard let most = Summary(unwritable.map(\.most)), most.quantile(0.5) >= 2 else { return nil }
         let ends = courses.map { $0.last?.time ?? 0 }.sorted()
-        let last = ends[Course.place(of: 0.95, among: ends.count)]
+        let last = ends[RecoveryCurve.place(of: 0.95, among: ends.count)]
         let step = Self.step(until: last)
         moments = (0...(last + step - 1) / step).map { $0 * step }
-        guard let allUnwritable = Course(unwritable, moments), let allMasterless = Course(masterless, moments) else {
+        guard let allUnwritable = RecoveryCurve(unwritable, moments),
+            let allMasterless = RecoveryCurve(masterless, moments)
+        else {
             return nil
         }
         (self.unwritable, self.masterless, replications) = (allUnwritable, allMasterless, courses.count)
@@ -71,7 +73,7 @@ private struct ShardSteps {
     }
 }
 
-extension ShardRecovery.Course {
+extension ShardRecovery.RecoveryCurve {
     /// The index of a quantile among `count` ascending values.
     fileprivate static func place(of share: Double, among count: Int) -> Int {
         Int((share * Double(count - 1)).rounded())

@@ -29,7 +29,7 @@ package struct TimeoutTradeoff: Sendable {
     /// Commonly used timeouts, ms.
     package static let usual: [Int64] = [1, 2, 3, 4, 5, 7, 10, 15, 20, 30].map { $0 * 1000 }
     /// Runs per timeout behind the recommendation.
-    private static let decisiveRuns = 12
+    private static let runsForDecision = 12
 
     /// The number of runs needed, with `each` runs per case.
     package static func replications(_ model: SystemModel, timeouts: [Int64], each: Int) -> Int {
@@ -47,7 +47,7 @@ package struct TimeoutTradeoff: Sendable {
     /// The curve whose knee is recommended.
     static func decisive(for model: SystemModel, _ effort: Effort) throws(Interrupted) -> TimeoutTradeoff {
         let curve = TimeoutTradeoff(
-            curveOf: model, timeouts: timeouts(of: model), effort.with(replications: decisiveRuns))
+            curveOf: model, timeouts: timeouts(of: model), effort.with(replications: runsForDecision))
         guard curve.isComplete else { throw Interrupted() }
         return curve
     }
@@ -74,7 +74,7 @@ package struct TimeoutTradeoff: Sendable {
     package static func point(_ model: SystemModel, _ timeout: Int64, _ effort: Effort) -> Point? {
         let changed = model.configured { $0.setEverywhere("cluster-node-timeout", to: "\(timeout)") }
         let faults = StandardFaults(changed)
-        guard let outcomes = effort.settledOutcomes(changed, faults.silenceOfMaster),
+        guard let outcomes = effort.settledOutcomes(changed, faults.unresponsiveMaster),
             let outage = Durations(outcomes.map(\.anySlotOutage)),
             let promoted = Share(outcomes.count(where: \.promoted), of: outcomes.count),
             let wrong = FalseFailovers.estimate(changed, effort)

@@ -135,7 +135,7 @@ package struct WriteLossStudy: Sendable {
         _ model: SystemModel, _ fault: Scenario, _ effort: Effort
     ) -> [(outcome: Outcome, unconfirmed: Double)]? {
         effort.map(model, fault) { simulation, index in
-            var watch = ConfirmationWatch()
+            var watch = ConfirmationObserver()
             let outcome = simulation.replicate(index, observedBy: &watch, from: 0)
             return (outcome, watch.isUnconfirmed ? .infinity : watch.total)
         }
@@ -144,12 +144,12 @@ package struct WriteLossStudy: Sendable {
     /// The round trip between a master and a replica on another worker, plus one iteration of the replica's loop. WAIT
     /// sends REPLCONF GETACK at once, and a replica answers at once (replication.c). Pending stream data is sent first.
     private static func latency(_ model: SystemModel, seed: UInt64) -> (p50: Double, p99: Double) {
-        var dice = RandomStream(seed: seed, replication: 0, purpose: .network, entity: 0)
+        var rng = RandomStream(seed: seed, replication: 0, purpose: .network, entity: 0)
         let isSpread = StandardFaults(model).machines.count > 1
         let way = isSpread ? model.environment.network.betweenHosts : model.environment.network.withinHost
         let turn = model.environment.process.packetCost
         let samples = (0..<10_000).map { _ in
-            Double(way.sample(&dice) + way.sample(&dice) + turn.sample(&dice) + turn.sample(&dice))
+            Double(way.sample(&rng) + way.sample(&rng) + turn.sample(&rng) + turn.sample(&rng))
         }
         guard let summary = Summary(samples) else { return (0, 0) }
         return (summary.quantile(0.5), summary.quantile(0.99))
@@ -157,7 +157,7 @@ package struct WriteLossStudy: Sendable {
 }
 
 /// The time in which no replica would confirm a write to some slots, because they are unserved or have no replica.
-private struct ConfirmationWatch: WorldObserver {
+private struct ConfirmationObserver: WorldObserver {
     static let step: Int64 = 50_000_000
     private(set) var total = 0.0
     private(set) var isUnconfirmed = false
@@ -167,8 +167,8 @@ private struct ConfirmationWatch: WorldObserver {
             let server = world.server(ofPart: part)
             return server < 0 || !world.hasReplicaInSync(server, at: time)
         }
-        if isUnconfirmed { total += Double(ConfirmationWatch.step) }
-        return time + ConfirmationWatch.step
+        if isUnconfirmed { total += Double(ConfirmationObserver.step) }
+        return time + ConfirmationObserver.step
     }
 }
 

@@ -15,15 +15,15 @@ package struct Aftermath: Sendable {
     /// Nil for no outcomes.
     ///
     /// - Parameters:
-    ///   - isWell: whether an outcome counts as recovered.
+    ///   - hasRecovered: whether an outcome counts as recovered.
     ///   - isFinal: whether a run went on long enough to show what stays missing; by default all did.
-    package init?(_ outcomes: [Outcome], isWell: [Bool], isFinal: [Bool]? = nil) {
+    package init?(_ outcomes: [Outcome], hasRecovered: [Bool], isFinal: [Bool]? = nil) {
         let final = outcomes.indices.filter { isFinal?[$0] ?? true }
         let judged = final.isEmpty ? Array(outcomes.indices) : final
         func share(_ holds: (Outcome) -> Bool) -> Share? {
-            Share(judged.count { isWell[$0] && holds(outcomes[$0]) }, of: judged.count)
+            Share(judged.count { hasRecovered[$0] && holds(outcomes[$0]) }, of: judged.count)
         }
-        guard let recovered = Share(isWell.count(where: \.self), of: outcomes.count),
+        guard let recovered = Share(hasRecovered.count(where: \.self), of: outcomes.count),
             let withoutReplica = share({ $0.missing.contains(.replica) }),
             let withoutPod = share({ $0.missing.contains(.pod) }),
             let withoutKeys = Share(outcomes.count { $0.missing.contains(.keys) }, of: outcomes.count)

@@ -26,7 +26,7 @@ package final class Assessment {
     }
 
     /// The downtime that an event may take unless a gate sets another limit, ns.
-    package func usualLimit(of kind: FaultKind) -> Double {
+    package func defaultLimit(of kind: FaultKind) -> Double {
         kind.isPlanned ? 1e9 : 3 * Double(model.conf.nodeTimeout) * 1e6
     }
 
@@ -57,7 +57,7 @@ package final class Assessment {
     package func results(of kind: FaultKind, runs: Int) throws(Interrupted) -> [FaultResult] {
         var results: [FaultResult] = []
         for faults in classes(of: kind) {
-            let count = min(max(runs, coverage(of: faults)), mostRuns(of: faults, wanted: runs))
+            let count = min(max(runs, coverage(of: faults)), maxRuns(of: faults, wanted: runs))
             results += separate(faults, try trials(of: faults, count: count))
         }
         return results
@@ -73,7 +73,7 @@ package final class Assessment {
     /// Runs that simulate each member once, except in huge clusters.
     private func coverage(of faults: FaultClass) -> Int { SampleSize(model).isHuge ? 1 : faults.simulated.count }
 
-    private func mostRuns(of faults: FaultClass, wanted: Int) -> Int {
+    private func maxRuns(of faults: FaultClass, wanted: Int) -> Int {
         switch faults.members[0].kind {
         case .rollingRestart where !effort.isFixed: min(wanted, SampleSize(model).rollingRestarts)
         case .upgradeWorkers where !effort.isFixed: min(wanted, SampleSize(model).upgrades)
@@ -83,13 +83,13 @@ package final class Assessment {
 
     private func sample(_ faults: FaultClass) throws(Interrupted) -> [Trial] {
         let size = SampleSize(model)
-        let most = mostRuns(of: faults, wanted: effort.replications)
+        let most = maxRuns(of: faults, wanted: effort.replications)
         // A gate may have made more runs, and the screen should not contradict it.
         let least = max(store.known(faults.simulated).count, effort.isFixed ? most : coverage(of: faults))
         var found = try trials(of: faults, count: max(least, min(most, 2 * size.looks)))
         if isSettledFailure(faults, found) { return found }
-        found = try trials(of: faults, count: max(least, min(most, size.leastRuns)))
-        return isKnownWell(found, faults.members[0].kind) ? found : try trials(of: faults, count: max(least, most))
+        found = try trials(of: faults, count: max(least, min(most, size.minRuns)))
+        return isPreciseEnough(found, faults.members[0].kind) ? found : try trials(of: faults, count: max(least, most))
     }
 
     /// The rules say that writes stop, whatever the random numbers are, and the runs agree.
@@ -99,11 +99,11 @@ package final class Assessment {
     }
 
     /// The runs agree on the verdict and on the side of the limit, and the median is known to 0.5 s or 5 %.
-    private func isKnownWell(_ trials: [Trial], _ kind: FaultKind) -> Bool {
+    private func isPreciseEnough(_ trials: [Trial], _ kind: FaultKind) -> Bool {
         guard Set(trials.map(\.harm)).count == 1, let downtime = Durations(trials.map(\.downtime)) else { return false }
         let median = downtime.p50
         guard median.value.isFinite else { return true }
-        let limit = usualLimit(of: kind)
+        let limit = defaultLimit(of: kind)
         let isNearLimit = downtime.p99.value > 0.8 * limit && median.value < 1.1 * limit
         return !isNearLimit && median.interval.high - median.interval.low <= 2 * max(0.5e9, 0.05 * median.value)
     }

@@ -25,15 +25,15 @@ package struct Drift: Sendable {
     package let lasting: Share
 
     /// It happens in enough runs to be worth a warning, and no job undoes it.
-    package var isLasting: Bool { lasting.value >= Self.notableShare }
+    package var isLasting: Bool { lasting.value >= Self.notableFraction }
 
-    private static let notableShare = 0.2
+    private static let notableFraction = 0.2
 
     /// Nil if hardly any run leaves a new fatal place.
     package init?(_ runs: [(first: Situation, last: Situation?)], in state: ClusterState) {
         let found = [FaultKind.loseWorker, .loseZone].compactMap { Drift(runs, of: $0, in: state) }
         guard let worst = found.max(by: { ($0.lasting.count, $0.share.count) < ($1.lasting.count, $1.share.count) }),
-            worst.share.value >= Self.notableShare
+            worst.share.value >= Self.notableFraction
         else { return nil }
         self = worst
     }
@@ -56,9 +56,9 @@ package struct Drift: Sendable {
         let reasons = drifted.map(\.reason)
         let commonest = reasons.max { one, other in reasons.count { $0 == one } < reasons.count { $0 == other } }
         guard let commonest, let share = Share(drifted.count, of: runs.count),
-            let lastingShare = Share(lasting, of: runs.count)
+            let lastingFraction = Share(lasting, of: runs.count)
         else { return nil }
-        (self.kind, reason, self.share, self.lasting) = (kind, commonest, share, lastingShare)
+        (self.kind, reason, self.share, self.lasting) = (kind, commonest, share, lastingFraction)
         place = Set(drifted.map(\.loss)).count == 1 ? drifted[0].loss.placeName : nil
     }
 }

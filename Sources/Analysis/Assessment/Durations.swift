@@ -16,9 +16,9 @@ package struct Durations: Sendable, Equatable {
         guard let summary = Summary(lengths) else { return nil }
         count = lengths.count
         unended = lengths.count { $0 == .infinity }
-        p50 = summary.endlessQuantileEstimate(0.50)
-        p90 = summary.endlessQuantileEstimate(0.90)
-        p99 = summary.endlessQuantileEstimate(0.99)
+        p50 = summary.unboundedQuantileEstimate(0.50)
+        p90 = summary.unboundedQuantileEstimate(0.90)
+        p99 = summary.unboundedQuantileEstimate(0.99)
         mean = Summary(lengths.filter(\.isFinite))?.meanEstimate(atLeast: 0)
     }
 

@@ -49,9 +49,9 @@ package struct Effort: Sendable {
     /// Kubernetes may still restart a server. The scenario must not restart servers outside Kubernetes.
     package func settledOutcomes(_ model: SystemModel, _ scenario: Scenario, count: Int? = nil) -> [Outcome]? {
         let lastStep = scenario.timeline.last?.at ?? 0
-        let watch = SettleWatch(scenario, patience: scenario.horizon - lastStep, waitsForKubernetes: true)
+        let watch = SettlingObserver(scenario, stallTimeout: scenario.horizon - lastStep, waitsForKubernetes: true)
         var longer = scenario
-        longer.horizon = max(scenario.horizon, lastStep + model.usualHorizon)
+        longer.horizon = max(scenario.horizon, lastStep + model.standardHorizon)
         return map(model, longer, count: count) { simulation, run in
             var watch = watch
             return simulation.replicate(run, observedBy: &watch, from: 0)
@@ -63,7 +63,7 @@ package struct Effort: Sendable {
     package func lasting(_ model: SystemModel, _ scenario: Scenario) -> [Outcome]? {
         guard var outcomes = outcomes(model, scenario) else { return nil }
         var longer = scenario
-        longer.horizon = model.usualHorizon + (scenario.timeline.last?.at ?? 0)
+        longer.horizon = model.standardHorizon + (scenario.timeline.last?.at ?? 0)
         let open = outcomes.indices.filter { !outcomes[$0].recovered }
         guard !open.isEmpty, longer.horizon > scenario.horizon else { return outcomes }
         func again(_ numbers: [Int]) -> [Outcome]? {
@@ -121,7 +121,7 @@ package struct Effort: Sendable {
         // Jobs of one scenario run together, so that a thread reuses its simulation.
         let order = jobs.indices.sorted { (jobs[$0].scenario, $0) < (jobs[$1].scenario, $1) }
         let before = finished.value.load(ordering: .relaxed)
-        let results = Replications.map(
+        let results = ParallelRuns.map(
             0..<jobs.count, workers: workers, shouldStop: shouldStop, onProgress: { onProgress(before + $0) },
             means: { LastSimulation() },
             body: { [seed] last, index in

@@ -15,7 +15,7 @@ extension ClusterState {
     package func classes(of kind: FaultKind) -> [FaultClass] {
         let faults = faults(of: kind)
         if case .master(let what, _) = faults.first { return classesOfMasters(what) }
-        guard situations.isKnown || faults.contains(where: \.isOfDomain) else { return classesOfUnplaced(faults) }
+        guard situations.isKnown || faults.contains(where: \.isDomainLoss) else { return classesOfUnplaced(faults) }
         guard SampleSize(model).isHuge else {
             return grouped(faults, by: signature).map { FaultClass(members: $0, simulated: $0.map(equivalent)) }
         }
@@ -65,7 +65,7 @@ extension ClusterState {
     private struct WorkerSignature: Hashable {
         /// It is the NFS server or runs the control plane.
         let isSpecial: Bool
-        let isOfCloud: Bool
+        let isCloudInstance: Bool
     }
 
     private struct ServerSignature: Hashable {
@@ -80,7 +80,8 @@ extension ClusterState {
         let hit = Set(fault.workers ?? [])
         for node in kubernetes?.objects.nodes ?? [] where hit.contains(node.name) {
             let isSpecial = node.isControlPlane || node.name == kubernetes?.nfsServerNode
-            signature.workers[WorkerSignature(isSpecial: isSpecial, isOfCloud: node.isOfCloud), default: 0] += 1
+            signature.workers[
+                WorkerSignature(isSpecial: isSpecial, isCloudInstance: node.isCloudInstance), default: 0] += 1
         }
         func isHit(_ server: Int) -> Bool { servers[server].worker.value.map(hit.contains) ?? false }
         for shard in situations.likeliest.shards {
@@ -136,5 +137,5 @@ extension ClusterState {
 }
 
 extension Fault {
-    fileprivate var isOfDomain: Bool { if case .loseDomain = self { true } else { false } }
+    fileprivate var isDomainLoss: Bool { if case .loseDomain = self { true } else { false } }
 }

@@ -17,7 +17,7 @@ package struct FaultResult: Sendable {
     init?(_ faults: [Fault], _ verdict: Verdict, _ trials: [Trial]) {
         guard let downtime = Durations(trials.map(\.downtime)),
             let aftermath = Aftermath(
-                trials.map(\.outcome), isWell: trials.map(\.isRecovered), isFinal: trials.map(\.isFinal))
+                trials.map(\.outcome), hasRecovered: trials.map(\.isRecovered), isFinal: trials.map(\.isFinal))
         else { return nil }
         (self.faults, self.verdict, self.trials) = (faults, verdict, trials)
         (self.downtime, self.aftermath) = (downtime, aftermath)

@@ -34,7 +34,7 @@ package enum Maintenance: Sendable, Equatable {
         let least = settling + Int64(model.shape.nodes) * 60_000_000_000
         guard case .kubernetes(let deployment) = model.deployment else { return least }
         let fullCopy = model.environment.process.fullCopy.quantile(0.99)
-        return max(least, settling + Int64(fullCopy) + PodTurn(model, deployment).all)
+        return max(least, settling + Int64(fullCopy) + PodReplacementTime(model, deployment).all)
     }
 
     /// Pods that keep restarting are watched for this long, ns.
@@ -55,7 +55,7 @@ package struct MaintenanceGoal: Sendable {
     package var isUpgrade: Bool { if case .upgrade = work { true } else { false } }
 
     /// No set's update strategy replaces any pod.
-    package var isNobodyReplaced: Bool { !isDrain && !isUpgrade && podsToRestart.isEmpty }
+    package var replacesNoPod: Bool { !isDrain && !isUpgrade && podsToRestart.isEmpty }
 
     /// The pods that a rolling update replaces: none under OnDelete, and none below a partition.
     private var podsToRestart: [Int] {
@@ -78,7 +78,7 @@ package struct MaintenanceGoal: Sendable {
     package func isReached(_ outcome: Outcome, _ simulation: ClusterSimulation) -> Bool {
         if isUpgrade { return !simulation.isUpgradingWorkers }
         guard case .drain(let names) = work else {
-            return !isNobodyReplaced && !outcome.missing.contains(.pod)
+            return !replacesNoPod && !outcome.missing.contains(.pod)
                 && podsToRestart.allSatisfy(outcome.victims.contains)
         }
         return !deployment.roster.seats.indices.contains { pod in

@@ -15,14 +15,14 @@ extension Assessment {
     /// The fraction of runs that may exceed a limit: the limit applies to the 99th percentile.
     private static let allowedExcess = 0.01
     /// With none of this many runs over the limit, the 99th percentile is below it with 95 % confidence.
-    private static let decisiveRuns = 300
+    private static let runsForDecision = 300
 
     /// Judges every fault of a kind. A downtime near the limit is sampled until it is decided, however few runs were
     /// asked for.
     ///
     /// - Parameter limit: ns; nil for the usual one.
     package func judge(_ kind: FaultKind, within limit: Double?) throws(Interrupted) -> RequirementResult {
-        let limit = limit ?? usualLimit(of: kind)
+        let limit = limit ?? defaultLimit(of: kind)
         var results: [FaultResult] = []
         // One class that fails decides the gate, so the rules go first.
         let classes = classes(of: kind).map { (faults: $0, severity: verdict(of: $0.members, .passed).severity) }
@@ -47,7 +47,8 @@ extension Assessment {
     ) throws(Interrupted) -> ([Trial], SimulatedResult) {
         let size = SampleSize(model)
         let least = max(effort.isFixed ? effort.replications : 0, faults.simulated.count)
-        let steps = size.isLarge ? [8, 100, Self.decisiveRuns, 600] : [24, Self.decisiveRuns, 600, 1200, 2400, 4800]
+        let steps =
+            size.isLarge ? [8, 100, Self.runsForDecision, 600] : [24, Self.runsForDecision, 600, 1200, 2400, 4800]
         var found: [Trial] = []
         for count in isThorough ? steps : [min(steps[0], effort.replications)] {
             found = try trials(of: faults, count: max(count, isThorough ? least : 1))

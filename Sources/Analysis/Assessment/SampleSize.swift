@@ -21,7 +21,7 @@ package struct SampleSize: Sendable {
     }
 
     /// Runs per fault before sampling may stop early.
-    var leastRuns: Int { min(replications, servers <= 12 ? 48 : isLarge ? 12 : 24) }
+    var minRuns: Int { min(replications, servers <= 12 ? 48 : isLarge ? 12 : 24) }
 
     /// Runs of a rolling restart, each of which restarts every server.
     var rollingRestarts: Int { isHuge ? 1 : isLarge ? 6 : replications }

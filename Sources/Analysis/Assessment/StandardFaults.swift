@@ -64,7 +64,7 @@ package struct StandardFaults: Sendable {
     }
 
     /// A master stops responding. A deleted pod would be recreated instead, whether or not a replica is promoted.
-    package var silenceOfMaster: Scenario {
+    package var unresponsiveMaster: Scenario {
         let master = Target.masters(count: 1)
         return isKubernetes
             ? scenario("a master hangs", .freeze(master, duration: nil)) : lose(master, named: "a master")
@@ -93,11 +93,11 @@ extension Double {
 
 extension SystemModel {
     /// The default writes per second and master, for a question about writes on a model without load.
-    package static let usualLoad = 60.0
+    package static let defaultLoad = 60.0
 
     /// The model with a write load: an idle server hardly touches its files, and loses nothing.
     package var underLoad: SystemModel {
-        environment.load > 0 ? self : configured { $0.environment.load = SystemModel.usualLoad }
+        environment.load > 0 ? self : configured { $0.environment.load = SystemModel.defaultLoad }
     }
 
     package func configured(_ change: (inout SystemModel) -> Void) -> SystemModel {

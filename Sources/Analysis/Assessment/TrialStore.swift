@@ -40,12 +40,12 @@ final class TrialStore {
             fault.maintenance.flatMap { work in standard.deployment.map { MaintenanceGoal(work: work, deployment: $0) }
             }
         }
-        let patience = 2 * standard.horizon
+        let stallTimeout = 2 * standard.horizon
         let horizon =
-            goals[0].map { Maintenance.longestHorizon(model) + $0.work.waitingTime(model) } ?? patience
+            goals[0].map { Maintenance.longestHorizon(model) + $0.work.waitingTime(model) } ?? stallTimeout
             + Self.replacementTime
         let scenarios = faults.map { standard.scenario(of: $0, horizon: horizon) }
-        let workWatches = goals.map { $0.map { WorkWatch($0, settling: model) } }
+        let workWatches = goals.map { $0.map { MaintenanceObserver($0, settling: model) } }
         let jobs = (first..<count).map { Effort.Job(scenario: $0 % faults.count, run: $0) }
         let trials = effort.map(model, scenarios, jobs: jobs) { simulation, run in
             let member = run % faults.count
@@ -54,11 +54,11 @@ final class TrialStore {
                 let outcome = simulation.replicate(run, observedBy: &watch, from: -1)
                 return Trial(
                     fault: faults[member], outcome: outcome,
-                    isDone: goal.isNobodyReplaced || goal.isReached(outcome, simulation), isFinal: true,
+                    isDone: goal.replacesNoPod || goal.isReached(outcome, simulation), isFinal: true,
                     restoredAt: nil, changedLate: false,
                     situations: (simulation.firstSituation, simulation.lastSituation))
             }
-            var watch = SettleWatch(scenarios[member], patience: patience, waitsForKubernetes: waits)
+            var watch = SettlingObserver(scenarios[member], stallTimeout: stallTimeout, waitsForKubernetes: waits)
             let outcome = simulation.replicate(run, observedBy: &watch, from: 0)
             return Trial(
                 fault: faults[member], outcome: outcome, isDone: true, isFinal: waits || !simulation.mayRestartServers,

@@ -10,7 +10,7 @@ package struct AvailabilityStudy {
     package let expected: YearForecast
     package let low: YearForecast
     package let high: YearForecast
-    package let typicalYear: YearStory
+    package let typicalYear: YearHistory
     /// The number of workers, zones or servers that each rate applies to.
     package let units: [EventRate.Cause: Int]
     /// Some drains would hang, and are assumed to be forced.
@@ -47,7 +47,7 @@ package struct AvailabilityStudy {
         return effort.isFixed ? (effort.replications, effort.replications) : (size.runsWithFix, size.comparisons)
     }
 
-    private static func extent(for model: SystemModel, years: Int?) -> YearForecaster.Extent {
+    private static func extent(for model: SystemModel, years: Int?) -> YearForecaster.YearLimit {
         guard let years else { return .init(years: 5000, work: SampleSize(model).isLarge ? 6_000_000 : 1_500_000) }
         return .init(years: years)
     }

@@ -41,10 +41,10 @@ package enum CostedEvent: Sendable, Hashable {
         package var isSpot: Bool
         /// The masters on the worker; larger numbers count as three.
         package var masters: Int
-        package var takesQuorum: Bool
-        package var takesWholeShard: Bool
+        package var losesQuorum: Bool
+        package var losesWholeShard: Bool
         /// No server is left from which the others could learn their new addresses.
-        package var takesAllServers: Bool
+        package var losesAllServers: Bool
         /// Some pod fits nowhere else.
         package var strandsPod: Bool
     }

@@ -13,19 +13,19 @@ struct Layout {
     /// address.
     var isStopped: [Bool]
 
-    func isRunning(_ server: Int, _ site: borrowing Site) -> Bool {
+    func isRunning(_ server: Int, _ site: borrowing FixedTopology) -> Bool {
         let worker = workerOfServer[server]
         return worker >= 0 && !isAway[worker] && !isStopped[server] && site.isAlive[server]
     }
 
-    func isMaster(_ server: Int, _ site: borrowing Site) -> Bool {
+    func isMaster(_ server: Int, _ site: borrowing FixedTopology) -> Bool {
         site.shardOfServer[server] >= 0 && masters[site.shardOfServer[server]] == server
     }
 
-    func runningMasters(_ site: borrowing Site) -> Int { masters.count { isRunning($0, site) } }
+    func runningMasters(_ site: borrowing FixedTopology) -> Int { masters.count { isRunning($0, site) } }
 
     /// Some slots refuse writes.
-    func isDown(_ site: borrowing Site) -> Bool {
+    func isDown(_ site: borrowing FixedTopology) -> Bool {
         if runningMasters(site) < masters.count || site.storageWorker.map({ isAway[$0] }) == true { return true }
         return !site.hasPlainRules && site.state.harm(in: situation(site)) { !isRunning($0, site) } != nil
     }
@@ -33,7 +33,7 @@ struct Layout {
     /// Whether the loss of some group of workers would stop writes until an operator acts or the group returns.
     ///
     /// - Parameter groupOfWorker: nil makes each worker its own group.
-    func hasFatalGroup(_ groupOfWorker: [Int]?, _ site: borrowing Site) -> Bool {
+    func hasFatalGroup(_ groupOfWorker: [Int]?, _ site: borrowing FixedTopology) -> Bool {
         if site.storageWorker != nil || isDown(site) { return true }
         func group(of server: Int) -> Int { groupOfWorker?[workerOfServer[server]] ?? workerOfServer[server] }
         guard site.hasPlainRules else {
@@ -55,7 +55,7 @@ struct Layout {
     }
 
     /// Servers that can't take over have no worker, as in every situation.
-    func situation(_ site: borrowing Site) -> Situation {
+    func situation(_ site: borrowing FixedTopology) -> Situation {
         let machines = workerOfServer.indices.map { server -> String? in
             let counts = site.state.servers[server].health.value == .ready || isMaster(server, site)
             return counts && workerOfServer[server] >= 0 ? site.workerNames[workerOfServer[server]] : nil

@@ -17,9 +17,9 @@ final class PodPlacer {
     private(set) var isClosed: [Bool]
     private let isCordonedToday: [Bool]
     /// A PodDisruptionBudget lets pods leave a worker only one at a time.
-    private let evictsInTurn: Bool
+    private let evictsOneAtATime: Bool
     /// By pod: the servers of its shard.
-    private let shardMates: [[Int]]
+    private let shardPeers: [[Int]]
     private var scheduler: Rescheduler?
     private let starts: [Start]
     private var current = 0
@@ -28,13 +28,13 @@ final class PodPlacer {
     private(set) var placements = 0
     var evaluations: Int { scheduler?.evaluations ?? 0 }
 
-    init(_ site: Site) {
+    init(_ site: FixedTopology) {
         let (state, kubernetes) = (site.state, site.state.kubernetes)
         strategy = state.model.upgradeStrategy
         isCordonedToday = kubernetes?.objects.nodes.map(\.unschedulable) ?? site.workerNames.map { _ in false }
         isClosed = isCordonedToday
-        evictsInTurn = kubernetes?.isBudgeted ?? false
-        shardMates = site.shardOfServer.map { $0 < 0 ? [] : site.shards[$0] }
+        evictsOneAtATime = kubernetes?.hasPDB ?? false
+        shardPeers = site.shardOfServer.map { $0 < 0 ? [] : site.shards[$0] }
         let scheduler = kubernetes.map { Rescheduler(objects: $0.objects, roster: $0.roster, version: $0.version) }
         self.scheduler = scheduler
         starts = Self.sample(state.situations, count: SampleSize(state.model).isLarge ? 4 : 32).map { situation in
@@ -81,14 +81,14 @@ final class PodPlacer {
 
     /// The restart of a pod makes the replicas of its shard look for their master again.
     func relink(_ pod: Int, in layout: inout Layout) {
-        if starts[current].volumes != nil { for server in shardMates[pod] { layout.isStopped[server] = false } }
+        if starts[current].volumes != nil { for server in shardPeers[pod] { layout.isStopped[server] = false } }
     }
 
     /// Evicts a worker's pods in random order, and returns whether one of them stays Pending.
     func drain(_ worker: Int, isReplaced: Bool, in layout: inout Layout, random: inout RandomStream) -> Bool {
         let pods = random.shuffled(layout.workerOfServer.indices.filter { layout.workerOfServer[$0] == worker })
         if !isReplaced { close(worker) }
-        if isReplaced || !evictsInTurn { for pod in pods { layout.workerOfServer[pod] = -1 } }
+        if isReplaced || !evictsOneAtATime { for pod in pods { layout.workerOfServer[pod] = -1 } }
         for pod in pods { place(pod, in: &layout, random: &random) }
         return pods.contains { layout.workerOfServer[$0] < 0 }
     }

@@ -119,7 +119,7 @@ package final class SimulatedCosts: EventCosts {
         var trials = try assessment.assessing(placed).trials(of: fault, count: runs.drains)
         let hangs = trials.contains { !$0.isDone }
         // Sooner or later a drain that a PodDisruptionBudget blocks is forced.
-        if hangs { trials = try assessment.assessing(placed.budgeted([])).trials(of: fault, count: runs.drains) }
+        if hangs { trials = try assessment.assessing(placed.withPDBs([])).trials(of: fault, count: runs.drains) }
         var cost = EventCost(trials)
         cost.hangs = hangs
         cost.stranding =

@@ -19,13 +19,13 @@ extension YearSimulation {
         let blame = isDegraded ? DowntimeCause.secondFault : .lasting(cause)
         let replacement = site.isKubernetes ? try costs.replacementTime() : nil
         for worker in workers {
-            takeAway(worker, for: seconds)
+            takeOffline(worker, for: seconds)
             if let replacement, replacement < seconds { schedule(.podsAreReplaced(worker), after: replacement) }
         }
         try elect(cause == .zoneFailure ? .zoneFailover : .failover, cause, blame: blame)
     }
 
-    func takeAway(_ worker: Int, for seconds: Double) {
+    func takeOffline(_ worker: Int, for seconds: Double) {
         layout.isAway[worker] = true
         placer.close(worker)
         awayUntil[worker] = max(awayUntil[worker], now + seconds)
@@ -65,7 +65,7 @@ extension YearSimulation {
         charge(cost, to: .brief(.serverCrash))
     }
 
-    func bringBack(_ worker: Int) {
+    func bringOnline(_ worker: Int) {
         guard layout.isAway[worker], awayUntil[worker] <= now else { return }
         layout.isAway[worker] = false
         for pod in layout.workerOfServer.indices where layout.workerOfServer[pod] == worker {

@@ -82,7 +82,7 @@ package final class YearForecaster {
     package enum Rates: Sendable { case low, expected, high }
 
     /// How many years to simulate. Large clusters get fewer: the limit counts work, so it is the same on every machine.
-    package struct Extent: Sendable {
+    package struct YearLimit: Sendable {
         package var years: Int
         /// The work limit. One unit is about a microsecond of CPU time.
         package var work: Int
@@ -90,25 +90,25 @@ package final class YearForecaster {
         package init(years: Int, work: Int = .max) { (self.years, self.work) = (years, work) }
 
         /// For the less important forecasts of a study.
-        var shorter: Extent { Extent(years: max(YearForecaster.leastYears, years / 4), work: work / 3) }
+        var shorter: YearLimit { YearLimit(years: max(YearForecaster.minYears, years / 4), work: work / 3) }
     }
 
-    private let site: Site
+    private let site: FixedTopology
     private let simulation: YearSimulation
     private let effort: Effort
     /// Fewer years give no useful mean.
-    fileprivate static let leastYears = 10
+    fileprivate static let minYears = 10
 
     package init(_ state: ClusterState, costs: any EventCosts, _ effort: Effort) {
-        site = Site(state)
+        site = FixedTopology(state)
         simulation = YearSimulation(site, costs: costs, seed: effort.seed)
         self.effort = effort
     }
 
-    package func forecast(at rates: Rates = .expected, _ extent: Extent) throws(Interrupted) -> YearForecast {
+    package func forecast(at rates: Rates = .expected, _ extent: YearLimit) throws(Interrupted) -> YearForecast {
         let (arrivals, workBefore) = (arrivals(at: rates), work)
         var records: [YearRecord] = []
-        while records.count < max(1, extent.years), records.count < Self.leastYears || work - workBefore < extent.work {
+        while records.count < max(1, extent.years), records.count < Self.minYears || work - workBefore < extent.work {
             if effort.isInterrupted { throw Interrupted() }
             records.append(try simulation.simulate(year: records.count, arrivals))
         }
@@ -116,9 +116,9 @@ package final class YearForecaster {
     }
 
     /// The course of a forecast's most typical year. The forecast must be at the expected rates.
-    package func story(of forecast: YearForecast) throws(Interrupted) -> YearStory {
+    package func story(of forecast: YearForecast) throws(Interrupted) -> YearHistory {
         _ = try simulation.simulate(year: forecast.typicalYear, arrivals(at: .expected), keepsStory: true)
-        return simulation.story ?? YearStory()
+        return simulation.story ?? YearHistory()
     }
 
     /// The costs that the forecasts so far have used.

@@ -41,7 +41,7 @@ extension YearSimulation {
         if site.isKubernetes {
             try evacuate(worker, isReplaced: placer.strategy == .surge, .workerUpgrade)
             if worker == site.storageWorker {
-                takeAway(worker, for: upgradeTime)
+                takeOffline(worker, for: upgradeTime)
                 changed(blaming: .lasting(.workerUpgrade))
             }
         } else {
@@ -63,7 +63,7 @@ extension YearSimulation {
             return try fail([worker], for: upgradeTime, .spotInterruption)
         }
         try evacuate(worker, isReplaced: false, .spotInterruption)
-        takeAway(worker, for: upgradeTime)
+        takeOffline(worker, for: upgradeTime)
     }
 
     /// A host without Kubernetes stops its servers, and starts them again after the upgrade.
@@ -73,7 +73,7 @@ extension YearSimulation {
             let hasHandedOver = promoteReplica(of: shard) { site.isInSync[$0] && layout.workerOfServer[$0] != host }
             if hasHandedOver { charge(try cost(of: .manualFailover), to: .brief(cause)) }
         }
-        takeAway(host, for: upgradeTime)
+        takeOffline(host, for: upgradeTime)
         try elect(.masterCrash, cause, blame: .lasting(cause))
     }
 
@@ -89,9 +89,9 @@ extension YearSimulation {
         guard !stopped.isEmpty || !site.hasPlainRules else { return changed(blaming: .lasting(cause)) }
         let evacuation = CostedEvent.Evacuation(
             isSpot: cause == .spotInterruption, masters: min(stopped.count, 3),
-            takesQuorum: layout.masters.count - stopped.count < site.quorum,
-            takesWholeShard: stopped.contains { !site.shards[$0].contains(where: isElsewhere) },
-            takesAllServers: before.workerOfServer.allSatisfy { $0 == worker || $0 < 0 }, strandsPod: strandsPod)
+            losesQuorum: layout.masters.count - stopped.count < site.quorum,
+            losesWholeShard: stopped.contains { !site.shards[$0].contains(where: isElsewhere) },
+            losesAllServers: before.workerOfServer.allSatisfy { $0 == worker || $0 < 0 }, strandsPod: strandsPod)
         let cost = try cost(of: .evacuation(evacuation), on: worker, in: before)
         for shard in stopped {
             if site.shards[shard].contains(where: isElsewhere) {

@@ -76,7 +76,7 @@ struct YearRecord {
 }
 
 /// The course of one simulated year, for a timeline. Times are seconds after its start.
-package struct YearStory: Sendable {
+package struct YearHistory: Sendable {
     package struct Event: Sendable {
         package let time: Double
         package let cause: EventRate.Cause

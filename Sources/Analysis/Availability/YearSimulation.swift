@@ -20,7 +20,7 @@ final class YearSimulation {
         case upgradeContinues
     }
 
-    let site: Site
+    let site: FixedTopology
     let costs: any EventCosts
     let placer: PodPlacer
     private let seed: UInt64
@@ -40,14 +40,14 @@ final class YearSimulation {
     /// Nil after a change.
     private var exposure: (worker: Bool, zone: Bool)?
     private var record = YearRecord()
-    private(set) var story: YearStory?
+    private(set) var story: YearHistory?
 
     /// The costs that some year has used.
     private(set) var usedCosts: [CostedEvent: EventCost] = [:]
     /// The number of events so far, in all years.
     private(set) var steps = 0
 
-    init(_ site: Site, costs: any EventCosts, seed: UInt64) {
+    init(_ site: FixedTopology, costs: any EventCosts, seed: UInt64) {
         (self.site, self.costs, self.seed) = (site, costs, seed)
         placer = PodPlacer(site)
         layout = placer.begin(year: 0)
@@ -55,10 +55,10 @@ final class YearSimulation {
 
     func simulate(year: Int, _ arrivals: Arrivals, keepsStory: Bool = false) throws(Interrupted) -> YearRecord {
         reset(year: year)
-        story = keepsStory ? YearStory() : nil
+        story = keepsStory ? YearHistory() : nil
         for arrival in arrivals.of(year: year) {
             try run(until: arrival.time)
-            story?.events.append(YearStory.Event(time: now, cause: arrival.cause))
+            story?.events.append(YearHistory.Event(time: now, cause: arrival.cause))
             try handle(arrival)
         }
         try run(until: Arrivals.secondsPerYear)
@@ -126,7 +126,7 @@ final class YearSimulation {
 
     private func handle(_ timer: Timer) throws(Interrupted) {
         switch timer {
-        case .workerReturns(let worker): bringBack(worker)
+        case .workerReturns(let worker): bringOnline(worker)
         case .podsAreReplaced(let worker): replacePods(of: worker)
         case .serverIsRestarted(let server):
             layout.isStopped[server] = false
@@ -167,7 +167,7 @@ final class YearSimulation {
 
     private func add(_ cause: DowntimeCause, from start: Double, for length: Double) {
         record.add(cause, from: start, for: length)
-        if length >= 1 { story?.outages.append(YearStory.Outage(time: start, length: length, cause: cause)) }
+        if length >= 1 { story?.outages.append(YearHistory.Outage(time: start, length: length, cause: cause)) }
     }
 
     /// Adds the downtime of an event that the cluster gets through by the protocol's rules.

@@ -1,5 +1,5 @@
 /// Runs the gate on a design. Each function returns nil if the design passes.
-package protocol DesignJudge {
+package protocol DesignEvaluator {
     /// A quick test with the search's seed.
     mutating func screen(_ design: ClusterDesign) throws -> Shortfall?
     /// The whole gate, with a seed that no earlier test has used.
@@ -33,10 +33,10 @@ package struct DesignSearch {
     }
 
     /// After this much work, only the designs with the fewest shards are simulated, and only if the safest one passes.
-    private static let mostWork = 100
-    private static let mostSaferDesigns = 2
+    private static let maxWork = 100
+    private static let maxSaferDesigns = 2
 
-    package init(_ menu: DesignMenu, goal: Goal, judge: inout some DesignJudge) throws {
+    package init(_ menu: DesignSpace, goal: Goal, judge: inout some DesignEvaluator) throws {
         (self.goal, rejections) = (goal, menu.tooSmall)
         timeouts = menu.nodeTimeouts.filter { goal.rejection(ofNodeTimeout: $0) == nil }
         let tooLong = menu.nodeTimeouts.compactMap(goal.rejection(ofNodeTimeout:)).last
@@ -50,13 +50,13 @@ package struct DesignSearch {
             $0.layout.shards == cheapest.layout.shards && !$0.gains(over: cheapest).isEmpty
                 && goal.rejection(of: $0) == nil
         }
-        for var design in candidates.prefix(Self.mostSaferDesigns) where safer == nil {
+        for var design in candidates.prefix(Self.maxSaferDesigns) where safer == nil {
             design.nodeTimeout = cheapest.nodeTimeout
             if try judge.prove(design) == nil { safer = design }
         }
     }
 
-    private mutating func findCheapest(in designs: [ClusterDesign], _ judge: inout some DesignJudge) throws {
+    private mutating func findCheapest(in designs: [ClusterDesign], _ judge: inout some DesignEvaluator) throws {
         let allowed = designs.filter { goal.rejection(of: $0) == nil }
         let fewestShards = allowed.map(\.layout.shards).min()
         // The cheapest of the safest.
@@ -65,7 +65,7 @@ package struct DesignSearch {
         for design in designs where cheapest == nil {
             var rejection = goal.rejection(of: design)
             if rejection == nil {
-                if work > Self.mostWork, isReachable == nil, let safest {
+                if work > Self.maxWork, isReachable == nil, let safest {
                     obstacle = try screenWithShortestTimeout(safest, &judge)
                     isReachable = obstacle == nil
                 }
@@ -95,7 +95,7 @@ package struct DesignSearch {
     }
 
     /// Tries the node timeouts, the longest first. Returns nil if one passes.
-    private mutating func simulate(_ design: ClusterDesign, _ judge: inout some DesignJudge) throws -> Rejection? {
+    private mutating func simulate(_ design: ClusterDesign, _ judge: inout some DesignEvaluator) throws -> Rejection? {
         var design = design
         var last: (timeout: Int64, shortfall: Shortfall)?
         for timeout in timeouts {
@@ -119,7 +119,7 @@ package struct DesignSearch {
     }
 
     private mutating func screenWithShortestTimeout(
-        _ design: ClusterDesign, _ judge: inout some DesignJudge
+        _ design: ClusterDesign, _ judge: inout some DesignEvaluator
     ) throws -> Rejection? {
         var design = design
         design.nodeTimeout = timeouts.last ?? design.nodeTimeout

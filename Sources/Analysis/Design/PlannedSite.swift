@@ -66,7 +66,7 @@ package struct PlannedSite {
             + "\(design.worker.gibibytes) GiB allocatable"
     }
 
-    package var checkOfWorkers: Step {
+    package var workerCheck: Step {
         let words = ["\(Self.poolKey)=\(name)", "\(layout.workers)", "\(layout.zones)", workerSummary]
         return Step(script: ["require_pool " + words.map(Phrase.shellQuoted).joined(separator: " ")])
     }

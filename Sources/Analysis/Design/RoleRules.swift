@@ -22,7 +22,7 @@ package struct RoleRules {
     private let seats: [Int]
 
     /// With more assignments than this, the failback job is tried only on the worst one for each place.
-    private static let mostAssignments = 1024.0
+    private static let maxAssignments = 1024.0
 
     package init(_ layout: ClusterLayout) { (self.layout, planned, seats) = (layout, layout.situation, layout.seats) }
 
@@ -45,7 +45,7 @@ package struct RoleRules {
 
     /// Every assignment of roles; nil if there are too many.
     private var assignments: [Situation]? {
-        guard planned.shards.reduce(1.0, { $0 * Double($1.count) }) <= Self.mostAssignments else { return nil }
+        guard planned.shards.reduce(1.0, { $0 * Double($1.count) }) <= Self.maxAssignments else { return nil }
         return planned.shards.reduce([planned]) { found, shard in found.flatMap { shard.map($0.promoting) } }
     }
 

@@ -36,21 +36,21 @@ enum FindingList {
     }
 
     /// Findings about pods whose placement the files give.
-    static func ofPresentPlacement(_ places: PresentPlaces) -> [[Finding]] {
+    static func ofPresentPlacement(_ places: CurrentPlacement) -> [[Finding]] {
         [places.shardInOnePlace, places.majorityInOnePlace]
     }
 
     /// Findings about where the scheduler may put pods. If the pods are already placed, only the first is reported.
-    static func ofPossiblePlacement(_ odds: PlacementOdds) -> [[Finding]] {
+    static func ofPossiblePlacement(_ odds: PossiblePlacements) -> [[Finding]] {
         [odds.pendingPod, odds.majorityOnOneWorker, odds.shardOnOneWorker, odds.ofFaultDomains]
     }
 
     /// Findings about zones, or about racks if the zones have none.
-    static func ofFaultDomains(_ domains: AlikeDomains) -> [[Finding]] {
+    static func ofFaultDomains(_ domains: SameKindDomains) -> [[Finding]] {
         [domains.shardInOneDomain, domains.majorityInOneDomain]
     }
 
-    static func ofPlacementRules(_ odds: PlacementOdds) -> [[Finding]] {
+    static func ofPlacementRules(_ odds: PossiblePlacements) -> [[Finding]] {
         [odds.placementsNotTried, odds.unknownTopologies, odds.ignoredSpread, odds.taintedDomain]
     }
 

@@ -17,7 +17,7 @@ extension [Finding] {
         for finding in self where !merged.contains(finding) {
             let parts = finding.object.split(separator: "/", maxSplits: 1)
             let same = merged.firstIndex { other in
-                parts.count == 2 && !finding.isFatalMachine && other.object.hasPrefix(parts[0] + "/")
+                parts.count == 2 && !finding.isFatalWorker && other.object.hasPrefix(parts[0] + "/")
                     && other.severity == finding.severity
                     && other.sentence == finding.sentence && other.advice == finding.advice
             }
@@ -32,7 +32,7 @@ extension [Finding] {
 }
 
 extension Finding {
-    fileprivate var isFatalMachine: Bool {
+    fileprivate var isFatalWorker: Bool {
         severity == .problem && ["node/", "host/", "zone/"].contains(where: object.hasPrefix)
     }
 

@@ -17,7 +17,7 @@ extension LoadedModel {
         case .kubernetes(let deployment):
             let sets = deployment.roster.sets.indices.map { ServerSet(model: model, deployment: deployment, index: $0) }
             groups += sets.flatMap(FindingList.ofFiles)
-            groups += Self.ofPlacement(PlacementOdds(model: model, deployment: deployment))
+            groups += Self.ofPlacement(PossiblePlacements(model: model, deployment: deployment))
             groups += FindingList.ofVolumes(ClusterVolumes(deployment: deployment, data: sets.map(\.data)))
             groups += FindingList.ofStorage(configured)
             groups += sets.flatMap(FindingList.ofServers)
@@ -27,12 +27,12 @@ extension LoadedModel {
     }
 
     /// If the placement is known, other possible placements get at most one note.
-    private static func ofPlacement(_ odds: PlacementOdds) -> [[Finding]] {
+    private static func ofPlacement(_ odds: PossiblePlacements) -> [[Finding]] {
         // It is unknown which server runs in which pod, and none of them serves.
         if odds.model.evidence.hasStaleAddresses { return FindingList.ofPlacementRules(odds) }
         let (possible, rules) = (FindingList.ofPossiblePlacement(odds), FindingList.ofPlacementRules(odds))
         guard let present = odds.present else { return possible + rules }
-        return FindingList.ofPresentPlacement(present) + [possible.joined().prefix(1).map(\.ifCreatedAnew)] + rules
+        return FindingList.ofPresentPlacement(present) + [possible.joined().prefix(1).map(\.ifRecreated)] + rules
     }
 
     /// Problems that the configuration has here and not in `plain`; their figures may differ. No placement is studied
@@ -59,7 +59,7 @@ extension LoadedModel {
 
 extension Finding {
     /// This finding as a note, for pods whose current placement is known.
-    fileprivate var ifCreatedAnew: Finding {
+    fileprivate var ifRecreated: Finding {
         var finding = self
         finding.severity = .note
         finding.sentence = "if the pods are ever recreated, \(sentence)"

@@ -11,17 +11,17 @@ package struct Agreement: Sendable {
     package let stages: [StageAgreement]
 
     /// The nominal coverage of the central prediction bands.
-    package static let bandShares = [0.5, 0.9, 0.99]
+    package static let bandCoverages = [0.5, 0.9, 0.99]
 
     /// How many observed transitions fall into the middle part of their prediction.
     package struct Band: Sendable, Equatable {
         package let nominal: Double
-        package let covered: ClusteredShare
+        package let covered: ClusteredProportion
     }
 
     /// All transitions of a kind.
     package struct KindAgreement: Sendable {
-        package let kind: Sighting.Kind
+        package let kind: ViewChange.Kind
         package let transitions: Int
         package let bands: [Band]
         /// The distance between the ranks and the uniform distribution. The 1 % limit uses the effective number of
@@ -55,30 +55,30 @@ package struct Agreement: Sendable {
     package init(_ replays: [RecordingReplay]) {
         recordings = replays.count
         bands = Agreement.bands(replays) { _ in true }
-        kinds = Sighting.Kind.allCases.compactMap { Agreement.kind($0, replays) }
+        kinds = ViewChange.Kind.allCases.compactMap { Agreement.kind($0, replays) }
         stages = Stage.allCases.compactMap { Agreement.stage($0, replays) }
     }
 
-    private static func bands(_ replays: [RecordingReplay], of wanted: (Sighting.Kind) -> Bool) -> [Band] {
-        bandShares.compactMap { nominal in
+    private static func bands(_ replays: [RecordingReplay], of wanted: (ViewChange.Kind) -> Bool) -> [Band] {
+        bandCoverages.compactMap { nominal in
             let edge = (1 - nominal) / 2
             let groups = replays.map { replay in
-                let ranks = replay.findings.filter { wanted($0.seen.sighting.kind) }.compactMap(\.rank)
+                let ranks = replay.findings.filter { wanted($0.seen.viewChange.kind) }.compactMap(\.rank)
                 return (successes: ranks.count { $0 >= edge && $0 <= 1 - edge }, trials: ranks.count)
             }
-            return ClusteredShare(groups).map { Band(nominal: nominal, covered: $0) }
+            return ClusteredProportion(groups).map { Band(nominal: nominal, covered: $0) }
         }
     }
 
-    private static func kind(_ kind: Sighting.Kind, _ replays: [RecordingReplay]) -> KindAgreement? {
-        let groups = replays.map { $0.findings.filter { $0.seen.sighting.kind == kind && $0.rank != nil } }
+    private static func kind(_ kind: ViewChange.Kind, _ replays: [RecordingReplay]) -> KindAgreement? {
+        let groups = replays.map { $0.findings.filter { $0.seen.viewChange.kind == kind && $0.rank != nil } }
         let ranks = groups.flatMap { $0.compactMap(\.rank) }
         guard let distance = KolmogorovSmirnov(ranks, against: { $0 })?.distance else { return nil }
         let errors = groups.compactMap { group -> Double? in
             let errors = group.compactMap(\.error).map(Double.init)
             return errors.isEmpty ? nil : errors.reduce(0, +) / Double(errors.count)
         }
-        let worth = ClusteredShare(
+        let worth = ClusteredProportion(
             groups.map { group in (group.compactMap(\.rank).count { $0 < 0.5 }, group.count) })?.effectiveTrials
         return KindAgreement(
             kind: kind, transitions: ranks.count, bands: bands(replays) { $0 == kind }, distance: distance,

@@ -13,7 +13,7 @@ package struct BlindSpots: Sendable {
     package static let none = BlindSpots(times: [])
 
     /// µs after the recording's start.
-    init(_ recording: Recording, names: [NodeName], lives: RecordedLives) {
+    init(_ recording: Recording, names: [NodeName], uptime: RecordedUptime) {
         var first = [Int64](repeating: .max, count: names.count)
         let numbers = Dictionary(names.enumerated().map { ($1, $0) }) { first, _ in first }
         for case .view(let seen) in recording.entries {
@@ -24,7 +24,7 @@ package struct BlindSpots: Sendable {
         times = names.indices.map { node in
             let before = first[node] > beginning ? [Int64.min..<first[node]] : []
             return before
-                + lives.silences.filter { $0.node == node && ($0.isRecorders || lives.areAllSilent(during: $0)) }
+                + uptime.silences.filter { $0.node == node && ($0.isRecorderFault || uptime.areAllSilent(during: $0)) }
                 .map { $0.begins.after..<max($0.ends?.before ?? .max, $0.begins.after) }
         }
     }

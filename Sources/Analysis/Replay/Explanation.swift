@@ -10,9 +10,9 @@ package struct Explanation: Sendable {
     package let gain: Double
 
     /// A smaller gain is not significant.
-    static let leastGain = 0.25
+    static let minGain = 0.25
     private static let replications = 100
-    private static let mostRecordings = 5
+    private static let maxRecordings = 5
     /// The number of best changes for the first recording that are also tried on the others.
     private static let finalists = 4
 
@@ -23,7 +23,7 @@ package struct Explanation: Sendable {
     package static func best(
         for replays: [RecordingReplay], jobs: Int, shouldStop: @escaping @Sendable () -> Bool = { false }
     ) -> Explanation? {
-        let tried = Array(replays.filter(\.scenario.obstacles.isEmpty).prefix(mostRecordings))
+        let tried = Array(replays.filter(\.scenario.obstacles.isEmpty).prefix(maxRecordings))
         let before = tried.reduce(0) { $0 + $1.misfit }
         guard before > 0, let first = tried.first else { return nil }
         func misfit(_ replay: RecordingReplay, _ change: Change) -> Double {
@@ -38,7 +38,7 @@ package struct Explanation: Sendable {
             let others = tried.dropFirst()
             let after = others.reduce(start) { sum, replay in sum + misfit(replay, change) }
             let gain = 1 - after / before
-            if gain >= leastGain, gain > best?.gain ?? 0 { best = Explanation(clause: change.clause, gain: gain) }
+            if gain >= minGain, gain > best?.gain ?? 0 { best = Explanation(clause: change.clause, gain: gain) }
         }
         // After a stop, a fit from few or no runs would be chance.
         return shouldStop() ? nil : best
@@ -46,27 +46,27 @@ package struct Explanation: Sendable {
 
     struct Change {
         let clause: String
-        let apply: (inout Rehearsal) -> Void
+        let apply: (inout ReplaySimulation) -> Void
     }
 
     private static func changes(_ first: RecordingReplay, _ replays: [RecordingReplay]) -> [Change] {
         timeouts(first, replays) + storages(first) + otherFaults(first) + engines(first)
             + [
-                Change(clause: "the servers waited 10 times as long for the CPU") { rehearsal in
-                    let process = rehearsal.model.environment.process
-                    rehearsal.model.environment.process.wakeUp = process.wakeUp.times(10)
-                    rehearsal.model.environment.process.tickCost = process.tickCost.times(10)
-                    rehearsal.model.environment.process.packetCost = process.packetCost.times(10)
-                    rehearsal.model.environment.process.connectCost = process.connectCost.times(10)
+                Change(clause: "the servers waited 10 times as long for the CPU") { simulation in
+                    let process = simulation.model.environment.process
+                    simulation.model.environment.process.wakeUp = process.wakeUp.times(10)
+                    simulation.model.environment.process.tickCost = process.tickCost.times(10)
+                    simulation.model.environment.process.packetCost = process.packetCost.times(10)
+                    simulation.model.environment.process.connectCost = process.connectCost.times(10)
                 },
-                Change(clause: "servers took 5 times as long to start") { rehearsal in
-                    let startUp = rehearsal.model.environment.process.startUp
-                    rehearsal.model.environment.process.startUp = startUp.times(5)
+                Change(clause: "servers took 5 times as long to start") { simulation in
+                    let startUp = simulation.model.environment.process.startUp
+                    simulation.model.environment.process.startUp = startUp.times(5)
                 },
-                Change(clause: "the network were 50 times slower") { rehearsal in
-                    let network = rehearsal.model.environment.network
-                    rehearsal.model.environment.network.withinHost = network.withinHost.times(50)
-                    rehearsal.model.environment.network.betweenHosts = network.betweenHosts.times(50)
+                Change(clause: "the network were 50 times slower") { simulation in
+                    let network = simulation.model.environment.network
+                    simulation.model.environment.network.withinHost = network.withinHost.times(50)
+                    simulation.model.environment.network.betweenHosts = network.betweenHosts.times(50)
                 },
             ]
     }
@@ -101,12 +101,12 @@ package struct Explanation: Sendable {
             (20.0, "20 times slower"), (5, "5 times slower"), (0.2, "5 times faster"), (0.05, "20 times faster"),
         ]
         return factors.map { factor, words in
-            Change(clause: "storage were \(words) than the environment says") { rehearsal in
-                rehearsal.model.environment.disk.save = environment.disk.save.times(factor)
-                rehearsal.model.environment.disk.sync = environment.disk.sync.times(factor)
-                rehearsal.model.environment.nfs.commit = environment.nfs.commit.times(factor)
-                rehearsal.model.environment.nfs.service = environment.nfs.service.times(factor)
-                rehearsal.model.environment.nfs.rtt = environment.nfs.rtt.times(factor)
+            Change(clause: "storage were \(words) than the environment says") { simulation in
+                simulation.model.environment.disk.save = environment.disk.save.times(factor)
+                simulation.model.environment.disk.sync = environment.disk.sync.times(factor)
+                simulation.model.environment.nfs.commit = environment.nfs.commit.times(factor)
+                simulation.model.environment.nfs.service = environment.nfs.service.times(factor)
+                simulation.model.environment.nfs.rtt = environment.nfs.rtt.times(factor)
             }
         }
     }
@@ -117,8 +117,8 @@ package struct Explanation: Sendable {
         var changes: [Change] = []
         if actions.contains(where: \.endsProcess) {
             changes.append(
-                Change(clause: "a link had been cut, or a server frozen, rather than killed") { rehearsal in
-                    rehearsal.scenario = rehearsal.scenario.replacing { action in
+                Change(clause: "a link had been cut, or a server frozen, rather than killed") { simulation in
+                    simulation.scenario = simulation.scenario.replacing { action in
                         switch action {
                         case .kill(let target, let duration, _), .terminate(let target, let duration, _):
                             .freeze(target, duration: duration)
@@ -129,8 +129,8 @@ package struct Explanation: Sendable {
         }
         if actions.contains(where: { $0.impact == .silent }) {
             changes.append(
-                Change(clause: "a server had been killed rather than frozen or cut off") { rehearsal in
-                    rehearsal.scenario = rehearsal.scenario.replacing { action in
+                Change(clause: "a server had been killed rather than frozen or cut off") { simulation in
+                    simulation.scenario = simulation.scenario.replacing { action in
                         switch action {
                         case .freeze(let target, let duration):
                             .kill(target, restartAfter: duration, newAddress: false)
@@ -171,7 +171,7 @@ extension RecordingReplay {
     fileprivate func misfit(
         with change: Explanation.Change, replications: Int, jobs: Int, shouldStop: @escaping @Sendable () -> Bool
     ) -> Double {
-        var changed = rehearsal
+        var changed = simulation
         change.apply(&changed)
         let runs = changed.run(replications: replications, jobs: jobs, shouldStop: shouldStop)
         guard !runs.isEmpty else { return .infinity }

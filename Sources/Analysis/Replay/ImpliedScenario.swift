@@ -29,28 +29,29 @@ package struct ImpliedScenario: Sendable {
     package init(
         _ recording: Recording, names: [NodeName], model: SystemModel, nodeTimeout source: NodeTimeoutSource = .told
     ) {
-        let lives = RecordedLives(
+        let uptime = RecordedUptime(
             recording, names: names, nodeTimeout: source == .assumed ? nil : model.conf.nodeTimeout)
-        blindSpots = BlindSpots(recording, names: names, lives: lives)
+        blindSpots = BlindSpots(recording, names: names, uptime: uptime)
         gaps = blindSpots.remarks(names)
-        let noted = NotedActions(recording, names: names, lives: lives, model: model)
+        let noted = NotedActions(recording, names: names, uptime: uptime, model: model)
         isInferred = !noted.isComplete
         if noted.isComplete {
             steps = noted.steps
             obstacles = noted.obstacles
         } else {
-            steps = InferredActions(recording, names: names, lives: lives, model: model).steps
+            steps = InferredActions(recording, names: names, uptime: uptime, model: model).steps
             let earlier = EarlierFaults(recording, names: names).obstacles
             obstacles =
                 earlier
-                + UnnotedOrders(recording, names: names, lives: lives, nodeTimeout: model.conf.nodeTimeout).obstacles
+                + UnnotedCommands(recording, names: names, uptime: uptime, nodeTimeout: model.conf.nodeTimeout)
+                .obstacles
                 + Self.unknownTimeout(source, steps)
         }
     }
 
     /// A fault can't be replayed without the node timeout; an operator's command can.
     private static func unknownTimeout(_ source: NodeTimeoutSource, _ steps: [Step]) -> [String] {
-        guard source == .assumed, steps.contains(where: \.action.keepsAway) else { return [] }
+        guard source == .assumed, steps.contains(where: \.action.makesUnavailable) else { return [] }
         return [
             "cluster-node-timeout is unknown (CONFIG GET is refused), and there was no PFAIL to infer it from; "
                 + "set it with --set cluster-node-timeout=MS"
@@ -101,10 +102,10 @@ extension Target {
 
 extension Action {
     /// Whether the targets are unavailable for a time, so that only the other nodes are observers.
-    var keepsAway: Bool { kind == .serverFault || kind == .networkFault }
+    var makesUnavailable: Bool { kind == .serverFault || kind == .networkFault }
 
     /// The action, in words.
-    package var spoken: String {
+    package var displayName: String {
         switch self {
         case .kill: "killed"
         case .terminate: "terminated (SIGTERM)"

@@ -11,10 +11,10 @@ struct InferredActions {
     /// The recorder can't see the command, only the promotion. That normally follows within two ticks, µs.
     private static let takeover: Int64 = 200_000
 
-    init(_ recording: Recording, names: [NodeName], lives: RecordedLives, model: SystemModel) {
+    init(_ recording: Recording, names: [NodeName], uptime: RecordedUptime, model: SystemModel) {
         let startUp = model.typicalReturn / 1000
-        for silence in lives.silences
-        where !silence.isCopy && !silence.isRecorders && !lives.areAllSilent(during: silence) {
+        for silence in uptime.silences
+        where !silence.isFullResync && !silence.isRecorderFault && !uptime.areAllSilent(during: silence) {
             // The step is done in the middle of its interval.
             let begins = silence.begins.middle
             let away = silence.ends.map { end -> Int64 in
@@ -23,17 +23,17 @@ struct InferredActions {
             let whom = Target.process(silence.node)
             let action: Action =
                 silence.died
-                ? .kill(whom, restartAfter: away, newAddress: lives.movesElsewhere(silence.node))
+                ? .kill(whom, restartAfter: away, newAddress: uptime.movesElsewhere(silence.node))
                 : .freeze(whom, duration: away)
             steps.append(ImpliedScenario.Step(interval: silence.begins, action: action, targets: [silence.node]))
         }
-        steps += orders(recording, names)
+        steps += manualFailovers(recording, names)
         steps.sort { ($0.middle, $0.targets.first ?? 0) < ($1.middle, $1.targets.first ?? 0) }
     }
 
     /// Promotions whose master was never marked as failed.
-    private func orders(_ recording: Recording, _ names: [NodeName]) -> [ImpliedScenario.Step] {
-        var collector = SightingCollector(names: names)
+    private func manualFailovers(_ recording: Recording, _ names: [NodeName]) -> [ImpliedScenario.Step] {
+        var collector = ViewChangeCollector(names: names)
         var failed = Set<Int>()
         var masters: [Int: Int] = [:]
         var ordered: [ImpliedScenario.Step] = []
@@ -41,7 +41,7 @@ struct InferredActions {
             guard let o = collector.number(of: observer), let s = collector.number(of: line.id) else { continue }
             let known = collector.seen.count
             collector.take(line, by: o, at: { _ in (0, 0) }, shown: { _ in (0, 0) })
-            for seen in collector.seen[known...] where seen.sighting.kind == .promoted {
+            for seen in collector.seen[known...] where seen.viewChange.kind == .promoted {
                 guard let master = masters[s], !failed.contains(master), !ordered.contains(where: { $0.targets == [s] })
                 else { continue }
                 let earliest = max(interval.after - min(InferredActions.takeover, max(0, interval.after)), 0)

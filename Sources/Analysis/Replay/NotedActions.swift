@@ -11,12 +11,12 @@ struct NotedActions {
     private(set) var isComplete = false
     private let notes: [Note]
     private let numbers: [NodeName: Int]
-    private let lives: RecordedLives
+    private let uptime: RecordedUptime
     private let startUp: Int64
 
-    init(_ recording: Recording, names: [NodeName], lives: RecordedLives, model: SystemModel) {
+    init(_ recording: Recording, names: [NodeName], uptime: RecordedUptime, model: SystemModel) {
         numbers = Dictionary(names.enumerated().map { ($0.element, $0.offset) }) { first, _ in first }
-        self.lives = lives
+        self.uptime = uptime
         startUp = model.typicalReturn / 1000
         notes = recording.notes.filter { $0.action != nil }.enumerated()
             .sorted { ($0.element.at, $0.offset) < ($1.element.at, $1.offset) }.map(\.element)
@@ -35,13 +35,13 @@ struct NotedActions {
         case .kill:
             for target in targets {
                 let away = absence(of: target, from: note.at, note, later)
-                let moves = lives.movesElsewhere(target)
+                let moves = uptime.movesElsewhere(target)
                 add(.kill(.process(target), restartAfter: away, newAddress: moves), [target], note)
             }
         case .terminate:
             for target in targets {
                 let away = absence(of: target, from: endAfterSignal(to: target, note), note, later)
-                let moves = lives.movesElsewhere(target)
+                let moves = uptime.movesElsewhere(target)
                 add(.terminate(.process(target), restartAfter: away, newAddress: moves), [target], note)
             }
         case .loseVolume:
@@ -80,7 +80,7 @@ struct NotedActions {
 
     /// When the process actually exited: SIGTERM only asks it to.
     private func endAfterSignal(to target: Int, _ note: Note) -> Int64 {
-        guard let silence = lives.silence(of: target, from: note.at), silence.begins.before > note.at else {
+        guard let silence = uptime.silence(of: target, from: note.at), silence.begins.before > note.at else {
             return note.at
         }
         return max(note.at, silence.begins.middle)
@@ -90,13 +90,13 @@ struct NotedActions {
     private func absence(of target: Int, from gone: Int64, _ note: Note, _ later: ArraySlice<Note>) -> Int64? {
         let started = later.first { $0.recordedAction == .start && $0.targets.contains { numbers[$0] == target } }?.at
         // If the restart has no note, it is placed one start-up time before the first answer.
-        let answered = lives.silence(of: target, from: note.at)?.ends.map { max(gone, $0.before - startUp) }
+        let answered = uptime.silence(of: target, from: note.at)?.ends.map { max(gone, $0.before - startUp) }
         return (started ?? answered).map { nanoseconds(from: gone, to: $0) }
     }
 
     private mutating func freeze(_ target: Int, _ note: Note, _ later: ArraySlice<Note>) {
         let thawed = later.first { $0.recordedAction == .thaw && $0.targets.contains { numbers[$0] == target } }?.at
-        let answered = lives.silence(of: target, from: note.at)?.ends?.before
+        let answered = uptime.silence(of: target, from: note.at)?.ends?.before
         let duration = (thawed ?? answered).map { nanoseconds(from: note.at, to: $0) }
         add(.freeze(.process(target), duration: duration), [target], note)
     }

@@ -88,21 +88,21 @@ package struct RankRange: Sendable, Equatable {
 /// All predictions of the runs for one recording.
 package struct Predictions: Sendable {
     /// Every sighting of any run, in order.
-    package let sightings: [Sighting]
+    package let viewChanges: [ViewChange]
     package let replications: Int
-    private let bySighting: [Sighting: Prediction]
+    private let byViewChange: [ViewChange: Prediction]
     private let byStage: [Prediction]
     /// In the order of `Span.all`; ns from one stage to the other.
     package let spans: [Prediction]
 
     init(_ runs: [[Seen]], victims: Set<Int>) {
         replications = runs.count
-        var times: [Sighting: [Int64]] = [:]
+        var times: [ViewChange: [Int64]] = [:]
         for run in runs {
-            for seen in run { times[seen.sighting, default: []].append(seen.before) }
+            for seen in run { times[seen.viewChange, default: []].append(seen.before) }
         }
-        sightings = times.keys.sorted()
-        bySighting = times.mapValues { Prediction(times: $0, replications: runs.count) }
+        viewChanges = times.keys.sorted()
+        byViewChange = times.mapValues { Prediction(times: $0, replications: runs.count) }
         byStage = Stage.allCases.map { stage in
             Prediction(
                 times: runs.compactMap { stage.time(in: $0, victims: victims)?.before }, replications: runs.count)
@@ -113,8 +113,8 @@ package struct Predictions: Sendable {
         }
     }
 
-    package subscript(_ sighting: Sighting) -> Prediction {
-        bySighting[sighting] ?? Prediction(times: [], replications: replications)
+    package subscript(_ viewChange: ViewChange) -> Prediction {
+        byViewChange[viewChange] ?? Prediction(times: [], replications: replications)
     }
 
     package subscript(_ stage: Stage) -> Prediction { byStage[stage.rawValue] }

@@ -23,11 +23,11 @@ struct ProtocolOrder {
     /// The master that each node was last shown to follow.
     private var followed: [Int: Int] = [:]
     /// By node and observer: the earliest time at which the observer can have first shown `fail?` or `fail`, µs.
-    private var suspicions: [Int: [Int: Int64]] = [:]
+    private var failureFlags: [Int: [Int: Int64]] = [:]
     /// The earliest time at which any observer can have marked each node as FAIL.
     private var failures: [Int: Int64] = [:]
     /// The earliest time at which each node can have claimed to be a master.
-    private var reigns: [Int: Int64] = [:]
+    private var masterSince: [Int: Int64] = [:]
     private var lines: [[ClusterView.Node?]]
     /// The node first shown as the owner of a slot range in an epoch.
     private var owners: [Claim: Int] = [:]
@@ -52,9 +52,9 @@ struct ProtocolOrder {
         lines = Array(repeating: Array(repeating: nil, count: names.count), count: names.count)
         observers = Set(recording.entries.compactMap(\.observer).compactMap { [numbers] in numbers[$0] })
         for case .silence(let silence) in recording.entries { numbers[silence.observer].map { _ = silent.insert($0) } }
-        let shown = recording.shownLines.compactMap { observer, interval, line -> Shown? in
+        let shown = recording.shownLines.compactMap { observer, interval, line -> ObservedLine? in
             guard let o = numbers[observer], let s = numbers[line.id], !line.flags.has(.handshake) else { return nil }
-            return Shown(observer: o, subject: s, interval: interval, line: line)
+            return ObservedLine(observer: o, subject: s, interval: interval, line: line)
         }
         // A later poll may show an earlier event, so all causes are gathered before effects are checked.
         for one in shown { gather(one) }
@@ -67,31 +67,31 @@ struct ProtocolOrder {
         }
     }
 
-    private struct Shown {
+    private struct ObservedLine {
         let observer: Int
         let subject: Int
         let interval: ObservedInterval
         let line: ClusterView.Node
     }
 
-    private mutating func gather(_ one: Shown) {
+    private mutating func gather(_ one: ObservedLine) {
         let since = one.interval.after
         if one.line.flags.has(.failing) {
-            let known = suspicions[one.subject]?[one.observer]
-            suspicions[one.subject, default: [:]][one.observer] = min(known ?? since, since)
+            let known = failureFlags[one.subject]?[one.observer]
+            failureFlags[one.subject, default: [:]][one.observer] = min(known ?? since, since)
         }
         if one.line.flags.has(.fail) { failures[one.subject] = min(failures[one.subject] ?? since, since) }
         if one.observer == one.subject, one.line.flags.has(.master) {
-            reigns[one.subject] = min(reigns[one.subject] ?? since, since)
+            masterSince[one.subject] = min(masterSince[one.subject] ?? since, since)
         }
     }
 
-    private mutating func check(_ one: Shown) {
+    private mutating func check(_ one: ObservedLine) {
         let (line, s, o, interval) = (one.line, one.subject, one.observer, one.interval)
         if let earlier = lines[o][s] {
             checkEpoch(line, earlier, s, o, interval)
             if line.flags.has(.fail), !earlier.flags.has(.fail), masters.contains(s) { checkMajority(s, o, interval) }
-            if earlier.flags.has(.replica), line.flags.has(.master), !isLateWord(one, after: earlier) {
+            if earlier.flags.has(.replica), line.flags.has(.master), !isStaleClaim(one, after: earlier) {
                 checkPromotion(s, o, interval)
             }
         }
@@ -124,7 +124,7 @@ struct ProtocolOrder {
         let possible = masters.filter { master in
             if master == s { return false }
             if !observers.contains(master) || silent.contains(master) { return true }
-            return suspicions[s]?[master].map { $0 <= interval.before } ?? false
+            return failureFlags[s]?[master].map { $0 <= interval.before } ?? false
         }
         let quorum = masters.count / 2 + 1
         guard possible.count < quorum else { return }
@@ -136,9 +136,9 @@ struct ProtocolOrder {
     }
 
     /// A delayed packet can only explain the line if the node was once a master.
-    private func isLateWord(_ one: Shown, after earlier: ClusterView.Node) -> Bool {
-        guard one.observer != one.subject, let reign = reigns[one.subject] else { return false }
-        return reign <= one.interval.before && one.line.isLateWord(after: earlier)
+    private func isStaleClaim(_ one: ObservedLine, after earlier: ClusterView.Node) -> Bool {
+        guard one.observer != one.subject, let reign = masterSince[one.subject] else { return false }
+        return reign <= one.interval.before && one.line.isStaleClaim(after: earlier)
     }
 
     /// A replica becomes a master when its master has failed, or when it is ordered to.

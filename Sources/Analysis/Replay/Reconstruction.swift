@@ -34,20 +34,20 @@ package struct Reconstruction: Sendable {
     ///   - held: the directives, or `engine`, that keep the base's value regardless of the recording (`--set`).
     package init(_ recording: Recording, base: SystemModel, held: Set<String> = []) throws(ReplayError) {
         var first = FirstViews(recording)
-        let cast = try Cast(&first)
+        let cast = try InitialRoles(&first)
         var caveats = first.caveats
         names = cast.names
         begins = first.latest
         var model = base
         model.shape = ClusterShape(masters: cast.masters, attachments: cast.attachments)
-        model.standing = cast.standing(first, &caveats)
+        model.initialState = cast.initialState(first, &caveats)
         let lost = cast.names.enumerated().filter { first.withoutMaster.contains($0.element) }
         model.servers = ServerRecords()
         for (server, _) in lost { model.servers[server].report(.cannotTakeOver(.linkDown), from: .server) }
         model.deployment = .processes(cast.deployment(first, base: base.deployment))
         var configuration = RecordedConfiguration(base: base, held: held)
         configuration.read(first.servers, &caveats)
-        configuration.reckonTimeout(recording, &caveats)
+        configuration.estimateTimeout(recording, &caveats)
         nodeTimeoutSource = configuration.nodeTimeoutSource
         model.conf = configuration.conf
         model.engine = configuration.engine
@@ -61,7 +61,7 @@ package struct Reconstruction: Sendable {
 
     /// The initial state for a run whose first step comes `fault` µs after the recording's start. Nil if the ping times
     /// in the first views no longer matter by then, because the ping phases have had time to fall in step.
-    package func beginning(fault: Int64) -> Beginning? {
+    package func beginning(fault: Int64) -> ReplayStart? {
         let lead = fault.microsecondsLater(than: begins) * 1000
         let timeout = model.conf.nodeTimeout * 1_000_000
         guard lead > 0, lead <= timeout + ClusterSimulation.warmUp else { return nil }
@@ -74,7 +74,7 @@ package struct Reconstruction: Sendable {
         let wallClock = startedAt.addingReportingOverflow(begins)
         // Ignore a clock before the epoch or beyond the year 2100.
         guard !wallClock.overflow, (0...4_102_444_800_000_000).contains(wallClock.partialValue) else { return nil }
-        return Beginning(
+        return ReplayStart(
             lead: lead, wallClock: wallClock.partialValue, pongAges: ages,
             tickAges: tickTimes.map { age($0).map { $0 * 1000 } })
     }

@@ -38,7 +38,7 @@ struct RecordedConfiguration {
     }
 
     /// Estimates the node timeout if the servers did not report it.
-    mutating func reckonTimeout(_ recording: Recording, _ caveats: inout [String]) {
+    mutating func estimateTimeout(_ recording: Recording, _ caveats: inout [String]) {
         let name = "cluster-node-timeout"
         if held.contains(name) {
             nodeTimeoutSource = .set

@@ -15,7 +15,7 @@ extension ObservedInterval {
     var middle: Int64 { after + before.microsecondsLater(than: after) / 2 }
 
     /// ns after the fault, whose own moment may be known as an interval only.
-    func since(_ fault: ObservedInterval) -> SightingTime {
+    func since(_ fault: ObservedInterval) -> ViewChangeTime {
         let latest = before.microsecondsLater(than: fault.after) * 1000
         return (min(after.microsecondsLater(than: fault.before) * 1000, latest), latest)
     }

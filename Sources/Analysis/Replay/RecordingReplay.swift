@@ -18,13 +18,13 @@ package struct RecordingReplay: Sendable {
     package let isConditionedOnPings: Bool
     package let predictions: Predictions
     /// Every sighting of the recording, in the order of its time.
-    package let findings: [ComparedSighting]
+    package let findings: [ComparedViewChange]
     /// Every stage, reached or not.
     package let stages: [ComparedStage]
     package let violation: Violation?
-    /// See `Surprise`.
+    /// See `OutlierTest`.
     package let timingSurprise: Double
-    package let loneliness: Double
+    package let outlierSurprise: Double
     package let occurrenceSurprise: Double
     /// The largest delay of a running server's answer after the fault, ns. Around that time the server or the recording
     /// machine stalled.
@@ -34,11 +34,11 @@ package struct RecordingReplay: Sendable {
     /// Mean of the sightings' continuous ranked probability scores, ns: lower fits better.
     package let misfit: Double
     /// The setup for repeating it with other rules or latencies.
-    let rehearsal: Rehearsal
+    let simulation: ReplaySimulation
     let seen: [Seen]
 
     /// A sighting of the recording, with its prediction.
-    package struct ComparedSighting: Sendable {
+    package struct ComparedViewChange: Sendable {
         package let seen: Seen
         package let prediction: Prediction
         /// Nil if fewer than 20 runs had it.
@@ -75,30 +75,30 @@ package struct RecordingReplay: Sendable {
         let implied = ImpliedScenario(
             recording, names: names, model: reconstruction.model, nodeTimeout: reconstruction.nodeTimeoutSource)
         let fault = implied.fault ?? ObservedInterval(after: reconstruction.begins, before: reconstruction.begins)
-        let all = RecordedSightings.of(recording, names: names, fault: fault).map(implied.allowingForUnseenCommands)
+        let all = RecordedViewChanges.of(recording, names: names, fault: fault).map(implied.allowingForUnseenCommands)
         let horizon = RecordingReplay.horizon(recording, implied, all, fault)
         let seen = all.filter { $0.shownBefore <= horizon }
-            .sorted { ($0.before, $0.sighting) < ($1.before, $1.sighting) }
+            .sorted { ($0.before, $0.viewChange) < ($1.before, $1.viewChange) }
         let outlook = RecordingReplay.outlook(
             horizon, implied, seen, nodeTimeout: reconstruction.model.conf.nodeTimeout)
         let origin = implied.steps.first?.middle ?? reconstruction.begins
         let beginning = reconstruction.beginning(fault: origin)
-        let rehearsal = Rehearsal(
+        let simulation = ReplaySimulation(
             model: reconstruction.model, scenario: implied.scenario(horizon: outlook), names: names,
             beginning: beginning, polling: recording.polling(names),
             blindSpots: implied.blindSpots.since(origin), seed: options.seed &+ UInt64(number) &* 1_000_003)
-        let victims = Set(implied.steps.filter { $0.action.keepsAway }.flatMap(\.targets))
-        let runs = rehearsal.run(
+        let victims = Set(implied.steps.filter { $0.action.makesUnavailable }.flatMap(\.targets))
+        let runs = simulation.run(
             replications: options.replications, jobs: options.jobs, shouldStop: options.shouldStop)
-        guard runs.count >= Surprise.enough else { throw ReplayError("it was interrupted") }
+        guard runs.count >= OutlierTest.enough else { throw ReplayError("it was interrupted") }
         let predictions = Predictions(runs, victims: victims)
         // To judge one recording, compare it with runs that are cut off at the same time.
         let alike = outlook == horizon ? runs : runs.map { $0.filter { $0.shownBefore <= horizon } }
-        let surprise = Surprise(
+        let surprise = OutlierTest(
             of: seen, against: alike, outlook == horizon ? predictions : Predictions(alike, victims: victims),
-            victims: victims, resolution: rehearsal.polling.views,
+            victims: victims, resolution: simulation.polling.views,
             faultWidth: max(0, fault.before.microsecondsLater(than: fault.after)) * 1000)
-        var dice = RandomStream(seed: options.seed, replication: UInt64(number), purpose: .replay, entity: 0)
+        var rng = RandomStream(seed: options.seed, replication: UInt64(number), purpose: .replay, entity: 0)
 
         self.reconstruction = reconstruction
         scenario = implied
@@ -107,18 +107,18 @@ package struct RecordingReplay: Sendable {
         self.horizon = horizon
         isConditionedOnPings = beginning != nil
         self.predictions = predictions
-        findings = seen.map { ComparedSighting($0, predictions[$0.sighting], &dice) }
+        findings = seen.map { ComparedViewChange($0, predictions[$0.viewChange], &rng) }
         stages = Stage.allCases.map { stage in
-            ComparedStage(stage, stage.time(in: seen, victims: victims), predictions[stage], until: horizon, &dice)
+            ComparedStage(stage, stage.time(in: seen, victims: victims), predictions[stage], until: horizon, &rng)
         }
         violation = RecordingReplay.violation(recording, implied, reconstruction, fault)
         timingSurprise = surprise.timing
-        loneliness = surprise.loneliness
+        outlierSurprise = surprise.outlierSurprise
         occurrenceSurprise = surprise.occurrence
         lateness = RecordingReplay.lateness(recording, fault: fault, horizon: horizon)
         farthest = surprise.farthest
         misfit = predictions.misfit(of: seen, horizon: horizon)
-        self.rehearsal = rehearsal
+        self.simulation = simulation
         self.seen = seen
     }
 
@@ -158,9 +158,9 @@ package struct RecordingReplay: Sendable {
     private static func outlook(
         _ horizon: Int64, _ implied: ImpliedScenario, _ seen: [Seen], nodeTimeout: Milliseconds
     ) -> Int64 {
-        let states = seen.filter { $0.sighting.kind == .stateDown || $0.sighting.kind == .stateUp }
+        let states = seen.filter { $0.viewChange.kind == .stateDown || $0.viewChange.kind == .stateUp }
         let isDown = Dictionary(
-            states.map { ($0.sighting.observer, (time: $0.before, isDown: $0.sighting.kind == .stateDown)) },
+            states.map { ($0.viewChange.observer, (time: $0.before, isDown: $0.viewChange.kind == .stateDown)) },
             uniquingKeysWith: { $0.time > $1.time ? $0 : $1 })
         guard !isDown.values.contains(where: \.isDown) else { return horizon }
         let lastStep = implied.steps.compactMap { step in
@@ -189,14 +189,14 @@ package struct RecordingReplay: Sendable {
     package var isRepeatable: Bool { scenario.obstacles.isEmpty }
 
     /// The first sighting that no run had.
-    package var firstUnpredicted: ComparedSighting? {
+    package var firstUnpredicted: ComparedViewChange? {
         isRepeatable ? findings.first { $0.prediction.times.isEmpty } : nil
     }
 
     /// Sightings that 99.9 % of the runs had by the horizon but the recording lacks, in order.
-    package var missing: [Sighting] {
-        let present = Set(seen.map(\.sighting))
-        return predictions.sightings.filter { !present.contains($0) && predictions[$0].share(by: horizon) >= 0.999 }
+    package var missing: [ViewChange] {
+        let present = Set(seen.map(\.viewChange))
+        return predictions.viewChanges.filter { !present.contains($0) && predictions[$0].share(by: horizon) >= 0.999 }
     }
 }
 
@@ -219,13 +219,13 @@ package struct ReplayOptions: Sendable {
     }
 }
 
-extension RecordingReplay.ComparedSighting {
-    init(_ seen: Seen, _ prediction: Prediction, _ dice: inout RandomStream) {
+extension RecordingReplay.ComparedViewChange {
+    init(_ seen: Seen, _ prediction: Prediction, _ rng: inout RandomStream) {
         self.seen = seen
         self.prediction = prediction
-        let isEnough = prediction.times.count >= Surprise.enough
+        let isEnough = prediction.times.count >= OutlierTest.enough
         let place = prediction.place(after: seen.after, before: seen.before)
-        let rank = place.low + (place.high - place.low) * dice.uniform()
+        let rank = place.low + (place.high - place.low) * rng.uniform()
         self.place = isEnough ? place : nil
         self.rank = isEnough ? rank : nil
         error = isEnough ? prediction.error(after: seen.after, before: seen.before, rank: rank) : nil
@@ -235,15 +235,15 @@ extension RecordingReplay.ComparedSighting {
 extension RecordingReplay.ComparedStage {
     init(
         _ stage: Stage, _ time: (after: Int64, before: Int64)?, _ prediction: Prediction, until horizon: Int64,
-        _ dice: inout RandomStream
+        _ rng: inout RandomStream
     ) {
         self.stage = stage
         self.prediction = prediction
         share = time == nil ? prediction.share(by: horizon) : prediction.share
         after = time?.after
         before = time?.before
-        let uniform = dice.uniform()
-        guard let time, prediction.times.count >= Surprise.enough else {
+        let uniform = rng.uniform()
+        guard let time, prediction.times.count >= OutlierTest.enough else {
             rank = nil
             error = nil
             return
@@ -258,13 +258,13 @@ extension RecordingReplay.ComparedStage {
 extension Predictions {
     /// The mean score over the sightings that occurred in the recording or in at least 5 % of the runs, ns.
     func misfit(of seen: [Seen], horizon: Int64) -> Double {
-        var observed: [Sighting: Int64] = [:]
+        var observed: [ViewChange: Int64] = [:]
         for one in seen {
             // Use the best-fitting point of the interval: a wide interval is no evidence against any time in it.
-            let median = self[one.sighting].quantile(0.5) ?? one.middle
-            observed[one.sighting] = min(max(median, one.after), one.before)
+            let median = self[one.viewChange].quantile(0.5) ?? one.middle
+            observed[one.viewChange] = min(max(median, one.after), one.before)
         }
-        let scored = sightings.filter { observed[$0] != nil || self[$0].share >= 0.05 }
+        let scored = viewChanges.filter { observed[$0] != nil || self[$0].share >= 0.05 }
         let unknown = observed.keys.filter { self[$0].times.isEmpty }.sorted()
         let all = scored + unknown
         guard !all.isEmpty else { return 0 }

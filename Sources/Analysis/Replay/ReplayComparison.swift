@@ -25,7 +25,7 @@ package struct ReplayComparison: Sendable {
 
 extension RecordingReplay {
     /// The actions, with a sentence for each step. Times are from the start of the recording.
-    package var actionsInWords: [String] {
+    package var actionDescriptions: [String] {
         scenario.steps.map { step in
             let whom = step.targets.map { node in
                 let role = reconstruction.model.shape.master(of: node) == nil ? "master" : "replica"
@@ -35,7 +35,7 @@ extension RecordingReplay {
                 ", for \(Phrase.duration(Double(duration)))"
                     + (step.action.impact == .ends(atNewAddress: true) ? ", back on a new address" : "")
             }
-            return "\(Digits.fixed(Double(step.middle) / 1e6, 3)) s: \(whom) \(step.action.spoken)\(lasting ?? "")"
+            return "\(Digits.fixed(Double(step.middle) / 1e6, 3)) s: \(whom) \(step.action.displayName)\(lasting ?? "")"
         }
     }
 

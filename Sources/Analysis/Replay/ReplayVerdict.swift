@@ -16,24 +16,24 @@ package struct Judgement: Sendable {
     /// The significance level for all tests over several recordings together, and the one for rejecting a single
     /// recording.
     static let level = 0.01
-    static let levelOfOne = 0.0021
+    static let singleRecordingLevel = 0.0021
     /// With fewer recordings, each is only judged by itself.
     static let several = 5
     /// With fewer predicted transitions, no conclusion is possible.
-    static let fewestTransitions = 5
+    static let minTransitions = 5
     /// With fewer runs, a single recording can't lie outside any 99.9 % band.
-    static let fewestReplications = 1000
+    static let minRuns = 1000
 
     /// With several recordings, each counts as one observation, so fewer runs are enough.
-    package static func sufficientReplications(recordings: Int) -> Int {
-        recordings < several ? fewestReplications : 200
+    package static func sufficientRuns(recordings: Int) -> Int {
+        recordings < several ? minRuns : 200
     }
 
     package init(_ replays: [RecordingReplay], _ agreement: Agreement) {
         let usable = replays.filter(\.isRepeatable)
         var reasons = Judgement.impossible(usable)
         reasons += Judgement.outliers(usable)
-        if reasons.isEmpty, usable.count < Judgement.several { reasons += Judgement.loners(usable) }
+        if reasons.isEmpty, usable.count < Judgement.several { reasons += Judgement.outlierRecordings(usable) }
         if usable.count >= Judgement.several, usable.count == replays.count { reasons += Judgement.shifts(agreement) }
         if !reasons.isEmpty {
             verdict = .disagrees
@@ -42,7 +42,7 @@ package struct Judgement: Sendable {
         }
         let shortcomings = Judgement.shortcomings(replays, usable)
         verdict = shortcomings.isEmpty ? .agrees : .tooLittleData
-        self.reasons = shortcomings.isEmpty ? [Judgement.praise(usable, agreement)] : shortcomings
+        self.reasons = shortcomings.isEmpty ? [Judgement.agreementSummary(usable, agreement)] : shortcomings
     }
 
     /// Protocol violations.
@@ -59,10 +59,10 @@ package struct Judgement: Sendable {
         let level = 2.0 / Double(replications + 1)
         var reasons: [String] = []
         let strange = replays.filter { $0.occurrenceSurprise <= level * 1.0001 }
-        if tail(strange.count, of: replays.count, level) <= levelOfOne, let first = strange.first {
+        if tail(strange.count, of: replays.count, level) <= singleRecordingLevel, let first = strange.first {
             if let finding = first.firstUnpredicted {
                 reasons.append(
-                    "\(first.sentence(finding.seen.sighting)) at \(seconds(finding.seen.before)), "
+                    "\(first.sentence(finding.seen.viewChange)) at \(seconds(finding.seen.before)), "
                         + "which happened in none of \(replications) runs")
             } else if let missing = first.missing.first {
                 reasons.append(
@@ -75,15 +75,16 @@ package struct Judgement: Sendable {
         let late = replays.filter {
             !$0.isLate && $0.timingSurprise <= level * 1.0001 && ($0.farthest?.isBeyondAll ?? false)
         }
-        if tail(late.count, of: replays.count, level) <= levelOfOne, let replay = late.first, let far = replay.farthest,
+        if tail(late.count, of: replays.count, level) <= singleRecordingLevel, let replay = late.first,
+            let far = replay.farthest,
             let low = far.prediction.times.first, let high = far.prediction.times.last
         {
             let range = "than in all \(replications) runs: \(seconds(low)) to \(seconds(high))"
             let isLow = far.middle < low
             switch far.what {
-            case .sighting(let sighting):
+            case .viewChange(let viewChange):
                 let direction = isLow ? "earlier" : "later"
-                reasons.append("\(replay.sentence(sighting)) at \(seconds(far.middle)), \(direction) \(range)")
+                reasons.append("\(replay.sentence(viewChange)) at \(seconds(far.middle)), \(direction) \(range)")
             case .span(let span):
                 let direction = isLow ? "less" : "more"
                 reasons.append("\(seconds(far.middle)) \(span.words), \(direction) \(range)")
@@ -94,17 +95,19 @@ package struct Judgement: Sendable {
 
     /// With few recordings: those that have more transitions outside all runs than any run has outside the other runs.
     /// With several recordings the stages show this instead.
-    private static func loners(_ replays: [RecordingReplay]) -> [String] {
+    private static func outlierRecordings(_ replays: [RecordingReplay]) -> [String] {
         guard let replications = replays.map(\.predictions.replications).min() else { return [] }
         let level = 2.0 / Double(replications + 1)
-        let lonely = replays.filter { !$0.isLate && $0.loneliness <= level * 1.0001 }
-        guard tail(lonely.count, of: replays.count, level) <= levelOfOne, let replay = lonely.first else { return [] }
+        let lonely = replays.filter { !$0.isLate && $0.outlierSurprise <= level * 1.0001 }
+        guard tail(lonely.count, of: replays.count, level) <= singleRecordingLevel, let replay = lonely.first else {
+            return []
+        }
         let beyond = replay.findings.filter { $0.prediction.isBeyond($0.seen) }
         guard let first = beyond.first, let low = first.prediction.times.first, let high = first.prediction.times.last
         else { return [] }
         let direction = first.seen.middle < low ? "earlier" : "later"
         return [
-            "\(replay.sentence(first.seen.sighting)) at \(seconds(first.seen.middle)), \(direction) than in all "
+            "\(replay.sentence(first.seen.viewChange)) at \(seconds(first.seen.middle)), \(direction) than in all "
                 + "\(replications) runs: \(seconds(low)) to \(seconds(high)); and so are \(beyond.count) of "
                 + "\(replay.findings.count) transitions"
         ]
@@ -155,19 +158,19 @@ package struct Judgement: Sendable {
             return ["nothing was done to the cluster, and nothing happened to it"]
         }
         let ranked = usable.reduce(0) { $0 + $1.findings.count { $0.rank != nil } }
-        if ranked < fewestTransitions {
-            return ["only \(ranked) transitions can be compared; at least \(fewestTransitions) are needed"]
+        if ranked < minTransitions {
+            return ["only \(ranked) transitions can be compared; at least \(minTransitions) are needed"]
         }
         if usable.count < several, let late = usable.map(\.lateness).max(), usable.contains(where: \.isLate) {
             return ["answers came up to \(seconds(late)) late: a server stalled, which the model does not include"]
         }
-        if usable.count < several, usable.contains(where: { $0.predictions.replications < fewestReplications }) {
-            return ["a single recording needs at least \(fewestReplications) runs"]
+        if usable.count < several, usable.contains(where: { $0.predictions.replications < minRuns }) {
+            return ["a single recording needs at least \(minRuns) runs"]
         }
         return []
     }
 
-    private static func praise(_ replays: [RecordingReplay], _ agreement: Agreement) -> String {
+    private static func agreementSummary(_ replays: [RecordingReplay], _ agreement: Agreement) -> String {
         if agreement.recordings < several {
             return "all observations are consistent with this model; confirming it takes several recordings"
         }
@@ -197,17 +200,17 @@ package struct Judgement: Sendable {
 
 extension RecordingReplay {
     /// A sighting in words, with node IDs.
-    package func sentence(_ sighting: Sighting) -> String {
-        let observer = reconstruction.names[sighting.observer].shortText
-        let subject = reconstruction.names[sighting.subject].shortText
-        return switch sighting.kind {
-        case .stateDown, .stateUp: "\(observer) \(sighting.kind.words)"
+    package func sentence(_ viewChange: ViewChange) -> String {
+        let observer = reconstruction.names[viewChange.observer].shortText
+        let subject = reconstruction.names[viewChange.subject].shortText
+        return switch viewChange.kind {
+        case .stateDown, .stateUp: "\(observer) \(viewChange.kind.words)"
         case .follows: "\(observer) sees \(subject) follow another master"
         case .failed: "\(observer) marks \(subject) as failed"
         case .suspected: "\(observer) suspects \(subject)"
         case .promoted: "\(observer) sees \(subject) as a master"
         case .demoted: "\(observer) sees \(subject) as a replica"
-        case .cleared, .moved: "\(observer) \(sighting.kind.words) \(subject)"
+        case .cleared, .moved: "\(observer) \(viewChange.kind.words) \(subject)"
         }
     }
 }

@@ -15,7 +15,7 @@ package struct Span: Sendable, Equatable {
     ///
     /// - Parameter faultWidth: the width of the interval in which the fault occurred. The fault's exact time does not
     ///   affect the span between two stages.
-    func length(in seen: [Seen], victims: Set<Int>, faultWidth: Int64 = 0) -> SightingTime? {
+    func length(in seen: [Seen], victims: Set<Int>, faultWidth: Int64 = 0) -> ViewChangeTime? {
         guard let start = from.time(in: seen, victims: victims), let end = to.time(in: seen, victims: victims) else {
             return nil
         }

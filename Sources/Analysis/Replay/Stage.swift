@@ -33,7 +33,7 @@ package enum Stage: Int, CaseIterable, Sendable {
         }
     }
 
-    private var kind: Sighting.Kind {
+    private var kind: ViewChange.Kind {
         switch self {
         case .firstSuspected, .lastSuspected: .suspected
         case .failed, .failedEverywhere: .failed
@@ -53,12 +53,12 @@ package enum Stage: Int, CaseIterable, Sendable {
         }
     }
 
-    private func counts(_ sighting: Sighting, victims: Set<Int>) -> Bool {
-        guard sighting.kind == kind else { return false }
+    private func counts(_ viewChange: ViewChange, victims: Set<Int>) -> Bool {
+        guard viewChange.kind == kind else { return false }
         switch self {
         case .firstSuspected, .lastSuspected, .failed, .failedEverywhere, .cleared:
-            return victims.contains(sighting.subject) && !victims.contains(sighting.observer)
-        case .stateDown, .healed: return !victims.contains(sighting.observer)
+            return victims.contains(viewChange.subject) && !victims.contains(viewChange.observer)
+        case .stateDown, .healed: return !victims.contains(viewChange.observer)
         case .promoted, .promotedEverywhere, .demoted: return true
         }
     }
@@ -68,8 +68,8 @@ package enum Stage: Int, CaseIterable, Sendable {
     ///
     /// The first answer of several observers that are polled at different times tends to be earlier than that of any
     /// single one. So the runs are polled too, and answer times are compared rather than inferred event times.
-    func time(in seen: [Seen], victims: Set<Int>) -> SightingTime? {
-        let those = seen.filter { counts($0.sighting, victims: victims) }
+    func time(in seen: [Seen], victims: Set<Int>) -> ViewChangeTime? {
+        let those = seen.filter { counts($0.viewChange, victims: victims) }
         guard let first = those.first else { return nil }
         return those.dropFirst().reduce((after: first.shownAfter, before: first.shownBefore)) { time, next in
             isLast

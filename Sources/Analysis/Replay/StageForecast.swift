@@ -10,13 +10,13 @@ package struct StageForecast: Sendable {
 
     package init(model: SystemModel, scenario: Scenario, polling: Polling, options: ReplayOptions) {
         let (seed, timeline) = (options.seed, scenario.timeline)
-        let runs = Replications.map(0..<options.replications, workers: options.jobs, shouldStop: options.shouldStop) {
+        let runs = ParallelRuns.map(0..<options.replications, workers: options.jobs, shouldStop: options.shouldStop) {
             ClusterSimulation(model: model, scenario: scenario, seed: seed)
         } body: { simulation, index -> [Int64?] in
             _ = simulation.watch(index, askedEvery: polling.views)
             let unknown = NodeName(high: 0, middle: 0, low: 0)
             let names = simulation.watch.beginning.map { $0.myself ?? unknown }
-            let seen = Rehearsal.seen(simulation, index, names: names, polling: polling)
+            let seen = ReplaySimulation.seen(simulation, index, names: names, polling: polling)
             // The targets of operator commands remain observers.
             let hit = zip(timeline, simulation.watch.targets).filter { $0.0.action.kind != .order }
             let victims = Set(hit.flatMap(\.1))
@@ -60,7 +60,7 @@ package struct LiveComparison: Sendable {
     package mutating func take(_ entries: [Recording.Entry]) -> [Reached] {
         recording.entries += entries
         // Offsets come all the time, and change nothing here.
-        guard entries.contains(where: \.tellsOfStages), let found = try? Reconstruction(recording, base: base) else {
+        guard entries.contains(where: \.affectsStages), let found = try? Reconstruction(recording, base: base) else {
             return []
         }
         masters = Array(found.names.prefix(found.model.shape.masters))
@@ -69,8 +69,8 @@ package struct LiveComparison: Sendable {
             recording, names: found.names, model: found.model, nodeTimeout: found.nodeTimeoutSource)
         self.implied = implied
         guard let fault = implied.fault else { return [] }
-        let seen = RecordedSightings.of(recording, names: found.names, fault: fault)
-        let victims = Set(implied.steps.filter { $0.action.keepsAway }.flatMap(\.targets))
+        let seen = RecordedViewChanges.of(recording, names: found.names, fault: fault)
+        let victims = Set(implied.steps.filter { $0.action.makesUnavailable }.flatMap(\.targets))
         var reached: [Reached] = []
         for stage in Stage.allCases where !stage.isLast && !told.contains(stage.rawValue) {
             guard let time = stage.time(in: seen, victims: victims) else { continue }
@@ -98,7 +98,7 @@ package struct LiveComparison: Sendable {
 }
 
 extension Recording.Entry {
-    fileprivate var tellsOfStages: Bool {
+    fileprivate var affectsStages: Bool {
         if case .status(let status) = self { return status.fields.contains { $0.name == "cluster_state" } }
         return true
     }

@@ -14,7 +14,7 @@ import Wording
 struct Rehearse: ParsableCommand {
     static let version = "0.1.0"
     /// The user's files, scenario or `--set` are wrong.
-    static let wrongInput: Int32 = 1
+    static let invalidInput: Int32 = 1
 
     static let configuration = CommandConfiguration(
         commandName: "rehearse",
@@ -113,9 +113,9 @@ package enum Program {
     /// The exit status for errors in files, clusters and passwords, in any command; nil for other errors.
     private static func status(of error: any Error) -> Int32? {
         switch error {
-        case is ModelError, is ConnectionOptionsError, is PasswordError: Rehearse.wrongInput
-        case let error as LabError: error.isOutput ? ResultStream.writeFailure : Rehearse.wrongInput
-        case let error as JournalError: error.isOutput ? ResultStream.writeFailure : Rehearse.wrongInput
+        case is ModelError, is ConnectionOptionsError, is PasswordError: Rehearse.invalidInput
+        case let error as LabError: error.isOutput ? ResultStream.writeFailure : Rehearse.invalidInput
+        case let error as JournalError: error.isOutput ? ResultStream.writeFailure : Rehearse.invalidInput
         case let error as LiveClusterError: error == .stopped ? Interruption.exitStatus : RecordCommand.noAnswer
         case is ClusterReading.Failure: RecordCommand.noAnswer
         default: nil

@@ -17,19 +17,19 @@ package struct ClusterBus: ~Copyable {
     private var messages: UnsafeMutablePointer<ClusterMessage>
     /// The storage for each message's gossip entries. Half of a large cluster's messages may concern a single node and
     /// have no entries, so only pings and pongs get slots with such storage.
-    private var rooms: UnsafeMutablePointer<Room>
+    private var gossipBuffers: UnsafeMutablePointer<GossipBuffer>
     private var slabs: [UnsafeMutablePointer<GossipEntry>] = []
     private var free = FlatArray<MessageRef>(minimumCapacity: 64)
-    private var freeWithoutRoom = FlatArray<MessageRef>()
+    private var freeWithoutBuffer = FlatArray<MessageRef>()
     private var capacity = 0
     /// The usual maximum of entries per message: 10 % of the nodes of a large cluster.
-    private let usualRoom: Int
+    private let typicalEntries: Int
     /// Allocates that storage.
     private let memory: Allocator
-    private var drawing: Drawing
+    private var selection: GossipSelection
 
     /// Storage for a message's entries, tied to its slot in `messages`.
-    private struct Room {
+    private struct GossipBuffer {
         /// Nil if there is none.
         var start: UnsafeMutablePointer<GossipEntry>?
         var size: Int32
@@ -39,7 +39,7 @@ package struct ClusterBus: ~Copyable {
 
     /// The nodes already in the message being built (last_in_ping_gossip), by contact number. Only one message is built
     /// at a time, so all senders share this.
-    struct Drawing {
+    struct GossipSelection {
         /// Equals `stamp` if this message has the node.
         let drawn: UnsafeMutablePointer<UInt32>
         let count: Int
@@ -71,19 +71,19 @@ package struct ClusterBus: ~Copyable {
     ) {
         memory = allocate
         slots = SlotSets(layout: layout)
-        usualRoom = nodes > 100 ? nodes / 10 + 16 : max(8, nodes + 4)
-        drawing = Drawing(count: max(8, nodes + 4))
+        typicalEntries = nodes > 100 ? nodes / 10 + 16 : max(8, nodes + 4)
+        selection = GossipSelection(count: max(8, nodes + 4))
         messages = .allocate(capacity: 0)
-        rooms = .allocate(capacity: 0)
-        addPlaces(64, withRoom: true)
+        gossipBuffers = .allocate(capacity: 0)
+        addMessageSlots(64, withBuffer: true)
     }
 
     deinit {
-        for place in 0..<capacity where rooms[place].isAlone { rooms[place].start?.deallocate() }
+        for place in 0..<capacity where gossipBuffers[place].isAlone { gossipBuffers[place].start?.deallocate() }
         for slab in slabs { slab.deallocate() }
-        rooms.deallocate()
+        gossipBuffers.deallocate()
         messages.deallocate()
-        drawing.drawn.deallocate()
+        selection.drawn.deallocate()
     }
 
     /// Clears messages, names and addresses for the next run.
@@ -95,11 +95,11 @@ package struct ClusterBus: ~Copyable {
         contacts.removeAll()
         savedLines.removeAll()
         free.removeAll()
-        freeWithoutRoom.removeAll()
+        freeWithoutBuffer.removeAll()
         for place in (0..<capacity).reversed() { release(MessageRef(place)) }
     }
 
-    package mutating func mint(_ name: NodeName) -> NodeID {
+    package mutating func register(_ name: NodeName) -> NodeID {
         precondition(names.count < Int(noNode), "more node ids than a simulation can name")
         names.append(name)
         return NodeID(names.count - 1)
@@ -122,16 +122,16 @@ package struct ClusterBus: ~Copyable {
         if part < shardKeys.count { shardKeys[part] = key }
     }
 
-    package mutating func mint(ip: String, port: Int) -> Address {
+    package mutating func register(ip: String, port: Int) -> Address {
         addresses.append(AddressText(ip: ip, port: port))
         return Address(addresses.count - 1)
     }
 
     package mutating func contact(_ node: NodeID, at address: Address) -> Contact {
         let contact = contacts.contact(node, at: address)
-        if Int(contact.number) >= drawing.count {
-            drawing.drawn.deallocate()
-            drawing = Drawing(count: Int(contact.number) * 2)
+        if Int(contact.number) >= selection.count {
+            selection.drawn.deallocate()
+            selection = GossipSelection(count: Int(contact.number) * 2)
         }
         return contact
     }
@@ -144,21 +144,21 @@ package struct ClusterBus: ~Copyable {
     /// Allocates a slot for a message whose gossip, if any, is added later.
     @inline(__always)
     package mutating func allocate(_ message: ClusterMessage) -> MessageRef {
-        let ref = message.type.hasGossip ? takePlace() : takePlaceWithoutRoom()
+        let ref = message.type.hasGossip ? allocateSlot() : allocateSlotWithoutBuffer()
         messages[Int(ref)] = message
         return ref
     }
 
     @inline(__always)
-    private mutating func takePlace() -> MessageRef {
-        if free.isEmpty { addPlaces(capacity / 2, withRoom: true) }
+    private mutating func allocateSlot() -> MessageRef {
+        if free.isEmpty { addMessageSlots(capacity / 2, withBuffer: true) }
         return ClusterBus.taken(free.popLast())
     }
 
     @inline(never)
-    private mutating func takePlaceWithoutRoom() -> MessageRef {
-        if freeWithoutRoom.isEmpty { addPlaces(capacity / 2, withRoom: false) }
-        return ClusterBus.taken(freeWithoutRoom.popLast())
+    private mutating func allocateSlotWithoutBuffer() -> MessageRef {
+        if freeWithoutBuffer.isEmpty { addMessageSlots(capacity / 2, withBuffer: false) }
+        return ClusterBus.taken(freeWithoutBuffer.popLast())
     }
 
     @inline(__always)
@@ -169,7 +169,7 @@ package struct ClusterBus: ~Copyable {
 
     @inline(__always)
     package mutating func release(_ ref: MessageRef) {
-        if rooms[Int(ref)].start != nil { free.append(ref) } else { freeWithoutRoom.append(ref) }
+        if gossipBuffers[Int(ref)].start != nil { free.append(ref) } else { freeWithoutBuffer.append(ref) }
     }
 
     package subscript(_ ref: MessageRef) -> ClusterMessage {
@@ -191,7 +191,9 @@ package struct ClusterBus: ~Copyable {
 
     @inline(__always)
     package func gossip(_ ref: MessageRef, _ index: Int) -> GossipEntry {
-        guard let start = rooms[Int(ref)].start else { preconditionFailure("a message without gossip has no entries") }
+        guard let start = gossipBuffers[Int(ref)].start else {
+            preconditionFailure("a message without gossip has no entries")
+        }
         return start[index]
     }
 
@@ -199,47 +201,48 @@ package struct ClusterBus: ~Copyable {
     /// `mutating` only for speed: otherwise the whole value is copied.
     @inline(__always)
     mutating func gossipEntries(_ ref: MessageRef, room: Int) -> UnsafeMutablePointer<GossipEntry> {
-        if room <= Int(rooms[Int(ref)].size), let start = rooms[Int(ref)].start { return start }
+        if room <= Int(gossipBuffers[Int(ref)].size), let start = gossipBuffers[Int(ref)].start { return start }
         return enlarge(ref, to: room)
     }
 
-    /// Where a message's gossip begins, for prefetching; most have `usualGossipBytes`.
+    /// Where a message's gossip begins, for prefetching; most have `typicalGossipBytes`.
     @inline(__always)
-    package mutating func gossipPlace(_ ref: MessageRef) -> UnsafeRawPointer? {
-        UnsafeRawPointer(rooms[Int(ref)].start)
+    package mutating func gossipPointer(_ ref: MessageRef) -> UnsafeRawPointer? {
+        UnsafeRawPointer(gossipBuffers[Int(ref)].start)
     }
-    package var usualGossipBytes: Int { mutating get { usualRoom * MemoryLayout<GossipEntry>.stride } }
+    package var typicalGossipBytes: Int { mutating get { typicalEntries * MemoryLayout<GossipEntry>.stride } }
 
     /// Begins drawing the gossip for the next message.
     @inline(__always)
-    mutating func nextDrawing() -> Drawing {
-        drawing.stamp &+= 1
-        if drawing.stamp == 0 {
+    mutating func nextSelection() -> GossipSelection {
+        selection.stamp &+= 1
+        if selection.stamp == 0 {
             // The stamp has wrapped around, so marks from four billion messages ago would count again.
-            drawing.drawn.update(repeating: 0, count: drawing.count)
-            drawing.stamp = 1
+            selection.drawn.update(repeating: 0, count: selection.count)
+            selection.stamp = 1
         }
-        return drawing
+        return selection
     }
 
     package mutating func addGossip(_ ref: MessageRef, _ entry: GossipEntry) {
         let count = Int(messages[Int(ref)].gossipCount)
-        let isFull = count == Int(rooms[Int(ref)].size)
+        let isFull = count == Int(gossipBuffers[Int(ref)].size)
         gossipEntries(ref, room: isFull ? count * 2 : count)[count] = entry
         messages[Int(ref)].gossipCount = UInt16(count + 1)
     }
 
     @inline(never)
-    private mutating func addPlaces(_ count: Int, withRoom: Bool) {
+    private mutating func addMessageSlots(_ count: Int, withBuffer: Bool) {
         let larger = capacity + count
         messages = moved(messages, capacity, larger)
-        rooms = moved(rooms, capacity, larger)
-        (rooms + capacity).initialize(repeating: Room(start: nil, size: 0), count: count)
-        if withRoom {
-            let slab = memory(count * usualRoom * MemoryLayout<GossipEntry>.stride)
-                .bindMemory(to: GossipEntry.self, capacity: count * usualRoom)
+        gossipBuffers = moved(gossipBuffers, capacity, larger)
+        (gossipBuffers + capacity).initialize(repeating: GossipBuffer(start: nil, size: 0), count: count)
+        if withBuffer {
+            let slab = memory(count * typicalEntries * MemoryLayout<GossipEntry>.stride)
+                .bindMemory(to: GossipEntry.self, capacity: count * typicalEntries)
             for place in 0..<count {
-                rooms[capacity + place] = Room(start: slab + place * usualRoom, size: Int32(usualRoom))
+                gossipBuffers[capacity + place] = GossipBuffer(
+                    start: slab + place * typicalEntries, size: Int32(typicalEntries))
             }
             slabs.append(slab)
         }
@@ -251,13 +254,13 @@ package struct ClusterBus: ~Copyable {
     /// Needed when many nodes have failed, since pings carry all of them.
     @inline(never)
     private mutating func enlarge(_ ref: MessageRef, to size: Int) -> UnsafeMutablePointer<GossipEntry> {
-        let room = rooms[Int(ref)]
+        let room = gossipBuffers[Int(ref)]
         let start = UnsafeMutablePointer<GossipEntry>.allocate(capacity: size)
         if let old = room.start {
             start.update(from: old, count: Int(room.size))
             if room.isAlone { old.deallocate() }
         }
-        rooms[Int(ref)] = Room(start: start, size: Int32(size), isAlone: true)
+        gossipBuffers[Int(ref)] = GossipBuffer(start: start, size: Int32(size), isAlone: true)
         return start
     }
 }

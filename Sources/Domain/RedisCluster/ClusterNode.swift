@@ -11,7 +11,7 @@ package struct ClusterNode: ~Copyable, Sendable {
 
     package var todo: Todo = []
     /// The next tick is not quiet: it runs in full, for the peers that are due.
-    var looksAtAll = true
+    var needsFullTick = true
     /// Some peer may have no outbound link: the next tick connects, whatever else it does.
     package var lacksLinks = true
     /// The number of links lost so far; code that predicts ticks must recompute when it changes.
@@ -48,11 +48,11 @@ package struct ClusterNode: ~Copyable, Sendable {
     package var firstStateCall: Milliseconds = 0
     var amongMinorityTime: Milliseconds = 0
     /// A master that has just started is waiting to learn whether it has been replaced.
-    var isHeldBack = false
+    var awaitsWritableDelay = false
     /// The next tick that is not quiet looks at every peer, due or not.
     var deadlinesAreStale = true
     /// clusterCron's condition for migration, as of the last change of roles, slots or FAIL.
-    var migrationConcern = false
+    var mayNeedMigration = false
     var migrationIsStale = true
 
     package var conf: RedisConf {
@@ -99,36 +99,36 @@ package struct ClusterNode: ~Copyable, Sendable {
     ///
     /// - Parameters:
     ///   - now: this node's wall clock, ms.
-    ///   - dice: the node's own random streams.
+    ///   - rng: the node's own random streams.
     ///   - effects: receives the effects, in order.
     package mutating func handle(
-        _ input: Input, at now: Milliseconds, dice: inout NodeDice, bus: inout ClusterBus, effects: inout Effects
+        _ input: Input, at now: Milliseconds, rng: inout NodeRNGs, bus: inout ClusterBus, effects: inout Effects
     ) {
         switch input {
-        case .cron: cron(now, &dice, &bus, &effects)
-        case .beforeSleep: if todo != [] { beforeSleep(now, &dice, &bus, &effects) }
+        case .cron: cron(now, &rng, &bus, &effects)
+        case .beforeSleep: if todo != [] { beforeSleep(now, &rng, &bus, &effects) }
         case .received(let message, let link, let from, let local):
-            receive(message, link, from: from, local: local, at: now, dice: &dice, bus: &bus, effects: &effects)
-        case .connected(let peer): linkEstablished(peer, now, &dice, &bus, &effects)
+            receive(message, link, from: from, local: local, at: now, rng: &rng, bus: &bus, effects: &effects)
+        case .connected(let peer): linkEstablished(peer, now, &rng, &bus, &effects)
         case .connectFailed(let peer), .linkLost(let peer): forgetLink(peer)
         case .connectFailedSynchronously(let peer):
             forgetLink(peer)
             // Failure detection needs an outstanding ping, so record one as sent.
             if table.peers[Int(peer)].pingSent == 0 { table.peers[Int(peer)].pingSent = now }
-        case .meet(let address): startHandshake(address, now, &dice, &bus)
-        case .replicate(let master, let hasKeys): replicate(master, hasKeys: hasKeys, now, &dice, &bus, &effects)
+        case .meet(let address): startHandshake(address, now, &rng, &bus)
+        case .replicate(let master, let hasKeys): replicate(master, hasKeys: hasKeys, now, &rng, &bus, &effects)
         case .forget(let node): forget(node, now, &bus, &effects)
-        case .reset(let isHard, let hasKeys): reset(isHard: isHard, hasKeys: hasKeys, &dice, &bus, &effects)
-        case .failover(let request): requestFailover(request, now, &dice, &bus, &effects)
+        case .reset(let isHard, let hasKeys): reset(isHard: isHard, hasKeys: hasKeys, &rng, &bus, &effects)
+        case .failover(let request): requestFailover(request, now, &rng, &bus, &effects)
         case .setConfigEpoch(let epoch): setConfigEpoch(epoch)
         case .addSlots(let set): addSlots(set, &bus)
-        case .assignSlots(let set, let owner): assignSlots(set, to: owner, now, &dice, &bus, &effects)
+        case .assignSlots(let set, let owner): assignSlots(set, to: owner, now, &rng, &bus, &effects)
         }
     }
 
     /// clusterBeforeSleep: the work deferred to the end of the loop iteration, in the server's order.
     private mutating func beforeSleep(
-        _ now: Milliseconds, _ dice: inout NodeDice, _ bus: inout ClusterBus, _ effects: inout Effects
+        _ now: Milliseconds, _ rng: inout NodeRNGs, _ bus: inout ClusterBus, _ effects: inout Effects
     ) {
         let due = todo
         todo = []
@@ -136,14 +136,14 @@ package struct ClusterNode: ~Copyable, Sendable {
         if due.contains(.handleManualFailover) {
             if isReplica {
                 continueManualFailover()
-                handleReplicaFailover(now, &dice, &bus, &effects)
+                handleReplicaFailover(now, &rng, &bus, &effects)
             }
         } else if due.contains(.handleFailover) {
-            handleReplicaFailover(now, &dice, &bus, &effects)
+            handleReplicaFailover(now, &rng, &bus, &effects)
         }
         if !rules.updatesStateFirst, due.contains(.updateState) { updateState(now, &effects) }
         if due.contains(.save) { save(fsync: due.contains(.fsync), &effects) }
-        if due.contains(.broadcast) { broadcastPong(siblings: false, now, &dice, &bus, &effects) }
+        if due.contains(.broadcast) { broadcastPong(siblings: false, now, &rng, &bus, &effects) }
     }
 
     /// clusterSaveConfigOrDie. It makes a pending save before sleep unnecessary.
@@ -173,7 +173,7 @@ package struct ClusterNode: ~Copyable, Sendable {
     /// Forces a full tick after a change that a quiet tick would miss.
     package mutating func wakeCron() {
         quietUntil = 0
-        looksAtAll = true
+        needsFullTick = true
         deadlinesAreStale = true
         migrationIsStale = true
     }
@@ -182,7 +182,7 @@ package struct ClusterNode: ~Copyable, Sendable {
 }
 
 /// The random streams of a node, one per purpose, so that draws from one don't affect the others.
-package struct NodeDice: Sendable {
+package struct NodeRNGs: Sendable {
     package var gossip: RandomStream
     package var election: RandomStream
     package var table: RandomStream

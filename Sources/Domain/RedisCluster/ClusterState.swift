@@ -6,8 +6,8 @@ extension ClusterNode {
     mutating func updateState(_ now: Milliseconds, _ effects: inout Effects) {
         todo.remove(.updateState)
         if firstStateCall == 0 { firstStateCall = now }
-        isHeldBack = isMaster && !stateIsOk && now - firstStateCall < ClusterNode.writableDelay
-        if isHeldBack { return }
+        awaitsWritableDelay = isMaster && !stateIsOk && now - firstStateCall < ClusterNode.writableDelay
+        if awaitsWritableDelay { return }
         var ok = !conf.requireFullCoverage || allSlotsServed
         size = 0
         var reachable = 0
@@ -15,7 +15,7 @@ extension ClusterNode {
             size += 1
             if !table.peers[index].flags.has(.failing) { reachable += 1 }
         }
-        endElectionRefused()
+        endRefusedElection()
         if reachable < quorum {
             ok = false
             amongMinorityTime = now

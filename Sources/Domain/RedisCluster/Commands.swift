@@ -4,7 +4,7 @@ import Randomness
 extension ClusterNode {
     /// CLUSTER REPLICATE: refused for oneself, an unknown node, a replica, or by a master that has slots or keys.
     mutating func replicate(
-        _ target: NodeID, hasKeys: Bool, _ now: Milliseconds, _ dice: inout NodeDice, _ bus: inout ClusterBus,
+        _ target: NodeID, hasKeys: Bool, _ now: Milliseconds, _ rng: inout NodeRNGs, _ bus: inout ClusterBus,
         _ effects: inout Effects
     ) {
         let index = table.index(of: target)
@@ -16,24 +16,24 @@ extension ClusterNode {
         becomeReplica(of: index, &effects)
         if rules.forgetsOffsetOfOldShard { effects.append(.forgetOffset) }
         schedule([.updateState, .save])
-        if rules.announcesReplicas { announce(now, &dice, &bus, &effects) }
+        if rules.announcesReplicas { announce(now, &rng, &bus, &effects) }
     }
 
     /// Broadcasts this node's changes: at once (clusterBroadcastPong), or before the loop sleeps.
     mutating func announce(
-        _ now: Milliseconds, _ dice: inout NodeDice, _ bus: inout ClusterBus, _ effects: inout Effects
+        _ now: Milliseconds, _ rng: inout NodeRNGs, _ bus: inout ClusterBus, _ effects: inout Effects
     ) {
         if rules.announcesBeforeSleep {
             schedule(.broadcast)
         } else {
-            broadcastPong(siblings: false, now, &dice, &bus, &effects)
+            broadcastPong(siblings: false, now, &rng, &bus, &effects)
         }
     }
 
     /// CLUSTER RESET (clusterReset): the node becomes a master without peers or slots; a hard reset also clears its ID
     /// and epochs. A replica drops its data; a master with keys refuses.
     mutating func reset(
-        isHard: Bool, hasKeys: Bool, _ dice: inout NodeDice, _ bus: inout ClusterBus, _ effects: inout Effects
+        isHard: Bool, hasKeys: Bool, _ rng: inout NodeRNGs, _ bus: inout ClusterBus, _ effects: inout Effects
     ) {
         if isMaster, hasKeys { return refuse(.keys, &effects) }
         if isReplica {
@@ -45,15 +45,15 @@ extension ClusterNode {
         for index in table.peers.indices.dropFirst() where table.peers[index].inUse {
             removePeer(PeerIndex(index), &bus, &effects)
         }
-        if rules.spreadsForgetting { forgotten.removeAll() }
+        if rules.gossipsForgottenNodes { forgotten.removeAll() }
         if isHard {
             currentEpoch = 0
             lastVoteEpoch = 0
             table.peers[0].configEpoch = 0
             let name = NodeName(
-                high: dice.table.next(), middle: dice.table.next(), low: UInt32(truncatingIfNeeded: dice.table.next()))
-            let contact = bus.contact(bus.mint(name), at: table.peers[0].address)
-            table.rename(ClusterNode.myself, to: contact, &dice.table)
+                high: rng.table.next(), middle: rng.table.next(), low: UInt32(truncatingIfNeeded: rng.table.next()))
+            let contact = bus.contact(bus.register(name), at: table.peers[0].address)
+            table.rename(ClusterNode.myself, to: contact, &rng.table)
         }
         schedule([.save, .updateState, .fsync])
         wakeCron()
@@ -81,7 +81,7 @@ extension ClusterNode {
     /// CLUSTER SETSLOT NODE for each slot of some parts, whose keys have moved. The importing node bumps its epoch
     /// without consensus, so that the others accept the change, and broadcasts it.
     mutating func assignSlots(
-        _ set: SlotSetID, to owner: NodeID, _ now: Milliseconds, _ dice: inout NodeDice, _ bus: inout ClusterBus,
+        _ set: SlotSetID, to owner: NodeID, _ now: Milliseconds, _ rng: inout NodeRNGs, _ bus: inout ClusterBus,
         _ effects: inout Effects
     ) {
         if isReplica, !rules.replicatesSlotMoves { return refuse(.slotsOfReplica, &effects) }
@@ -104,7 +104,7 @@ extension ClusterNode {
         }
         bumpEpochWithoutConsensus()
         effects.append(.observed(Observation(.slotsImported, value: Int64(table.peers[0].configEpoch))))
-        announce(now, &dice, &bus, &effects)
+        announce(now, &rng, &bus, &effects)
     }
 
     /// A shard that loses its last slot follows that slot's new owner.

@@ -17,7 +17,7 @@ extension ClusterNode {
     /// `quietUntil`, if a tick at `now` has nothing due after all. If it returns false, the tick's behaviour is
     /// unchanged.
     package mutating func findsNothingDue(at now: Milliseconds) -> Bool {
-        guard !looksAtAll, gossipedPfailCount == 0 else { return false }
+        guard !needsFullTick, gossipedPfailCount == 0 else { return false }
         let deadlines = table.deadlines.start
         var earliest = Milliseconds.max
         for index in table.deadlines.indices {
@@ -31,18 +31,18 @@ extension ClusterNode {
 
     /// A fast path for `Input.cron`.
     package mutating func cron(
-        _ now: Milliseconds, _ dice: inout NodeDice, _ bus: inout ClusterBus, _ effects: inout Effects
+        _ now: Milliseconds, _ rng: inout NodeRNGs, _ bus: inout ClusterBus, _ effects: inout Effects
     ) {
         let quiet = now <= quietUntil
-        let all = !quiet && looksAtAll
+        let all = !quiet && needsFullTick
         if all || lacksLinks { reconnectPass(now, &bus, &effects) }
         ticksUntilRandomPing -= 1
         if ticksUntilRandomPing == 0 {
             ticksUntilRandomPing = 10
-            if !forgotten.isEmpty { endForgetting(now) }
-            randomPing(now, &dice, &bus, &effects)
+            if !forgotten.isEmpty { expireForgotten(now) }
+            randomPing(now, &rng, &bus, &effects)
         }
-        if !quiet { failurePass(now, all: all, &dice, &bus, &effects) }
+        if !quiet { failurePass(now, all: all, &rng, &bus, &effects) }
     }
 
     /// clusterNodeCronHandleReconnect over all nodes.
@@ -50,15 +50,15 @@ extension ClusterNode {
         gossipedPfailCount = 0
         lacksLinks = false
         let handshakeTimeout = max(conf.nodeTimeout, 1000)
-        var attemptsLeft = rules.spacesReconnects ? attemptsEachTick : 0
+        var attemptsLeft = rules.throttlesReconnects ? attemptsEachTick : 0
         var position = 0
         while position < table.order.count {
             let index = table.order[position]
-            let flags = table.pulse(inOrder: position).flags
+            let flags = table.gossipState(inOrder: position).flags
             position &+= 1
             if flags.has([.myself, .noAddress]) { continue }
             if flags.has(.pfail) { gossipedPfailCount += 1 }
-            if flags.has(.handshake), now - table.seldomTimes(index).met > handshakeTimeout {
+            if flags.has(.handshake), now - table.rareTimestamps(index).met > handshakeTimeout {
                 effects.append(.observed(Observation(.handshakeEnded, table.peers[Int(index)].id)))
                 removePeer(index, &bus, &effects)
                 position -= 1
@@ -75,11 +75,11 @@ extension ClusterNode {
     package mutating func nextToConnect(_ pass: inout ReconnectPass, at now: Milliseconds) -> PeerIndex {
         if pass.position == 0 {
             lacksLinks = false
-            pass.attemptsLeft = rules.spacesReconnects ? attemptsEachTick : 0
+            pass.attemptsLeft = rules.throttlesReconnects ? attemptsEachTick : 0
         }
         while pass.position < table.order.count {
             let index = table.order[pass.position]
-            let flags = table.pulse(inOrder: pass.position).flags
+            let flags = table.gossipState(inOrder: pass.position).flags
             pass.position &+= 1
             if flags.has(.unlinked), !flags.has(.noAddress), beginsConnect(to: index, now, &pass.attemptsLeft) {
                 return index
@@ -91,7 +91,7 @@ extension ClusterNode {
     /// Whether the addresses of all peers that ticks try to reconnect to pass `satisfy`.
     package mutating func missingPeers(_ satisfy: (Address) -> Bool) -> Bool {
         for position in table.order.indices {
-            let flags = table.pulse(inOrder: position).flags
+            let flags = table.gossipState(inOrder: position).flags
             if flags.has(.unconnected), !flags.has(.noAddress),
                 !satisfy(table.peers[Int(table.order[position])].address)
             {
@@ -116,17 +116,17 @@ extension ClusterNode {
     ) -> Bool {
         let peer = table.peers.start + Int(index)
         // The counter goes negative, after which no connect is throttled, as in the source.
-        if rules.spacesReconnects, peer.pointee.accepted < 0, attemptsLeft == 0,
-            now - table.seldomTimes(index).connectTried < conf.nodeTimeout / 2 / 10
+        if rules.throttlesReconnects, peer.pointee.accepted < 0, attemptsLeft == 0,
+            now - table.rareTimestamps(index).connectTried < conf.nodeTimeout / 2 / 10
         {
             lacksLinks = true
             return false
         }
         attemptsLeft -= 1
-        if rules.spacesReconnects { table.note(now, as: \.connectTried, of: index) }
+        if rules.throttlesReconnects { table.note(now, as: \.connectTried, of: index) }
         peer.pointee.link = .connecting
         table.linksCreated[Int(index)] = now
-        if rules.connectingAsks, peer.pointee.pingSent == 0 {
+        if rules.connectCountsAsPing, peer.pointee.pingSent == 0 {
             peer.pointee.pingSent = now
             refreshDeadline(index)
         }
@@ -142,29 +142,31 @@ extension ClusterNode {
 
     /// Once every ten ticks: of five draws, the reachable node with the oldest pong is pinged.
     private mutating func randomPing(
-        _ now: Milliseconds, _ dice: inout NodeDice, _ bus: inout ClusterBus, _ effects: inout Effects
+        _ now: Milliseconds, _ rng: inout NodeRNGs, _ bus: inout ClusterBus, _ effects: inout Effects
     ) {
         var oldest = noPeer
         var oldestPong = Milliseconds.max
         let picks = table.picks
-        var stream = dice.gossip
+        var stream = rng.gossip
         for _ in 0..<5 {
             let index = picks.draw(&stream)
-            let isCandidate = !table.peers.pulse(index).pointee.flags.has([.unlinked, .asked, .myself, .handshake])
+            let isCandidate = !table.peers.gossipState(index).pointee.flags.has([
+                .unlinked, .asked, .myself, .handshake,
+            ])
             let pong = isCandidate ? table.pongReceived(index) : .max
             oldest = pong < oldestPong ? index : oldest
             oldestPong = min(pong, oldestPong)
         }
-        dice.gossip = stream
-        if oldest != noPeer { sendPing(.ping, to: oldest, now, &dice, &bus, &effects) }
+        rng.gossip = stream
+        if oldest != noPeer { sendPing(.ping, to: oldest, now, &rng, &bus, &effects) }
     }
 
     /// The second pass: drops silent links, forces pings and flags PFAIL. Then runs the rest of clusterCron.
     private mutating func failurePass(
-        _ now: Milliseconds, all: Bool, _ dice: inout NodeDice, _ bus: inout ClusterBus, _ effects: inout Effects
+        _ now: Milliseconds, all: Bool, _ rng: inout NodeRNGs, _ bus: inout ClusterBus, _ effects: inout Effects
     ) {
         let everybody = deadlinesAreStale
-        looksAtAll = false
+        needsFullTick = false
         deadlinesAreStale = false
         var flagged = false
         // `examine` changes entries, but not their number or order.
@@ -173,46 +175,46 @@ extension ClusterNode {
             let index = order[position]
             guard everybody || deadlines[Int(index)] < now else { continue }
             if !table.peers[Int(index)].flags.has([.myself, .noAddress, .handshake]),
-                examine(index, now, &dice, &bus, &effects)
+                examine(index, now, &rng, &bus, &effects)
             {
                 flagged = true
             }
             deadlines[Int(index)] = deadline(of: Int(index))
         }
-        if all || flagged || looksAtAll {
-            finishTick(flagged: flagged, now, &dice, &bus, &effects)
+        if all || flagged || needsFullTick {
+            finishTick(flagged: flagged, now, &rng, &bus, &effects)
         }
         quietUntil = nextDeadline()
     }
 
     private mutating func finishTick(
-        flagged: Bool, _ now: Milliseconds, _ dice: inout NodeDice, _ bus: inout ClusterBus, _ effects: inout Effects
+        flagged: Bool, _ now: Milliseconds, _ rng: inout NodeRNGs, _ bus: inout ClusterBus, _ effects: inout Effects
     ) {
-        followMasterIfOff(&effects)
+        startReplicationIfOff(&effects)
         expireManualFailover(now, &effects)
         if isReplica {
             continueManualFailover()
-            handleReplicaFailover(now, &dice, &bus, &effects)
+            handleReplicaFailover(now, &rng, &bus, &effects)
             considerMigration(now, &bus, &effects)
         }
         if flagged || !stateIsOk { updateState(now, &effects) }
-        if !stateIsOk || needsReplicaAttention { looksAtAll = true }
+        if !stateIsOk || needsReplicaAttention { needsFullTick = true }
         if manualFailover.end != 0 {
-            looksAtAll = true
+            needsFullTick = true
             deadlinesAreStale = true
         }
     }
 
     /// One node of the failure pass. True if PFAIL was set.
     private mutating func examine(
-        _ index: PeerIndex, _ now: Milliseconds, _ dice: inout NodeDice, _ bus: inout ClusterBus,
+        _ index: PeerIndex, _ now: Milliseconds, _ rng: inout NodeRNGs, _ bus: inout ClusterBus,
         _ effects: inout Effects
     ) -> Bool {
         let peer = table.peers.start + Int(index)
         let timeout = conf.nodeTimeout
         let pingSent = peer.pointee.pingSent
         let pingDelay = now - pingSent
-        let dataDelay = rules.anyDataReassures ? now - peer.pointee.dataReceived : pingDelay
+        let dataDelay = rules.anyDataDelaysPFail ? now - peer.pointee.dataReceived : pingDelay
         if pingSent != 0, pingDelay > timeout / 2, dataDelay > timeout / 2, peer.pointee.link != .none,
             now - table.linksCreated[Int(index)] > timeout
         {
@@ -223,12 +225,12 @@ extension ClusterNode {
             closeLink(index, &effects)
         }
         let linked = peer.pointee.link != .none
-        if linked, pingSent == 0, now - table.pongReceived(index) > conf.pongPatience {
-            sendPing(.ping, to: index, now, &dice, &bus, &effects)
+        if linked, pingSent == 0, now - table.pongReceived(index) > conf.maxPongAge {
+            sendPing(.ping, to: index, now, &rng, &bus, &effects)
             return false
         }
         if manualFailover.end != 0, isMaster, manualFailover.replica == index, linked {
-            sendPing(.ping, to: index, now, &dice, &bus, &effects)
+            sendPing(.ping, to: index, now, &rng, &bus, &effects)
             return false
         }
         guard pingSent != 0, min(pingDelay, dataDelay) > timeout, !peer.pointee.flags.has(.failing) else {
@@ -237,12 +239,12 @@ extension ClusterNode {
         table.peers[Int(index)].flags.insert(.pfail)
         wakeCron()
         effects.append(.observed(Observation(.suspected, peer.pointee.id)))
-        condemnIfOwnSuspicionDecides(index, now, &bus, &effects)
+        markFailingAfterOwnPFail(index, now, &bus, &effects)
         return true
     }
 
     /// A replica whose replication is off follows its master as soon as it knows an address (a restart's first tick).
-    private mutating func followMasterIfOff(_ effects: inout Effects) {
+    private mutating func startReplicationIfOff(_ effects: inout Effects) {
         guard isReplica, replication.following == noAddress, master != noPeer else { return }
         let source = table.peers[Int(master)]
         guard !source.flags.has(.noAddress), source.address != noAddress else { return }
@@ -258,8 +260,8 @@ extension ClusterNode {
         if flags.has([.handshake, .pfail]) { return 0 }
         let timeout = conf.nodeTimeout
         let pingSent = peer.pointee.pingSent
-        if pingSent == 0 { return table.pongReceived(PeerIndex(index)) + conf.pongPatience }
-        let silence = rules.anyDataReassures ? max(pingSent, peer.pointee.dataReceived) : pingSent
+        if pingSent == 0 { return table.pongReceived(PeerIndex(index)) + conf.maxPongAge }
+        let silence = rules.anyDataDelaysPFail ? max(pingSent, peer.pointee.dataReceived) : pingSent
         var drop = max(table.linksCreated[index] + timeout, silence + timeout / 2)
         if rules.renewsUnansweredLinks { drop = min(drop, max(table.linksCreated[index], pingSent) + timeout) }
         return flags.has(.failing) ? drop : min(drop, silence + timeout)
@@ -267,13 +269,13 @@ extension ClusterNode {
 
     private mutating func nextDeadline() -> Milliseconds {
         let earliest = table.earliestDeadline
-        if gossipedPfailCount > 0 || earliest == 0 { looksAtAll = true }
-        return looksAtAll ? 0 : earliest
+        if gossipedPfailCount > 0 || earliest == 0 { needsFullTick = true }
+        return needsFullTick ? 0 : earliest
     }
 
     private var needsReplicaAttention: Bool {
         guard isReplica else { return false }
         guard master != noPeer else { return true }
-        return table.peers[Int(master)].flags.has(.fail) || replication.following == noAddress || migrationConcern
+        return table.peers[Int(master)].flags.has(.fail) || replication.following == noAddress || mayNeedMigration
     }
 }

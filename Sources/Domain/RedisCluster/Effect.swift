@@ -103,7 +103,7 @@ package struct Observation: Sendable, Equatable, BitwiseCopyable {
         case slotsMoved
         case becameMaster
         case becameReplica
-        /// The replica may not start an election: `value` is a `FailoverObstacle`.
+        /// The replica may not start an election: `value` is a `CantFailoverReason`.
         case cannotFailover
         case manualFailoverStarted
         case manualFailoverTimedOut
@@ -125,6 +125,6 @@ package enum VoteRefusal: Int64, Sendable {
 }
 
 /// Why a replica does not start an election (CLUSTER_CANT_FAILOVER_*).
-package enum FailoverObstacle: Int64, Sendable {
+package enum CantFailoverReason: Int64, Sendable {
     case none = 0, dataAge, waitingDelay, expired, waitingVotes, noData
 }

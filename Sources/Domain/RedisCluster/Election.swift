@@ -13,7 +13,7 @@ package struct Election: Sendable, Equatable {
     /// How many shards with dead masters come before this one's (failover_failed_primary_rank).
     package var shardRank = 0
     package var epoch: UInt64 = 0
-    package var obstacle = FailoverObstacle.none
+    package var obstacle = CantFailoverReason.none
 
     package init() {}
 }
@@ -22,13 +22,13 @@ package struct Election: Sendable, Equatable {
 extension ClusterNode {
     /// Called by every tick of a replica, and before sleep when a vote or a manual step asks for it.
     mutating func handleReplicaFailover(
-        _ now: Milliseconds, _ dice: inout NodeDice, _ bus: inout ClusterBus, _ effects: inout Effects
+        _ now: Milliseconds, _ rng: inout NodeRNGs, _ bus: inout ClusterBus, _ effects: inout Effects
     ) {
         todo.remove(.handleFailover)
         var age = now - election.time
         let timeout = max(conf.nodeTimeout * 2, 2000)
         let manual = manualFailover.end != 0 && manualFailover.canStart
-        guard maySucceedMaster(manual: manual) else {
+        guard mayReplaceMaster(manual: manual) else {
             election.obstacle = .none
             return
         }
@@ -41,11 +41,11 @@ extension ClusterNode {
             return
         }
         if age > timeout * 2 {
-            scheduleElection(now, &dice, &bus, &effects)
-            guard rules.startsWhatIsDue, election.time <= now else { return }
+            scheduleElection(now, &rng, &bus, &effects)
+            guard rules.startsDueElectionAtOnce, election.time <= now else { return }
             age = 0
         }
-        if !election.requestSent, manualFailover.end == 0, !rules.startsWhatIsDue || election.time != now {
+        if !election.requestSent, manualFailover.end == 0, !rules.startsDueElectionAtOnce || election.time != now {
             reviseRanks(now, bus, &effects)
         }
         if now < election.time {
@@ -55,13 +55,13 @@ extension ClusterNode {
         } else if !election.requestSent {
             requestVotes(&bus, &effects)
         } else if election.votes >= quorum {
-            winElection(now, &dice, &bus, &effects)
+            winElection(now, &rng, &bus, &effects)
         } else {
             meet(.waitingVotes, &effects)
         }
     }
 
-    private func maySucceedMaster(manual: Bool) -> Bool {
+    private func mayReplaceMaster(manual: Bool) -> Bool {
         guard isReplica, master != noPeer else { return false }
         let dead = table.peers.start + Int(master)
         return (dead.pointee.flags.has(.fail) || manual) && (!conf.replicaNoFailover || manual)
@@ -78,21 +78,21 @@ extension ClusterNode {
             && age > conf.replicationPingPeriodSeconds * 1000 + conf.nodeTimeout * conf.replicaValidityFactor
     }
 
-    private mutating func meet(_ obstacle: FailoverObstacle, _ effects: inout Effects) {
+    private mutating func meet(_ obstacle: CantFailoverReason, _ effects: inout Effects) {
         guard election.obstacle != obstacle else { return }
         election.obstacle = obstacle
         effects.append(.observed(Observation(.cannotFailover, value: obstacle.rawValue)))
     }
 
     private mutating func scheduleElection(
-        _ now: Milliseconds, _ dice: inout NodeDice, _ bus: inout ClusterBus, _ effects: inout Effects
+        _ now: Milliseconds, _ rng: inout NodeRNGs, _ bus: inout ClusterBus, _ effects: inout Effects
     ) {
         let delay = electionDelay
         election.rank = rank(bus)
         election.shardRank = shardRank(now, bus)
         election.time = now + delay * Int64(1 + 2 * election.rank + election.shardRank)
-        if delay > 0 { election.time += Int64(dice.election.below(Int(delay))) }
-        if rules.delaysEmptyReplicas, replication.offset == 0 { election.time += ClusterNode.newcomersDelay }
+        if delay > 0 { election.time += Int64(rng.election.below(Int(delay))) }
+        if rules.delaysEmptyReplicas, replication.offset == 0 { election.time += ClusterNode.emptyReplicaDelay }
         election.votes = 0
         election.refusals = 0
         election.requestSent = false
@@ -100,13 +100,13 @@ extension ClusterNode {
             election.time = now
             election.rank = 0
             election.shardRank = 0
-            if !rules.startsWhatIsDue { schedule(.handleFailover) }
+            if !rules.startsDueElectionAtOnce { schedule(.handleFailover) }
         } else if isBestReplica {
             election.time = now
         }
         effects.append(
             .observed(Observation(.electionScheduled, table.peers[Int(master)].id, value: election.time - now)))
-        broadcastPong(siblings: true, now, &dice, &bus, &effects)
+        broadcastPong(siblings: true, now, &rng, &bus, &effects)
     }
 
     /// The election's fixed delay, ms, which lets FAIL and the offsets propagate. A random delay of up to the same
@@ -114,7 +114,7 @@ extension ClusterNode {
     private var electionDelay: Milliseconds { rules.scalesElectionDelay ? min(500, conf.nodeTimeout / 30) : 500 }
 
     /// The extra delay of a replica without data since Valkey 9, ms: it may not know its siblings yet.
-    static let newcomersDelay: Milliseconds = 500
+    static let emptyReplicaDelay: Milliseconds = 500
 
     /// clusterGetSlaveRank: the number of siblings known to have more data. In 7.0.15 equal offsets share a rank, and
     /// failed siblings count too.
@@ -145,7 +145,7 @@ extension ClusterNode {
             guard peer.inUse, peer.isMaster, peer.flags.has(.fail), hasReplicas(PeerIndex(index)),
                 let other = shard(of: PeerIndex(index), bus)
             else { continue }
-            let age = now - table.seldomTimes(PeerIndex(index)).failed
+            let age = now - table.rareTimestamps(PeerIndex(index)).failed
             let isOver = age > conf.nodeTimeout * conf.replicaValidityFactor
             if conf.replicaValidityFactor != 0, isOver { continue }
             if other < own { before += 1 }
@@ -162,7 +162,7 @@ extension ClusterNode {
     /// No other replica is better, and all replicas of the shard see their master as FAIL
     /// (clusterAllReplicasThinkPrimaryIsFail).
     private var isBestReplica: Bool {
-        guard rules.bestReplicaHurries, replication.offset != 0, election.rank == 0, election.shardRank == 0 else {
+        guard rules.bestReplicaSkipsDelay, replication.offset != 0, election.rank == 0, election.shardRank == 0 else {
             return false
         }
         return !table.peers.contains { $0.inUse && $0.master == master && !$0.flags.has(.masterFailed) }
@@ -185,7 +185,7 @@ extension ClusterNode {
     }
 
     /// Ends an election that can no longer beat another master's epoch, so that a new one may begin at once.
-    mutating func endElectionLost(to epoch: UInt64) {
+    mutating func endLostElection(to epoch: UInt64) {
         guard election.time != 0, election.requestSent, epoch >= election.epoch else { return }
         election.time = 0
         schedule(.handleFailover)
@@ -205,19 +205,19 @@ extension ClusterNode {
     }
 
     private mutating func winElection(
-        _ now: Milliseconds, _ dice: inout NodeDice, _ bus: inout ClusterBus, _ effects: inout Effects
+        _ now: Milliseconds, _ rng: inout NodeRNGs, _ bus: inout ClusterBus, _ effects: inout Effects
     ) {
         if table.peers[0].configEpoch < election.epoch { table.peers[0].configEpoch = election.epoch }
         effects.append(
             .observed(
                 Observation(.electionWon, table.peers[Int(master)].id, value: Int64(table.peers[0].configEpoch))))
-        replaceMaster(now, &dice, &bus, &effects)
+        replaceMaster(now, &rng, &bus, &effects)
     }
 
     /// clusterFailoverReplaceYourMaster: promotion, step by step. In 7.0.15 the save is inline, before the PONGs are
     /// queued.
     mutating func replaceMaster(
-        _ now: Milliseconds, _ dice: inout NodeDice, _ bus: inout ClusterBus, _ effects: inout Effects
+        _ now: Milliseconds, _ rng: inout NodeRNGs, _ bus: inout ClusterBus, _ effects: inout Effects
     ) {
         let old = master
         guard !isMaster, old != noPeer else { return }
@@ -226,7 +226,7 @@ extension ClusterNode {
         for part in owners.indices where owners[part] == old { setOwner(of: part, to: ClusterNode.myself, &bus) }
         updateState(now, &effects)
         if rules.savesBeforeSleep { schedule([.save, .fsync]) } else { save(fsync: true, &effects) }
-        announce(now, &dice, &bus, &effects)
+        announce(now, &rng, &bus, &effects)
         resetManualFailover(&effects)
         if rules.winEndsElection { election.time = 0 }
         wakeCron()
@@ -248,11 +248,11 @@ extension ClusterNode {
         let voter = table.peers[Int(sender)]
         guard voter.isMaster, voter.ownsSlots, message.aboutEpoch == election.epoch else { return }
         election.refusals += 1
-        endElectionRefused()
+        endRefusedElection()
     }
 
-    mutating func endElectionRefused() {
-        guard rules.refusesAloud, election.time != 0, election.requestSent else { return }
+    mutating func endRefusedElection() {
+        guard rules.sendsVoteRefusals, election.time != 0, election.requestSent else { return }
         let failed = table.peers.indices.count { index in
             let peer = table.peers[index]
             return peer.inUse && peer.isMaster && peer.ownsSlots && peer.flags.has(.fail)
@@ -263,10 +263,10 @@ extension ClusterNode {
         wakeCron()
     }
 
-    private mutating func refuseAloud(
+    private mutating func sendVoteRefusal(
         _ request: ClusterMessage, _ sender: PeerIndex, _ bus: inout ClusterBus, _ effects: inout Effects
     ) {
-        guard rules.refusesAloud else { return }
+        guard rules.sendsVoteRefusals else { return }
         var refusal = header(.authNack)
         refusal.aboutEpoch = request.currentEpoch
         send(refusal, to: sender, &bus, &effects)
@@ -278,13 +278,15 @@ extension ClusterNode {
         _ bus: inout ClusterBus, _ effects: inout Effects
     ) {
         guard isMaster, table.peers[0].ownsSlots else { return }
-        guard rules.votesWhileStarting || !isHeldBack else { return refuseAloud(request, sender, &bus, &effects) }
+        guard rules.votesWhileStarting || !awaitsWritableDelay else {
+            return sendVoteRefusal(request, sender, &bus, &effects)
+        }
         if let refusal = refusal(of: request, sender, now, bus.slots) {
             effects.append(.observed(Observation(.voteRefused, request.sender, value: refusal.rawValue)))
             if rules.correctsCandidates, refusal == .slotsHaveNewerOwner {
                 sendUpdate(about: newerOwner(than: request, bus.slots), to: sender, &bus, &effects)
             }
-            return refuseAloud(request, sender, &bus, &effects)
+            return sendVoteRefusal(request, sender, &bus, &effects)
         }
         lastVoteEpoch = currentEpoch
         table.note(now, as: \.voted, of: table.peers[Int(sender)].master)
@@ -303,7 +305,7 @@ extension ClusterNode {
         if candidate.master == noPeer { return .masterUnknown }
         let dead = table.peers[Int(candidate.master)]
         if !dead.flags.has(.fail), !request.forceAck { return .masterIsUp }
-        if rules.sparesVotes, now - table.seldomTimes(candidate.master).voted < conf.nodeTimeout * 2 {
+        if rules.rateLimitsVotes, now - table.rareTimestamps(candidate.master).voted < conf.nodeTimeout * 2 {
             return .votedForThisMasterRecently
         }
         return newerOwner(than: request, slots) == noPeer ? nil : .slotsHaveNewerOwner

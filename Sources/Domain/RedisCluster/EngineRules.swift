@@ -22,12 +22,12 @@ package struct EngineRules: Sendable, Equatable, BitwiseCopyable {
     var reportersNeedSlots = false
     /// A failure flag from any sender makes the receiver recount its reports, and a healthy entry from any sender
     /// withdraws that sender's report; before, only masters' entries did (Valkey 8.1: clusterProcessGossipSection).
-    var weighsEveryEntry = false
+    var recountsOnEveryEntry = false
     /// Reports about a node that is already FAIL are kept. Not in Valkey 9 (#2434).
     var keepsReportsOfFailed = true
     /// Gossiped pongs of a node that is PFAIL or FAIL here postpone the next ping to it. Not in Valkey 9
     /// (clusterProcessGossipSection, nodeInNormalState), which therefore notices its return sooner.
-    var believesPongsOfFailed = true
+    var trustsPongsOfFailed = true
     /// A report's time is rounded up to a whole second, so it lasts up to 1 s longer (Valkey 9:
     /// encodeFailureReportKey).
     var roundsReportTimes = false
@@ -35,14 +35,14 @@ package struct EngineRules: Sendable, Equatable, BitwiseCopyable {
     var followsGossipedAddress = false
     /// A link that is still connecting counts as an unanswered ping: peers flag a killed server PFAIL one node timeout
     /// after it dies, within 0.2 s of each other. Up to 5.0 (clusterCron; since 6.0 clusterLinkConnectHandler).
-    var connectingAsks = false
+    var connectCountsAsPing = false
     /// Any data from a peer postpones its PFAIL; before 5.0.10 and 6.0.2 only a PONG does (clusterCron).
-    var anyDataReassures = true
+    var anyDataDelaysPFail = true
     /// MEET is sent again at every reconnect until the node is heard (Valkey 8, #461); before, once.
     var meetsUntilAnswered = false
     /// A peer without an inbound link is reconnected at most once per 1/20 of the node timeout, unless the tick's
     /// attempt limit allows more (Valkey 9, #2154: clusterNodeCronHandleReconnect); before, on every tick.
-    var spacesReconnects = false
+    var throttlesReconnects = false
     /// A link on which a ping is unanswered for a node timeout is reconnected, whatever else comes from the peer
     /// (Valkey 9.2).
     var renewsUnansweredLinks = false
@@ -61,14 +61,14 @@ package struct EngineRules: Sendable, Equatable, BitwiseCopyable {
 
     /// Any node that counts a majority broadcasts FAIL, even a replica (markNodeAsFailingIfNeeded, 6.0.6); before, only
     /// masters: a replica that counts first requests votes in vain, and retries after four node timeouts.
-    var replicasTellFail = true
+    var replicasBroadcastFail = true
     /// The size before the first count: 0 since 7.2, 1 before (clusterInit).
-    var sizeBeforeCount = 1
+    var initialSize = 1
     /// A cluster's only master promotes its own PFAIL flags to FAIL at once (clusterCron, 7.2).
-    var loneMasterCondemns = false
+    var loneMasterMarksFail = false
     /// Any master with slots counts its failure reports as soon as it flags a node PFAIL itself, and not only at the
     /// next flagged entry (Valkey 8.1, #1061).
-    var suspicionCondemns = false
+    var checksQuorumOnPFail = false
 
     // MARK: Roles and slots
 
@@ -80,7 +80,7 @@ package struct EngineRules: Sendable, Equatable, BitwiseCopyable {
     /// A replica loads its epoch as saved, which is its master's epoch. Since 7.0 it is set to 0 (clusterLoadConfig).
     var loadsReplicasEpochs = false
     /// Only headers of masters update a config epoch, bind slots and are answered by UPDATE (Valkey 8, #754).
-    var onlyMastersTeach = false
+    var onlyMastersUpdateSlots = false
     /// A demoted master's header marks its new master as a master in the receiver's table, with its epoch (Redis 7.4;
     /// Valkey 8, #754); before, the slots had no owner until the new master was heard.
     var demotionNamesMaster = false
@@ -130,19 +130,19 @@ package struct EngineRules: Sendable, Equatable, BitwiseCopyable {
     var electsBeforeSleep = false
     /// An election without delay, that is a manual one, starts in the step that schedules it (Valkey 8.1); before, in
     /// the next.
-    var startsWhatIsDue = false
+    var startsDueElectionAtOnce = false
     /// The best replica of the first dead master skips the delay once all of the shard's replicas report their master
     /// as FAIL. Masters grant its request even if they have not seen the FAIL yet (Valkey 9.1, #2227).
-    var bestReplicaHurries = false
+    var bestReplicaSkipsDelay = false
     /// A master votes at most once per 2 x node-timeout for replicas of the same master. Not in Valkey 8.1 (#1356).
-    var sparesVotes = true
+    var rateLimitsVotes = true
     /// A restarted master votes while it waits to learn whether it has been replaced. Not in Valkey 9.1 (safe_to_join).
     var votesWhileStarting = true
     /// A candidate that claims slots of a newer owner is informed of that owner (Valkey 7.2.10 and 8.0.5:
     /// clusterSendFailoverAuthIfNeeded).
     var correctsCandidates = false
     /// A voter that refuses sends a refusal, and a candidate that can't win any more tries again at once (Valkey 9.2).
-    var refusesAloud = false
+    var sendsVoteRefusals = false
     /// A replica that has seen its master FAIL forgets that once the master is back, or another one takes its place
     /// (Valkey 9.2).
     var forgetsMastersFailure = false
@@ -168,7 +168,7 @@ package struct EngineRules: Sendable, Equatable, BitwiseCopyable {
 
     /// Pings and pongs list the nodes that their sender has forgotten, so that one CLUSTER FORGET reaches all nodes;
     /// CLUSTER RESET clears the list (7.2: clusterMsgPingExtForgottenNode, clusterReset).
-    package var spreadsForgetting = false
+    package var gossipsForgottenNodes = false
     /// CLUSTER REPLICATE is broadcast at once (Valkey 8, Redis 8.6); before, other nodes learn of it from the next ping
     /// or pong.
     var announcesReplicas = false
@@ -186,7 +186,7 @@ package struct EngineRules: Sendable, Equatable, BitwiseCopyable {
     package var writesEachMessage = false
     /// The event loop's timeout is computed after the before-sleep work (aeProcessEvents, 7.2); before, a save in that
     /// work delayed the next tick by its duration.
-    package var reckonsTimeoutLast = false
+    package var computesTimeoutLast = false
     /// nodes.conf is written beside the old one and renamed over it, with a second fsync of the directory (7.2). The
     /// lock stays with the replaced file.
     package var replacesNodesConf = false
@@ -237,9 +237,9 @@ package struct EngineRules: Sendable, Equatable, BitwiseCopyable {
     /// `protected-mode` also applies to servers that are bound to an address (networking.c, clientAcceptHandler, 7.0).
     package var protectsBoundServers = true
     /// PFAIL is logged at level notice (Valkey 8); before, at debug.
-    package var tellsSuspicions = false
+    package var logsPFail = false
     /// Masters log PFAIL too. Not since Valkey 8.1 (clusterCron).
-    package var mastersLogSuspicions = true
+    package var mastersLogPFail = true
 
     enum GrandMasterCheck: UInt8, Sendable, BitwiseCopyable { case never, withSlots, withRoles }
 

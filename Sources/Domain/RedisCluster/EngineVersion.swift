@@ -23,9 +23,9 @@ package struct EngineVersion: Sendable {
             $0.allocator = "jemalloc-4.0.3"
             $0.defaults.disklessSync = false
             $0.rules.tiesLinksToNodes = false
-            $0.rules.connectingAsks = true
-            $0.rules.anyDataReassures = false
-            $0.rules.replicasTellFail = false
+            $0.rules.connectCountsAsPing = true
+            $0.rules.anyDataDelaysPFail = false
+            $0.rules.replicasBroadcastFail = false
             $0.rules.notesUnclaimedSlots = false
             $0.rules.followsGrandMaster = .never
             $0.rules.loadsReplicasEpochs = true
@@ -51,17 +51,17 @@ package struct EngineVersion: Sendable {
         },
         Entry(ServerVersion(.redis, 5, 0), after: ServerVersion(.redis, 5, 0, upTo: 9), read: "5.0.14") {
             $0.oldestRead = ServerVersion(.redis, 6, 0, upTo: 5)
-            $0.rules.anyDataReassures = true
+            $0.rules.anyDataDelaysPFail = true
         },
         Entry(ServerVersion(.redis, 6, 0, upTo: 1), after: ServerVersion(.redis, 5, 0, upTo: 9), read: "6.0.1") {
             $0.oldestRead = ServerVersion(.redis, 6, 0, upTo: 5)
-            $0.rules.connectingAsks = false
+            $0.rules.connectCountsAsPing = false
         },
         Entry(ServerVersion(.redis, 6, 0, upTo: 5), after: ServerVersion(.redis, 6, 0, upTo: 1), read: "6.0.5") {
-            $0.rules.anyDataReassures = true
+            $0.rules.anyDataDelaysPFail = true
         },
         Entry(ServerVersion(.redis, 6, 0), after: ServerVersion(.redis, 6, 0, upTo: 5), read: "6.0.16") {
-            $0.rules.replicasTellFail = true
+            $0.rules.replicasBroadcastFail = true
         },
         Entry(ServerVersion(.redis, 6, 2, upTo: 7), after: ServerVersion(.redis, 6, 0), read: "6.2.5") {
             $0.rules.endsPause = false
@@ -74,13 +74,13 @@ package struct EngineVersion: Sendable {
         Entry(ServerVersion(.redis, 7, 0), read: "7.0.15"),
         Entry(ServerVersion(.redis, 7, 2, upTo: 7), after: ServerVersion(.redis, 7, 0), read: "7.2.6") {
             $0.allocator = "jemalloc-5.3.0"
-            $0.rules.sizeBeforeCount = 0
-            $0.rules.loneMasterCondemns = true
-            $0.rules.spreadsForgetting = true
+            $0.rules.initialSize = 0
+            $0.rules.loneMasterMarksFail = true
+            $0.rules.gossipsForgottenNodes = true
             $0.rules.pingExtensionBytes = 48
             $0.rules.replacesNodesConf = true
             $0.rules.writesEachMessage = true
-            $0.rules.reckonsTimeoutLast = true
+            $0.rules.computesTimeoutLast = true
         },
         Entry(ServerVersion(.redis, 7, 2), after: ServerVersion(.redis, 7, 2, upTo: 7), read: "7.2.8") {
             $0.rules.demotionNamesMaster = true
@@ -91,7 +91,7 @@ package struct EngineVersion: Sendable {
             $0.rules.countsAppendMilliseconds = true
         },
         Entry(ServerVersion(.redis, 8, 0), after: ServerVersion(.redis, 7, 4), read: "8.0.6") {
-            $0.defaults.copiesOnOwnConnection = true
+            $0.defaults.usesRDBChannel = true
             $0.rules.answersWhileEmptying = true
             $0.rules.pingExtensionBytes = 96
             $0.rules.nanosecondsToFreeKey = 900
@@ -119,12 +119,12 @@ package struct EngineVersion: Sendable {
         },
         Entry(ServerVersion(.valkey, 8, 0), after: ServerVersion(.valkey, 7, 2), read: "8.0.9") {
             $0.defaults.replicationBacklogBytes = 10 << 20
-            $0.defaults.emptiesInBackground = true
+            $0.defaults.replicaLazyFlush = true
             $0.rules.nanosecondsToFreeKey = 300
             $0.rules.countsAppendMilliseconds = true
             $0.rules.gossipsAboutReceiver = false
             $0.rules.followsGrandMaster = .withRoles
-            $0.rules.onlyMastersTeach = true
+            $0.rules.onlyMastersUpdateSlots = true
             $0.rules.demotionNamesMaster = true
             $0.rules.dropsStaleDemotions = true
             $0.rules.electsWithoutSlots = true
@@ -139,26 +139,26 @@ package struct EngineVersion: Sendable {
             $0.rules.replicatesSlotMoves = true
             $0.rules.savesAtShutdown = true
             $0.rules.forgetsOffsetOfOldShard = true
-            $0.rules.tellsSuspicions = true
+            $0.rules.logsPFail = true
         },
         Entry(ServerVersion(.valkey, 8, 1), after: ServerVersion(.valkey, 8, 0), read: "8.1.7") {
-            $0.rules.weighsEveryEntry = true
+            $0.rules.recountsOnEveryEntry = true
             $0.rules.failsLostAddresses = true
-            $0.rules.suspicionCondemns = true
+            $0.rules.checksQuorumOnPFail = true
             $0.rules.announcesRoleAndEpoch = true
             $0.rules.announcesBeforeSleep = true
             $0.rules.winEndsElection = true
             $0.rules.ranksFailedMasters = true
-            $0.rules.startsWhatIsDue = true
-            $0.rules.sparesVotes = false
+            $0.rules.startsDueElectionAtOnce = true
+            $0.rules.rateLimitsVotes = false
             $0.rules.savesBeforeSleep = true
-            $0.rules.mastersLogSuspicions = false
+            $0.rules.mastersLogPFail = false
         },
         Entry(ServerVersion(.valkey, 9, 0), after: ServerVersion(.valkey, 8, 1), read: "9.0.4") {
             $0.rules.keepsReportsOfFailed = false
-            $0.rules.believesPongsOfFailed = false
+            $0.rules.trustsPongsOfFailed = false
             $0.rules.roundsReportTimes = true
-            $0.rules.spacesReconnects = true
+            $0.rules.throttlesReconnects = true
             $0.rules.demotionMovesSlots = true
             $0.rules.announcesMoves = true
             $0.rules.syncsDemotions = true
@@ -170,13 +170,13 @@ package struct EngineVersion: Sendable {
         },
         Entry(ServerVersion(.valkey, 9, 1), after: ServerVersion(.valkey, 9, 0), read: "9.1.2") {
             $0.rules.gossipsNeighbours = true
-            $0.rules.bestReplicaHurries = true
+            $0.rules.bestReplicaSkipsDelay = true
             $0.rules.votesWhileStarting = false
             $0.rules.dropsLateHeaders = true
             $0.rules.clockCalibrations = 3
         },
         Entry(ServerVersion(.valkey, 9, 2), after: ServerVersion(.valkey, 9, 1), read: "9.2.0-rc1") {
-            $0.rules.refusesAloud = true
+            $0.rules.sendsVoteRefusals = true
             $0.rules.forgetsMastersFailure = true
             $0.rules.renewsUnansweredLinks = true
             $0.rules.savesInBackground = true

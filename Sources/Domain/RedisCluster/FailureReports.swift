@@ -6,13 +6,13 @@
 package struct FailureReports: ~Copyable, Sendable {
     /// By sheet and reporter.
     private var stamps = FlatArray<Stamp>()
-    private var sheets = FlatArray<Sheet>()
+    private var reportBlocks = FlatArray<ReportBlock>()
     private var free = FlatArray<Int16>()
     /// Slots per sheet: more than the highest reporter index.
     private var width = 8
 
     /// Not private, because other modules destroy values that contain it.
-    package struct Sheet: Sendable, BitwiseCopyable {
+    package struct ReportBlock: Sendable, BitwiseCopyable {
         var count: Int32 = 0
         /// A lower bound on the times of the sheet's reports.
         var oldest = Stamp.none
@@ -36,31 +36,31 @@ package struct FailureReports: ~Copyable, Sendable {
         @inline(__always)
         func later(than other: Stamp) -> Milliseconds {
             let twice = bits &- other.bits
-            return twice > UInt32.max - Stamp.mostEarlier ? -Milliseconds((0 &- twice) / 2) : Milliseconds(twice / 2)
+            return twice > UInt32.max - Stamp.maxStampAge ? -Milliseconds((0 &- twice) / 2) : Milliseconds(twice / 2)
         }
 
         /// 28 hours in half milliseconds. A report may be dated up to 1 s ahead (`roundsReportTimes`), so the time that
         /// it is compared with can be earlier.
-        private static var mostEarlier: UInt32 { @inline(__always) get { 200_000_000 } }
+        private static var maxStampAge: UInt32 { @inline(__always) get { 200_000_000 } }
     }
 
     package mutating func removeAll() {
         stamps.removeAll()
-        sheets.removeAll()
+        reportBlocks.removeAll()
         free.removeAll()
     }
 
     /// True if the report is new, false if an existing one was refreshed.
     ///
-    /// - Parameter sheet: the peer's, or -1 while it has no reports.
-    package mutating func add(_ sheet: inout Int16, from reporter: PeerIndex, at now: Milliseconds) -> Bool {
+    /// - Parameter reportBlock: the peer's, or -1 while it has no reports.
+    package mutating func add(_ reportBlock: inout Int16, from reporter: PeerIndex, at now: Milliseconds) -> Bool {
         if Int(reporter) >= width { widen(to: Int(reporter) + 1) }
-        if sheet < 0 { sheet = takeSheet() }
-        let place = Int(sheet) &* width &+ Int(reporter)
+        if reportBlock < 0 { reportBlock = allocateBlock() }
+        let place = Int(reportBlock) &* width &+ Int(reporter)
         let isNew = !stamps[place].isReport
         let stamp = Stamp(now)
         stamps[place] = stamp
-        let page = sheets.start + Int(sheet)
+        let page = reportBlocks.start + Int(reportBlock)
         if page.pointee.count == 0 || isNew && stamp.later(than: page.pointee.oldest) < 0 {
             page.pointee.oldest = stamp
         }
@@ -69,32 +69,32 @@ package struct FailureReports: ~Copyable, Sendable {
     }
 
     /// Returns true if there was a report to remove.
-    package mutating func remove(_ sheet: inout Int16, from reporter: PeerIndex) -> Bool {
-        guard sheet >= 0, Int(reporter) < width else { return false }
-        let place = Int(sheet) * width + Int(reporter)
+    package mutating func remove(_ reportBlock: inout Int16, from reporter: PeerIndex) -> Bool {
+        guard reportBlock >= 0, Int(reporter) < width else { return false }
+        let place = Int(reportBlock) * width + Int(reporter)
         guard stamps[place].isReport else { return false }
         stamps[place] = .none
-        sheets[Int(sheet)].count -= 1
-        returnIfEmpty(&sheet)
+        reportBlocks[Int(reportBlock)].count -= 1
+        returnIfEmpty(&reportBlock)
         return true
     }
 
     /// Drops all reports about a removed peer.
-    package mutating func drop(_ sheet: inout Int16) {
-        guard sheet >= 0 else { return }
-        for place in Int(sheet) * width..<Int(sheet) * width + width { stamps[place] = .none }
-        sheets[Int(sheet)].count = 0
-        returnIfEmpty(&sheet)
+    package mutating func drop(_ reportBlock: inout Int16) {
+        guard reportBlock >= 0 else { return }
+        for place in Int(reportBlock) * width..<Int(reportBlock) * width + width { stamps[place] = .none }
+        reportBlocks[Int(reportBlock)].count = 0
+        returnIfEmpty(&reportBlock)
     }
 
     /// Reports not older than `validity` ms; older ones are forgotten.
-    package mutating func count(_ sheet: inout Int16, at now: Milliseconds, validity: Milliseconds) -> Int {
-        guard sheet >= 0 else { return 0 }
+    package mutating func count(_ reportBlock: inout Int16, at now: Milliseconds, validity: Milliseconds) -> Int {
+        guard reportBlock >= 0 else { return 0 }
         let present = Stamp(now)
-        let page = sheets.start + Int(sheet)
+        let page = reportBlocks.start + Int(reportBlock)
         if present.later(than: page.pointee.oldest) <= validity { return Int(page.pointee.count) }
         var oldest = present
-        for place in (Int(sheet) * width)..<(Int(sheet) * width + width) where stamps[place].isReport {
+        for place in (Int(reportBlock) * width)..<(Int(reportBlock) * width + width) where stamps[place].isReport {
             if present.later(than: stamps[place]) > validity {
                 stamps[place] = .none
                 page.pointee.count -= 1
@@ -104,38 +104,38 @@ package struct FailureReports: ~Copyable, Sendable {
         }
         page.pointee.oldest = oldest
         let left = Int(page.pointee.count)
-        returnIfEmpty(&sheet)
+        returnIfEmpty(&reportBlock)
         return left
     }
 
     /// Like `count`, but keeps expired reports.
-    package func valid(_ sheet: Int16, at now: Milliseconds, validity: Milliseconds) -> Int {
-        guard sheet >= 0 else { return 0 }
+    package func valid(_ reportBlock: Int16, at now: Milliseconds, validity: Milliseconds) -> Int {
+        guard reportBlock >= 0 else { return 0 }
         let present = Stamp(now)
-        return (Int(sheet) * width..<Int(sheet) * width + width).count { place in
+        return (Int(reportBlock) * width..<Int(reportBlock) * width + width).count { place in
             stamps[place].isReport && present.later(than: stamps[place]) <= validity
         }
     }
 
-    private mutating func takeSheet() -> Int16 {
-        if let sheet = free.popLast() { return sheet }
-        sheets.append(Sheet())
+    private mutating func allocateBlock() -> Int16 {
+        if let reportBlock = free.popLast() { return reportBlock }
+        reportBlocks.append(ReportBlock())
         for _ in 0..<width { stamps.append(.none) }
-        return Int16(sheets.count - 1)
+        return Int16(reportBlocks.count - 1)
     }
 
-    private mutating func returnIfEmpty(_ sheet: inout Int16) {
-        guard sheets[Int(sheet)].count == 0 else { return }
-        free.append(sheet)
-        sheet = -1
+    private mutating func returnIfEmpty(_ reportBlock: inout Int16) {
+        guard reportBlocks[Int(reportBlock)].count == 0 else { return }
+        free.append(reportBlock)
+        reportBlock = -1
     }
 
     private mutating func widen(to needed: Int) {
         var wider = width
         while wider < needed { wider *= 2 }
-        var moved = FlatArray<Stamp>(minimumCapacity: max(1, sheets.count) * wider)
-        for sheet in sheets.indices {
-            for place in 0..<wider { moved.append(place < width ? stamps[sheet * width + place] : .none) }
+        var moved = FlatArray<Stamp>(minimumCapacity: max(1, reportBlocks.count) * wider)
+        for reportBlock in reportBlocks.indices {
+            for place in 0..<wider { moved.append(place < width ? stamps[reportBlock * width + place] : .none) }
         }
         stamps = moved
         width = wider

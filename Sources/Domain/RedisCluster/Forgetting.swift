@@ -11,7 +11,9 @@ extension ClusterNode {
         let index = table.index(of: target)
         guard index != noPeer else {
             // Since 7.2, another node may have propagated the FORGET already.
-            if !rules.spreadsForgetting || !isForgotten(target, now) { refuse(.unknownNode, about: target, &effects) }
+            if !rules.gossipsForgottenNodes || !isForgotten(target, now) {
+                refuse(.unknownNode, about: target, &effects)
+            }
             return
         }
         if index == ClusterNode.myself { return refuse(.ownForgetting, &effects) }
@@ -20,7 +22,7 @@ extension ClusterNode {
     }
 
     /// Handles an entry in a 7.2 ping for a node that its sender has forgotten (clusterMsgPingExtForgottenNode).
-    mutating func forgetAsTold(
+    mutating func forgetFromGossip(
         _ entry: GossipEntry, _ now: Milliseconds, _ bus: inout ClusterBus, _ effects: inout Effects
     ) {
         let index = table.index(of: bus.contact(of: entry).node)
@@ -49,7 +51,7 @@ extension ClusterNode {
     }
 
     /// clusterBlacklistCleanup.
-    mutating func endForgetting(_ now: Milliseconds) {
+    mutating func expireForgotten(_ now: Milliseconds) {
         while let over = forgotten.firstIndex(where: { $0.until < now / 1000 }), let last = forgotten.popLast() {
             if over < forgotten.count { forgotten[over] = last }
         }
@@ -57,7 +59,7 @@ extension ClusterNode {
 
     /// Adds the forgotten nodes to a ping or pong, as entries with their expiry time in place of the pong time.
     mutating func appendForgotten(_ ref: MessageRef, _ bus: inout ClusterBus) {
-        guard rules.spreadsForgetting else { return }
+        guard rules.gossipsForgottenNodes else { return }
         for position in forgotten.indices {
             bus.addGossip(
                 ref,

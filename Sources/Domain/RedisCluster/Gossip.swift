@@ -4,18 +4,18 @@ extension ClusterNode {
     @inline(__always)
     mutating func processGossip(
         _ ref: MessageRef, sender: PeerIndex, _ now: Milliseconds,
-        _ dice: inout NodeDice, _ bus: inout ClusterBus, _ effects: inout Effects
+        _ rng: inout NodeRNGs, _ bus: inout ClusterBus, _ effects: inout Effects
     ) {
         let count = Int(bus[ref].gossipCount)
         let position = learnPongs(bus.gossipEntries(ref, room: count), from: 0, to: count, now)
-        if position < count { processGossip(ref, from: position, sender: sender, now, &dice, &bus, &effects) }
+        if position < count { processGossip(ref, from: position, sender: sender, now, &rng, &bus, &effects) }
     }
 
     /// The slow path for the rest of a section, starting at the first uncommon entry.
     @inline(never)
     private mutating func processGossip(
         _ ref: MessageRef, from start: Int, sender: PeerIndex, _ now: Milliseconds,
-        _ dice: inout NodeDice, _ bus: inout ClusterBus, _ effects: inout Effects
+        _ rng: inout NodeRNGs, _ bus: inout ClusterBus, _ effects: inout Effects
     ) {
         let count = Int(bus[ref].gossipCount)
         var position = start
@@ -24,9 +24,9 @@ extension ClusterNode {
             let index = table.index(of: bus.contact(of: entry).node)
             position += 1
             if entry.flags.has(.forgotten) {
-                if sender != noPeer { forgetAsTold(entry, now, &bus, &effects) }
+                if sender != noPeer { forgetFromGossip(entry, now, &bus, &effects) }
             } else if index == noPeer {
-                addFromGossip(entry, sender: sender, now, &dice, bus, &effects)
+                addFromGossip(entry, sender: sender, now, &rng, bus, &effects)
             } else if index != ClusterNode.myself || rules.gossipsAboutReceiver {
                 learn(entry, about: index, sender: sender, now, &bus, &effects)
             }
@@ -42,22 +42,24 @@ extension ClusterNode {
     ) -> Int {
         let latest = UInt32(truncatingIfNeeded: (now &+ 500) / 1000)
         table.peers.makeRoom(forSecond: latest)
-        let (pulses, count, first) = (table.peers.pulses, table.peers.pulseCount, table.peers.firstSecond)
-        let uncommon = rules.gossipsAboutReceiver ? NodeFlags.uncommon : NodeFlags.uncommon.union(.myself)
+        let (gossipStates, count, first) = (
+            table.peers.gossipStates, table.peers.gossipStateCount, table.peers.firstSecond
+        )
+        let slowPath = rules.gossipsAboutReceiver ? NodeFlags.slowPath : NodeFlags.slowPath.union(.myself)
         var position = start
         while position < end {
             let entry = entries + position
             let contact = Int(entry.pointee.contact)
             if contact >= count { break }
-            let pulse = pulses + contact
-            let known = pulse.pointee.seconds
-            if pulse.pointee.flags.union(entry.pointee.flags).has(uncommon) || known == 0 { break }
+            let gossipState = gossipStates + contact
+            let known = gossipState.pointee.seconds
+            if gossipState.pointee.flags.union(entry.pointee.flags).has(slowPath) || known == 0 { break }
             let pong = entry.pointee.pongSecond
-            let isBelieved = pong > first &+ known && pong <= latest && !pulse.pointee.flags.has(.asked)
+            let isBelieved = pong > first &+ known && pong <= latest && !gossipState.pointee.flags.has(.asked)
             // Which pong is later is unpredictable, so the code selects a store address instead of branching. A stale
             // entry is written over itself, which is free; writing to the table would dirty most of its cache lines.
-            let place = isBelieved ? UnsafeMutableRawPointer(pulse) : UnsafeMutableRawPointer(entry)
-            let news = UInt32(pulse.pointee.flags.rawValue) | (pong &- first) &<< 16
+            let place = isBelieved ? UnsafeMutableRawPointer(gossipState) : UnsafeMutableRawPointer(entry)
+            let news = UInt32(gossipState.pointee.flags.rawValue) | (pong &- first) &<< 16
             place.storeBytes(of: isBelieved ? news : UInt32(truncatingIfNeeded: entry.pointee.bits), as: UInt32.self)
             position &+= 1
         }
@@ -70,25 +72,27 @@ extension ClusterNode {
     ) {
         let flagged = entry.flags.has(.failing)
         if sender != noPeer, index != ClusterNode.myself {
-            weigh(flagged: flagged, about: index, sender: sender, now, &bus, &effects)
+            processReport(flagged: flagged, about: index, sender: sender, now, &bus, &effects)
         }
         if flagged { return }
-        let isBelieved = rules.believesPongsOfFailed || !table.peers[Int(index)].flags.has(.failing)
+        let isBelieved = rules.trustsPongsOfFailed || !table.peers[Int(index)].flags.has(.failing)
         if isBelieved, table.peers[Int(index)].pingSent == 0, reportCount(index, now) == 0 {
             if Milliseconds(entry.pongSecond) <= (now + 500) / 1000, entry.pongSecond > table.peers.pongSecond(index) {
                 table.peers.set(pongSecond: entry.pongSecond, of: index)
             }
         }
         // Others reach a failing node at a different address: switch to it. In 7.0.15 replication stays where it was.
-        let told = bus.contact(of: entry)
+        let gossiped = bus.contact(of: entry)
         if table.peers[Int(index)].flags.has(.failing), !entry.flags.has(.noAddress),
-            table.peers[Int(index)].address != told.address
+            table.peers[Int(index)].address != gossiped.address
         {
             closeLink(index, &effects)
-            table.move(index, to: told.address, &bus)
+            table.move(index, to: gossiped.address, &bus)
             table.peers[Int(index)].flags.remove(.noAddress)
-            effects.append(.observed(Observation(.addressChanged, told.node)))
-            if rules.followsGossipedAddress, isReplica, master == index { follow(told.node, told.address, &effects) }
+            effects.append(.observed(Observation(.addressChanged, gossiped.node)))
+            if rules.followsGossipedAddress, isReplica, master == index {
+                follow(gossiped.node, gossiped.address, &effects)
+            }
             wakeCron()
         }
     }
@@ -99,12 +103,12 @@ extension ClusterNode {
     }
 
     /// A failure report, or its withdrawal.
-    private mutating func weigh(
+    private mutating func processReport(
         flagged: Bool, about index: PeerIndex, sender: PeerIndex, _ now: Milliseconds,
         _ bus: inout ClusterBus, _ effects: inout Effects
     ) {
         let isReport = isReporter(sender)
-        guard isReport || rules.weighsEveryEntry else { return }
+        guard isReport || rules.recountsOnEveryEntry else { return }
         let subject = table.peers[Int(index)].id
         let reporter = table.peers[Int(sender)].id
         guard flagged else {
@@ -125,24 +129,24 @@ extension ClusterNode {
 
     /// After this node sets PFAIL itself, checks whether that completes the majority. 7.0.15 never does, because it
     /// only counts when an entry from a master arrives.
-    mutating func condemnIfOwnSuspicionDecides(
+    mutating func markFailingAfterOwnPFail(
         _ index: PeerIndex, _ now: Milliseconds, _ bus: inout ClusterBus, _ effects: inout Effects
     ) {
         guard isMaster else { return }
-        if rules.suspicionCondemns && table.peers[0].ownsSlots || rules.loneMasterCondemns && size == 1 {
+        if rules.checksQuorumOnPFail && table.peers[0].ownsSlots || rules.loneMasterMarksFail && size == 1 {
             markFailingIfNeeded(index, now, &bus, &effects)
         }
     }
 
     /// A known sender gossips about an unknown node: it is added with the gossiped flags.
     private mutating func addFromGossip(
-        _ entry: GossipEntry, sender: PeerIndex, _ now: Milliseconds, _ dice: inout NodeDice,
+        _ entry: GossipEntry, sender: PeerIndex, _ now: Milliseconds, _ rng: inout NodeRNGs,
         _ bus: borrowing ClusterBus,
         _ effects: inout Effects
     ) {
         let contact = bus.contact(of: entry)
         guard sender != noPeer, !entry.flags.has(.noAddress), !isForgotten(contact.node, now) else { return }
-        table.add(Peer(contact, flags: entry.flags.subtracting(.myself)), &dice.table)
+        table.add(Peer(contact, flags: entry.flags.subtracting(.myself)), &rng.table)
         effects.append(.observed(Observation(.nodeAdded, contact.node)))
         wakeCron()
     }
@@ -164,7 +168,7 @@ extension ClusterNode {
         guard failures >= quorum else { return }
         setFail(index, now)
         effects.append(.observed(Observation(.failed, table.peers[Int(index)].id, value: Int64(failures))))
-        if isMaster || rules.replicasTellFail { broadcastFail(of: index, &bus, &effects) }
+        if isMaster || rules.replicasBroadcastFail { broadcastFail(of: index, &bus, &effects) }
     }
 
     private mutating func broadcastFail(of index: PeerIndex, _ bus: inout ClusterBus, _ effects: inout Effects) {
@@ -208,7 +212,7 @@ extension ClusterNode {
         let peer = table.peers[Int(index)]
         // A master that still owns slots stays FAIL for 2 x node-timeout, so that a failover under way can finish.
         let tooEarly =
-            peer.isMaster && peer.ownsSlots && now - table.seldomTimes(index).failed <= conf.nodeTimeout * 2
+            peer.isMaster && peer.ownsSlots && now - table.rareTimestamps(index).failed <= conf.nodeTimeout * 2
         guard !tooEarly else { return }
         table.peers[Int(index)].flags.remove(.fail)
         // In 9.1.2 this node's own master-failed flag stays set: only the flag in the master's entry is cleared.

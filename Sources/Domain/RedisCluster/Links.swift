@@ -4,14 +4,14 @@ import Randomness
 extension ClusterNode {
     /// clusterLinkConnectHandler: the connect succeeded.
     mutating func linkEstablished(
-        _ index: PeerIndex, _ now: Milliseconds, _ dice: inout NodeDice, _ bus: inout ClusterBus,
+        _ index: PeerIndex, _ now: Milliseconds, _ rng: inout NodeRNGs, _ bus: inout ClusterBus,
         _ effects: inout Effects
     ) {
         guard table.peers[Int(index)].inUse, table.peers[Int(index)].link == .connecting else { return }
         table.peers[Int(index)].link = .connected
         let before = table.peers[Int(index)].pingSent
         let meeting = table.peers[Int(index)].flags.has(.meet)
-        sendPing(meeting ? .meet : .ping, to: index, now, &dice, &bus, &effects)
+        sendPing(meeting ? .meet : .ping, to: index, now, &rng, &bus, &effects)
         // A ping that was outstanding before the link broke keeps its age: the failure clock runs on.
         if before != 0 { table.peers[Int(index)].pingSent = before }
         refreshDeadline(index)
@@ -20,20 +20,20 @@ extension ClusterNode {
 
     /// CLUSTER MEET (clusterStartHandshake): a node of unknown id at an address.
     mutating func startHandshake(
-        _ address: Address, _ now: Milliseconds, _ dice: inout NodeDice, _ bus: inout ClusterBus
+        _ address: Address, _ now: Milliseconds, _ rng: inout NodeRNGs, _ bus: inout ClusterBus
     ) {
         let known = table.peers.contains { $0.inUse && $0.flags.has(.handshake) && $0.address == address }
         guard !known, address != noAddress else { return }
-        addHandshake(address, [.handshake, .meet], now, &dice, &bus)
+        addHandshake(address, [.handshake, .meet], now, &rng, &bus)
     }
 
     /// An entry under a random id, which the handshake replaces by the real one.
     mutating func addHandshake(
-        _ address: Address, _ flags: NodeFlags, _ now: Milliseconds, _ dice: inout NodeDice, _ bus: inout ClusterBus
+        _ address: Address, _ flags: NodeFlags, _ now: Milliseconds, _ rng: inout NodeRNGs, _ bus: inout ClusterBus
     ) {
         let name = NodeName(
-            high: dice.table.next(), middle: dice.table.next(), low: UInt32(truncatingIfNeeded: dice.table.next()))
-        let index = table.add(Peer(bus.contact(bus.mint(name), at: address), flags: flags), &dice.table)
+            high: rng.table.next(), middle: rng.table.next(), low: UInt32(truncatingIfNeeded: rng.table.next()))
+        let index = table.add(Peer(bus.contact(bus.register(name), at: address), flags: flags), &rng.table)
         table.note(now, as: \.met, of: index)
         wakeCron()
     }

@@ -17,7 +17,7 @@ package struct ManualFailover: Sendable, Equatable {
 extension ClusterNode {
     /// The command, on a replica. Refusals (a master, no master, master FAIL or unlinked) change nothing.
     mutating func requestFailover(
-        _ request: FailoverRequest, _ now: Milliseconds, _ dice: inout NodeDice, _ bus: inout ClusterBus,
+        _ request: FailoverRequest, _ now: Milliseconds, _ rng: inout NodeRNGs, _ bus: inout ClusterBus,
         _ effects: inout Effects
     ) {
         guard isReplica, master != noPeer else { return }
@@ -31,7 +31,7 @@ extension ClusterNode {
         case .takeover:
             bumpEpochWithoutConsensus()
             effects.append(.observed(Observation(.takenOver, target.id, value: Int64(table.peers[0].configEpoch))))
-            replaceMaster(now, &dice, &bus, &effects)
+            replaceMaster(now, &rng, &bus, &effects)
         case .force:
             allowManualElection()
             // In 7.0.15 the election waits for the next tick.
@@ -44,7 +44,7 @@ extension ClusterNode {
     /// MFSTART on the master: pause writes, and ping the replica with the offset on the link it asked on.
     mutating func startManualFailoverAsMaster(
         _ link: LinkRef, _ sender: PeerIndex, _ now: Milliseconds,
-        _ dice: inout NodeDice, _ bus: inout ClusterBus, _ effects: inout Effects
+        _ rng: inout NodeRNGs, _ bus: inout ClusterBus, _ effects: inout Effects
     ) {
         guard table.peers[Int(sender)].master == ClusterNode.myself else { return }
         resetManualFailover(&effects)
@@ -55,9 +55,9 @@ extension ClusterNode {
         guard rules.handsOverBetweenTicks else { return }
         switch link {
         case .accepted(let connection, _):
-            effects.append(.reply(gossipMessage(.ping, to: sender, &dice, &bus), on: connection))
+            effects.append(.reply(gossipMessage(.ping, to: sender, &rng, &bus), on: connection))
         case .outbound(let peer):
-            sendPing(.ping, to: peer, now, &dice, &bus, &effects)
+            sendPing(.ping, to: peer, now, &rng, &bus, &effects)
         }
     }
 

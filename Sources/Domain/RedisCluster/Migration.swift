@@ -27,10 +27,10 @@ extension ClusterNode {
         let source = table.peers[Int(master)]
         guard source.isMaster, !source.flags.has([.fail, .noAddress, .handshake]) else { return false }
         let mine = workingReplicas(of: master)
-        return mine >= 2 && mine == mostReplicas
+        return mine >= 2 && mine == maxReplicas
     }
 
-    private var mostReplicas: Int {
+    private var maxReplicas: Int {
         var most = 0
         for index in table.peers.indices {
             let peer = table.peers[index]
@@ -43,10 +43,10 @@ extension ClusterNode {
     mutating func considerMigration(_ now: Milliseconds, _ bus: inout ClusterBus, _ effects: inout Effects) {
         if migrationIsStale {
             migrationIsStale = false
-            migrationConcern = migrationIsPossible
+            mayNeedMigration = migrationIsPossible
         }
-        guard migrationConcern, stateIsOk, sparesRemain else { return }
-        let most = mostReplicas
+        guard mayNeedMigration, stateIsOk, exceedsMigrationBarrier else { return }
+        let most = maxReplicas
         var target = noPeer
         var candidate = ClusterNode.myself
         for position in table.order.indices {
@@ -55,7 +55,7 @@ extension ClusterNode {
             let working = peer.isMaster ? workingReplicas(of: index) : 0
             if peer.isMaster, !peer.flags.has(.fail), peer.flags.has(.migrateTo), working == 0 {
                 if target == noPeer, peer.ownsSlots { target = index }
-                if table.seldomTimes(index).orphaned == 0 { table.note(now, as: \.orphaned, of: index) }
+                if table.rareTimestamps(index).orphaned == 0 { table.note(now, as: \.orphaned, of: index) }
             } else {
                 table.note(0, as: \.orphaned, of: index)
             }
@@ -65,7 +65,7 @@ extension ClusterNode {
             }
         }
         guard target != noPeer, candidate == ClusterNode.myself,
-            now - table.seldomTimes(target).orphaned > ClusterNode.migrationDelay
+            now - table.rareTimestamps(target).orphaned > ClusterNode.migrationDelay
         else { return }
         effects.append(.observed(Observation(.migrated, table.peers[Int(target)].id)))
         // There is no save here, so the new master is only persisted by the next unrelated save.
@@ -75,7 +75,7 @@ extension ClusterNode {
     }
 
     /// This node's master has more replicas that are neither FAIL nor PFAIL than the migration barrier.
-    private var sparesRemain: Bool {
+    private var exceedsMigrationBarrier: Bool {
         var healthy = 0
         for index in table.peers.indices where table.peers[index].inUse && table.peers[index].master == master {
             if !table.peers[index].flags.has(.failing) { healthy += 1 }

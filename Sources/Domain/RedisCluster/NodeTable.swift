@@ -11,7 +11,7 @@ package struct NodeTable: ~Copyable, Sendable {
     private var chains = FlatArray<UInt16>()
     /// How many entries a ping or pong carries: 10 % of the nodes, at least three, excluding sender and receiver
     /// (clusterSendPing).
-    private(set) var gossipShare = 0
+    private(set) var gossipWanted = 0
     /// Entries in iteration order: bucket by bucket, newest first inside a chain.
     package private(set) var order = FlatArray<PeerIndex>()
     /// When a tick next has to look at each peer, by index; see `Cron`.
@@ -26,11 +26,11 @@ package struct NodeTable: ~Copyable, Sendable {
     private var indexByContact = FlatArray<PeerIndex>()
     private var buckets = 4
     package private(set) var count = 0 {
-        didSet { reckonGossipShare() }
+        didSet { updateGossipWanted() }
     }
     /// `cluster-message-gossip-perc`.
     var gossipPercentage = 10 {
-        didSet { reckonGossipShare() }
+        didSet { updateGossipWanted() }
     }
 
     package init() {}
@@ -38,7 +38,7 @@ package struct NodeTable: ~Copyable, Sendable {
     /// Reserves storage for `nodes` entries in the slab shared by all tables.
     package mutating func reserve(_ nodes: Int, in slab: inout Slab) {
         // The data that pings read comes first, in one block.
-        peers.reservePulses(nodes, in: &slab)
+        peers.reserveGossipStates(nodes, in: &slab)
         contactsInOrder.reserve(nodes, in: &slab)
         chains.reserve(nodes + 1, in: &slab)
         peers.reserve(nodes, in: &slab)
@@ -59,7 +59,8 @@ package struct NodeTable: ~Copyable, Sendable {
 
     /// The size of the leading part that pings read and write.
     package static func pingByteCount(_ nodes: Int) -> Int {
-        Slab.rounded(nodes * MemoryLayout<Pulse>.stride) + Slab.rounded(nodes * MemoryLayout<ContactNumber>.stride)
+        Slab.rounded(nodes * MemoryLayout<GossipState>.stride)
+            + Slab.rounded(nodes * MemoryLayout<ContactNumber>.stride)
             + Slab.rounded((nodes + 1) * MemoryLayout<UInt16>.stride)
     }
 
@@ -77,11 +78,11 @@ package struct NodeTable: ~Copyable, Sendable {
         count = 0
     }
 
-    private mutating func reckonGossipShare() {
-        gossipShare = NodeTable.gossipShare(of: count, percentage: gossipPercentage)
+    private mutating func updateGossipWanted() {
+        gossipWanted = NodeTable.gossipWanted(of: count, percentage: gossipPercentage)
     }
 
-    package static func gossipShare(of nodes: Int, percentage: Int) -> Int {
+    package static func gossipWanted(of nodes: Int, percentage: Int) -> Int {
         min(max(3, nodes * percentage / 100), max(nodes - 2, 0))
     }
 
@@ -115,30 +116,32 @@ package struct NodeTable: ~Copyable, Sendable {
     package func pongReceived(_ index: PeerIndex) -> Milliseconds {
         let second = Milliseconds(peers.pongSecond(index)) * 1000
         // A directly received pong from another second has been superseded by gossip.
-        let heard = (peers.start + Int(index)).pointee.pongHeard &- UInt32(truncatingIfNeeded: second)
+        let heard = (peers.start + Int(index)).pointee.directPongTime &- UInt32(truncatingIfNeeded: second)
         return heard < 1000 ? second + Milliseconds(heard) : second
     }
 
     /// A pong came from the peer itself.
     @inline(__always)
-    package mutating func hear(pongOf index: PeerIndex, at time: Milliseconds) {
-        (peers.start + Int(index)).pointee.pongHeard = UInt32(truncatingIfNeeded: time)
+    package mutating func record(pongOf index: PeerIndex, at time: Milliseconds) {
+        (peers.start + Int(index)).pointee.directPongTime = UInt32(truncatingIfNeeded: time)
         peers.set(pongSecond: UInt32(truncatingIfNeeded: time / 1000), of: index)
     }
 
-    func seldomTimes(_ index: PeerIndex) -> SeldomTimes { peers.seldomTimes(of: index) }
+    func rareTimestamps(_ index: PeerIndex) -> RareTimestamps { peers.rareTimestamps(of: index) }
 
-    mutating func note(_ time: Milliseconds, as kind: WritableKeyPath<SeldomTimes, Milliseconds>, of index: PeerIndex) {
+    mutating func note(
+        _ time: Milliseconds, as kind: WritableKeyPath<RareTimestamps, Milliseconds>, of index: PeerIndex
+    ) {
         peers.note(time, as: kind, of: index)
     }
 
     /// Adds an entry; the hash is drawn, as the process's siphash seed makes it random.
     @discardableResult
     package mutating func add(
-        _ peer: Peer, pongReceived: Milliseconds = 0, _ dice: inout RandomStream
+        _ peer: Peer, pongReceived: Milliseconds = 0, _ rng: inout RandomStream
     ) -> PeerIndex {
         var entry = peer
-        entry.hash = UInt16(truncatingIfNeeded: dice.next())
+        entry.hash = UInt16(truncatingIfNeeded: rng.next())
         let index = PeerIndex(peers.firstIndex { !$0.inUse } ?? peers.count)
         peers.put(entry, at: Int(index), pongReceived: pongReceived)
         if Int(index) == deadlines.count {
@@ -158,10 +161,10 @@ package struct NodeTable: ~Copyable, Sendable {
     }
 
     /// Adds many entries at once, as in a long-running cluster. Each entry's last pong time is its `dataReceived`.
-    package mutating func add(contentsOf entries: [Peer], linkedAt time: Milliseconds, _ dice: inout RandomStream) {
+    package mutating func add(contentsOf entries: [Peer], linkedAt time: Milliseconds, _ rng: inout RandomStream) {
         for entry in entries {
             var entry = entry
-            entry.hash = UInt16(truncatingIfNeeded: dice.next())
+            entry.hash = UInt16(truncatingIfNeeded: rng.next())
             point(entry.contact, to: PeerIndex(peers.count))
             order.append(PeerIndex(peers.count))
             peers.put(entry, at: peers.count, pongReceived: entry.dataReceived)
@@ -183,10 +186,10 @@ package struct NodeTable: ~Copyable, Sendable {
     }
 
     /// clusterRenameNode: the same entry under its real id.
-    package mutating func rename(_ index: PeerIndex, to contact: Contact, _ dice: inout RandomStream) {
+    package mutating func rename(_ index: PeerIndex, to contact: Contact, _ rng: inout RandomStream) {
         replaceContact(of: index, by: contact)
         shards[Int(index)] = contact.node
-        peers[Int(index)].hash = UInt16(truncatingIfNeeded: dice.next())
+        peers[Int(index)].hash = UInt16(truncatingIfNeeded: rng.next())
         rebuildOrder(newest: index)
     }
 
@@ -211,15 +214,18 @@ package struct NodeTable: ~Copyable, Sendable {
     @inline(__always)
     mutating func contact(inOrder place: Int) -> ContactNumber { contactsInOrder.start[place] }
     @inline(__always)
-    mutating func pulse(inOrder place: Int) -> Pulse { peers.pulses[Int(contactsInOrder.start[place])] }
+    mutating func gossipState(inOrder place: Int) -> GossipState {
+        peers.gossipStates[Int(contactsInOrder.start[place])]
+    }
 
     /// The gossip entry for the peer with this contact.
     @inline(__always)
     mutating func entry(about contact: ContactNumber) -> GossipEntry {
-        let pulse = peers.pulses[Int(contact)]
+        let gossipState = peers.gossipStates[Int(contact)]
         let second =
-            pulse.seconds != 0 ? peers.firstSecond &+ pulse.seconds : peers.pongSecond(indexByContact[Int(contact)])
-        return pulse.entry(contact, pongSecond: second)
+            gossipState.seconds != 0
+            ? peers.firstSecond &+ gossipState.seconds : peers.pongSecond(indexByContact[Int(contact)])
+        return gossipState.entry(contact, pongSecond: second)
     }
 
     /// The table's random picks, until it next changes.
@@ -233,8 +239,8 @@ package struct NodeTable: ~Copyable, Sendable {
 
     /// Where dictGetSomeKeys begins: at a uniformly drawn bucket, and if that is empty at the next that is not. A
     /// position in `order`.
-    func randomStart(_ dice: inout RandomStream) -> Int {
-        let drawn = dice.below(buckets)
+    func randomStart(_ rng: inout RandomStream) -> Int {
+        let drawn = rng.below(buckets)
         return order.indices.first { bucket(of: order[$0]) >= drawn } ?? 0
     }
 
@@ -318,15 +324,15 @@ struct RandomPicks {
 
     /// A uniformly drawn non-empty bucket, then uniform inside its chain. May be the table's owner.
     @inline(__always)
-    func draw(_ dice: inout RandomStream) -> PeerIndex { order[place(&dice)] }
+    func draw(_ rng: inout RandomStream) -> PeerIndex { order[place(&rng)] }
 
     /// The same pick, as a contact number.
     @inline(__always)
-    func drawContact(_ dice: inout RandomStream) -> ContactNumber { contacts[place(&dice)] }
+    func drawContact(_ rng: inout RandomStream) -> ContactNumber { contacts[place(&rng)] }
 
     @inline(__always)
-    private func place(_ dice: inout RandomStream) -> Int {
-        let bits = dice.next()
+    private func place(_ rng: inout RandomStream) -> Int {
+        let bits = rng.next()
         let chain = chains + Int(truncatingIfNeeded: ((bits >> 32) &* count) >> 32)
         let (start, end) = (UInt64(chain[0]), UInt64(chain[1]))
         let place = ((bits & 0xFFFF_FFFF) &* (end &- start)) >> 32

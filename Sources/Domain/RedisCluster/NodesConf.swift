@@ -48,11 +48,11 @@ extension ClusterNode {
     /// Starts without nodes.conf, as a master with a new ID and no peers. It owns no slots, but if `dataset` is given,
     /// it claims those for which it has keys (verifyClusterConfigWithData).
     package mutating func startFresh(
-        id: NodeID, at address: Address = noAddress, dataset: SlotSetID = SlotSets.empty, _ dice: inout NodeDice,
+        id: NodeID, at address: Address = noAddress, dataset: SlotSetID = SlotSets.empty, _ rng: inout NodeRNGs,
         _ bus: inout ClusterBus
     ) {
         clear(parts: bus.slots.layout.parts.count)
-        table.add(Peer(bus.contact(id, at: address), flags: [.myself, .master]), &dice.table)
+        table.add(Peer(bus.contact(id, at: address), flags: [.myself, .master]), &rng.table)
         announceNoFailover()
         for part in bus.slots.parts(of: dataset) { setOwner(of: part, to: ClusterNode.myself, &bus) }
     }
@@ -62,13 +62,13 @@ extension ClusterNode {
     /// one, however stale. Lines are read in order, which decides which nodes get MIGRATE_TO: masters with replicas,
     /// and masters whose slots come after a replica's line.
     package mutating func start(
-        from saved: SavedConfig, at now: Milliseconds, _ dice: inout NodeDice, _ bus: inout ClusterBus
+        from saved: SavedConfig, at now: Milliseconds, _ rng: inout NodeRNGs, _ bus: inout ClusterBus
     ) {
         clear(parts: bus.slots.layout.parts.count)
         let lines = saved.lines.map { bus.savedLines[$0] }
         guard let own = lines.first(where: { $0.flags.has(.myself) }) else { return }
-        restore(own, now, &dice)
-        for line in lines where !line.flags.has(.myself) { restore(line, now, &dice) }
+        restore(own, now, &rng)
+        for line in lines where !line.flags.has(.myself) { restore(line, now, &rng) }
         for line in lines {
             let index = table.index(of: line.contact.node)
             if line.master != noNode, table.index(of: line.master) != noPeer {
@@ -90,12 +90,12 @@ extension ClusterNode {
         if table.peers[0].flags != before { schedule([.save, .updateState]) }
     }
 
-    private mutating func restore(_ line: NodesConfLine, _ now: Milliseconds, _ dice: inout NodeDice) {
+    private mutating func restore(_ line: NodesConfLine, _ now: Milliseconds, _ rng: inout NodeRNGs) {
         var peer = Peer(line.contact, flags: line.flags)
         peer.pingSent = line.isAsked ? now : 0
         let isReplica = line.flags.has(.replica) && line.master != noNode
         peer.configEpoch = isReplica && !rules.loadsReplicasEpochs ? 0 : line.configEpoch
-        let index = table.add(peer, pongReceived: line.hasAnswered ? now : 0, &dice.table)
+        let index = table.add(peer, pongReceived: line.hasAnswered ? now : 0, &rng.table)
         if line.flags.has(.fail) { table.note(now, as: \.failed, of: index) }
     }
 
@@ -108,8 +108,8 @@ extension ClusterNode {
         currentEpoch = 0
         lastVoteEpoch = 0
         stateIsOk = false
-        size = rules.sizeBeforeCount
-        isHeldBack = false
+        size = rules.initialSize
+        awaitsWritableDelay = false
         election = Election()
         manualFailover = ManualFailover()
         forgotten.removeAll()

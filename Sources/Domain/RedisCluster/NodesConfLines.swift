@@ -26,7 +26,7 @@ struct NodesConfLines: ~Copyable, Sendable {
 
     /// The number of a contact's most recent lines searched for a duplicate. An older duplicate gets a new number,
     /// which is harmless.
-    private static let mostCompared = 64
+    private static let maxLinesCompared = 64
 
     subscript(_ number: Int32) -> NodesConfLine { lines[Int(number)] }
 
@@ -35,7 +35,7 @@ struct NodesConfLines: ~Copyable, Sendable {
         let contact = Int(line.contact.number)
         while latest.count <= contact { latest.append(-1) }
         var known = latest[contact]
-        for _ in 0..<NodesConfLines.mostCompared where known >= 0 {
+        for _ in 0..<NodesConfLines.maxLinesCompared where known >= 0 {
             if lines[Int(known)] == line { return known }
             known = former[Int(known)]
         }

@@ -3,7 +3,7 @@ extension ClusterNode {
     /// A fast path for `Input.received`.
     package mutating func receive(
         _ ref: MessageRef, _ link: LinkRef, from address: Address, local: Address, at now: Milliseconds,
-        dice: inout NodeDice, bus: inout ClusterBus, effects: inout Effects
+        rng: inout NodeRNGs, bus: inout ClusterBus, effects: inout Effects
     ) {
         let message = bus[ref]
         messagesReceived[message.type] += 1
@@ -11,12 +11,12 @@ extension ClusterNode {
         if sender != noPeer {
             let peer = table.peers.start + Int(sender)
             peer.pointee.dataReceived = now
-            if rules.bestReplicaHurries { copyMasterFailed(from: message.flags, to: sender) }
-            if !peer.pointee.flags.has(.handshake) { absorbHeader(message, sender) }
+            if rules.bestReplicaSkipsDelay { copyMasterFailed(from: message.flags, to: sender) }
+            if !peer.pointee.flags.has(.handshake) { applyHeader(message, sender) }
         }
         switch message.type {
         case .ping, .pong, .meet:
-            processPing(ref, message, link, sender: sender, from: address, local: local, now, &dice, &bus, &effects)
+            processPing(ref, message, link, sender: sender, from: address, local: local, now, &rng, &bus, &effects)
         case .fail:
             if sender != noPeer { processFail(message, now, &effects) }
         case .authRequest:
@@ -26,7 +26,7 @@ extension ClusterNode {
         case .authNack:
             if sender != noPeer { countRefusal(message, sender) }
         case .manualFailoverStart:
-            if sender != noPeer { startManualFailoverAsMaster(link, sender, now, &dice, &bus, &effects) }
+            if sender != noPeer { startManualFailoverAsMaster(link, sender, now, &rng, &bus, &effects) }
         case .update:
             if sender != noPeer { processUpdate(message, &bus, &effects) }
         }
@@ -62,13 +62,13 @@ extension ClusterNode {
 
     /// Applies the fields in every header from a known node: epochs, offset, and the paused master's offset.
     @inline(__always)
-    private mutating func absorbHeader(_ message: ClusterMessage, _ sender: PeerIndex) {
+    private mutating func applyHeader(_ message: ClusterMessage, _ sender: PeerIndex) {
         let peer = table.peers.start + Int(sender)
         if message.currentEpoch > currentEpoch { currentEpoch = message.currentEpoch }
-        if message.configEpoch > peer.pointee.configEpoch, !rules.onlyMastersTeach || message.master == noNode {
+        if message.configEpoch > peer.pointee.configEpoch, !rules.onlyMastersUpdateSlots || message.master == noNode {
             peer.pointee.configEpoch = message.configEpoch
             schedule([.save, .fsync])
-            if rules.claimEndsElection { endElectionLost(to: message.configEpoch) }
+            if rules.claimEndsElection { endLostElection(to: message.configEpoch) }
         }
         peer.pointee.replicationOffset = message.offset
         if manualFailover.end != 0, isReplica, master == sender, message.paused, manualFailover.masterOffset == nil {
@@ -81,17 +81,17 @@ extension ClusterNode {
     private mutating func processPing(
         _ ref: MessageRef, _ message: ClusterMessage, _ link: LinkRef, sender known: PeerIndex,
         from address: Address, local: Address, _ now: Milliseconds,
-        _ dice: inout NodeDice, _ bus: inout ClusterBus, _ effects: inout Effects
+        _ rng: inout NodeRNGs, _ bus: inout ClusterBus, _ effects: inout Effects
     ) {
         var sender = known
         if message.type != .pong {
-            answer(ref, message, link, sender: sender, from: address, local: local, now, &dice, &bus, &effects)
+            answer(ref, message, link, sender: sender, from: address, local: local, now, &rng, &bus, &effects)
         }
         if rules.meetsUntilAnswered, sender != noPeer, table.peers[Int(sender)].flags.has(.meet) {
             table.peers[Int(sender)].flags.remove(.meet)
         }
         if case .outbound(let peer) = link {
-            guard settleHandshake(message, peer, &sender, from: address, now, &dice, &bus, &effects) else { return }
+            guard completeHandshake(message, peer, &sender, from: address, now, &rng, &bus, &effects) else { return }
         }
         if sender != noPeer {
             let peer = table.peers.start + Int(sender)
@@ -109,7 +109,7 @@ extension ClusterNode {
         let formerMaster = table.peers[Int(sender)].isReplica ? table.peers[Int(sender)].master : noPeer
         guard learnRole(message, sender, &bus, &effects) else { return }
         learnSlots(message, sender, formerMaster, &bus, &effects)
-        processGossip(ref, sender: sender, now, &dice, &bus, &effects)
+        processGossip(ref, sender: sender, now, &rng, &bus, &effects)
     }
 
     private func isOutbound(_ link: LinkRef, to sender: PeerIndex) -> Bool {
@@ -122,7 +122,7 @@ extension ClusterNode {
     private mutating func answer(
         _ ref: MessageRef, _ message: ClusterMessage, _ link: LinkRef, sender: PeerIndex,
         from address: Address, local: Address, _ now: Milliseconds,
-        _ dice: inout NodeDice, _ bus: inout ClusterBus, _ effects: inout Effects
+        _ rng: inout NodeRNGs, _ bus: inout ClusterBus, _ effects: inout Effects
     ) {
         // A node learns its own address from a MEET (or from a PING if it has none); a later PING never corrects it,
         // which is why a pod that returned elsewhere shows its old address for itself.
@@ -131,33 +131,33 @@ extension ClusterNode {
             schedule(.save)
         }
         if sender == noPeer, message.type == .meet {
-            addHandshake(address, .handshake, now, &dice, &bus)
+            addHandshake(address, .handshake, now, &rng, &bus)
             schedule(.save)
-            processGossip(ref, sender: noPeer, now, &dice, &bus, &effects)
+            processGossip(ref, sender: noPeer, now, &rng, &bus, &effects)
         }
         switch link {
         case .accepted(let connection, _):
-            effects.append(.reply(gossipMessage(.pong, to: sender, &dice, &bus), on: connection))
+            effects.append(.reply(gossipMessage(.pong, to: sender, &rng, &bus), on: connection))
         case .outbound(let peer):
-            effects.append(.send(gossipMessage(.pong, to: peer, &dice, &bus), to: peer))
+            effects.append(.send(gossipMessage(.pong, to: peer, &rng, &bus), to: peer))
         }
     }
 
     /// The first packet on an outbound link identifies the peer. False if the link was closed and processing must stop.
     @inline(__always)
-    private mutating func settleHandshake(
+    private mutating func completeHandshake(
         _ message: ClusterMessage, _ peer: PeerIndex, _ sender: inout PeerIndex, from address: Address,
-        _ now: Milliseconds, _ dice: inout NodeDice, _ bus: inout ClusterBus, _ effects: inout Effects
+        _ now: Milliseconds, _ rng: inout NodeRNGs, _ bus: inout ClusterBus, _ effects: inout Effects
     ) -> Bool {
         let entry = table.peers.start + Int(peer)
         if !entry.pointee.flags.has(.handshake), entry.pointee.id == message.sender { return true }
-        return settleNewLink(message, peer, &sender, from: address, now, &dice, &bus, &effects)
+        return identifyNewLink(message, peer, &sender, from: address, now, &rng, &bus, &effects)
     }
 
     @inline(never)
-    private mutating func settleNewLink(
+    private mutating func identifyNewLink(
         _ message: ClusterMessage, _ peer: PeerIndex, _ sender: inout PeerIndex, from address: Address,
-        _ now: Milliseconds, _ dice: inout NodeDice, _ bus: inout ClusterBus, _ effects: inout Effects
+        _ now: Milliseconds, _ rng: inout NodeRNGs, _ bus: inout ClusterBus, _ effects: inout Effects
     ) -> Bool {
         if table.peers[Int(peer)].flags.has(.handshake) {
             if sender != noPeer {
@@ -167,7 +167,7 @@ extension ClusterNode {
                 return false
             }
             let address = table.peers[Int(peer)].address
-            table.rename(peer, to: bus.contact(message.sender, at: address), &dice.table)
+            table.rename(peer, to: bus.contact(message.sender, at: address), &rng.table)
             table.peers[Int(peer)].flags.remove(.handshake)
             table.peers[Int(peer)].flags.formUnion(message.flags.intersection([.master, .replica]))
             schedule(.save)
@@ -191,8 +191,8 @@ extension ClusterNode {
     private mutating func pongArrived(from peer: PeerIndex, _ now: Milliseconds, _ effects: inout Effects) {
         let entry = table.peers.start + Int(peer)
         entry.pointee.pingSent = 0
-        table.hear(pongOf: peer, at: now)
-        table.peers.pulse(peer).pointee.set(asked: false)
+        table.record(pongOf: peer, at: now)
+        table.peers.gossipState(peer).pointee.set(asked: false)
         if entry.pointee.flags.has(.pfail) {
             table.peers[Int(peer)].flags.remove(.pfail)
             schedule([.save, .updateState])
@@ -248,7 +248,7 @@ extension ClusterNode {
         if rules.demotionNamesMaster, announced != noPeer, table.areOfOneShard(announced, sender) {
             // A header from before the sender's promotion names its old master, and changes no slots.
             if table.peers[Int(announced)].isReplica, table.peers[Int(sender)].configEpoch <= epoch {
-                if rules.demotionMovesSlots { handSlots(of: sender, to: announced, &bus, &effects) }
+                if rules.demotionMovesSlots { transferSlots(of: sender, to: announced, &bus, &effects) }
                 setAsMaster(announced, &effects)
                 table.peers[Int(announced)].configEpoch = epoch
             }
@@ -262,7 +262,7 @@ extension ClusterNode {
         effects.append(.observed(Observation(.becameReplica, table.peers[Int(sender)].id)))
     }
 
-    private mutating func handSlots(
+    private mutating func transferSlots(
         of old: PeerIndex, to new: PeerIndex, _ bus: inout ClusterBus, _ effects: inout Effects
     ) {
         for part in owners.indices where owners[part] == old {

@@ -1,6 +1,6 @@
 /// One entry of a node's table (clusterNode, cluster.h): what this node knows of another, or of itself.
 ///
-/// The fields that gossip uses are in its `Pulse`, and rarely set times are in `SeldomTimes`. A cluster of 2,000 nodes
+/// The fields that gossip uses are in its `GossipState`, and rarely set times are in `RareTimestamps`. A cluster of 2,000 nodes
 /// has four million entries, and every packet reads one, so each fits in a cache line.
 package struct Peer: Sendable, BitwiseCopyable {
     /// Only the table changes it, since it indexes peers by it; see `NodeTable.move`.
@@ -15,12 +15,12 @@ package struct Peer: Sendable, BitwiseCopyable {
     package var slots: SlotSetID = SlotSets.empty
     /// This peer's sheet of `FailureReports`, or -1 if it has no reports.
     package var reports: Int16 = -1
-    /// Its index in the table's `SeldomTimes`, or -1 if it has none.
-    var seldom: Int16 = -1
+    /// Its index in the table's `RareTimestamps`, or -1 if it has none.
+    var rareIndex: Int16 = -1
     /// The connection that this peer opened to us, or -1.
     package var accepted: ConnectionID = -1
     /// The low 32 bits of the time of the last pong from the peer itself; see `NodeTable.pongReceived`.
-    var pongHeard: UInt32 = 0
+    var directPongTime: UInt32 = 0
     package var configEpoch: UInt64 = 0
     /// When the unanswered ping was sent; 0 if none.
     package var pingSent: Milliseconds = 0
@@ -44,14 +44,14 @@ package struct Peer: Sendable, BitwiseCopyable {
 package enum LinkState: UInt8, Sendable, BitwiseCopyable { case none, connecting, connected }
 
 /// Timestamps that few peers need, ms; 0 if unset.
-struct SeldomTimes: BitwiseCopyable {
+struct RareTimestamps: BitwiseCopyable {
     var failed: Milliseconds = 0
     /// When this node voted for a replica of this master.
     var voted: Milliseconds = 0
     var orphaned: Milliseconds = 0
     /// The beginning of a handshake.
     var met: Milliseconds = 0
-    /// The last pong, to the second, if it is too old for a `Pulse` to represent.
+    /// The last pong, to the second, if it is too old for a `GossipState` to represent.
     var earlyPong: Milliseconds = 0
     /// When the last outbound connection was tried (outbound_link_attempt_time, Valkey 9).
     var connectTried: Milliseconds = 0

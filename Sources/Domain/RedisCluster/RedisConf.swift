@@ -38,10 +38,10 @@ package struct RedisConf: Sendable, Equatable {
     /// `repl-diskless-sync-max-replicas`: this many waiting replicas end the delay; 0 never does.
     package var disklessSyncMaxReplicas: Int = 0
     /// `replica-lazy-flush`: a replica's old data are freed on another thread.
-    package var emptiesInBackground = false
+    package var replicaLazyFlush = false
     package var disklessLoad = DisklessLoad.disabled
     /// `repl-rdb-channel`: a diskless full resync uses a separate connection.
-    package var copiesOnOwnConnection = false
+    package var usesRDBChannel = false
     /// `rdb-del-sync-files`: a server that persists nothing keeps no file of a synchronisation.
     package var deletesSyncFiles = false
     package var minReplicasToWrite: Int = 0
@@ -105,7 +105,7 @@ extension RedisConf {
 
     /// How old the last pong of a peer may be before it is pinged, ms.
     @inline(__always)
-    package var pongPatience: Int64 { pingInterval > 0 ? pingInterval : nodeTimeout / 2 }
+    package var maxPongAge: Int64 { pingInterval > 0 ? pingInterval : nodeTimeout / 2 }
 
     /// `save ""` is false: then no RDB is written at shutdown.
     package var savePoints: Bool {

@@ -37,14 +37,14 @@ extension ClusterNode {
     /// clusterSendPing on an outbound link. Only a PING starts the failure clock.
     mutating func sendPing(
         _ type: MessageType, to index: PeerIndex, _ now: Milliseconds,
-        _ dice: inout NodeDice, _ bus: inout ClusterBus, _ effects: inout Effects
+        _ rng: inout NodeRNGs, _ bus: inout ClusterBus, _ effects: inout Effects
     ) {
         if type == .ping {
             (table.peers.start + Int(index)).pointee.pingSent = now
-            table.peers.pulse(index).pointee.set(asked: true)
+            table.peers.gossipState(index).pointee.set(asked: true)
             refreshDeadline(index)
         }
-        effects.append(.send(gossipMessage(type, to: index, &dice, &bus), to: index))
+        effects.append(.send(gossipMessage(type, to: index, &rng, &bus), to: index))
     }
 
     /// Updates the peer's tick deadline after a ping or pong.
@@ -57,7 +57,7 @@ extension ClusterNode {
 
     /// clusterBroadcastPong. `siblings` limits it to the replicas of this node's master (or of this node).
     mutating func broadcastPong(
-        siblings: Bool, _ now: Milliseconds, _ dice: inout NodeDice, _ bus: inout ClusterBus, _ effects: inout Effects
+        siblings: Bool, _ now: Milliseconds, _ rng: inout NodeRNGs, _ bus: inout ClusterBus, _ effects: inout Effects
     ) {
         for position in 0..<table.order.count {
             let index = table.order[position]
@@ -69,7 +69,7 @@ extension ClusterNode {
                     && (peer.master == ClusterNode.myself || peer.master == master)
                 if !local { continue }
             }
-            sendPing(.pong, to: index, now, &dice, &bus, &effects)
+            sendPing(.pong, to: index, now, &rng, &bus, &effects)
         }
     }
 
@@ -80,18 +80,18 @@ extension ClusterNode {
     ///
     /// - Parameter receiver: the node of the link, or `noPeer` if it is not known yet.
     mutating func gossipMessage(
-        _ type: MessageType, to receiver: PeerIndex, _ dice: inout NodeDice, _ bus: inout ClusterBus
+        _ type: MessageType, to receiver: PeerIndex, _ rng: inout NodeRNGs, _ bus: inout ClusterBus
     ) -> MessageRef {
         messagesSent[type] += 1
         let ref = bus.allocate(header(type))
         if rules.gossipsNeighbours {
-            gossipNeighbours(ref, to: receiver, &dice, &bus)
+            gossipNeighbours(ref, to: receiver, &rng, &bus)
             return ref
         }
-        let entries = bus.gossipEntries(ref, room: table.gossipShare)
-        let carried = drawEntries(entries, besides: receiver, bus.nextDrawing(), &dice.gossip)
+        let entries = bus.gossipEntries(ref, room: table.gossipWanted)
+        let carried = drawEntries(entries, besides: receiver, bus.nextSelection(), &rng.gossip)
         bus[ref].gossipCount = UInt16(truncatingIfNeeded: carried)
-        if gossipedPfailCount > 0 { appendSuspects(ref, &bus) }
+        if gossipedPfailCount > 0 { appendPFailEntries(ref, &bus) }
         if !forgotten.isEmpty { appendForgotten(ref, &bus) }
         return ref
     }
@@ -99,23 +99,23 @@ extension ClusterNode {
     /// The gossip section of Valkey 9.1. Takes two more entries than wanted from a random position in the table, then
     /// drops this node, the receiver and nodes that are not gossiped.
     private mutating func gossipNeighbours(
-        _ ref: MessageRef, to receiver: PeerIndex, _ dice: inout NodeDice, _ bus: inout ClusterBus
+        _ ref: MessageRef, to receiver: PeerIndex, _ rng: inout NodeRNGs, _ bus: inout ClusterBus
     ) {
-        let wanted = table.gossipShare
+        let wanted = table.gossipWanted
         let candidates = min(wanted + 2, table.count)
-        var position = table.randomStart(&dice.gossip)
+        var position = table.randomStart(&rng.gossip)
         var carried = 0
         for _ in 0..<candidates where carried < wanted {
             let index = table.order[position]
             let contact = table.contact(inOrder: position)
-            let flags = table.pulse(inOrder: position).flags
+            let flags = table.gossipState(inOrder: position).flags
             position = position + 1 < table.order.count ? position + 1 : 0
             if index == receiver || flags.has([.myself, .pfail, .handshake, .noAddress]) { continue }
             if flags.has(.unlinked), !table.peers[Int(index)].ownsSlots { continue }
             bus.addGossip(ref, table.entry(about: contact))
             carried += 1
         }
-        if gossipedPfailCount > 0 { appendSuspects(ref, &bus) }
+        if gossipedPfailCount > 0 { appendPFailEntries(ref, &bus) }
         if !forgotten.isEmpty { appendForgotten(ref, &bus) }
     }
 
@@ -126,15 +126,16 @@ extension ClusterNode {
     /// entry holds only its contact.
     @inline(__always)
     private mutating func drawEntries(
-        _ entries: UnsafeMutablePointer<GossipEntry>, besides receiver: PeerIndex, _ drawing: ClusterBus.Drawing,
-        _ dice: inout RandomStream
+        _ entries: UnsafeMutablePointer<GossipEntry>, besides receiver: PeerIndex,
+        _ selection: ClusterBus.GossipSelection,
+        _ rng: inout RandomStream
     ) -> Int {
         let excluded = rules.gossipsAboutReceiver ? ClusterNode.myself : receiver
-        let (drawn, stamp) = (drawing.drawn, drawing.stamp)
-        let (pulses, first) = (table.peers.pulses, table.peers.firstSecond)
+        let (drawn, stamp) = (selection.drawn, selection.stamp)
+        let (gossipStates, first) = (table.peers.gossipStates, table.peers.firstSecond)
         let picks = table.picks
-        let ahead = table.gossipShare
-        var stream = dice
+        let ahead = table.gossipWanted
+        var stream = rng
         for position in 0..<ahead { entries[position] = .drawn(picks.drawContact(&stream)) }
         // It is unpredictable whether a draw hits this node, an excluded one or a duplicate. So the entry is always
         // written, but only counted if its node is new.
@@ -143,41 +144,41 @@ extension ClusterNode {
         var (position, carried) = (0, 0)
         while position < ahead {
             let contact = entries[position].contact
-            let pulse = pulses[Int(contact)]
-            if pulse.flags.has(ClusterNode.seldomGossiped) || pulse.seconds == 0 { break }
+            let gossipState = gossipStates[Int(contact)]
+            if gossipState.flags.has(ClusterNode.excludedFromGossip) || gossipState.seconds == 0 { break }
             position &+= 1
-            entries[carried] = pulse.entry(contact, pongSecond: first &+ pulse.seconds)
+            entries[carried] = gossipState.entry(contact, pongSecond: first &+ gossipState.seconds)
             carried &+= drawn[Int(contact)] == stamp ? 0 : 1
             drawn[Int(contact)] = stamp
         }
-        if carried < ahead { drawOneByOne(entries, from: &position, &carried, besides: excluded, drawing, &stream) }
+        if carried < ahead { drawOneByOne(entries, from: &position, &carried, besides: excluded, selection, &stream) }
         if position >= ahead {
-            dice = stream
+            rng = stream
         } else {
             // The server would have made fewer draws: the random stream continues after its last one.
-            for _ in 0..<position { _ = dice.next() }
+            for _ in 0..<position { _ = rng.next() }
         }
         return carried
     }
 
-    private static let seldomGossiped: NodeFlags = [.pfail, .handshake, .noAddress, .unlinked]
+    private static let excludedFromGossip: NodeFlags = [.pfail, .handshake, .noAddress, .unlinked]
 
     /// The slow path for the draws from `position` on, when a node is not to be gossiped or was drawn twice.
     private mutating func drawOneByOne(
         _ entries: UnsafeMutablePointer<GossipEntry>, from position: inout Int, _ carried: inout Int,
-        besides excluded: PeerIndex, _ drawing: ClusterBus.Drawing, _ dice: inout RandomStream
+        besides excluded: PeerIndex, _ selection: ClusterBus.GossipSelection, _ rng: inout RandomStream
     ) {
         let picks = table.picks
         let contacts = table.contacts
-        let ahead = table.gossipShare
+        let ahead = table.gossipWanted
         // Nodes besides this one and the receiver; those that may not be gossiped are subtracted.
         var others = table.count &- 2
         var limit = ahead
         while carried < limit, position < ahead &* 3 {
-            let contact = position < ahead ? entries[position].contact : picks.drawContact(&dice)
+            let contact = position < ahead ? entries[position].contact : picks.drawContact(&rng)
             position &+= 1
-            let flags = table.peers.pulses[Int(contact)].flags
-            if flags.has(ClusterNode.seldomGossiped) {
+            let flags = table.peers.gossipStates[Int(contact)].flags
+            if flags.has(ClusterNode.excludedFromGossip) {
                 let index = contacts[contact]
                 if index == excluded || flags.has([.pfail, .myself]) { continue }
                 if flags.has([.handshake, .noAddress]) || !table.peers[Int(index)].ownsSlots {
@@ -187,15 +188,15 @@ extension ClusterNode {
                 }
             }
             entries[carried] = table.entry(about: contact)
-            carried &+= drawing.drawn[Int(contact)] == drawing.stamp ? 0 : 1
-            drawing.drawn[Int(contact)] = drawing.stamp
+            carried &+= selection.drawn[Int(contact)] == selection.stamp ? 0 : 1
+            selection.drawn[Int(contact)] = selection.stamp
         }
     }
 
-    private mutating func appendSuspects(_ ref: MessageRef, _ bus: inout ClusterBus) {
+    private mutating func appendPFailEntries(_ ref: MessageRef, _ bus: inout ClusterBus) {
         var left = gossipedPfailCount
         for position in table.order.indices where left > 0 {
-            let flags = table.pulse(inOrder: position).flags
+            let flags = table.gossipState(inOrder: position).flags
             if flags.has([.handshake, .noAddress]) || !flags.has(.pfail) { continue }
             bus.addGossip(ref, table.entry(about: table.contact(inOrder: position)))
             left -= 1

@@ -30,9 +30,9 @@ extension ClusterNode {
         _ message: ClusterMessage, _ sender: PeerIndex, _ formerMaster: PeerIndex, _ bus: inout ClusterBus,
         _ effects: inout Effects
     ) {
-        let isTaughtByMaster = table.peers[Int(sender)].isMaster
-        let source = isTaughtByMaster ? sender : rules.onlyMastersTeach ? noPeer : table.peers[Int(sender)].master
-        let isNewMaster = rules.onlyMastersTeach && formerMaster != noPeer
+        let senderIsMaster = table.peers[Int(sender)].isMaster
+        let source = senderIsMaster ? sender : rules.onlyMastersUpdateSlots ? noPeer : table.peers[Int(sender)].master
+        let isNewMaster = rules.onlyMastersUpdateSlots && formerMaster != noPeer
         if source != noPeer, isNewMaster || table.peers[Int(source)].slots != message.slots {
             slotsDiffer(message, sender, formerMaster, &bus, &effects)
         }

@@ -121,7 +121,7 @@ extension ClusterState {
     }
 
     /// Only a cluster that has been created has an epoch.
-    private var exists: Bool { model.standing.currentEpoch != nil }
+    private var exists: Bool { model.initialState.currentEpoch != nil }
 
     /// Losing one of the masters is harmful by itself, so losing its worker is too, wherever it runs.
     private var hasIrreplaceableMaster: Bool {
@@ -176,7 +176,7 @@ extension ClusterState {
         case .loseWorker, .loseWorkerOfMaster, .loseDomain, .loseUnknownZone, .drain, .spotInterruption:
             let worst = WorstCase(self, exposures: exposures(to: fault))
             // More masters at once take longer to replace, so the simulation must have covered as many.
-            return !worst.isSafe || worst.masters > mostMastersSimulated(like: fault)
+            return !worst.isSafe || worst.masters > maxMastersSimulated(like: fault)
         // The order in which masters and replicas restart decides the total downtime.
         case .rollingRestart, .upgrade: return true
         case .master, .restartAll, .storageStall: return !areServersAlike
@@ -201,7 +201,7 @@ extension ClusterState {
         return placementRules.exposures(of: domain)
     }
 
-    private func mostMastersSimulated(like fault: Fault) -> Int {
+    private func maxMastersSimulated(like fault: Fault) -> Int {
         let situation = situations.likeliest
         let places = faults(of: fault.kind).compactMap(\.workers)
         return places.map { situation.masters.count(where: isOn($0, in: situation)) }.max() ?? 0

@@ -56,7 +56,7 @@ package enum Fault: Sendable, Hashable {
 
     /// The worker's name, or a domain's kind and name, such as "zone a"; empty if it does not hit workers by name.
     package var placeName: String {
-        if case .loseDomain(let domain) = self { return domain.spoken }
+        if case .loseDomain(let domain) = self { return domain.displayName }
         return workers?.first ?? ""
     }
 }

@@ -18,7 +18,7 @@ extension ClusterState {
             let members = shard.filter { !isLost($0) && isLinked($0, in: situation) }
             let candidates = candidates(of: shard, in: situation, isLost)
             guard !candidates.isEmpty else {
-                harms.append(shard.contains { !isLost($0) && standsWithStaleData($0) } ? .keysLost : .shardLost)
+                harms.append(shard.contains { !isLost($0) && isElectableWithStaleData($0) } ? .keysLost : .shardLost)
                 continue
             }
             let replacesMaster = !candidates.contains(number)
@@ -53,10 +53,10 @@ extension ClusterState {
     }
 
     /// Without the check of the data's age, a replica without a link to its master is elected too.
-    private func standsWithStaleData(_ server: Int) -> Bool {
-        guard case .cannotTakeOver(let hindrance) = servers[server].health.value else { return false }
+    private func isElectableWithStaleData(_ server: Int) -> Bool {
+        guard case .cannotTakeOver(let replicaProblem) = servers[server].health.value else { return false }
         let conf = servers[server].conf.value
-        return hindrance.isOnlyStaleData && conf.replicaValidityFactor == 0 && !conf.replicaNoFailover
+        return replicaProblem.isOnlyStaleData && conf.replicaValidityFactor == 0 && !conf.replicaNoFailover
     }
 
     private func hasBlockedImporter(of shard: Int, _ isLost: (Int) -> Bool) -> Bool {

@@ -50,15 +50,16 @@ struct WorstCase {
         let needed = 1 + (state.servers.indices.map(state.replicasNeeded).max() ?? 0)
         guard knowsShards else {
             let smallest = shards.map(\.count).min() ?? 0
-            return smallest - state.servers.indices.count(where: isUnfit) - most { !isUnfit($0) } >= needed
+            return smallest - state.servers.indices.count(where: cannotReplaceMaster)
+                - most { !cannotReplaceMaster($0) } >= needed
         }
         return shards.allSatisfy { shard in
-            let fit = shard.filter { !isUnfit($0) }
+            let fit = shard.filter { !cannotReplaceMaster($0) }
             return fit.count - most(of: fit) >= needed
         }
     }
 
-    private func isUnfit(_ server: Int) -> Bool {
+    private func cannotReplaceMaster(_ server: Int) -> Bool {
         let isKnownMaster = state.knowsRoles && state.servers[server].role.value == .master
         return state.servers[server].health.value != .ready
             || state.servers[server].conf.value.replicaNoFailover && !isKnownMaster

@@ -4,7 +4,7 @@ package struct ActionFacts: Sendable, Equatable {
         /// Servers fail, or lose what they need.
         case serverFault
         /// A worker fails or is partitioned, along with the servers on it.
-        case machineFault
+        case workerFault
         /// Storage is slow or unavailable.
         case storageFault
         /// Packets between servers are delayed or dropped.
@@ -69,9 +69,9 @@ package struct ActionFacts: Sendable, Equatable {
             case .fillDisk(let whom, let time): Self(.serverFault, "a full disk", whom, for: time)
             case .loseVolume(let whom, let time): Self(.serverFault, "the loss of a server's files", whom, for: time)
             case .crashNode(let whom, let time):
-                Self(.machineFault, "a host power failure", whom, for: time).causing(.poweredOff)
+                Self(.workerFault, "a host power failure", whom, for: time).causing(.poweredOff)
             case .cutNode(let whom, let time):
-                Self(.machineFault, "a host that is cut off", whom, for: time).causing(.cutOff)
+                Self(.workerFault, "a host that is cut off", whom, for: time).causing(.cutOff)
             case .nfs(_, let whom, let time): Self(.storageFault, "an outage of the NFS server", whom, for: time)
             case .partition(let groups, let time):
                 Self(.networkFault, "a network partition", groups, for: time).causing(.silent)
@@ -81,8 +81,8 @@ package struct ActionFacts: Sendable, Equatable {
             case .forget(let whom, let others): Self(.order, "CLUSTER FORGET", whom, with: others)
             case .reset(let whom, _): Self(.order, "CLUSTER RESET", whom)
             case .meet(let whom, let member): Self(.order, "CLUSTER MEET", whom, with: member)
-            case .moveSlots(let whom, let heir, _, let time):
-                Self(.order, "a slot migration", whom, with: heir, for: time)
+            case .moveSlots(let whom, let recipient, _, let time):
+                Self(.order, "a slot migration", whom, with: recipient, for: time)
             case .rollingRestart: Self(.maintenance, "a rolling restart").causing(.gracefulStop)
             case .restartServers: Self(.maintenance, "a rolling restart")
             case .drain(let whom): Self(.maintenance, "the drain of a worker", whom).causing(.gracefulStop)
@@ -114,14 +114,14 @@ extension Action {
     package var impact: ActionFacts.Impact { facts.impact }
     package var endsProcess: Bool { if case .ends = impact { true } else { false } }
     /// The workers that it drains.
-    package var drainedMachines: [String] { if case .drain = self { machines } else { [] } }
+    package var drainedWorkers: [String] { if case .drain = self { machines } else { [] } }
     /// The workers that the action names.
     package var machines: [String] { targets.flatMap(\.machines) }
 
     /// The servers that may lose their slots because of the action; nil if it hits no server directly.
     package var victims: Target? {
         switch kind {
-        case .serverFault, .machineFault, .storageFault, .maintenance: targets.first
+        case .serverFault, .workerFault, .storageFault, .maintenance: targets.first
         case .networkFault, .order, .preparation, .creation: nil
         }
     }

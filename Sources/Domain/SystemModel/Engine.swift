@@ -69,10 +69,10 @@ package struct Engine: Sendable, Hashable, RawRepresentable, CaseIterable {
     }
 
     /// `Redis 6.2 to 8.8 and Valkey 7.2 to 9.1`
-    package static var spokenRange: String {
+    package static var supportedVersionsText: String {
         ServerVersion.Product.allCases.map { product in
             let numbers = allCases.map(\.version).filter { $0.product == product }.map(\.number)
-            return "\(product.spoken) \(numbers.first ?? "") to \(numbers.last ?? "")"
+            return "\(product.displayName) \(numbers.first ?? "") to \(numbers.last ?? "")"
         }.joined(separator: " and ")
     }
 }

@@ -36,7 +36,7 @@ package struct Environment: Sendable {
         package static func isGuess(_ source: String) -> Bool { source.hasPrefix("guess") }
 
         /// The source of a setting that the file omits.
-        package static let unstated = "default"
+        package static let defaultSource = "default"
     }
 
     /// Replaces a duration that the file omits, and records its source.
@@ -44,20 +44,20 @@ package struct Environment: Sendable {
     /// - Parameters:
     ///   - path: the key path in environment.yaml.
     ///   - open: the source label that marks an omitted duration.
-    package mutating func settle(
+    package mutating func fillIn(
         _ path: String, _ setting: WritableKeyPath<Environment, Distribution>, _ value: Distribution,
         _ source: String, insteadOf open: String
     ) {
         guard provenance.contains(where: { $0.path == path && $0.source == open }) else { return }
         self[keyPath: setting] = value
-        restate(path, value.description, source, insteadOf: open)
+        recordDefault(path, value.description, source, insteadOf: open)
     }
 
     /// Records a new value and source for a setting that the file omits.
     ///
     /// - Parameter open: the source label that marks an omitted setting.
-    package mutating func restate(
-        _ path: String, _ value: String, _ source: String, insteadOf open: String = Provenance.unstated
+    package mutating func recordDefault(
+        _ path: String, _ value: String, _ source: String, insteadOf open: String = Provenance.defaultSource
     ) {
         for index in provenance.indices where provenance[index].path == path && provenance[index].source == open {
             provenance[index].value = value
@@ -72,15 +72,15 @@ package struct Environment: Sendable {
         let path = "kubernetesTimings.removal"
         guard provenance.contains(where: { $0.path == path && $0.source == open }) else { return }
         kubernetes.removal = KubernetesTimings.promptRemoval
-        restate(path, kubernetes.removal.description, "guess: kubelets since 1.27 do it at once", insteadOf: open)
+        recordDefault(path, kubernetes.removal.description, "guess: kubelets since 1.27 do it at once", insteadOf: open)
     }
 
     /// Sets the default for delayed acknowledgements, which occur when bus messages fit in one segment.
     package mutating func setDelayedAcknowledgements(byDefault isDelayed: Bool) {
         let path = "network.delayedAcknowledgements"
-        guard provenance.contains(where: { $0.path == path && $0.source == Provenance.unstated }) else { return }
+        guard provenance.contains(where: { $0.path == path && $0.source == Provenance.defaultSource }) else { return }
         network.delayedAcknowledgements = isDelayed
-        restate(path, "\(isDelayed)", Provenance.unstated)
+        recordDefault(path, "\(isDelayed)", Provenance.defaultSource)
     }
 
     /// Takes the number of linear SYN timeouts from the kernel release, unless the file sets it.
@@ -90,10 +90,10 @@ package struct Environment: Sendable {
         let path = "network.linearSynTimeouts"
         let numbers = kernel.split(separator: ".").prefix(2).map { Int($0.prefix { $0.isASCII && $0.isNumber }) }
         guard numbers.count == 2, let major = numbers[0], let minor = numbers[1],
-            provenance.contains(where: { $0.path == path && $0.source == Provenance.unstated })
+            provenance.contains(where: { $0.path == path && $0.source == Provenance.defaultSource })
         else { return }
         network.linearSynTimeouts = (major, minor) < (6, 5) ? 0 : 4
-        restate(path, "\(network.linearSynTimeouts)", "Linux \(kernel) of the nodes")
+        recordDefault(path, "\(network.linearSynTimeouts)", "Linux \(kernel) of the nodes")
     }
 
     /// Transient delays of a healthy server, and their frequency per 30-day month. Only long-term analyses use these; a

@@ -18,7 +18,7 @@ package struct FaultDomain: Sendable, Hashable {
     /// The kind of domain: the last part of the label.
     package var kind: String { key.split(separator: "/").last.map(String.init) ?? key }
 
-    package var spoken: String { "\(kind) \(name)" }
+    package var displayName: String { "\(kind) \(name)" }
 }
 
 extension FaultDomain {

@@ -30,7 +30,7 @@ package struct Limit: Sendable, Equatable {
 }
 
 /// Something that a run did or did not do: `outage.anySlot > 10s`, `not recovered`.
-package struct ReplicationEvent: Sendable, Equatable, CustomStringConvertible {
+package struct RunEvent: Sendable, Equatable, CustomStringConvertible {
     package enum Condition: Sendable, Equatable {
         /// Whether a yes/no quantity is true, or false.
         case holds(Bool)
@@ -64,7 +64,7 @@ package struct ReplicationEvent: Sendable, Equatable, CustomStringConvertible {
 /// A number computed from many runs.
 package enum Statistic: Sendable, Equatable, CustomStringConvertible {
     /// The fraction of runs in which the event occurs.
-    case probability(ReplicationEvent)
+    case probability(RunEvent)
     case mean(Quantity)
     /// With the probability in 0 ... 1.
     case quantile(Quantity, Double)

@@ -17,7 +17,7 @@ extension KubernetesDeployment {
     }
 
     /// Ties the volumes of some pods to their current nodes, in the same way as the other pods' volumes.
-    package mutating func tieVolumes(of pods: Range<Int>, to places: [String?]) {
+    package mutating func pinVolumes(of pods: Range<Int>, to places: [String?]) {
         guard let tied = objects.persistentVolumes.first(where: { $0.claim != nil && $0.nodeAffinity != nil }),
             let terms = tied.nodeAffinity
         else { return }

@@ -3,7 +3,7 @@ package import Kubernetes
 /// The manifests' objects that matter to a run, and the choices made among them.
 package struct KubernetesDeployment: Sendable {
     package var version: KubernetesVersion { didSet { placementCache = PlacementCache() } }
-    package var rhythm: KubeletRhythm
+    package var rhythm: KubeletTiming
     package var objects: ClusterObjects { didSet { placementCache = PlacementCache() } }
     /// The pods that run Redis: server p runs in pod p. Other sets may have the same name as one of the roster's.
     package private(set) var roster: PodRoster { didSet { placementCache = PlacementCache() } }
@@ -43,7 +43,7 @@ package struct KubernetesDeployment: Sendable {
         dataOnNFS: Bool, nfsServerNode: String? = nil, placement: [String?]? = nil
     ) {
         self.version = version
-        rhythm = KubeletRhythm(version)
+        rhythm = KubeletTiming(version)
         self.objects = objects
         self.roster = roster
         self.containers = containers

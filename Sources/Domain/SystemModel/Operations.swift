@@ -60,7 +60,7 @@ extension SystemModel {
         guard case .kubernetes(let kubernetes) = deployment else { return .inPlace }
         if let stated = environment.operations.upgradeStrategy { return stated }
         let workers = kubernetes.objects.nodes.filter { !$0.isControlPlane }
-        let isCloud = !workers.isEmpty && workers.allSatisfy(\.isOfCloud)
+        let isCloud = !workers.isEmpty && workers.allSatisfy(\.isCloudInstance)
         return isCloud && !kubernetes.keepsFilesOnWorkers ? .surge : .inPlace
     }
 

@@ -6,19 +6,21 @@ extension SystemModel {
     /// another's role gets that number, but keeps its name, its ordinal and its files.
     package func placed(_ situation: Situation) -> SystemModel {
         var model = self
-        var left = (0..<shape.nodes).filter { !situation.cast(in: shape).contains($0) }[...]
-        let order = situation.cast(in: shape).enumerated().map { $0.element ?? left.popFirst() ?? $0.offset }
+        var left = (0..<shape.nodes).filter { !situation.serversByPosition(in: shape).contains($0) }[...]
+        let order = situation.serversByPosition(in: shape).enumerated().map {
+            $0.element ?? left.popFirst() ?? $0.offset
+        }
         func ordered<Value>(_ values: [Value]) -> [Value] {
             order.allSatisfy(values.indices.contains) ? order.map { values[$0] } : values
         }
         // A replica that is never promoted, or a failed server, has no worker in a situation but stays where it is.
-        let staying = Set(hinderedReplicas.keys).union(servers.down)
+        let staying = Set(impairedReplicas.keys).union(servers.down)
         let machines = ordered(
             situation.machines.enumerated().map { staying.contains($0.offset) ? machine(of: $0.offset) : $0.element })
         model.servers = servers.reordered(order)
-        model.standing.nodeIDs = standing.nodeIDs.map(ordered)
-        model.standing.addresses = standing.addresses.map(ordered)
-        model.standing.endpoints = standing.endpoints.map(ordered)
+        model.initialState.nodeIDs = initialState.nodeIDs.map(ordered)
+        model.initialState.addresses = initialState.addresses.map(ordered)
+        model.initialState.endpoints = initialState.endpoints.map(ordered)
         switch deployment {
         case .processes(var processes):
             processes.placement = machines.map { name in name.flatMap { processes.hosts.firstIndex(of: $0) } ?? 0 }
@@ -41,7 +43,7 @@ extension SystemModel {
     }
 
     /// A copy with other PDBs; the pods stay where they are.
-    package func budgeted(_ budgets: [PodDisruptionBudget]) -> SystemModel {
+    package func withPDBs(_ budgets: [PodDisruptionBudget]) -> SystemModel {
         guard case .kubernetes(var kubernetes) = deployment else { return self }
         var model = self
         kubernetes.objects.podDisruptionBudgets = budgets
@@ -52,18 +54,18 @@ extension SystemModel {
 
 extension Situation {
     /// Maps each position in a cluster of that shape to a server, so that the shards match the situation's.
-    package func cast(in shape: ClusterShape) -> [Int?] {
-        var cast = [Int?](repeating: nil, count: shape.nodes)
+    package func serversByPosition(in shape: ClusterShape) -> [Int?] {
+        var serversByPosition = [Int?](repeating: nil, count: shape.nodes)
         for (index, shard) in shards.enumerated() where index < shape.masters {
-            for (place, server) in zip([index] + shape.replicas(of: index), shard) { cast[place] = server }
+            for (place, server) in zip([index] + shape.replicas(of: index), shard) { serversByPosition[place] = server }
         }
-        return cast
+        return serversByPosition
     }
 }
 
 extension KubernetesDeployment {
     /// Whether a PDB covers any of the cluster's pods.
-    package var isBudgeted: Bool {
+    package var hasPDB: Bool {
         objects.podDisruptionBudgets.contains { roster.expected(under: $0, version: version) > 0 }
     }
 }

@@ -44,10 +44,11 @@ package struct Rearrangement: Sendable, Equatable {
     }
 
     /// "a-3 follow a-0, and a-4 follow a-1".
-    package func spoken(_ name: (Int) -> String) -> String {
-        let told = moves.prefix(6).map { "\(name($0.replica)) follow \(name($0.master))" }
-        let rest = moves.count > told.count ? ["\(moves.count - told.count) others follow another master"] : []
-        let parts = told + rest
+    package func displayName(_ name: (Int) -> String) -> String {
+        let listedMoves = moves.prefix(6).map { "\(name($0.replica)) follow \(name($0.master))" }
+        let rest =
+            moves.count > listedMoves.count ? ["\(moves.count - listedMoves.count) others follow another master"] : []
+        let parts = listedMoves + rest
         return parts.count < 2
             ? parts.joined() : parts.dropLast().joined(separator: ", ") + " and " + parts[parts.count - 1]
     }
@@ -85,7 +86,7 @@ package struct Promotions: Sendable, Equatable {
     ) {
         func fatal(_ situation: Situation) -> Set<String> {
             Set(machines.filter { !situation.losing(machine: $0).recovers })
-                .union(domains.filter { !situation.losing($0).recovers }.map(\.spoken))
+                .union(domains.filter { !situation.losing($0).recovers }.map(\.displayName))
         }
         var choices = 1
         for shard in situation.shards where choices <= limit { choices *= shard.count }

@@ -13,7 +13,7 @@ package struct Scenario: Sendable {
     /// The expectations that the file sets for a forecast of this scenario.
     package var expectations: [ForecastExpectation] = []
     /// Observations of a matching real incident, if the file has any.
-    package var observed: ObservedCase?
+    package var observed: IncidentObservation?
 
     package init(
         name: String, question: String, parameters: [(name: String, value: String)], timeline: [Step], horizon: Int64
@@ -39,7 +39,7 @@ package struct Scenario: Sendable {
 extension SystemModel {
     /// The default horizon, ns. Kubernetes needs minutes; the protocol needs up to two node timeouts to mark a master
     /// as FAIL, and four for each election that is lost or repeated.
-    package var usualHorizon: Int64 {
+    package var standardHorizon: Int64 {
         let isKubernetes = if case .kubernetes = deployment { true } else { false }
         return max(isKubernetes ? 600_000_000_000 : 60_000_000_000, 12 * longestNodeTimeout * 1_000_000)
     }

@@ -1,5 +1,5 @@
 /// How a resharding takes slots from several masters (clusterManagerComputeReshardTable of redis-cli 7.0).
-package enum SlotShares {
+package enum ReshardTable {
     /// In proportion to each master's slot count, largest first, with the first share rounded up: redis-cli may move
     /// slightly fewer slots than requested.
     ///

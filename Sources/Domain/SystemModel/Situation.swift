@@ -36,13 +36,13 @@ package struct Situation: Sendable, Equatable {
 
     /// Replicas that are never promoted don't count as copies: they are treated as unplaced. Masters without slots have
     /// no vote and nothing to lose; the CLUSTER NODES reader puts them last.
-    package func counting(_ model: SystemModel) -> Situation { counting(model.standing, model.hinderedReplicas) }
+    package func counting(_ model: SystemModel) -> Situation { counting(model.initialState, model.impairedReplicas) }
 
-    func counting(_ standing: StandingCluster, _ hindered: [Int: Hindrance]) -> Situation {
-        let owning = (standing.slots?.lastIndex { $0 != nil } ?? shards.count - 1) + 1
-        guard !hindered.isEmpty || owning < shards.count else { return self }
+    func counting(_ initialState: InitialClusterState, _ impaired: [Int: ReplicaProblem]) -> Situation {
+        let owning = (initialState.slots?.lastIndex { $0 != nil } ?? shards.count - 1) + 1
+        guard !impaired.isEmpty || owning < shards.count else { return self }
         return Situation(
-            machines: machines.enumerated().map { hindered[$0.offset] != nil ? nil : $0.element },
+            machines: machines.enumerated().map { impaired[$0.offset] != nil ? nil : $0.element },
             shards: Array(shards.prefix(owning)))
     }
 
@@ -56,7 +56,7 @@ package struct Situation: Sendable, Equatable {
         for shard in shards where down.contains(shard[0]) {
             let candidates = shard.dropFirst().filter { machines[$0] != nil }
             guard !candidates.isEmpty else { continue }
-            let tried = candidates.prefix(max(1, Self.mostWays / ways.count))
+            let tried = candidates.prefix(max(1, Self.maxCombinations / ways.count))
             ways = ways.flatMap { way in tried.map(way.promoting) }
         }
         return ways
@@ -64,7 +64,7 @@ package struct Situation: Sendable, Equatable {
 
     /// Each master that is down multiplies the possibilities by its replica count. Beyond this limit, only its first
     /// replicas are used.
-    private static let mostWays = 64
+    private static let maxCombinations = 64
 
     /// The cluster that remains after these servers are lost permanently.
     package func losing(_ lost: (Int) -> Bool) -> Loss {
@@ -140,10 +140,10 @@ package struct Situations: Sendable {
 
     private init(_ model: SystemModel, scheduling deployment: KubernetesDeployment) {
         let distribution = deployment.likelyPlacements
-        let (hindered, down) = (model.hinderedReplicas, model.servers.down)
+        let (impaired, down) = (model.impairedReplicas, model.servers.down)
         all = distribution.outcomes.flatMap { outcome in
             let ways = Situation(machines: outcome.assignment.map(\.node), shape: model.shape)
-                .counting(model.standing, hindered).afterFailovers(down: down)
+                .counting(model.initialState, impaired).afterFailovers(down: down)
             return ways.map { WeightedSituation(situation: $0, probability: outcome.probability / Double(ways.count)) }
         }
         isKnown = false

@@ -10,7 +10,7 @@ package struct SystemModel: Sendable {
     package var shape: ClusterShape
     package var deployment: Deployment
     package var environment: Environment
-    package var standing: StandingCluster
+    package var initialState: InitialClusterState
     /// Nil if nothing prevents the servers from forming a cluster.
     package var defect: Defect?
     /// The health and own configuration of each server.
@@ -19,7 +19,7 @@ package struct SystemModel: Sendable {
 
     package init(
         name: String, engine: Engine, conf: RedisConf, shape: ClusterShape, deployment: Deployment,
-        environment: Environment, standing: StandingCluster = StandingCluster(), defect: Defect? = nil
+        environment: Environment, initialState: InitialClusterState = InitialClusterState(), defect: Defect? = nil
     ) {
         self.name = name
         self.engine = engine
@@ -27,7 +27,7 @@ package struct SystemModel: Sendable {
         self.shape = shape
         self.deployment = deployment
         self.environment = environment
-        self.standing = standing
+        self.initialState = initialState
         self.defect = defect
     }
 }

@@ -9,7 +9,7 @@ public struct Alarms: ~Copyable {
     /// By owner, ns; `.max` means unset.
     @usableFromInline let times: UnsafeMutablePointer<Int64>
     /// The owner of the earliest alarm in each group of 2^groupBits consecutive owners.
-    @usableFromInline let firsts: UnsafeMutablePointer<Int>
+    @usableFromInline let earliestInGroup: UnsafeMutablePointer<Int>
     @usableFromInline let count: Int
     @usableFromInline let groups: Int
     @usableFromInline let groupBits: Int
@@ -26,13 +26,13 @@ public struct Alarms: ~Copyable {
         groups = (count + (1 << bits) - 1) >> bits
         self.count = count
         times = .allocate(capacity: count)
-        firsts = .allocate(capacity: groups)
-        silenceAll()
+        earliestInGroup = .allocate(capacity: groups)
+        unsetAll()
     }
 
     deinit {
         times.deallocate()
-        firsts.deallocate()
+        earliestInGroup.deallocate()
     }
 
     /// When an owner's alarm fires; `.max` if it is unset.
@@ -46,7 +46,7 @@ public struct Alarms: ~Copyable {
         var index = group &<< groupBits
         let end = min(index &+ 1 &<< groupBits, count)
         // Another alarm of the group was earliest and still is: nothing else changes.
-        if firsts[group] != owner, times[firsts[group]] < time { return }
+        if earliestInGroup[group] != owner, times[earliestInGroup[group]] < time { return }
         var (first, earliest) = (index, times[index])
         index &+= 1
         while index < end {
@@ -55,7 +55,7 @@ public struct Alarms: ~Copyable {
             earliest = min(earliest, candidate)
             index &+= 1
         }
-        firsts[group] = first
+        earliestInGroup[group] = first
         if groups > 1 {
             compareGroups()
         } else {
@@ -64,10 +64,10 @@ public struct Alarms: ~Copyable {
     }
 
     private mutating func compareGroups() {
-        var (first, earliest) = (firsts[0], times[firsts[0]])
+        var (first, earliest) = (earliestInGroup[0], times[earliestInGroup[0]])
         var group = 1
         while group < groups {
-            let candidate = firsts[group]
+            let candidate = earliestInGroup[group]
             first = times[candidate] < earliest ? candidate : first
             earliest = min(earliest, times[candidate])
             group &+= 1
@@ -75,9 +75,9 @@ public struct Alarms: ~Copyable {
         (self.owner, self.earliest) = (first, earliest)
     }
 
-    public mutating func silenceAll() {
+    public mutating func unsetAll() {
         times.initialize(repeating: .max, count: count)
-        for group in 0..<groups { (firsts + group).initialize(to: group << groupBits) }
+        for group in 0..<groups { (earliestInGroup + group).initialize(to: group << groupBits) }
         owner = 0
         earliest = .max
     }

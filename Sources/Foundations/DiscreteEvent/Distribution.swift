@@ -46,12 +46,12 @@ public struct Distribution: @unchecked Sendable, Equatable, CustomStringConverti
         if chord < 0x1p51 {
             return Int64(bitPattern: (chord + 0x1.8p52).bitPattern) &- Int64(bitPattern: (0x1.8p52).bitPattern)
         }
-        return unusualSample(bits)
+        return slowPathSample(bits)
     }
 
     /// A sample of more than 2^51 ns (26 days), or one whose chord is NaN.
     @usableFromInline @inline(never)
-    func unusualSample(_ bits: UInt64) -> Int64 {
+    func slowPathSample(_ bits: UInt64) -> Int64 {
         let uniform = (Double(Int64(bits >> 12)) + 0.5) * 0x1p-52
         // The caller keeps the table alive, so it need not be retained here.
         return table._withUnsafeGuaranteedRef { Int64(($0.tilt?.quantile(uniform) ?? $0.interpolated(uniform)) + 0.5) }

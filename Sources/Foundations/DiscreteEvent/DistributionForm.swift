@@ -69,7 +69,7 @@ extension Distribution.Form {
     }
 
     /// True if the quantile function is one straight line.
-    var isStraight: Bool {
+    var isLinear: Bool {
         switch self {
         case .constant, .uniform: true
         default: false

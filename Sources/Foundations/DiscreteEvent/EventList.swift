@@ -22,10 +22,10 @@ public struct EventList<Payload: BitwiseCopyable>: ~Copyable {
     /// By place.
     @usableFromInline var payloads: UnsafeMutablePointer<Payload>
     /// A stack of free places.
-    @usableFromInline var freePlaces: UnsafeMutablePointer<UInt32>
+    @usableFromInline var freeSlots: UnsafeMutablePointer<UInt32>
     @usableFromInline var freeCount = 0
     /// Places from here on were never used.
-    @usableFromInline var usedPlaces = 0
+    @usableFromInline var usedSlots = 0
     /// The next sequence number, shifted above the place bits; 0 is never used.
     @usableFromInline var sequence = Self.firstSequence
     /// True while the first event is taken and its place is not reused yet.
@@ -33,7 +33,7 @@ public struct EventList<Payload: BitwiseCopyable>: ~Copyable {
     @usableFromInline var clock: Int64 = 0
 
     @inlinable @inline(__always) static var firstSequence: UInt64 { 1 << 24 }
-    @inlinable @inline(__always) static var placeMask: UInt64 { firstSequence - 1 }
+    @inlinable @inline(__always) static var slotMask: UInt64 { firstSequence - 1 }
 
     /// An empty list at time 0 with room for `minimumCapacity` pending events before it first grows.
     @inlinable
@@ -42,14 +42,14 @@ public struct EventList<Payload: BitwiseCopyable>: ~Copyable {
         while width < minimumCapacity && width < Int(Self.firstSequence) { width *= 2 }
         tournament = EventTournament(width: width)
         payloads = .allocate(capacity: width)
-        freePlaces = .allocate(capacity: width)
+        freeSlots = .allocate(capacity: width)
     }
 
     @inlinable
     deinit {
         tournament.deallocate()
         payloads.deallocate()
-        freePlaces.deallocate()
+        freeSlots.deallocate()
     }
 
     /// The time of the last event taken, or the last horizon reached, in ns.
@@ -58,7 +58,7 @@ public struct EventList<Payload: BitwiseCopyable>: ~Copyable {
 
     /// Events pending: scheduled, neither taken nor cancelled.
     @inlinable @inline(__always)
-    public var count: Int { usedPlaces &- freeCount &- (isFirstTaken ? 1 : 0) }
+    public var count: Int { usedSlots &- freeCount &- (isFirstTaken ? 1 : 0) }
 
     /// The number of events that the allocated memory can hold.
     @inlinable
@@ -69,7 +69,7 @@ public struct EventList<Payload: BitwiseCopyable>: ~Copyable {
     public mutating func schedule(_ payload: Payload, at time: Int64) -> EventToken {
         precondition(time >= clock, "an event cannot be scheduled in the past")
         precondition(time < 1 << 62, "event times end at 2^62 ns")
-        let place = isFirstTaken ? placeOfFirst : takePlace()
+        let place = isFirstTaken ? slotOfFirst : allocateSlot()
         isFirstTaken = false
         let stamp = sequence | UInt64(truncatingIfNeeded: place)
         sequence += Self.firstSequence
@@ -81,7 +81,7 @@ public struct EventList<Payload: BitwiseCopyable>: ~Copyable {
     /// Takes the next event and advances `now` to its time; nil when nothing is pending.
     @inlinable @inline(__always)
     public mutating func next() -> Payload? {
-        if isFirstTaken { leaveFirst() }
+        if isFirstTaken { releaseFirst() }
         let time = timeOfFirst
         return time < 0 ? nil : takeFirst(time)
     }
@@ -89,7 +89,7 @@ public struct EventList<Payload: BitwiseCopyable>: ~Copyable {
     /// Takes the next event if its time is at most `horizon`; otherwise returns nil, and `now` is the horizon.
     @inlinable @inline(__always)
     public mutating func next(notAfter horizon: Int64) -> Payload? {
-        if isFirstTaken { leaveFirst() }
+        if isFirstTaken { releaseFirst() }
         let time = timeOfFirst
         if time >= 0 && time <= horizon { return takeFirst(time) }
         clock = Swift.max(clock, horizon)
@@ -99,15 +99,15 @@ public struct EventList<Payload: BitwiseCopyable>: ~Copyable {
     /// After an event was taken: a likely next event, for prefetching.
     @inlinable @inline(__always)
     public var upcoming: Payload? {
-        let key = isFirstTaken ? tournament.likelyFirst(without: placeOfFirst) : tournament.first
+        let key = isFirstTaken ? tournament.likelyFirst(without: slotOfFirst) : tournament.first
         return key == EventTournament.nobody ? nil : payloads[Self.place(key)]
     }
 
     /// Cancels a pending event; false if it was taken or cancelled before.
     @inlinable
     public mutating func cancel(_ token: EventToken) -> Bool {
-        let place = Int(truncatingIfNeeded: token.stamp & Self.placeMask)
-        guard token.stamp != 0, place < usedPlaces, !isFirstTaken || place != placeOfFirst,
+        let place = Int(truncatingIfNeeded: token.stamp & Self.slotMask)
+        guard token.stamp != 0, place < usedSlots, !isFirstTaken || place != slotOfFirst,
             UInt64(truncatingIfNeeded: tournament[place]) == token.stamp
         else { return false }
         leave(place)
@@ -119,7 +119,7 @@ public struct EventList<Payload: BitwiseCopyable>: ~Copyable {
     public mutating func removeAll() {
         tournament.removeAll()
         freeCount = 0
-        usedPlaces = 0
+        usedSlots = 0
         sequence = Self.firstSequence
         isFirstTaken = false
         clock = 0
@@ -131,11 +131,11 @@ public struct EventList<Payload: BitwiseCopyable>: ~Copyable {
 extension EventList {
     @inlinable @inline(__always)
     static func place(_ key: UInt128) -> Int {
-        Int(truncatingIfNeeded: UInt64(truncatingIfNeeded: key) & placeMask)
+        Int(truncatingIfNeeded: UInt64(truncatingIfNeeded: key) & slotMask)
     }
 
     @inlinable @inline(__always)
-    var placeOfFirst: Int { Self.place(tournament.first) }
+    var slotOfFirst: Int { Self.place(tournament.first) }
 
     /// Negative if nothing is pending.
     @inlinable @inline(__always)
@@ -146,7 +146,7 @@ extension EventList {
         isFirstTaken = true
         clock = time
         if _slowPath(tournament.width > Self.cachedWidth) { Self.prefetchUpcoming(tournament, payloads) }
-        return payloads[placeOfFirst]
+        return payloads[slotOfFirst]
     }
 
     /// Up to this many places the list stays in the processor's nearer caches.
@@ -162,41 +162,41 @@ extension EventList {
 
     /// Gives up the place of the event taken last, if no schedule reused it.
     @inlinable
-    mutating func leaveFirst() {
+    mutating func releaseFirst() {
         isFirstTaken = false
-        leave(placeOfFirst)
+        leave(slotOfFirst)
     }
 
     @inlinable @inline(__always)
     mutating func leave(_ place: Int) {
         tournament.put(EventTournament.nobody, at: place)
-        freePlaces[freeCount] = UInt32(truncatingIfNeeded: place)
+        freeSlots[freeCount] = UInt32(truncatingIfNeeded: place)
         freeCount &+= 1
     }
 
     @inlinable @inline(__always)
-    mutating func takePlace() -> Int {
+    mutating func allocateSlot() -> Int {
         if freeCount > 0 {
             freeCount &-= 1
-            return Int(freePlaces[freeCount])
+            return Int(freeSlots[freeCount])
         }
-        if usedPlaces == tournament.width { grow() }
-        usedPlaces &+= 1
-        return usedPlaces &- 1
+        if usedSlots == tournament.width { grow() }
+        usedSlots &+= 1
+        return usedSlots &- 1
     }
 
     @inlinable @inline(never)
     mutating func grow() {
-        precondition(usedPlaces <= Int(Self.placeMask), "more than 2^24 events pending")
+        precondition(usedSlots <= Int(Self.slotMask), "more than 2^24 events pending")
         let wider = EventTournament(widening: tournament)
         tournament.deallocate()
         tournament = wider
         let more = UnsafeMutablePointer<Payload>.allocate(capacity: wider.width)
-        more.update(from: payloads, count: usedPlaces)
+        more.update(from: payloads, count: usedSlots)
         payloads.deallocate()
         payloads = more
         // The free list is empty, or the list would not have to grow.
-        freePlaces.deallocate()
-        freePlaces = .allocate(capacity: wider.width)
+        freeSlots.deallocate()
+        freeSlots = .allocate(capacity: wider.width)
     }
 }

@@ -9,15 +9,15 @@ import Synchronization
 final class QuantileTable: @unchecked Sendable {
     let form: Distribution.Form
     let offset: Double
-    let body: Ladder
+    let body: TailGrid
     /// Ladders of the lower and of the upper tail, each 2^-5 of the one before; empty for straight lines.
-    let lowerTails: UnsafeBufferPointer<Ladder>
-    let upperTails: UnsafeBufferPointer<Ladder>
+    let lowerTails: UnsafeBufferPointer<TailGrid>
+    let upperTails: UnsafeBufferPointer<TailGrid>
     /// The tilt for importance sampling; nil if draws are uniform over the quantiles.
     let tilt: TailTilt?
 
     /// Quantiles at `cells` equal steps of probability from the near end of a tail, in immortal storage.
-    struct Ladder: @unchecked Sendable {
+    struct TailGrid: @unchecked Sendable {
         let values: UnsafeMutablePointer<Double>
         let cells: Int
 
@@ -67,28 +67,28 @@ final class QuantileTable: @unchecked Sendable {
         self.form = form
         self.offset = offset
         tilt = nil
-        let straight = form.isStraight
-        body = Ladder(cells: straight ? 2 : Self.cells) { Self.quantile(form, offset, p: $0, q: 1 - $0) }
+        let straight = form.isLinear
+        body = TailGrid(cells: straight ? 2 : Self.cells) { Self.quantile(form, offset, p: $0, q: 1 - $0) }
         let widths = straight ? [] : (1...Self.tails).map { pow(Self.outer, Double($0)) }
         lowerTails = Self.immortal(
             widths.map { width in
-                Ladder(cells: Self.cells) { Self.quantile(form, offset, p: $0 * width, q: 1 - $0 * width) }
+                TailGrid(cells: Self.cells) { Self.quantile(form, offset, p: $0 * width, q: 1 - $0 * width) }
             })
         upperTails = Self.immortal(
             widths.map { width in
-                Ladder(cells: Self.cells) { Self.quantile(form, offset, p: 1 - $0 * width, q: $0 * width) }
+                TailGrid(cells: Self.cells) { Self.quantile(form, offset, p: 1 - $0 * width, q: $0 * width) }
             })
-        for ladder in [body] + Array(lowerTails) + Array(upperTails) {
-            for index in 0...ladder.cells where ladder.values[index].isNaN { return nil }
+        for grid in [body] + Array(lowerTails) + Array(upperTails) {
+            for index in 0...grid.cells where grid.values[index].isNaN { return nil }
         }
-        if !straight { blankWhereChordsFail() }
+        if !straight { markSlowPathCells() }
     }
 
     /// Stores ladders in memory that is never freed, like their values, so that reading them needs no reference
     /// counting.
-    private static func immortal(_ ladders: [Ladder]) -> UnsafeBufferPointer<Ladder> {
-        let storage = UnsafeMutableBufferPointer<Ladder>.allocate(capacity: ladders.count)
-        _ = storage.initialize(from: ladders)
+    private static func immortal(_ grids: [TailGrid]) -> UnsafeBufferPointer<TailGrid> {
+        let storage = UnsafeMutableBufferPointer<TailGrid>.allocate(capacity: grids.count)
+        _ = storage.initialize(from: grids)
         return UnsafeBufferPointer(storage)
     }
 
@@ -97,7 +97,7 @@ final class QuantileTable: @unchecked Sendable {
         form = base.form
         offset = base.offset
         self.tilt = tilt
-        body = Ladder(cells: 2) { _ in .nan }
+        body = TailGrid(cells: 2) { _ in .nan }
         lowerTails = base.lowerTails
         upperTails = base.upperTails
     }
@@ -114,12 +114,12 @@ final class QuantileTable: @unchecked Sendable {
     /// enough.
     func interpolated(_ p: Double) -> Double {
         let fromBelow = p < 0.5
-        let ladders = fromBelow ? lowerTails : upperTails
+        let grids = fromBelow ? lowerTails : upperTails
         // The relative position in the ladder; exact, since a ladder's width is a power of two.
         var position = (fromBelow ? p : 1 - p) * (1 / Self.outer)
         var index = 0
-        while index < ladders.count, position < 1 {
-            let value = ladders[index].interpolated(position)
+        while index < grids.count, position < 1 {
+            let value = grids[index].interpolated(position)
             if !value.isNaN { return value }
             position *= 1 / Self.outer
             index += 1
@@ -128,14 +128,14 @@ final class QuantileTable: @unchecked Sendable {
     }
 
     /// Marks the outer cells of each ladder, and those with a corner, so that a sample there takes the slow path.
-    private func blankWhereChordsFail() {
+    private func markSlowPathCells() {
         // For a piecewise linear distribution, interpolation fails only at the corners.
         let outerCells = form.corners.isEmpty ? Int(Double(Self.cells) * Self.outer) : 0
         for index in 0..<outerCells {
             body.values[index] = .nan
             body.values[Self.cells - index] = .nan
-            for ladder in lowerTails { ladder.values[index] = .nan }
-            for ladder in upperTails { ladder.values[index] = .nan }
+            for grid in lowerTails { grid.values[index] = .nan }
+            for grid in upperTails { grid.values[index] = .nan }
         }
         for corner in form.corners {
             Self.blank(body, corner)
@@ -148,9 +148,9 @@ final class QuantileTable: @unchecked Sendable {
         }
     }
 
-    private static func blank(_ ladder: Ladder, _ position: Double) {
-        let scaled = position * Double(ladder.cells)
-        if scaled < Double(ladder.cells) && scaled != scaled.rounded() { ladder.values[Int(scaled)] = .nan }
+    private static func blank(_ grid: TailGrid, _ position: Double) {
+        let scaled = position * Double(grid.cells)
+        if scaled < Double(grid.cells) && scaled != scaled.rounded() { grid.values[Int(scaled)] = .nan }
     }
 
     private static func quantile(_ form: Distribution.Form, _ offset: Double, p: Double, q: Double) -> Double {

@@ -9,16 +9,16 @@ package enum JSONValue: Sendable {
 }
 
 /// A syntax error in JSON, with its byte position from 1.
-package struct JSONFault: Error, Equatable {
+package struct JSONSyntaxError: Error, Equatable {
     package var what: String
     package var column: Int
 }
 
 extension JSONValue {
     /// The maximum nesting: deeper than any recording or result, and shallow enough for any stack.
-    static let deepest = 32
+    static let maxDepth = 32
 
-    package init(parsing bytes: ArraySlice<UInt8>) throws(JSONFault) {
+    package init(parsing bytes: ArraySlice<UInt8>) throws(JSONSyntaxError) {
         var parser = JSONParser(bytes)
         self = try parser.document()
     }
@@ -35,8 +35,8 @@ private struct JSONParser {
 
     private var next: UInt8? { position < bytes.endIndex ? bytes[position] : nil }
 
-    private func fault(_ what: String) -> JSONFault {
-        JSONFault(what: what, column: position - bytes.startIndex + 1)
+    private func fault(_ what: String) -> JSONSyntaxError {
+        JSONSyntaxError(what: what, column: position - bytes.startIndex + 1)
     }
 
     private mutating func skipBlanks() {
@@ -50,15 +50,15 @@ private struct JSONParser {
         return true
     }
 
-    mutating func document() throws(JSONFault) -> JSONValue {
+    mutating func document() throws(JSONSyntaxError) -> JSONValue {
         let value = try value(depth: 0)
         skipBlanks()
         guard next == nil else { throw fault("unexpected text after the JSON value") }
         return value
     }
 
-    private mutating func value(depth: Int) throws(JSONFault) -> JSONValue {
-        guard depth < JSONValue.deepest else { throw fault("JSON nested deeper than \(JSONValue.deepest) levels") }
+    private mutating func value(depth: Int) throws(JSONSyntaxError) -> JSONValue {
+        guard depth < JSONValue.maxDepth else { throw fault("JSON nested deeper than \(JSONValue.maxDepth) levels") }
         skipBlanks()
         switch next {
         case nil: throw fault("the JSON ends too early")
@@ -72,13 +72,13 @@ private struct JSONParser {
         }
     }
 
-    private mutating func word(_ text: String, _ value: JSONValue) throws(JSONFault) -> JSONValue {
+    private mutating func word(_ text: String, _ value: JSONValue) throws(JSONSyntaxError) -> JSONValue {
         guard bytes[position...].starts(with: text.utf8) else { throw fault("no JSON value starts here") }
         position += text.utf8.count
         return value
     }
 
-    private mutating func number() throws(JSONFault) -> JSONValue {
+    private mutating func number() throws(JSONSyntaxError) -> JSONValue {
         let start = position
         while let byte = next, (0x30...0x39).contains(byte) || "+-.eE".utf8.contains(byte) { position += 1 }
         let text = String(decoding: bytes[start..<position], as: UTF8.self)
@@ -89,7 +89,7 @@ private struct JSONParser {
         return .number(text)
     }
 
-    private mutating func list(_ depth: Int) throws(JSONFault) -> JSONValue {
+    private mutating func list(_ depth: Int) throws(JSONSyntaxError) -> JSONValue {
         position += 1
         var values: [JSONValue] = []
         if take("]") { return .list(values) }
@@ -98,7 +98,7 @@ private struct JSONParser {
         return .list(values)
     }
 
-    private mutating func object(_ depth: Int) throws(JSONFault) -> JSONValue {
+    private mutating func object(_ depth: Int) throws(JSONSyntaxError) -> JSONValue {
         position += 1
         var members: [(name: String, value: JSONValue)] = []
         if take("}") { return .object(members) }
@@ -113,7 +113,7 @@ private struct JSONParser {
         return .object(members)
     }
 
-    private mutating func string() throws(JSONFault) -> String {
+    private mutating func string() throws(JSONSyntaxError) -> String {
         position += 1
         var text: [UInt8] = []
         while let byte = next {
@@ -128,7 +128,7 @@ private struct JSONParser {
         throw fault("the JSON ends within a string")
     }
 
-    private mutating func escape() throws(JSONFault) -> Unicode.Scalar {
+    private mutating func escape() throws(JSONSyntaxError) -> Unicode.Scalar {
         guard let byte = next else { throw fault("the JSON ends within a string") }
         position += 1
         switch byte {
@@ -144,7 +144,7 @@ private struct JSONParser {
     }
 
     /// `\uXXXX`, or a pair of them for a character beyond the first plane.
-    private mutating func unicode() throws(JSONFault) -> Unicode.Scalar {
+    private mutating func unicode() throws(JSONSyntaxError) -> Unicode.Scalar {
         let first = try codeUnit()
         if let scalar = Unicode.Scalar(first) { return scalar }
         guard first < 0xDC00, bytes[position...].starts(with: "\\u".utf8) else { throw fault("an unpaired surrogate") }
@@ -156,7 +156,7 @@ private struct JSONParser {
         return scalar
     }
 
-    private mutating func codeUnit() throws(JSONFault) -> UInt32 {
+    private mutating func codeUnit() throws(JSONSyntaxError) -> UInt32 {
         let digits = bytes[position...].prefix(4)
         guard digits.count == 4, digits.allSatisfy({ Character(Unicode.Scalar($0)).isHexDigit }),
             let value = UInt32(String(decoding: digits, as: UTF8.self), radix: 16)

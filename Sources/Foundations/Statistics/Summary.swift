@@ -71,7 +71,7 @@ package struct Summary: Sendable, Equatable {
 
     /// The quantile at p of durations that may be infinite. It is infinite if it reaches one, since interpolation
     /// between infinite values is undefined.
-    package func endlessQuantileEstimate(_ p: Double) -> Estimate {
+    package func unboundedQuantileEstimate(_ p: Double) -> Estimate {
         let estimate = quantileEstimate(p)
         return estimate.value.isNaN ? Estimate(value: .infinity, interval: estimate.interval) : estimate
     }

@@ -30,11 +30,11 @@ package enum MarkdownText {
     /// A fenced block that keeps its lines verbatim, including whitespace, so that they can be copied.
     package static func block(_ lines: [String]) -> [String] {
         let fence = String(repeating: "`", count: max(3, (lines.map(longestFence).max() ?? 0) + 1))
-        return [fence] + lines.map(harmless) + [fence]
+        return [fence] + lines.map(sanitized) + [fence]
     }
 
     /// The line without terminal control characters or bidirectional controls.
-    private static func harmless(_ line: String) -> String {
+    private static func sanitized(_ line: String) -> String {
         var text = ""
         for scalar in line.unicodeScalars {
             switch scalar {

@@ -5,7 +5,7 @@ package struct YAMLParser {
     private let parser: UnsafeMutablePointer<yaml_parser_t>
     private let event: UnsafeMutablePointer<yaml_event_t>
     private let limits: YAMLLimits
-    private let unread: YAMLUnread?
+    private let unread: YAMLSkippedKeys?
     private var anchors: [String: YAMLValue] = [:]
     private var count = 0
     /// Whether the parser is inside a list item of which only a few fields are needed.
@@ -26,7 +26,7 @@ package struct YAMLParser {
     ///   - isForKubectl: selects the documents in which the last value of a key wins, as it does for kubectl. In others
     ///     a repeated key is an error, and a written key wins over a merged one.
     package static func documents(
-        of text: String, _ limits: YAMLLimits, leavingOut unread: YAMLUnread? = nil,
+        of text: String, _ limits: YAMLLimits, leavingOut unread: YAMLSkippedKeys? = nil,
         isForKubectl: ((YAMLValue) -> Bool)? = nil
     ) throws(YAMLProblem) -> [YAMLValue] {
         guard let isForKubectl else { return try parse(text, limits, unread) { _ in true }.documents }
@@ -39,7 +39,7 @@ package struct YAMLParser {
     private typealias Parsed = (documents: [YAMLValue], irregular: Set<Int>)
 
     private static func parse(
-        _ text: String, _ limits: YAMLLimits, _ unread: YAMLUnread?, _ isStandard: @escaping (Int) -> Bool
+        _ text: String, _ limits: YAMLLimits, _ unread: YAMLSkippedKeys?, _ isStandard: @escaping (Int) -> Bool
     ) throws(YAMLProblem) -> Parsed {
         var text = text
         let result = text.withUTF8 { bytes -> Result<Parsed, YAMLProblem> in
@@ -76,7 +76,7 @@ package struct YAMLParser {
 
     private init(
         parser: UnsafeMutablePointer<yaml_parser_t>, event: UnsafeMutablePointer<yaml_event_t>, limits: YAMLLimits,
-        unread: YAMLUnread?, isStandard: @escaping (Int) -> Bool
+        unread: YAMLSkippedKeys?, isStandard: @escaping (Int) -> Bool
     ) {
         self.isStandard = isStandard
         (self.parser, self.event, self.limits, self.unread) = (parser, event, limits, unread)
@@ -233,8 +233,8 @@ package struct YAMLParser {
                 throw YAMLProblem(what: .duplicate(key: key), place: keyPlace)
             }
             try next()
-            if let unread, let parent, unread.leavesOut(key, in: parent, ofItem: isInItem) {
-                keys.add(YAMLValue.Entry(key: key, place: keyPlace, value: try passOver(depth: depth + 1)))
+            if let unread, let parent, unread.skips(key, in: parent, ofItem: isInItem) {
+                keys.add(YAMLValue.Entry(key: key, place: keyPlace, value: try skipValue(depth: depth + 1)))
                 continue
             }
             let value = try value(depth: depth + 1, within: key)
@@ -252,7 +252,7 @@ package struct YAMLParser {
     }
 
     /// Skips an unread value and returns an empty placeholder.
-    private mutating func passOver(depth outer: Int) throws(YAMLProblem) -> YAMLValue {
+    private mutating func skipValue(depth outer: Int) throws(YAMLProblem) -> YAMLValue {
         let place = place
         var depth = 0
         while true {

@@ -19,7 +19,7 @@ package struct ClientCall {
     package static let names = ["redis-cli", "valkey-cli", "redis-trib.rb", "redis-trib"]
 
     /// Options that take a value which does not matter here.
-    private static let valued: Set<String> = [
+    private static let optionsWithValue: Set<String> = [
         "-p", "-t", "-s", "-r", "-i", "-n", "--user", "-d", "-D", "--pattern", "--count", "--eval", "--sni",
         "--cacert", "--cacertdir", "--cert", "--key", "--tls-ciphers", "--tls-ciphersuites", "--show-pushes",
         "--cluster-from", "--cluster-to", "--cluster-slots", "--cluster-timeout", "--cluster-pipeline",
@@ -82,7 +82,7 @@ package struct ClientCall {
         case "--cluster-master-id", "--cluster-primary-id", "--master-id":
             masterID = rest.popFirst()
             addsReplica = true
-        default: if Self.valued.contains(option) { rest = rest.dropFirst() }
+        default: if Self.optionsWithValue.contains(option) { rest = rest.dropFirst() }
         }
     }
 

@@ -12,7 +12,7 @@ package struct ContainerVariables {
     package private(set) var isComplete: Bool
 
     /// The most bytes that substitution may add to a text: `a=$a$a` forty times would exhaust memory.
-    private static let longestGain = 65_536
+    private static let maxGrowthBytes = 65_536
 
     /// - Parameters:
     ///   - node: the container's manifest, which shows the source of variables whose values are unknown.
@@ -88,11 +88,11 @@ package struct ContainerVariables {
     package func isPodItself(_ text: String) -> Bool {
         guard text.hasPrefix("$") else { return false }
         let name = ShellText.name(in: text)
-        return text.hasPrefix("$(") ? name == "hostname" : isOfPod(name)
+        return text.hasPrefix("$(") ? name == "hostname" : holdsPodIdentity(name)
     }
 
     /// Whether a variable holds the pod's own name or address. Guessed from its name if the manifest doesn't say.
-    private func isOfPod(_ name: String) -> Bool {
+    private func holdsPodIdentity(_ name: String) -> Bool {
         if let field = fields[name] { return ["metadata.name", "status.podIP", "status.podIPs"].contains(field) }
         return ["HOSTNAME", "POD_IP", "POD_NAME", "PODIP", "MY_POD_IP", "MY_POD_NAME"].contains(name)
     }
@@ -114,7 +114,7 @@ package struct ContainerVariables {
             let next = after.index(after: end)
             if let known = values[String(after[after.index(after: after.startIndex)..<end])] {
                 gained += known.utf8.count
-                guard gained <= Self.longestGain else { return text }
+                guard gained <= Self.maxGrowthBytes else { return text }
                 result += known
             } else {
                 result += rest[dollar..<next]

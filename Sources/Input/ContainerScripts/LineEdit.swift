@@ -19,7 +19,7 @@ package struct LineEdit: Equatable {
     fileprivate var action: Command
 
     /// The most bytes that one command may add to a text.
-    private static let longestGain = 1 << 20
+    private static let maxGrowthBytes = 1 << 20
 
     /// Deleted lines become nil.
     func apply(to lines: inout [WrittenFile.Line?]) {
@@ -28,7 +28,7 @@ package struct LineEdit: Equatable {
         var pattern: CompiledPattern?
         if case .substitute(let text, _, _, _) = action { pattern = CompiledPattern(text) }
         for index in lines.indices {
-            guard let line = lines[index], gained <= Self.longestGain else { continue }
+            guard let line = lines[index], gained <= Self.maxGrowthBytes else { continue }
             if let address, !address.matches(line.text) { continue }
             switch action {
             case .delete: lines[index] = nil

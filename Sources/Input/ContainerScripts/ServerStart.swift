@@ -14,13 +14,13 @@ package struct ServerStart {
     /// The `REDIS_*` and `VALKEY_*` variables that scripts set for the server, in `ShellText` representation.
     package var assignedVariables: [String: String] = [:]
     /// The shell that stays the container's first process while the server runs, if one does.
-    package var keeper: String?
+    package var pid1Shell: String?
     /// The text that the start scripts write into the server's configuration file.
     package var written: WrittenFile?
     /// The directory that a script changes to before it starts the server; empty for the container's working directory.
     package var directory = ""
     /// The server runs in the background while another command keeps the container alive.
-    package var isUnwatched = false
+    package var runsInBackground = false
     /// The files that scripts delete before the server starts, in this container or in earlier ones.
     package var deleted = WrittenFiles.Deletions()
     /// A program in the start sequence that can't be run.
@@ -77,7 +77,7 @@ package struct ServerStartReader {
         guard let first = words.first else { return ServerStart(unseen: "the image's own command") }
         // The entrypoint of the official images puts redis-server before arguments that begin with a file or an option.
         if container.command.isEmpty, first.hasPrefix("-") || first.hasSuffix(".conf") {
-            return Self.server(words, keeper: nil)
+            return Self.server(words, pid1Shell: nil)
         }
         var run = ShellRun(image: image, variables: variables, hostname: hostname, script: script)
         run.run(container: words)
@@ -90,9 +90,10 @@ package struct ServerStartReader {
         }
         guard let last, let index = Self.server(in: commands[last]) else { return unseen(commands, run) }
         var start = Self.server(
-            commands[last].words[(index + 1)...].map(ShellText.plain), keeper: commands[last].keeper)
+            commands[last].words[(index + 1)...].map(ShellText.plain), pid1Shell: commands[last].pid1Shell)
         start.written = start.file.flatMap { files[$0] }
-        start.isUnwatched = commands[last].isInBackground && commands[last...].dropFirst().contains(where: Self.lasts)
+        start.runsInBackground =
+            commands[last].isInBackground && commands[last...].dropFirst().contains(where: Self.lasts)
         start.deleted = files.deletions
         start.directory = ShellText.plain(commands[last].directory)
         return start
@@ -113,9 +114,9 @@ package struct ServerStartReader {
         others.contains(command.name) ? nil : command.words.firstIndex(where: ServerStart.isServer)
     }
 
-    private static func server(_ arguments: [String], keeper: String?) -> ServerStart {
+    private static func server(_ arguments: [String], pid1Shell: String?) -> ServerStart {
         let line = ServerCommandLine(arguments)
-        return ServerStart(file: line.file, options: line.options, keeper: keeper)
+        return ServerStart(file: line.file, options: line.options, pid1Shell: pid1Shell)
     }
 
     /// The last command that may start the server: a script of the image, or else the very last.
@@ -125,15 +126,15 @@ package struct ServerStartReader {
             return ServerStart(unseen: run.denial?.program ?? "", denied: run.denial)
         }
         guard let end else {
-            let isCircle = run.circle.isFound
+            let isCycle = run.cycle.isFound
             return ServerStart(
-                unseen: isCircle ? "a cycle of scripts" : "a script without a command", keeper: run.circle.keeper)
+                unseen: isCycle ? "a cycle of scripts" : "a script without a command", pid1Shell: run.cycle.pid1Shell)
         }
         let words = end.words.map(ShellText.plain)
         let bitnamiFile = BitnamiLayout.allCases.first { words.contains($0.runScript) }?.configuration
         var start = ServerStart(
-            file: bitnamiFile ?? words.last { $0.hasSuffix(".conf") }, unseen: SpokenCommand.text(words),
-            keeper: end.keeper)
+            file: bitnamiFile ?? words.last { $0.hasSuffix(".conf") }, unseen: RedactedCommand.text(words),
+            pid1Shell: end.pid1Shell)
         start.written = start.file.flatMap { files[$0] }
         start.denied = run.denial
         (start.unseenWords, start.assignedVariables) = (words, run.assignedVariables)

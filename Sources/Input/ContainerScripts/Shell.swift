@@ -29,7 +29,7 @@ enum Shell {
 
     /// Whether the script's last command replaces the shell without `exec`: measured with bash 5.2, busybox 1.35 and
     /// Debian's dash 0.5.12.
-    func makesRoom(forLastOf script: ShellScript) -> Bool {
+    func execsLastCommand(forLastOf script: ShellScript) -> Bool {
         guard let last = script.last, last.isAlone, script.traps.isEmpty else { return false }
         switch self {
         case .bash: return !last.isNested && !last.isRedirected && script.linesAfterLast <= 1

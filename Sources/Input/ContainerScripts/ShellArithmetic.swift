@@ -124,7 +124,7 @@ struct ShellArithmetic {
 
     private mutating func name() -> String {
         let start = index
-        while index < rest.count, ShellScript.isOfName(rest[index]) { index += 1 }
+        while index < rest.count, ShellScript.isNameByte(rest[index]) { index += 1 }
         return String(decoding: rest[start..<index], as: UTF8.self)
     }
 }

@@ -8,7 +8,7 @@ struct ShellParser {
     private(set) var traps: [[String]] = []
 
     /// Limits stack use; real scripts don't nest this deep.
-    private static let deepest = 60
+    private static let maxDepth = 60
 
     var documents: [ShellScript.HereDocument] { lexer.documents }
 
@@ -103,7 +103,7 @@ struct ShellParser {
     private mutating func statement() -> ShellScript.Statement {
         depth += 1
         defer { depth -= 1 }
-        guard depth <= Self.deepest else {
+        guard depth <= Self.maxDepth else {
             advance()
             return .group([], isSubshell: false)
         }

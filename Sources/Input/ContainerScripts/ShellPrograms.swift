@@ -6,36 +6,36 @@ enum ShellPrograms {
         "mkdir", "touch", "sync", "trap", "wait", "kill", "unset",
     ]
     /// Programs that change files and print nothing.
-    private static let movers: Set<String> = ["cp", "mv", "ln", "rm"]
+    private static let fileCommands: Set<String> = ["cp", "mv", "ln", "rm"]
     /// Programs that print their arguments or their input.
-    private static let printers: Set<String> = [
+    private static let printCommands: Set<String> = [
         "echo", "printf", "cat", "tee", "sed", "date", "seq", "umask", "ulimit",
     ]
     /// Programs whose exit status is a test result, and whose output depends on the files that they read.
-    private static let seekers: Set<String> = ["grep", "egrep", "fgrep", "cmp", "diff", "awk"]
+    private static let searchCommands: Set<String> = ["grep", "egrep", "fgrep", "cmp", "diff", "awk"]
     /// Programs that read files and succeed unless the files are missing.
-    private static let readers: Set<String> = [
+    private static let readCommands: Set<String> = [
         "ls", "head", "tail", "wc", "stat", "find", "cut", "sort", "md5sum", "sha256sum",
     ]
     /// Programs whose exit status is a test result, and that read no files.
-    private static let askers: Set<String> = [
+    private static let testCommands: Set<String> = [
         "pgrep", "pidof", "which", "command", "type", "nc", "ping", "getent", "dig", "nslookup", "host", "curl", "wget",
         "kubectl", "hash", "is_boolean_yes",
     ]
 
     /// Whether the program prints nothing.
-    static func isSilent(_ name: String) -> Bool { silent.contains(name) || movers.contains(name) }
+    static func isSilent(_ name: String) -> Bool { silent.contains(name) || fileCommands.contains(name) }
 
     /// Whether the program prints something from the given files without changing them.
-    static func reads(_ name: String) -> Bool { seekers.contains(name) || readers.contains(name) }
+    static func reads(_ name: String) -> Bool { searchCommands.contains(name) || readCommands.contains(name) }
 
     /// Whether the program has side effects and seldom fails.
     static func does(_ name: String) -> Bool {
-        silent.contains(name) || movers.contains(name) || printers.contains(name)
+        silent.contains(name) || fileCommands.contains(name) || printCommands.contains(name)
     }
 
     /// Whether the program's exit status is a test result.
-    static func asks(_ name: String) -> Bool { seekers.contains(name) || askers.contains(name) }
+    static func asks(_ name: String) -> Bool { searchCommands.contains(name) || testCommands.contains(name) }
 
     /// The output of a program; nil if it is unknown. Texts are in `ShellText` representation.
     static func output(

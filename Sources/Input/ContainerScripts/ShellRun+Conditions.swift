@@ -7,11 +7,11 @@ extension ShellRun {
         _ arms: [(condition: [ShellScript.Statement], body: [ShellScript.Statement])],
         _ otherwise: [ShellScript.Statement]
     ) -> ExitStatus {
-        var ways = Ways(process)
+        var ways = BranchMerger(process)
         for arm in arms {
             asksForReplica = false
             let exitStatus = ways.areOpen ? conditionally { $0.run(arm.condition) } : inside { $0.run(arm.condition) }
-            guard goesOn() else { return exitStatus }
+            guard canContinue() else { return exitStatus }
             switch exitStatus {
             case .failure: continue
             case .success:
@@ -21,9 +21,9 @@ extension ShellRun {
                 return .question
             case .done, .other, .question:
                 ways.begin(process)
-                let isOfReplica = asksForReplica || context.isOfReplica
+                let isReplicaOnly = asksForReplica || context.isReplicaOnly
                 _ = conditionally {
-                    $0.context.isOfReplica = isOfReplica
+                    $0.context.isReplicaOnly = isReplicaOnly
                     return $0.run(arm.body)
                 }
                 ways.turn(&process)
@@ -36,7 +36,7 @@ extension ShellRun {
     }
 
     /// Merges the variables of several possible branches.
-    struct Ways {
+    struct BranchMerger {
         private var before: [String: String]
         private var ends: [[String: String]] = []
 
@@ -70,7 +70,7 @@ extension ShellRun {
         _ subject: ShellScript.Word, _ arms: [(patterns: [ShellScript.Word], body: [ShellScript.Statement])]
     ) -> ExitStatus {
         let subject = value(of: subject.text)
-        var ways = Ways(process)
+        var ways = BranchMerger(process)
         for arm in arms {
             var isMet: Bool? = false
             for pattern in arm.patterns where isMet != true {
@@ -95,9 +95,9 @@ extension ShellRun {
         let before = context
         defer { context = before }
         context = inner(context)
-        context.doubts.loop = false
+        context.uncertain.loop = false
         if isOpen { context.loops += 1 }
-        guard goesOn(10) else { return false }
+        guard canContinue(10) else { return false }
         _ = run(body)
         defer { if exit == .loop || exit == .round { exit = nil } }
         return exit == nil || exit == .round
@@ -108,14 +108,14 @@ extension ShellRun {
     ) -> ExitStatus {
         if let names = Self.namesRead(by: condition) { return lines(names, body) }
         let mayLeave = ShellScript.leaves(body)
-        for _ in 0..<Self.mostRounds {
+        for _ in 0..<Self.maxRounds {
             let commandsBefore = commands.count
             let exitStatus = inside { $0.run(condition) }
-            guard goesOn() else { return .other }
-            let goesOn = isUntil ? exitStatus.inverted : exitStatus
-            if goesOn == .failure { return .success }
+            guard canContinue() else { return .other }
+            let canContinue = isUntil ? exitStatus.inverted : exitStatus
+            if canContinue == .failure { return .success }
             // The end of a loop can be determined only if its condition uses variables.
-            guard goesOn == .success, !mayLeave, ShellScript.hasVariables(condition) else {
+            guard canContinue == .success, !mayLeave, ShellScript.hasVariables(condition) else {
                 for index in commandsBefore..<commands.count { commands[index].loops += 1 }
                 break
             }
@@ -130,7 +130,7 @@ extension ShellRun {
     ) -> ExitStatus {
         let values = words.map { words in words.flatMap { fields(of: $0) } } ?? process.arguments
         let mayLeave = ShellScript.leaves(body)
-        for value in values.prefix(Self.mostRounds) {
+        for value in values.prefix(Self.maxRounds) {
             assign(name, value)
             // An unknown value may expand to any number of words.
             guard round(body, isOpen: mayLeave || value.hasPrefix("$")) else { break }
@@ -143,12 +143,12 @@ extension ShellRun {
         guard parts.count == 3 else { return .other }
         _ = number(parts[0])
         let mayLeave = ShellScript.leaves(body)
-        for _ in 0..<Self.mostRounds {
+        for _ in 0..<Self.maxRounds {
             guard let condition = number(parts[1]) else {
                 _ = round(body, isOpen: true)
                 break
             }
-            guard condition != 0, goesOn(), round(body, isOpen: mayLeave) else { break }
+            guard condition != 0, canContinue(), round(body, isOpen: mayLeave) else { break }
             _ = number(parts[2])
         }
         return .success
@@ -172,13 +172,13 @@ extension ShellRun {
             return .success
         }
         let mayLeave = ShellScript.leaves(body)
-        for line in text.split(separator: "\n").prefix(Self.mostRounds) {
+        for line in text.split(separator: "\n").prefix(Self.maxRounds) {
             var words = ShellText.split(String(line))[...]
             for (index, name) in names.enumerated() {
                 let isLast = index == names.count - 1
                 assign(name, isLast ? words.joined(separator: " ") : words.popFirst() ?? "")
             }
-            guard goesOn(), round(body, isOpen: mayLeave) else { break }
+            guard canContinue(), round(body, isOpen: mayLeave) else { break }
         }
         return .success
     }

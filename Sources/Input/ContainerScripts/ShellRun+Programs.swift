@@ -86,7 +86,7 @@ extension ShellRun {
     mutating func call(_ call: Call) -> ExitStatus {
         depth += 1
         defer { depth -= 1 }
-        guard depth < 60, goesOn() else { return .other }
+        guard depth < 60, canContinue() else { return .other }
         var call = call
         guard call.variables.isEmpty else {
             let before = (process.variables, process.exported)
@@ -116,10 +116,10 @@ extension ShellRun {
     mutating func run(
         _ function: (body: ShellScript.Statement, documents: [ShellScript.HereDocument]), _ call: Call
     ) -> ExitStatus {
-        guard goesOn(20) else { return .other }
+        guard canContinue(20) else { return .other }
         let before = (context, process.arguments, process.documents)
         context = inner(context)
-        context.doubts.function = false
+        context.uncertain.function = false
         redirectAll(call)
         process.arguments = Array(call.arguments)
         process.documents = function.documents
@@ -131,7 +131,7 @@ extension ShellRun {
 
     /// Applies a call's redirections to everything that it runs.
     mutating func redirectAll(_ call: Call) {
-        context.input?.isOfCommand = false
+        context.input?.isCommandOutput = false
         if call.isSilent { context.isSilent = true }
         for redirection in call.redirections {
             switch redirection {
@@ -145,16 +145,16 @@ extension ShellRun {
 
     /// Takes an unconditional exit. A conditional exit only marks the following commands as doubtful.
     mutating func leave(_ way: Exit) {
-        let isDoubtful =
+        let mayNotRun =
             switch way {
-            case .process: context.doubts.process
-            case .function: context.doubts.function
-            case .loop, .round: context.doubts.loop
+            case .process: context.uncertain.process
+            case .function: context.uncertain.function
+            case .loop, .round: context.uncertain.loop
             }
-        if !isDoubtful {
+        if !mayNotRun {
             exit = way
         } else if way == .process || way == .function {
-            process.mayBeOver = true
+            process.mayHaveExited = true
         }
     }
 
@@ -211,7 +211,7 @@ extension ShellRun {
 
     /// Runs a text in the current shell.
     mutating func nested(_ text: String) -> ExitStatus {
-        guard goesOn(20 + text.utf8.count / 100) else { return .other }
+        guard canContinue(20 + text.utf8.count / 100) else { return .other }
         let script = ShellScript(text)
         let before = (context, process.documents)
         context = inner(context)
@@ -255,7 +255,7 @@ extension ShellRun {
         emit(call)
         show(call)
         let name = Self.name(of: call.words.first ?? "")
-        if isNoMasters(name, call) { asksForReplica = true }
+        if matchesNonMasterRole(name, call) { asksForReplica = true }
         switch name {
         case "true", ":": return .success
         case "false": return .failure
@@ -274,14 +274,14 @@ extension ShellRun {
             command.redirections.append(.output(file: output, appends: true))
         }
         command.isConditional = context.isConditional
-        command.isDoubtful = context.isConditional || process.mayBeOver
+        command.mayNotRun = context.isConditional || process.mayHaveExited
         command.loops = context.loops
-        command.isOfReplica = context.isOfReplica
+        command.isReplicaOnly = context.isReplicaOnly
         command.isInBackground = context.isInBackground
         command.isSubstituted = context.isSubstituted
-        command.readsCommand = context.input?.isOfCommand ?? false
+        command.readsPipe = context.input?.isCommandOutput ?? false
         command.input = input(of: call)?.text
-        command.keeper = keeper(of: call)
+        command.pid1Shell = pid1Shell(of: call)
         command.pod = process.pod
         command.directory = process.directory
         if ClientCall.names.contains(command.name) { command.password = password(of: command) }
@@ -334,7 +334,7 @@ extension ShellRun {
 /// Wrapper programs, which run the rest of their command line.
 enum ShellRunners {
     /// For each program: the number of its own arguments, and its options that take a value.
-    private static let all: [String: (arguments: Int, valued: [String])] = [
+    private static let all: [String: (arguments: Int, optionsWithValue: [String])] = [
         "exec": (0, ["-a"]), "env": (0, ["-u", "-C"]), "nice": (0, ["-n"]), "ionice": (0, ["-c", "-n"]),
         "nohup": (0, []), "ruby": (0, []), "setsid": (0, []), "stdbuf": (0, []), "command": (0, []), "builtin": (0, []),
         "time": (0, []), "timeout": (1, ["-k", "-s"]), "gosu": (1, []), "su-exec": (1, []), "setpriv": (0, []),
@@ -352,7 +352,7 @@ enum ShellRunners {
         // `command -v` only tests whether a program exists.
         if first == "command", let option = rest.first, option == "-v" || option == "-V" { return nil }
         while let option = rest.first, option.hasPrefix("-") {
-            rest = rest.dropFirst(runner.valued.contains(option) ? 2 : 1)
+            rest = rest.dropFirst(runner.optionsWithValue.contains(option) ? 2 : 1)
             if option == "--" { break }
         }
         rest = rest.dropFirst(runner.arguments)

@@ -2,7 +2,7 @@
 extension ShellRun {
     /// Whether grep searches the server's role output for a role other than master. Commands that depend on such a
     /// match never run on a master.
-    func isNoMasters(_ name: String, _ call: Call) -> Bool {
+    func matchesNonMasterRole(_ name: String, _ call: Call) -> Bool {
         guard ["grep", "egrep", "fgrep"].contains(name), let input = context.input, input.text == nil else {
             return false
         }

@@ -49,25 +49,25 @@ extension ShellRun {
     }
 
     /// The shell that is the container's first process by the time of the call.
-    func keeper(of call: Call) -> String? {
-        guard let shell = process.shell else { return process.keeper }
-        if process.keeper != nil || call.isExec || process.handlesTermination { return process.keeper }
-        return call.isLast && process.makesRoom ? nil : shell.name
+    func pid1Shell(of call: Call) -> String? {
+        guard let shell = process.shell else { return process.pid1Shell }
+        if process.pid1Shell != nil || call.isExec || process.handlesTermination { return process.pid1Shell }
+        return call.isLast && process.execsLastCommand ? nil : shell.name
     }
 
     mutating func start(
         _ text: String, _ shell: Shell, _ arguments: [String], _ call: Call, isFile: Bool
     ) -> ExitStatus {
-        let keeper = keeper(of: call)
+        let pid1Shell = pid1Shell(of: call)
         guard depth < 30 else {
-            circle = (keeper, true)
+            cycle = (pid1Shell, true)
             return .other
         }
-        guard goesOn(20 + text.utf8.count / 100) else { return .other }
+        guard canContinue(20 + text.utf8.count / 100) else { return .other }
         let script = ShellScript(text)
-        var inner = Process(shell: shell, keeper: keeper)
+        var inner = Process(shell: shell, pid1Shell: pid1Shell)
         inner.last = script.last?.command.number
-        inner.makesRoom = !isFile && shell.makesRoom(forLastOf: script)
+        inner.execsLastCommand = !isFile && shell.execsLastCommand(forLastOf: script)
         inner.handlesTermination = script.handlesTermination
         inner.documents = script.documents
         inner.arguments = arguments
@@ -76,11 +76,11 @@ extension ShellRun {
         inner.directory = process.directory
         inner.pod = process.pod
         inner.readsUnseenScripts = process.readsUnseenScripts
-        inner.mayBeOver = process.mayBeOver
+        inner.mayHaveExited = process.mayHaveExited
         let outer = (process, context)
         process = inner
         context.isInner = false
-        context.doubts = (false, false, false)
+        context.uncertain = (false, false, false)
         redirectAll(call)
         let exitStatus = run(script.statements)
         (process, context) = outer
@@ -144,7 +144,7 @@ extension ShellRun {
             inner.words = rest + words.prefix(count)
             words = words.dropFirst(count)
             _ = self.call(inner)
-        } while !words.isEmpty && goesOn()
+        } while !words.isEmpty && canContinue()
         return .other
     }
 }

@@ -1,7 +1,7 @@
 /// Word expansion: variables, command substitution, arithmetic, braces.
 extension ShellRun {
     /// The most bytes that expansion may add to a word: `a=$a$a` forty times would exhaust memory.
-    private static let longestGain = 65_536
+    private static let maxGrowthBytes = 65_536
 
     /// The value of an expansion.
     private enum Expansion {
@@ -44,7 +44,7 @@ extension ShellRun {
                     gained += values.reduce(0) { $0 + $1.utf8.count }
                     words.add(values, isQuoted: isQuoted && splits, separators)
                 }
-                guard gained <= Self.longestGain else { return [ShellText.unknown(text)] }
+                guard gained <= Self.maxGrowthBytes else { return [ShellText.unknown(text)] }
                 isQuoted = false
             } else {
                 words.add(scalar)
@@ -56,8 +56,8 @@ extension ShellRun {
 
     /// The field separators (`IFS`).
     private var separators: String {
-        guard let told = process.variables["IFS"], ShellText.isKnown(told) else { return " \t\n" }
-        return told
+        guard let ifs = process.variables["IFS"], ShellText.isKnown(ifs) else { return " \t\n" }
+        return ifs
     }
 
     /// Accumulates the words of an expansion.
@@ -132,7 +132,7 @@ extension ShellRun {
             }
             return .text(substitution(inner))
         default:
-            while index < text.count, text[index].isASCII, ShellScript.isOfName(UInt8(text[index].value)),
+            while index < text.count, text[index].isASCII, ShellScript.isNameByte(UInt8(text[index].value)),
                 index == start + 1 || !("0"..."9").contains(text[start + 1])
             {
                 index += 1
@@ -171,13 +171,13 @@ extension ShellRun {
         }
         if let value = environment[name] { return !value.isEmpty }
         if environment.isSet(name) { return true }
-        let isOpen = process.readsUnseenScripts || !environment.isComplete || Self.isOfSystem(name)
+        let isOpen = process.readsUnseenScripts || !environment.isComplete || Self.isSystemVariable(name)
         return isOpen ? nil : false
     }
 
     /// Whether the variable is set by the image, the container runtime, or the kubelet, which sets some for each
     /// Service.
-    private static func isOfSystem(_ name: String) -> Bool {
+    private static func isSystemVariable(_ name: String) -> Bool {
         ["HOSTNAME", "HOME", "PATH", "PWD", "USER", "SHELL", "LANG", "RANDOM"].contains(name)
             || ["_HOST", "_PORT", "_VERSION"].contains(where: name.hasSuffix) || name.contains("_PORT_")
     }
@@ -202,7 +202,7 @@ extension ShellRun {
 
     /// The output of a command substitution, or its source text if the output is unknown.
     mutating func substitution(_ text: String) -> String {
-        guard depth < 30, goesOn(20 + text.utf8.count / 100) else { return ShellText.unknown("$(\(text))") }
+        guard depth < 30, canContinue(20 + text.utf8.count / 100) else { return ShellText.unknown("$(\(text))") }
         depth += 1
         defer { depth -= 1 }
         let script = ShellScript(text)
@@ -235,7 +235,7 @@ extension ShellRun {
         }
         var rest = text[...]
         let isSpecial = rest.first.map { "@*?$-".contains($0) } ?? false
-        let name = String(isSpecial ? rest.prefix(1) : rest.prefix { $0.utf8.allSatisfy(ShellScript.isOfName) })
+        let name = String(isSpecial ? rest.prefix(1) : rest.prefix { $0.utf8.allSatisfy(ShellScript.isNameByte) })
         rest = rest.dropFirst(name.count)
         if rest.first == "[", let end = rest.firstIndex(of: "]") {
             let key = rest[rest.index(after: rest.startIndex)..<end]
@@ -247,11 +247,11 @@ extension ShellRun {
         }
         guard let operation = rest.popFirst() else { return variable(name) ?? asWritten }
         let found: String? = if case .text(let value) = variable(name) { value } else { nil }
-        return operated(operation, String(rest), name, found).map { .text($0) } ?? asWritten
+        return applyingOperator(operation, String(rest), name, found).map { .text($0) } ?? asWritten
     }
 
     /// Nil if the result is not known.
-    private mutating func operated(
+    private mutating func applyingOperator(
         _ operation: Character, _ rest: String, _ name: String, _ value: String?
     ) -> String? {
         switch operation {
@@ -338,7 +338,7 @@ extension ShellRun {
 
 /// `cache-{0..5}` and `{a,b}`.
 enum ShellBraces {
-    private static let mostWords = 2000
+    private static let maxWords = 2000
 
     /// Nil if there is nothing to expand.
     static func expanded(_ text: String) -> [String]? {
@@ -355,7 +355,7 @@ enum ShellBraces {
                 }
                 found = true
                 next += group.alternatives.map { group.before + $0 + group.after }
-                guard next.count <= mostWords else { return nil }
+                guard next.count <= maxWords else { return nil }
             }
             guard found else { break }
             isChanged = true
@@ -385,7 +385,7 @@ enum ShellBraces {
         }
         let bounds = text.split(separator: "..").map { Int($0) }
         guard bounds.count == 2, let first = bounds[0], let last = bounds[1],
-            (-100_000...100_000).contains(first), (-100_000...100_000).contains(last), abs(last - first) < mostWords
+            (-100_000...100_000).contains(first), (-100_000...100_000).contains(last), abs(last - first) < maxWords
         else { return nil }
         return stride(from: first, through: last, by: first <= last ? 1 : -1).map(String.init)
     }

@@ -24,21 +24,21 @@ package struct ShellRun {
         /// It depends on a condition that only the pod can evaluate.
         var isConditional = false
         /// It is conditional, or an earlier command may have ended the script.
-        package var isDoubtful = false
+        package var mayNotRun = false
         /// It runs only if the pod's server is not a master.
-        package var isOfReplica = false
+        package var isReplicaOnly = false
         /// The number of enclosing loops whose iteration count is unknown.
         package var loops = 0
         /// The shell does not wait for it (`&`).
         var isInBackground = false
         /// Its input is the output of the previous command.
-        var readsCommand = false
+        var readsPipe = false
         /// Its standard input, if that is known.
         package var input: String?
         /// Its output becomes a part of another command: `$(...)`.
         var isSubstituted = false
         /// The shell that stays the container's first process while it runs, if one does.
-        var keeper: String?
+        var pid1Shell: String?
         /// The directory in which it starts; empty for the container's working directory.
         var directory = ""
         /// The pod in which `kubectl exec` runs it; nil if it runs in this container.
@@ -77,10 +77,10 @@ package struct ShellRun {
     struct Process {
         var shell: Shell?
         /// The shell that already is the container's first process.
-        var keeper: String?
+        var pid1Shell: String?
         /// The number of its last command, which may replace the shell.
         var last: Int?
-        var makesRoom = false
+        var execsLastCommand = false
         var handlesTermination = false
         var documents: [ShellScript.HereDocument] = []
         var arguments: [String] = []
@@ -90,7 +90,7 @@ package struct ShellRun {
         var functions: [String: (body: ShellScript.Statement, documents: [ShellScript.HereDocument])] = [:]
         var directory = ""
         /// An earlier conditional exit may have been taken.
-        var mayBeOver = false
+        var mayHaveExited = false
         /// It has sourced scripts that the manifests don't show, which may set any variable.
         var readsUnseenScripts = false
         var pod: String?
@@ -99,10 +99,10 @@ package struct ShellRun {
     struct Context {
         var isConditional = false
         /// Whether an unknown condition was entered since the process, the function or the loop began.
-        var doubts: (process: Bool, function: Bool, loop: Bool) = (false, false, false)
+        var uncertain: (process: Bool, function: Bool, loop: Bool) = (false, false, false)
         var loops = 0
         /// Inside a condition that is never true on a master.
-        var isOfReplica = false
+        var isReplicaOnly = false
         var isInBackground = false
         /// Not at the script's top level, where the last command may replace the shell.
         var isInner = false
@@ -121,7 +121,7 @@ package struct ShellRun {
         /// The commands that it comes from.
         var origin = ""
         /// It is the output of the previous command alone.
-        var isOfCommand = false
+        var isCommandOutput = false
     }
 
     /// Output that is being captured.
@@ -144,7 +144,7 @@ package struct ShellRun {
     /// The first program that can't be run in any pod.
     package var denial: Denial?
     /// Whether tracing stopped at scripts that call each other in a cycle, and which shell was then the first process.
-    var circle: (keeper: String?, isFound: Bool) = (nil, false)
+    var cycle: (pid1Shell: String?, isFound: Bool) = (nil, false)
     /// The last values of the variables that the scripts of Bitnami's images read.
     package var settings: [String: String] = [:]
     static let settingNames: Set<String> = [
@@ -162,9 +162,9 @@ package struct ShellRun {
     var room = 64 << 20
     /// The nesting depth, limited to protect the stack.
     var depth = 0
-    private static let deepest = 40
+    private static let maxDepth = 40
     /// The most iterations that a loop is traced for.
-    static let mostRounds = 2000
+    static let maxRounds = 2000
 
     package init(
         image: String, variables: ContainerVariables, hostname: String? = nil,
@@ -194,7 +194,7 @@ package struct ShellRun {
     }
 
     /// False once the budget is used up.
-    mutating func goesOn(_ cost: Int = 1) -> Bool {
+    mutating func canContinue(_ cost: Int = 1) -> Bool {
         steps -= cost
         return steps > 0 && room > 0 && exit == nil
     }
@@ -204,7 +204,7 @@ package struct ShellRun {
     mutating func run(_ statements: [ShellScript.Statement]) -> ExitStatus {
         var exitStatus = ExitStatus.success
         for statement in statements {
-            guard goesOn() else { break }
+            guard canContinue() else { break }
             exitStatus = run(statement)
         }
         return exitStatus
@@ -213,7 +213,7 @@ package struct ShellRun {
     mutating func run(_ statement: ShellScript.Statement) -> ExitStatus {
         depth += 1
         defer { depth -= 1 }
-        guard depth <= Self.deepest else { return .other }
+        guard depth <= Self.maxDepth else { return .other }
         switch statement {
         case .command(let command): return run(command)
         case .pipeline(let parts): return pipe(parts)
@@ -258,7 +258,7 @@ package struct ShellRun {
     mutating func apart(_ body: (inout Self) -> ExitStatus) -> ExitStatus {
         let before = (process, context)
         context = inner(context)
-        context.doubts.process = false
+        context.uncertain.process = false
         defer {
             (process, context) = before
             exit = nil
@@ -269,7 +269,7 @@ package struct ShellRun {
     mutating func conditionally(_ body: (inout Self) -> ExitStatus) -> ExitStatus {
         let before = context
         context.isConditional = true
-        context.doubts = (true, true, true)
+        context.uncertain = (true, true, true)
         defer { context = before }
         return body(&self)
     }
@@ -279,9 +279,9 @@ package struct ShellRun {
     ) -> ExitStatus {
         var exitStatus = run(first)
         for (onSuccess, statement) in rest {
-            guard goesOn() else { break }
+            guard canContinue() else { break }
             // `redis-cli ... && break` implies that the command may fail.
-            if onSuccess, exitStatus == .done || exitStatus == .other, ShellScript.isWayOut(statement) {
+            if onSuccess, exitStatus == .done || exitStatus == .other, ShellScript.isExitStatement(statement) {
                 exitStatus = .question
             }
             switch (exitStatus, onSuccess) {
@@ -302,11 +302,11 @@ package struct ShellRun {
         for part in parts.dropLast() {
             let first = commands.count
             let printed = captured { $0.apart { $0.run(part) } }
-            var isOfCommand = false
-            if case .command = part { isOfCommand = commands[first...].count { !$0.isSubstituted } == 1 }
+            var isCommandOutput = false
+            if case .command = part { isCommandOutput = commands[first...].count { !$0.isSubstituted } == 1 }
             context.input = Input(
                 text: printed.isKnown ? printed.text : nil, origin: printed.isKnown ? printed.text : printed.origin,
-                isOfCommand: isOfCommand)
+                isCommandOutput: isCommandOutput)
         }
         return parts.last.map { last in inside { $0.run(last) } } ?? .success
     }
@@ -357,7 +357,7 @@ extension ShellScript {
         contains(statements) { ["break", "exit", "return", "exec"].contains($0.words.first?.text) }
     }
 
-    static func isWayOut(_ statement: Statement) -> Bool {
+    static func isExitStatement(_ statement: Statement) -> Bool {
         contains([statement]) { ["break", "continue", "exit", "return"].contains($0.words.first?.text) }
     }
 

@@ -129,10 +129,10 @@ struct ShellScript {
     }
 
     static func isName(_ word: some StringProtocol) -> Bool {
-        !word.isEmpty && word.utf8.allSatisfy(isOfName) && !(0x30...0x39).contains(word.utf8.first ?? 0x30)
+        !word.isEmpty && word.utf8.allSatisfy(isNameByte) && !(0x30...0x39).contains(word.utf8.first ?? 0x30)
     }
 
-    static func isOfName(_ byte: UInt8) -> Bool {
+    static func isNameByte(_ byte: UInt8) -> Bool {
         (0x30...0x39).contains(byte) || (0x41...0x5A).contains(byte) || (0x61...0x7A).contains(byte) || byte == 0x5F
     }
 }

@@ -49,7 +49,7 @@ package enum ShellText {
     /// The variable or command name at the start of `$NAME`, `"${NAME}.redis"` or `$(NAME -i)`.
     package static func name(in text: String) -> String {
         let rest = text.drop { "\"'${(".contains($0) }
-        return String(rest.prefix { $0.utf8.allSatisfy(ShellScript.isOfName) })
+        return String(rest.prefix { $0.utf8.allSatisfy(ShellScript.isNameByte) })
     }
 
     /// Splits a text at the separators.

@@ -23,7 +23,7 @@ package struct WrittenFile: Equatable {
     /// The last line has no line feed yet, so appended text continues it.
     private var isOpen = false
     /// Commands that change it in a way that is not modelled.
-    package private(set) var unfollowed: [String] = []
+    package private(set) var unsupportedEdits: [String] = []
     /// Commands that try to change it although it is read-only.
     package private(set) var refused: [String] = []
     /// Part of the file was written inside an `if` or a `case`.
@@ -34,9 +34,9 @@ package struct WrittenFile: Equatable {
     package var hasConditionalEdits = false
 
     /// The most commands that are listed.
-    private static let longestList = 3
+    private static let maxListed = 3
     /// The limit on edits. No hand-written script has more.
-    private static let mostEdits = 50
+    private static let maxEdits = 50
 
     init(original path: String, in container: Container) { original = Original(path: path, container: container) }
 
@@ -61,24 +61,24 @@ package struct WrittenFile: Equatable {
         if !other.lines.isEmpty { isOpen = other.isOpen }
         conditionalLines += other.conditionalLines
         hasConditionalEdits = hasConditionalEdits || other.hasConditionalEdits
-        other.unfollowed.forEach { leave($0) }
+        other.unsupportedEdits.forEach { leave($0) }
     }
 
     /// False if there are too many edits.
     mutating func apply(_ edits: [LineEdit]) -> Bool {
-        guard edits.count + (original?.edits.count ?? 0) <= Self.mostEdits else { return false }
+        guard edits.count + (original?.edits.count ?? 0) <= Self.maxEdits else { return false }
         original?.edits += edits
         lines = edits.applied(to: lines).compactMap { $0 }
         return true
     }
 
-    mutating func leave(_ command: @autoclosure () -> String) { Self.add(command(), to: &unfollowed) }
+    mutating func leave(_ command: @autoclosure () -> String) { Self.add(command(), to: &unsupportedEdits) }
 
     mutating func refuse(_ command: @autoclosure () -> String) { Self.add(command(), to: &refused) }
 
     /// A script may have thousands of commands, so they are formatted only while the list has room.
     private static func add(_ command: @autoclosure () -> String, to list: inout [String]) {
-        guard list.count < longestList else { return }
+        guard list.count < maxListed else { return }
         let command = command()
         if !list.contains(command) { list.append(command) }
     }

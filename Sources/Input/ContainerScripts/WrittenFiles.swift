@@ -69,7 +69,7 @@ package struct WrittenFiles {
         var text: String {
             var words = Array(command.words.prefix(20))
             if case .output(let file, let appends) = command.output { words += [appends ? ">>" : ">", file] }
-            return YAMLNode.shortened(SpokenCommand.text(words.map(ShellText.plain)))
+            return YAMLNode.shortened(RedactedCommand.text(words.map(ShellText.plain)))
         }
     }
 
@@ -81,7 +81,7 @@ package struct WrittenFiles {
             case .output, .other: continue
             }
         }
-        return command.readsCommand ? printed : command.input.map(WrittenFile.init(text:))
+        return command.readsPipe ? printed : command.input.map(WrittenFile.init(text:))
     }
 
     private func content(of path: String) -> WrittenFile { self[path] ?? WrittenFile(original: path, in: container) }
@@ -102,7 +102,7 @@ package struct WrittenFiles {
             for path in call.files where self[path] == nil && startsEmpty(path) { self[path] = WrittenFile(lines: []) }
             return WrittenFile(lines: [])
         case "rm":
-            if !call.command.isDoubtful { deletions.own += call.files.map(identity) }
+            if !call.command.mayNotRun { deletions.own += call.files.map(identity) }
             for path in call.files { write(WrittenFile(lines: []), to: path, appends: false, by: call) }
         case let name where ShellPrograms.isSilent(name): return WrittenFile(lines: [])
         default: suspect(call)
@@ -209,7 +209,7 @@ struct SedCall {
     init(_ arguments: [String]) {
         var scripts: [String] = []
         var isExtended = false
-        var isFollowed = true
+        var isSupported = true
         var rest = arguments[...]
         while let argument = rest.popFirst() {
             guard argument.hasPrefix("-"), argument.count > 1 else {
@@ -227,12 +227,12 @@ struct SedCall {
                 case "e":
                     scripts.append(options.isEmpty ? rest.popFirst() ?? "" : String(options))
                     options = ""
-                default: isFollowed = false
+                default: isSupported = false
                 }
             }
         }
         if scripts.isEmpty, !files.isEmpty { scripts = [files.removeFirst()] }
         files = files.map(ShellText.plain)
-        if isFollowed { edits = LineEditReader.edits(in: scripts.joined(separator: "\n"), isExtended: isExtended) }
+        if isSupported { edits = LineEditReader.edits(in: scripts.joined(separator: "\n"), isExtended: isExtended) }
     }
 }

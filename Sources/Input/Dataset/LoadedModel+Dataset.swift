@@ -10,7 +10,7 @@ extension LoadedModel {
         guard case .kubernetes(let deployment) = model.deployment else { return withTimes(cores: nil) }
         let share = deployment.coreShare(besideBusy: busy)
         let cores = [deployment.coreLimit, share < 1 ? share : nil].compactMap(\.self).min()
-        return withTimes(cores: cores).besideNeighbours(share: share, areListed: deployment.listsOthers)
+        return withTimes(cores: cores).withBusyNeighbours(share: share, areListed: deployment.listsOthers)
     }
 
     private func withTimes(cores: Double?) -> LoadedModel {
@@ -28,7 +28,7 @@ extension LoadedModel {
 
     /// The same model with CPU requests and limits that let its servers load faster, and the new values; nil if no
     /// change helps.
-    package var withMoreProcessor: (model: SystemModel, rise: ProcessorRise)? {
+    package var withMoreCPU: (model: SystemModel, rise: ProcessorRise)? {
         let busy = model.environment.process.busyNeighbours
         guard case .kubernetes(let deployment) = model.deployment,
             let rise = ProcessorRise(deployment, besideBusy: busy)
@@ -38,9 +38,9 @@ extension LoadedModel {
         changed.environment.process.work(
             atShare: rise.deployment.coreShare(besideBusy: busy) / deployment.coreShare(besideBusy: busy))
         guard let times = times(cores: rise.cores) else { return (changed, rise) }
-        if isOfDemand("process.loading") { changed.environment.process.loading = times.loading }
-        if isOfDemand("process.emptying") { changed.environment.process.emptying = times.emptying }
-        if isOfDemand("process.fullCopy") { changed.environment.process.fullCopy = times.fullCopy }
+        if isFromWorkload("process.loading") { changed.environment.process.loading = times.loading }
+        if isFromWorkload("process.emptying") { changed.environment.process.emptying = times.emptying }
+        if isFromWorkload("process.fullCopy") { changed.environment.process.fullCopy = times.fullCopy }
         return (changed, rise)
     }
 }

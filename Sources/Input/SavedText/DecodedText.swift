@@ -9,7 +9,7 @@ import YAML
 package enum DecodedText {
     /// - Throws: a diagnostic at the first byte that is not text.
     package static func of(_ bytes: [UInt8], path: String) throws(Diagnostic) -> String {
-        if let refusal = PackedFiles.refusal(bytes, path: path) { throw refusal }
+        if let refusal = BinaryFormats.refusal(bytes, path: path) { throw refusal }
         if let form = WideText.Form(of: bytes) {
             let text = try WideText.decode(bytes, form, path: path)
             try refuseControls(in: Array(text.utf8), path: path)
@@ -19,7 +19,7 @@ package enum DecodedText {
         let bytes = withoutColours(bytes.last == 0x1A ? Array(bytes.dropLast()) : bytes)
         try refuseControls(in: bytes, path: path)
         if let text = String(validating: bytes, as: UTF8.self) { return text }
-        return try decodeOlder(withLineFeeds(bytes), path: path)
+        return try decodeLegacy(withLineFeeds(bytes), path: path)
     }
 
     /// Normalises all line endings to line feeds.
@@ -77,7 +77,7 @@ package enum DecodedText {
     // MARK: Older code pages
 
     /// Bytes that are not UTF-8 belong to an unknown code page. They are tolerated in comments.
-    private static func decodeOlder(_ bytes: [UInt8], path: String) throws(Diagnostic) -> String {
+    private static func decodeLegacy(_ bytes: [UInt8], path: String) throws(Diagnostic) -> String {
         var text = ""
         var number = 1
         for line in bytes.split(separator: 10, omittingEmptySubsequences: false) {

@@ -28,7 +28,7 @@ package enum DurationText {
     package static func parse(_ text: String) throws(Refusal) -> Int64 {
         let trimmed = text.trimmed
         guard let split = trimmed.firstIndex(where: { $0.isLetter }) else {
-            guard let value = try? NumberText.value(trimmed) else { throw refusalOfForm }
+            guard let value = try? NumberText.value(trimmed) else { throw formatRefusal }
             // Zero needs no unit.
             if value == 0 { return 0 }
             throw Refusal(
@@ -37,12 +37,12 @@ package enum DurationText {
         if let nanoseconds = compound(trimmed) { return try checked(nanoseconds) }
         let number = trimmed[..<split].trimmed
         let unit = String(trimmed[split...])
-        guard !number.isEmpty, number.first != "+" else { throw refusalOfForm }
+        guard !number.isEmpty, number.first != "+" else { throw formatRefusal }
         let value: Double
         do throws(NumberText.Refusal) {
             value = try NumberText.value(number)
         } catch {
-            guard let words = NumberText.words(for: error, unit: unit) else { throw refusalOfForm }
+            guard let words = NumberText.words(for: error, unit: unit) else { throw formatRefusal }
             throw Refusal(why: words.why, instead: words.instead)
         }
         guard let scale = scale(of: unit) else { throw refusal(ofUnit: unit, number) }
@@ -82,7 +82,7 @@ package enum DurationText {
     /// Nanoseconds of a duration with its unit; nil for anything else.
     package static func nanoseconds(_ text: String) -> Int64? { try? parse(text) }
 
-    private static var refusalOfForm: Refusal {
+    private static var formatRefusal: Refusal {
         Refusal(why: "that is not a duration", instead: "write a number with its unit, such as 4ms, 1.5s, 2min or 1h")
     }
 

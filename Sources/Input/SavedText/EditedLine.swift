@@ -1,30 +1,30 @@
 /// A line with replaced characters, and the mapping back to the columns that an editor shows.
 struct EditedLine {
-    private(set) var signs: [Unicode.Scalar]
+    private(set) var codePoints: [Unicode.Scalar]
     /// The original zero-based position of each character.
     private var origins: [Int]
     private(set) var isChanged = false
 
     init(_ line: some StringProtocol) {
-        signs = Array(line.unicodeScalars)
-        origins = Array(signs.indices)
+        codePoints = Array(line.unicodeScalars)
+        origins = Array(codePoints.indices)
     }
 
     var text: String {
         var text = String.UnicodeScalarView()
-        text.append(contentsOf: signs)
+        text.append(contentsOf: codePoints)
         return String(text)
     }
 
     /// Replaces a range of characters. Extra characters map to the position of the last one replaced.
     mutating func replace(_ range: Range<Int>, by new: String) {
         let new = Array(new.unicodeScalars)
-        guard new != Array(signs[range]) else { return }
+        guard new != Array(codePoints[range]) else { return }
         let first = range.lowerBound < origins.count ? origins[range.lowerBound] : (origins.last.map { $0 + 1 } ?? 0)
         let places = new.indices.map {
             $0 < range.count ? origins[range.lowerBound + $0] : first + max(0, range.count - 1)
         }
-        signs.replaceSubrange(range, with: new)
+        codePoints.replaceSubrange(range, with: new)
         origins.replaceSubrange(range, with: places)
         isChanged = true
     }

@@ -23,12 +23,12 @@ package struct PastedLines {
         }
         readHead()
         readTail()
-        partListings()
+        separateListings()
     }
 
     /// kubectl listings appended to one file (`>>`) have no `---` between them. The last line of the previous listing
     /// carries no information, so the separator replaces it.
-    private mutating func partListings() {
+    private mutating func separateListings() {
         var isInListing = false
         for index in edges {
             if replacements[index] == "---" || lines[index].hasPrefix("---") { isInListing = false }
@@ -45,12 +45,12 @@ package struct PastedLines {
     func edit(_ line: Substring, _ number: Int) -> EditedLine? {
         guard let replacement = replacements[number - 1] else { return nil }
         var edited = EditedLine(line)
-        edited.replace(edited.signs.indices, by: replacement)
+        edited.replace(edited.codePoints.indices, by: replacement)
         return edited
     }
 
     /// Whether a line is unindented. YAML structure may be, but the content of a scalar is not.
-    private func isAtEdge(_ line: Substring) -> Bool {
+    private func isUnindented(_ line: Substring) -> Bool {
         guard let first = line.utf8.first else { return false }
         return first != 32 && first != 9
     }
@@ -105,11 +105,11 @@ package struct PastedLines {
 
     /// Whether a line is one of kubectl's messages, and not part of an object.
     private static func isMessage(_ line: Substring) -> Bool {
-        let beginnings = [
+        let prefixes = [
             "Warning: ", "Error from server", "error: ", "WARNING: Kubernetes configuration file", "walk.go:",
             "+ kubectl ", "+ helm ",
         ]
-        if beginnings.contains(where: line.hasPrefix) { return true }
+        if prefixes.contains(where: line.hasPrefix) { return true }
         // klog: W1221 10:15:00.123456   12345 warnings.go:70] ...
         let bytes = Array(line.utf8.prefix(8))
         return bytes.count == 8 && "WEIF".utf8.contains(bytes[0]) && bytes[1..<5].allSatisfy { (48...57).contains($0) }
@@ -123,7 +123,7 @@ package struct PastedLines {
         var head: [Int] = []
         for (index, line) in lines.enumerated() where replacements[index] == nil {
             if line.isBlank || line.hasPrefix("#") { continue }
-            guard isAtEdge(line), isHeading(line, at: index) else {
+            guard isUnindented(line), isHeading(line, at: index) else {
                 for line in head { replacements[line] = "" }
                 return
             }
@@ -141,7 +141,7 @@ package struct PastedLines {
         if key.contains(" ") { return true }
         // A file name followed by a colon, with nothing indented under it.
         let next = lines[(index + 1)...].first { !$0.isBlank }
-        return key.contains(".") && line.index(after: colon) == line.endIndex && next.map(isAtEdge) ?? false
+        return key.contains(".") && line.index(after: colon) == line.endIndex && next.map(isUnindented) ?? false
     }
 
     /// The first colon with a space or nothing after it.
@@ -159,7 +159,7 @@ package struct PastedLines {
         if let notes = edges.first(where: { lines[$0] == "NOTES:" }) {
             for index in notes..<lines.count { replacements[index] = "" }
         }
-        guard let last = lines.lastIndex(where: { !$0.isBlank }), last > 0, isAtEdge(lines[last]) else { return }
+        guard let last = lines.lastIndex(where: { !$0.isBlank }), last > 0, isUnindented(lines[last]) else { return }
         let line = lines[last].trimmed
         let isName = line.contains("@") || line.hasPrefix("PS ") || line.count == 1
         if isName, Self.endsPrompt(line[...]), Self.endOfKey(line[...]) == nil { replacements[last] = "" }

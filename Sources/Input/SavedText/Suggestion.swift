@@ -32,7 +32,7 @@ package enum Suggestion {
     }
 
     /// The known name that differs from a longer word by one typo: a letter added, missing, changed or swapped.
-    package static func slip(_ written: String, of known: [String]) -> String? {
+    package static func typoCorrection(_ written: String, of known: [String]) -> String? {
         guard (5...comparableLength).contains(written.count) else { return nil }
         return known.first { name in
             abs(name.count - written.count) <= 1 && editDistance(Array(written), Array(name)) == 1

@@ -10,18 +10,18 @@ enum SurrogatePairs {
         guard mayBe(in: String(line)) else { return nil }
         var edited = EditedLine(line)
         var index = 0
-        while index + 5 < edited.signs.count {
-            guard edited.signs[index] == "\\" else {
+        while index + 5 < edited.codePoints.count {
+            guard edited.codePoints[index] == "\\" else {
                 index += 1
                 continue
             }
-            guard let high = unit(edited.signs, at: index), (0xD800...0xDFFF).contains(high) else {
+            guard let high = unit(edited.codePoints, at: index), (0xD800...0xDFFF).contains(high) else {
                 // Skip the escaped character: it does not begin another escape.
                 index += 2
                 continue
             }
             var (scalar, length): (UInt32, Int) = (0xFFFD, 6)
-            if high < 0xDC00, let low = unit(edited.signs, at: index + 6), (0xDC00...0xDFFF).contains(low) {
+            if high < 0xDC00, let low = unit(edited.codePoints, at: index + 6), (0xDC00...0xDFFF).contains(low) {
                 (scalar, length) = (0x10000 + (high - 0xD800) << 10 + (low - 0xDC00), 12)
             }
             let digits = String(scalar, radix: 16, uppercase: true)
@@ -33,8 +33,8 @@ enum SurrogatePairs {
     }
 
     /// The value of the `\uXXXX` escape at an index.
-    private static func unit(_ signs: [Unicode.Scalar], at index: Int) -> UInt32? {
-        guard index + 5 < signs.count, signs[index] == "\\", signs[index + 1] == "u" else { return nil }
-        return UInt32(String(String.UnicodeScalarView(signs[index + 2...index + 5])), radix: 16)
+    private static func unit(_ codePoints: [Unicode.Scalar], at index: Int) -> UInt32? {
+        guard index + 5 < codePoints.count, codePoints[index] == "\\", codePoints[index + 1] == "u" else { return nil }
+        return UInt32(String(String.UnicodeScalarView(codePoints[index + 2...index + 5])), radix: 16)
     }
 }

@@ -42,14 +42,15 @@ struct TabStops {
     /// The tabs before the content, and after the dashes of lists.
     private func expand(_ line: inout EditedLine) {
         var index = 0
-        while index < line.signs.count {
-            switch line.signs[index] {
+        while index < line.codePoints.count {
+            switch line.codePoints[index] {
             case "\t":
                 let count = width - index % width
                 line.replace(index..<index + 1, by: String(repeating: " ", count: count))
                 index += count
             case " ": index += 1
-            case "-" where index + 1 < line.signs.count && [" ", "\t"].contains(line.signs[index + 1]): index += 1
+            case "-" where index + 1 < line.codePoints.count && [" ", "\t"].contains(line.codePoints[index + 1]):
+                index += 1
             default: return
             }
         }

@@ -61,7 +61,7 @@ package struct YAMLNode: Sendable {
     }
 
     /// The value as messages describe it: "5s", "a list", "a mapping", "nothing".
-    package var spoken: String {
+    package var displayName: String {
         switch content {
         case .scalar(let text, _): isNull ? "nothing" : "\"\(Self.shortened(text))\""
         case .mapping: "a mapping"
@@ -78,14 +78,14 @@ package struct YAMLNode: Sendable {
 
 extension YAMLNode {
     /// Whether both have the same content in the same order, regardless of position and quoting.
-    package func saysTheSame(as other: YAMLNode) -> Bool {
+    package func hasSameContent(as other: YAMLNode) -> Bool {
         switch (content, other.content) {
         case (.scalar(let one, _), .scalar(let two, _)): one == two
         case (.mapping(let one), .mapping(let two)):
             one.count == two.count
-                && zip(one, two).allSatisfy { $0.key == $1.key && $0.value.saysTheSame(as: $1.value) }
+                && zip(one, two).allSatisfy { $0.key == $1.key && $0.value.hasSameContent(as: $1.value) }
         case (.sequence(let one), .sequence(let two)):
-            one.count == two.count && zip(one, two).allSatisfy { $0.saysTheSame(as: $1) }
+            one.count == two.count && zip(one, two).allSatisfy { $0.hasSameContent(as: $1) }
         default: false
         }
     }

@@ -11,7 +11,7 @@ package enum YAMLReader {
     private static let ignoredKeyLimit = 20
 
     /// Selects the parts of a text that can be skipped; nil if all of it is needed.
-    package typealias Unread = (String) -> YAMLUnread?
+    package typealias Unread = (String) -> YAMLSkippedKeys?
 
     /// All documents of the file that are not empty.
     package static func documents(of file: SourceFile) throws(Diagnostic) -> [YAMLNode] {
@@ -52,7 +52,7 @@ package enum YAMLReader {
             return documents
         } catch {
             if case .values = error.what { nodes = nodeLimit + 1 }
-            throw YAMLFault.diagnostic(of: error, in: text)
+            throw YAMLDiagnostics.diagnostic(of: error, in: text)
         }
     }
 
@@ -85,11 +85,12 @@ package enum YAMLReader {
 
     /// Attaches a warning about a lookalike character to the object that contains it.
     private static func remark(
-        _ replacement: LookalikeSigns.Replacement, in text: EditedText, _ documents: inout [YAMLNode]
+        _ replacement: LookalikeCharacters.Replacement, in text: EditedText, _ documents: inout [YAMLNode]
     ) {
         let remark = Diagnostic(
             at: .file(text.path, line: replacement.line, column: replacement.column), replacement.what,
-            LookalikeSigns.Replacement.why, instead: "\(replacement.instead) in the file that you apply to the cluster")
+            LookalikeCharacters.Replacement.why,
+            instead: "\(replacement.instead) in the file that you apply to the cluster")
         attach(remark, to: &documents)
     }
 

@@ -2,15 +2,15 @@ import YAML
 
 /// Normalises the text of a saved or pasted YAML or JSON file to the characters that the parser expects.
 enum YAMLText {
-    static func of(_ file: SourceFile) -> (text: EditedText, replacements: [LookalikeSigns.Replacement]) {
+    static func of(_ file: SourceFile) -> (text: EditedText, replacements: [LookalikeCharacters.Replacement]) {
         var text = EditedText(file)
         let pasted = PastedLines(file.lines)
         if !pasted.replacements.isEmpty { text.edit(pasted.edit) }
-        var signs = LookalikeSigns()
-        if LookalikeSigns.mayBe(in: text.text) {
+        var lookalikes = LookalikeCharacters()
+        if LookalikeCharacters.mayBe(in: text.text) {
             var scalars = BlockScalars()
             text.edit { line, number in
-                signs.edit(line, number, isText: scalars.holds(line, indentation: line.indentation))
+                lookalikes.edit(line, number, isText: scalars.holds(line, indentation: line.indentation))
             }
         }
         if JSONLines.isJSON(text.text), !TextBytes.isPlainJSON(text.text) {
@@ -23,7 +23,7 @@ enum YAMLText {
                 scalars.holds(line, indentation: line.indentation) ? nil : SurrogatePairs.edit(line)
             }
         }
-        return (text, signs.replacements)
+        return (text, lookalikes.replacements)
     }
 
     /// One version of a tab-indented text for each common tab width; empty if no line is indented with tabs.

@@ -18,7 +18,7 @@ package struct ClusterHistory: Sendable {
         package func length(at now: Int64) -> Int64 { max(0, (to ?? now) - from) }
 
         /// Whether the outage has certainly lasted longer than a reconnect takes.
-        func isEvident(at now: Int64) -> Bool { length(at: now) - margin >= ClusterHistory.shortest }
+        func isConfirmed(at now: Int64) -> Bool { length(at: now) - margin >= ClusterHistory.shortest }
     }
 
     package struct Failover: Sendable, Equatable {
@@ -30,21 +30,21 @@ package struct ClusterHistory: Sendable {
         package var isOrdered: Bool
     }
 
-    package private(set) var standing = ClusterStanding()
+    package private(set) var liveState = LiveClusterState()
     package private(set) var now: Int64 = 0
     /// The total length of ended outages by shard, µs, for shards that have been writable.
     private var ended: [Int: Int64] = [:]
     private var open: [Int: Outage] = [:]
     /// Shards that have been writable at some time.
     private var served = Set<Int>()
-    /// Outages since creation or the last `forgetWhatEnded`.
+    /// Outages since creation or the last `dropEndedEvents`.
     package private(set) var outages: [Outage] = []
     package private(set) var failovers: [Failover] = []
     package private(set) var elections = 0
-    package private(set) var orders = 0
+    package private(set) var manualFailovers = 0
 
     /// When the recorder is cut off, servers stop responding one by one. This is the time until that is evident, in µs.
-    private static let blindness: Int64 = 3_000_000
+    private static let blindDetectionDelay: Int64 = 3_000_000
     /// A shorter outage can't be distinguished from a reconnect. In µs.
     static let shortest: Int64 = 250_000
 
@@ -52,12 +52,12 @@ package struct ClusterHistory: Sendable {
 
     package mutating func add(_ entry: Recording.Entry) {
         now = max(now, entry.time)
-        let before = standing.shards
-        standing.add(entry)
-        guard entry.isTelling else { return }
-        if standing.isBlind {
+        let before = liveState.shards
+        liveState.add(entry)
+        guard entry.affectsWrites else { return }
+        if liveState.isBlind {
             // These apparent outages were the recorder's own loss of contact.
-            open = open.filter { now - $0.value.from - $0.value.margin > ClusterHistory.blindness }
+            open = open.filter { now - $0.value.from - $0.value.margin > ClusterHistory.blindDetectionDelay }
         } else {
             count(entry)
         }
@@ -77,7 +77,7 @@ package struct ClusterHistory: Sendable {
 
     private mutating func count(_ entry: Recording.Entry) {
         let margin = ClusterHistory.margin(of: entry)
-        for shard in standing.shards {
+        for shard in liveState.shards {
             if shard.isDown {
                 var outage =
                     open[shard.number] ?? Outage(shard: shard.number, from: entry.time - margin, margin: margin)
@@ -87,8 +87,8 @@ package struct ClusterHistory: Sendable {
             }
             // Until every node has been polled once, a shard may only seem to have no master.
             let isKnown = !served.insert(shard.number).inserted
-            guard var outage = open.removeValue(forKey: shard.number), outage.isEvident(at: entry.time),
-                isKnown || outage.length(at: entry.time) >= ClusterHistory.blindness
+            guard var outage = open.removeValue(forKey: shard.number), outage.isConfirmed(at: entry.time),
+                isKnown || outage.length(at: entry.time) >= ClusterHistory.blindDetectionDelay
             else { continue }
             outage.to = entry.time
             ended[shard.number, default: 0] += outage.length(at: entry.time)
@@ -96,15 +96,15 @@ package struct ClusterHistory: Sendable {
         }
     }
 
-    private mutating func compare(_ before: [ClusterStanding.Shard]) {
-        guard before.count == standing.shards.count else { return }
-        for (old, new) in zip(before, standing.shards) where old.master != new.master && old.slots == new.slots {
-            let isLost = standing.servers.values.contains { server in
+    private mutating func compare(_ before: [LiveClusterState.Shard]) {
+        guard before.count == liveState.shards.count else { return }
+        for (old, new) in zip(before, liveState.shards) where old.master != new.master && old.slots == new.slots {
+            let isLost = liveState.servers.values.contains { server in
                 server.answers && server.view?[old.master]?.flags.has(.failing) == true
             }
-            let isSilent = standing.servers[old.master].map { $0.silence != nil } ?? true
+            let isSilent = liveState.servers[old.master].map { $0.silence != nil } ?? true
             let isOrdered = !isLost && !isSilent
-            if isOrdered { orders += 1 } else { elections += 1 }
+            if isOrdered { manualFailovers += 1 } else { elections += 1 }
             failovers.append(
                 Failover(at: now, shard: new.number, from: old.master, to: new.master, isOrdered: isOrdered))
         }
@@ -112,8 +112,8 @@ package struct ClusterHistory: Sendable {
 
     /// The write downtime of each shard so far in µs, starting with the first shard.
     package func timeWithoutWrites(at time: Int64) -> [(shard: Int, microseconds: Int64)] {
-        standing.shards.map { shard in
-            let lasting = open[shard.number].map { $0.isEvident(at: time) ? $0.length(at: time) : 0 } ?? 0
+        liveState.shards.map { shard in
+            let lasting = open[shard.number].map { $0.isConfirmed(at: time) ? $0.length(at: time) : 0 } ?? 0
             return (shard.number, ended[shard.number, default: 0] + lasting)
         }
     }
@@ -124,7 +124,7 @@ package struct ClusterHistory: Sendable {
     }
 
     /// Drops the events that have ended and were reported.
-    package mutating func forgetWhatEnded() {
+    package mutating func dropEndedEvents() {
         outages.removeAll()
         failovers.removeAll()
     }
@@ -132,7 +132,7 @@ package struct ClusterHistory: Sendable {
 
 extension Recording.Entry {
     /// Whether the entry can affect which servers accept writes.
-    fileprivate var isTelling: Bool {
+    fileprivate var affectsWrites: Bool {
         switch self {
         case .view, .change, .silence: true
         case .status(let status): !status.fields.isEmpty

@@ -6,16 +6,16 @@ package enum ClusterMetrics {
     /// The cluster size from which per-server series are omitted unless requested.
     private static let many = 100
 
-    package static func all(_ history: ClusterHistory, at now: Int64, _ facts: RecorderFacts) -> [Metric] {
+    package static func all(_ history: ClusterHistory, at now: Int64, _ facts: RecorderStatus) -> [Metric] {
         let groups = [
-            [build(facts)], sight(history.standing, facts), servers(history.standing, facts),
+            [build(facts)], visibility(history.liveState, facts), servers(history.liveState, facts),
             shards(history, now, facts), survival(facts.shownSurvival), forecasts(facts), incidents(facts),
             process(facts),
         ]
         return groups.flatMap(\.self)
     }
 
-    private static func build(_ facts: RecorderFacts) -> Metric {
+    private static func build(_ facts: RecorderStatus) -> Metric {
         let labels = [Metric.Label("version", facts.version), Metric.Label("revision", facts.revision)]
         return Metric("rehearse_build", kind: .info, "Version and revision of Rehearse.", [Metric.Sample(labels, 1)])
     }
@@ -23,13 +23,13 @@ package enum ClusterMetrics {
     private static func flag(_ isSet: Bool) -> [Metric.Sample] { [Metric.Sample([], isSet ? 1 : 0)] }
 
     /// These series distinguish a recorder that sees nothing from a healthy cluster.
-    private static func sight(_ standing: ClusterStanding, _ facts: RecorderFacts) -> [Metric] {
-        let answering = standing.servers.values.count(where: \.answers)
-        let shards = facts.shownShards(of: standing)
+    private static func visibility(_ liveState: LiveClusterState, _ facts: RecorderStatus) -> [Metric] {
+        let answering = liveState.servers.values.count(where: \.answers)
+        let shards = facts.shownShards(of: liveState)
         return [
             Metric(
                 "rehearse_recorder_ready", "Whether the recorder is ready; /-/ready gives the reason if not.",
-                flag(facts.reasonNotReady(standing) == nil)),
+                flag(facts.reasonNotReady(liveState) == nil)),
             Metric(
                 "rehearse_servers_answering", "Servers that answer the recorder.",
                 facts.isBehind ? [] : [Metric.Sample([], Double(answering))]),
@@ -39,14 +39,14 @@ package enum ClusterMetrics {
         ]
     }
 
-    private static func servers(_ standing: ClusterStanding, _ facts: RecorderFacts) -> [Metric] {
+    private static func servers(_ liveState: LiveClusterState, _ facts: RecorderStatus) -> [Metric] {
         guard !facts.isBehind else { return [] }
         let views = Metric(
             "rehearse_cluster_views", "Distinct views of slot ownership among the servers; 1 is healthy.",
-            standing.views > 0 ? [Metric.Sample([], Double(standing.views))] : [])
-        guard facts.wantsServers || standing.servers.count < many else { return [views] }
-        let masters = Set(standing.shards.map(\.master))
-        let rows = standing.servers.keys.map { (labels: labels(of: $0, standing, facts), id: $0) }
+            liveState.views > 0 ? [Metric.Sample([], Double(liveState.views))] : [])
+        guard facts.wantsServers || liveState.servers.count < many else { return [views] }
+        let masters = Set(liveState.shards.map(\.master))
+        let rows = liveState.servers.keys.map { (labels: labels(of: $0, liveState, facts), id: $0) }
             .sorted { ($0.labels[0].value, $0.id) < ($1.labels[0].value, $1.id) }
         // While one node replaces another, two IDs at one address would give a duplicate series.
         var known = Set<String>()
@@ -54,7 +54,7 @@ package enum ClusterMetrics {
         return [
             Metric(
                 "rehearse_server_up", "Whether the server answers the recorder.",
-                unique.map { Metric.Sample($0.labels, standing.servers[$0.id]?.answers == true ? 1 : 0) }),
+                unique.map { Metric.Sample($0.labels, liveState.servers[$0.id]?.answers == true ? 1 : 0) }),
             Metric(
                 "rehearse_server_master", "Whether most servers see it as the master of some slots.",
                 unique.map { Metric.Sample($0.labels, masters.contains($0.id) ? 1 : 0) }),
@@ -63,23 +63,23 @@ package enum ClusterMetrics {
     }
 
     private static func labels(
-        of id: NodeName, _ standing: ClusterStanding, _ facts: RecorderFacts
+        of id: NodeName, _ liveState: LiveClusterState, _ facts: RecorderStatus
     ) -> [Metric.Label] {
-        let found = standing.servers[id]?.found
+        let found = liveState.servers[id]?.found
         return [
-            Metric.Label("server", standing.address(of: id) ?? standing.name(of: id)),
+            Metric.Label("server", liveState.address(of: id) ?? liveState.name(of: id)),
             Metric.Label("namespace", facts.namespace ?? ""), Metric.Label("pod", found?.pod ?? ""),
             Metric.Label("node", found?.worker ?? ""),
         ].filter { !$0.value.isEmpty }
     }
 
-    private static func shards(_ history: ClusterHistory, _ now: Int64, _ facts: RecorderFacts) -> [Metric] {
+    private static func shards(_ history: ClusterHistory, _ now: Int64, _ facts: RecorderStatus) -> [Metric] {
         func label(_ shard: Int) -> [Metric.Label] { [Metric.Label("shard", "\(shard)")] }
-        let shards = facts.shownShards(of: history.standing).filter { $0.writes != .unknown }
+        let shards = facts.shownShards(of: history.liveState).filter { $0.writes != .unknown }
         return [
             Metric(
                 "rehearse_cluster_unassigned_slots", "Slots that no master owns.",
-                shards.isEmpty ? [] : [Metric.Sample([], Double(history.standing.unassignedSlots))]),
+                shards.isEmpty ? [] : [Metric.Sample([], Double(history.liveState.unassignedSlots))]),
             Metric(
                 "rehearse_shard_writable", "0 if any slot of the shard refuses writes.",
                 shards.map { Metric.Sample(label($0.number), $0.isDown ? 0 : 1) }),
@@ -94,7 +94,7 @@ package enum ClusterMetrics {
                 }),
             Metric(
                 "rehearse_failovers", kind: .counter, "Replicas that became masters, by election or manual failover.",
-                [("election", history.elections), ("ordered", history.orders)].map {
+                [("election", history.elections), ("ordered", history.manualFailovers)].map {
                     Metric.Sample([Metric.Label("reason", $0.0)], Double($0.1))
                 }),
         ]
@@ -114,11 +114,11 @@ package enum ClusterMetrics {
                 "Probability that writes resume without help if the zone is lost now.", losses("zone", survival.zones)),
             Metric(
                 "rehearse_survival_known", "Whether every worker and zone has a survival ratio.",
-                flag(survival.doubt == nil)),
+                flag(survival.unknownReason == nil)),
         ]
     }
 
-    private static func forecasts(_ facts: RecorderFacts) -> [Metric] {
+    private static func forecasts(_ facts: RecorderStatus) -> [Metric] {
         let isCurrent = Metric(
             "rehearse_forecast_current", "Whether the simulated forecast reflects the current cluster.",
             flag(facts.currentForecast != nil))
@@ -143,7 +143,7 @@ package enum ClusterMetrics {
         ]
     }
 
-    private static func incidents(_ facts: RecorderFacts) -> [Metric] {
+    private static func incidents(_ facts: RecorderStatus) -> [Metric] {
         [
             Metric(
                 "rehearse_incidents", kind: .counter, "Recorded incidents, by whether they matched the forecast.",
@@ -159,7 +159,7 @@ package enum ClusterMetrics {
         ]
     }
 
-    private static func process(_ facts: RecorderFacts) -> [Metric] {
+    private static func process(_ facts: RecorderStatus) -> [Metric] {
         func sample(_ value: Double?) -> [Metric.Sample] { value.map { [Metric.Sample([], $0)] } ?? [] }
         return [
             Metric(

@@ -21,7 +21,7 @@ package struct EventCounter: Sendable {
 
     /// A period in which one server is down.
     private struct Stop: Sendable {
-        enum Manner {
+        enum StopKind {
             /// Its pod was deleted or replaced, or its host shut down after closing the port.
             case planned
             /// The process exited, and its host stayed up.
@@ -34,7 +34,7 @@ package struct EventCounter: Sendable {
         let pod: String?
         let worker: String
         let since: Int64
-        var manner: Manner
+        var stopKind: StopKind
         var until: Int64?
         var hasRestarted = false
     }
@@ -67,15 +67,15 @@ package struct EventCounter: Sendable {
         }
     }
 
-    /// - Parameter standing: time is counted only while some server answers.
-    package mutating func advance(to now: Int64, _ standing: ClusterStanding) {
+    /// - Parameter liveState: time is counted only while some server answers.
+    package mutating func advance(to now: Int64, _ liveState: LiveClusterState) {
         defer { lastTick = now }
-        guard !standing.isBlind else {
+        guard !liveState.isBlind else {
             // The recorder is cut off, so the servers' state is unknown.
-            episode.removeAll { $0.manner == .vanished && $0.until == nil }
+            episode.removeAll { $0.stopKind == .vanished && $0.until == nil }
             return
         }
-        servers = servers.filter { standing.servers[$0.key] != nil }
+        servers = servers.filter { liveState.servers[$0.key] != nil }
         // A server that answers again may not have restarted. If it has, that is known within a poll.
         stillAway.subtract(returning)
         returning = []
@@ -104,10 +104,10 @@ package struct EventCounter: Sendable {
 
     private func openStop(of server: NodeName) -> Int? { episode.lastIndex { $0.server == server && $0.until == nil } }
 
-    private mutating func beginStop(of server: ObservedServer, at time: Int64, _ manner: Stop.Manner) {
+    private mutating func beginStop(of server: ObservedServer, at time: Int64, _ stopKind: Stop.StopKind) {
         if episode.isEmpty { placement = servers.mapValues(Self.worker) }
         episode.append(
-            Stop(server: server.id, pod: server.pod, worker: Self.worker(of: server), since: time, manner: manner))
+            Stop(server: server.id, pod: server.pod, worker: Self.worker(of: server), since: time, stopKind: stopKind))
         lastChange = time
     }
 
@@ -124,8 +124,9 @@ package struct EventCounter: Sendable {
             guard let index = episode.lastIndex(where: { $0.server == server.id }) else { return }
             let length = server.at - episode[index].since
             let wasReplaced =
-                server.address != before.address && (episode[index].manner == .exited || length < Self.shortestFailure)
-            if wasReplaced { episode[index].manner = .planned }
+                server.address != before.address
+                && (episode[index].stopKind == .exited || length < Self.shortestFailure)
+            if wasReplaced { episode[index].stopKind = .planned }
             (episode[index].until, episode[index].hasRestarted, lastChange) = (server.at, true, server.at)
         } else if server.podPhase == "Terminating", before.podPhase != "Terminating", openStop(of: server.id) == nil {
             beginStop(of: before, at: server.at, .planned)
@@ -142,8 +143,8 @@ package struct EventCounter: Sendable {
         switch (silence.kind, openStop(of: server.id)) {
         case (.refused, nil): beginStop(of: server, at: time, .exited)
         case (.timeout, nil): beginStop(of: server, at: time, .vanished)
-        case (.timeout, let index?) where episode[index].manner == .exited: episode[index].manner = .planned
-        case (.answers, let index?) where episode[index].manner != .planned: episode[index].until = time
+        case (.timeout, let index?) where episode[index].stopKind == .exited: episode[index].stopKind = .planned
+        case (.answers, let index?) where episode[index].stopKind != .planned: episode[index].until = time
         default: break
         }
     }
@@ -151,15 +152,17 @@ package struct EventCounter: Sendable {
     // MARK: Episodes
 
     private mutating func endEpisode(at now: Int64) {
-        let failures = episode.filter { $0.manner == .vanished && ($0.until ?? now) - $0.since >= Self.shortestFailure }
+        let failures = episode.filter {
+            $0.stopKind == .vanished && ($0.until ?? now) - $0.since >= Self.shortestFailure
+        }
         tally.workerFailures += Set(failures.map(\.worker)).count
-        let orderly = episode.filter { $0.manner != .vanished }
+        let orderly = episode.filter { $0.stopKind != .vanished }
         stillAway.formUnion(episode.filter { $0.until == nil }.map(\.server))
         episode = []
         guard !isRollingRestart(orderly) else { return tally.rollingRestarts += 1 }
-        tally.serverCrashes += orderly.count { $0.manner == .exited && ($0.hasRestarted || $0.until == nil) }
+        tally.serverCrashes += orderly.count { $0.stopKind == .exited && ($0.hasRestarted || $0.until == nil) }
         // A worker is drained if all the servers that it had at first were stopped on it.
-        let planned = orderly.filter { $0.manner == .planned }
+        let planned = orderly.filter { $0.stopKind == .planned }
         tally.drains += Set(planned.map(\.worker)).count { worker in
             placement.allSatisfy { server, first in
                 first != worker || planned.contains { $0.server == server && $0.worker == worker }
@@ -173,7 +176,7 @@ package struct EventCounter: Sendable {
             return false
         }
         let pods = stops.compactMap { $0.pod?.wholeMatch(of: /(.*)-([0-9]+)/) }
-        guard pods.count == stops.count else { return stops.allSatisfy { $0.manner == .exited } }
+        guard pods.count == stops.count else { return stops.allSatisfy { $0.stopKind == .exited } }
         return Dictionary(grouping: pods) { $0.output.1 }.values.allSatisfy { set in
             let ordinals = set.compactMap { Int($0.output.2) }
             return ordinals == ordinals.sorted(by: >)

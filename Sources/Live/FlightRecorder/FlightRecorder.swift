@@ -7,14 +7,14 @@ import RedisCluster
 package struct FlightRecorder: Sendable {
     package enum Write: Sendable, Equatable {
         /// Starts a recording at `start`, µs on the recorder's clock, with the buffered entries.
-        case begin(start: Int64, sign: String, [Recording.Entry])
+        case begin(start: Int64, trigger: String, [Recording.Entry])
         case append([Recording.Entry])
         case end
     }
 
     package struct Limits: Sendable {
         /// The limits of the in-memory buffer. It only has to hold the lead.
-        package var memory = (longest: Int64(60_000_000), heaviest: 64 << 20)
+        package var memory = (longest: Int64(60_000_000), maxBytes: 64 << 20)
         /// The minimum lead of a recording before the first sign, µs. It reveals the ping phases.
         package var lead: Int64 = 30_000_000
         /// The quiet time after the last change that ends an incident, in µs. A replay looks no further than this.
@@ -37,20 +37,20 @@ package struct FlightRecorder: Sendable {
         var start: Int64
         /// The total length of the periods between full views in which something changed.
         var activity: Int64 = 0
-        var lastWhole: Int64
+        var lastSnapshot: Int64
     }
 
     private let limits: Limits
     package private(set) var history = ClusterHistory()
-    package private(set) var memory: FlightMemory
+    package private(set) var memory: FlightBuffer
     private var incident: Incident?
     /// A closed connection. It is not yet known whether the server died or only the connection.
-    private var doubt: (server: NodeName, words: String, time: Int64)?
+    private var closedConnection: (server: NodeName, words: String, time: Int64)?
     private var hasBegun = false
 
     package init(limits: Limits = Limits()) {
         self.limits = limits
-        memory = FlightMemory(longest: limits.memory.longest, heaviest: limits.memory.heaviest)
+        memory = FlightBuffer(longest: limits.memory.longest, maxBytes: limits.memory.maxBytes)
     }
 
     package var isRecording: Bool { incident != nil }
@@ -58,15 +58,15 @@ package struct FlightRecorder: Sendable {
     /// Takes a periodic full view of every server. A recording can start here.
     ///
     /// This is also where a long incident is split, so that each part can be replayed.
-    package mutating func takeWhole(_ entries: [Recording.Entry]) -> [Write] {
+    package mutating func takeSnapshot(_ entries: [Recording.Entry]) -> [Write] {
         memory.begin(entries)
         hasBegun = true
         let now = history.now
         guard var current = incident, !entries.isEmpty else { return [] }
-        if current.lastChange > current.lastWhole { current.activity += now - current.lastWhole }
-        current.lastWhole = now
+        if current.lastChange > current.lastSnapshot { current.activity += now - current.lastSnapshot }
+        current.lastSnapshot = now
         incident = current
-        let isPause = isWell && now - current.lastChange >= Self.shortestPause
+        let isPause = isHealthy && now - current.lastChange >= Self.shortestPause
         let isLong = now - current.began >= limits.splitAfter
         guard isLong && isPause || current.activity >= limits.longestActivity else { return [] }
         memory.forgetEarlierParts()
@@ -76,36 +76,36 @@ package struct FlightRecorder: Sendable {
     /// In µs.
     private static let shortestPause: Int64 = 5_000_000
 
-    private var isWell: Bool { !history.standing.shards.contains(where: \.isDown) }
+    private var isHealthy: Bool { !history.liveState.shards.contains(where: \.isDown) }
 
     package mutating func take(_ entries: [Recording.Entry]) -> [Write] {
-        var sign: (words: String, time: Int64)?
+        var trigger: (words: String, time: Int64)?
         for entry in entries {
             // Until every node has been seen once, all entries look new.
-            if hasBegun, sign == nil, incident == nil { sign = self.sign(entry) }
-            let earlier = entry.observer.flatMap { history.standing.servers[$0]?.view }
-            if entry.isStir(since: earlier) { incident?.lastChange = entry.time }
+            if hasBegun, trigger == nil, incident == nil { trigger = self.trigger(entry) }
+            let earlier = entry.observer.flatMap { history.liveState.servers[$0]?.view }
+            if entry.isUnusualActivity(since: earlier) { incident?.lastChange = entry.time }
             history.add(entry)
             memory.add(entry)
         }
-        history.forgetWhatEnded()
+        history.dropEndedEvents()
         if let incident { return [.append(entries.map { $0.counted(from: incident.start) })] }
-        return sign.map { [begin($0.words, at: $0.time)] } ?? []
+        return trigger.map { [begin($0.words, at: $0.time)] } ?? []
     }
 
-    private mutating func sign(_ entry: Recording.Entry) -> (words: String, time: Int64)? {
-        if let doubt {
-            if case .silence(let silence) = entry, silence.observer == doubt.server,
+    private mutating func trigger(_ entry: Recording.Entry) -> (words: String, time: Int64)? {
+        if let closedConnection {
+            if case .silence(let silence) = entry, silence.observer == closedConnection.server,
                 silence.kind == .answers || silence.isRefusal
             {
-                self.doubt = nil
-            } else if entry.time - doubt.time >= ClusterHistory.shortest {
-                return (doubt.words, doubt.time)
+                self.closedConnection = nil
+            } else if entry.time - closedConnection.time >= ClusterHistory.shortest {
+                return (closedConnection.words, closedConnection.time)
             }
         }
-        guard let words = Sign.of(entry, history.standing) else { return nil }
+        guard let words = IncidentTrigger.of(entry, history.liveState) else { return nil }
         guard case .silence(let silence) = entry, silence.kind == .refused else { return (words, entry.time) }
-        if doubt == nil { doubt = (silence.observer, words, entry.time) }
+        if closedConnection == nil { closedConnection = (silence.observer, words, entry.time) }
         return nil
     }
 
@@ -116,19 +116,19 @@ package struct FlightRecorder: Sendable {
 
     private mutating func begin(_ words: String, at time: Int64) -> Write {
         let (start, entries) = memory.since(time, lead: limits.lead) ?? (time, [])
-        doubt = nil
-        incident = Incident(began: time, lastChange: time, start: start, lastWhole: time)
-        return .begin(start: start, sign: words, entries.map { $0.counted(from: start) })
+        closedConnection = nil
+        incident = Incident(began: time, lastChange: time, start: start, lastSnapshot: time)
+        return .begin(start: start, trigger: words, entries.map { $0.counted(from: start) })
     }
 
     /// Checks whether an incident is over.
     package mutating func look(at now: Int64) -> [Write] {
         guard let incident else {
-            guard let doubt, now - doubt.time >= ClusterHistory.shortest else { return [] }
-            return [begin(doubt.words, at: doubt.time)]
+            guard let closedConnection, now - closedConnection.time >= ClusterHistory.shortest else { return [] }
+            return [begin(closedConnection.words, at: closedConnection.time)]
         }
-        let isCalm = now - incident.lastChange >= limits.calm
-        guard isCalm && isWell || now - incident.began >= limits.longest else { return [] }
+        let isQuiet = now - incident.lastChange >= limits.calm
+        guard isQuiet && isHealthy || now - incident.began >= limits.longest else { return [] }
         return finish()
     }
 

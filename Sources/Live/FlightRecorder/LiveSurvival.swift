@@ -17,18 +17,18 @@ package struct LiveSurvival: Sendable, Equatable {
     package private(set) var workers: [LossSurvival] = []
     package private(set) var zones: [LossSurvival] = []
     /// Why some or all losses have no verdict; nil if all have one.
-    package private(set) var doubt: String?
+    package private(set) var unknownReason: String?
 
-    package init(doubt: String) { self.doubt = doubt }
+    package init(unknownReason: String) { self.unknownReason = unknownReason }
 
-    package init(_ standing: ClusterStanding, _ placement: Placement) {
+    package init(_ liveState: LiveClusterState, _ placement: Placement) {
         do {
-            let observed = try ObservedModel(standing, placement)
+            let observed = try ObservedModel(liveState, placement)
             // During an outage the roles are changing, and a further loss can't improve anything.
-            let isDown = standing.shards.contains(where: \.isDown)
+            let isDown = liveState.shards.contains(where: \.isDown)
             decide(ClusterState(observed.model), isDown: isDown)
         } catch {
-            doubt = error.reason
+            unknownReason = error.reason
         }
     }
 
@@ -45,7 +45,7 @@ package struct LiveSurvival: Sendable, Equatable {
         }
         workers = state.occupiedWorkers.compactMap { loss($0, .loseWorker($0)) }
         zones = state.zones.compactMap { loss($0.name, .loseDomain($0)) }
-        doubt = MissingEvidence.allCases.first(where: needs.contains).map(Self.reason)
+        unknownReason = MissingEvidence.allCases.first(where: needs.contains).map(Self.reason)
     }
 
     private static func reason(_ missing: MissingEvidence) -> String {

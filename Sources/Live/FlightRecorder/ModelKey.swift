@@ -1,7 +1,7 @@
 import Recording
 import RedisCluster
 
-extension ClusterStanding {
+extension LiveClusterState {
     /// The observed inputs of a model: members, replication, placement and configuration. A forecast holds as long as
     /// this text stays the same.
     package var modelText: String {

@@ -10,18 +10,18 @@ struct ObservedModel {
     struct Unknown: Error { let reason: String }
 
     private(set) var model: SystemModel
-    private let standing: ClusterStanding
+    private let liveState: LiveClusterState
     /// The zero-based shard number of each master.
     private let shards: [NodeName: Int]
 
-    init(_ standing: ClusterStanding, _ placement: LiveSurvival.Placement) throws(Unknown) {
-        guard !standing.isBlind, !standing.shards.isEmpty else { throw Unknown(reason: "no server answers") }
-        let masters = standing.shards.map(\.master)
+    init(_ liveState: LiveClusterState, _ placement: LiveSurvival.Placement) throws(Unknown) {
+        guard !liveState.isBlind, !liveState.shards.isEmpty else { throw Unknown(reason: "no server answers") }
+        let masters = liveState.shards.map(\.master)
         let shards = Dictionary(masters.enumerated().map { ($1, $0) }) { first, _ in first }
-        let replicas = try Self.replicas(of: standing, shards)
+        let replicas = try Self.replicas(of: liveState, shards)
         let ids = masters + replicas.map(\.id)
-        (self.standing, self.shards) = (standing, shards)
-        let first = ids.lazy.compactMap { standing.servers[$0]?.found }.first
+        (self.liveState, self.shards) = (liveState, shards)
+        let first = ids.lazy.compactMap { liveState.servers[$0]?.found }.first
         let engine = first.flatMap { ServerVersion(product: $0.product, version: $0.version) }.map(Engine.nearest)
         model = SystemModel(
             name: "live", engine: engine ?? .redis70, conf: (engine ?? .redis70).defaults,
@@ -31,7 +31,7 @@ struct ObservedModel {
         for setting in first?.configuration ?? [] {
             _ = RedisDirective.named(setting.name)?.take(&model.conf, setting.value)
         }
-        model.standing.unownedSlots = standing.unassignedSlots
+        model.initialState.unownedSlots = liveState.unassignedSlots
         model.evidence.roles = RoleKnowledge(.observed)
         try place(ids, placement)
         for (number, id) in ids.enumerated() {
@@ -41,12 +41,12 @@ struct ObservedModel {
 
     /// The running replicas. A replica that is down, or whose master owns no slots, has no effect.
     private static func replicas(
-        of standing: ClusterStanding, _ shards: [NodeName: Int]
+        of liveState: LiveClusterState, _ shards: [NodeName: Int]
     ) throws(Unknown) -> [(id: NodeName, shard: Int)] {
         var replicas: [(id: NodeName, shard: Int)] = []
-        for line in standing.members.sorted(by: { $0.id < $1.id }) where !line.flags.has([.failing, .noAddress]) {
-            guard let server = standing.servers[line.id], !server.isBarred else {
-                throw Unknown(reason: "\(standing.name(of: line.id)) is running, but the recorder can't query it")
+        for line in liveState.members.sorted(by: { $0.id < $1.id }) where !line.flags.has([.failing, .noAddress]) {
+            guard let server = liveState.servers[line.id], !server.rejectsRecorder else {
+                throw Unknown(reason: "\(liveState.name(of: line.id)) is running, but the recorder can't query it")
             }
             guard server.answers, shards[line.id] == nil, let shard = server.ownLine?.master.flatMap({ shards[$0] })
             else { continue }
@@ -57,7 +57,7 @@ struct ObservedModel {
 
     private func record(of id: NodeName, isMaster: Bool, common: [ObservedServer.Setting]) -> ServerRecord {
         var record = ServerRecord()
-        guard let server = standing.servers[id], server.answers else {
+        guard let server = liveState.servers[id], server.answers else {
             record.report(.down, from: .server)
             return record
         }
@@ -83,7 +83,7 @@ struct ObservedModel {
         }
         let imports = (server.ownLine?.moves ?? []).filter { $0.direction == .importingFrom }
         let sources = imports.compactMap {
-            shards[$0.node] ?? standing.servers[$0.node]?.ownLine?.master.flatMap { shards[$0] }
+            shards[$0.node] ?? liveState.servers[$0.node]?.ownLine?.master.flatMap { shards[$0] }
         }
         record.importsFrom = Fact(Set(sources).sorted(), .server)
         return record
@@ -114,7 +114,7 @@ struct ObservedModel {
     }
 
     private func hosts(of ids: [NodeName]) throws(Unknown) -> [String?] {
-        let members = standing.members.filter { !$0.address.ip.isEmpty }
+        let members = liveState.members.filter { !$0.address.ip.isEmpty }
         let addresses = ListedAddresses(members)
         if let service = addresses.managedService {
             throw Unknown(reason: "\(service) manages these servers with its own failover rules")
@@ -123,8 +123,8 @@ struct ObservedModel {
             throw Unknown(reason: "the servers seem to be pods, and their workers are unknown; add --kubernetes")
         }
         let hosts = Dictionary(zip(members.map(\.id), addresses.hosts)) { first, _ in first }
-        if let id = ids.first(where: { hosts[$0] == nil && standing.servers[$0]?.answers == true }) {
-            throw Unknown(reason: "the host of \(standing.name(of: id)) is unknown")
+        if let id = ids.first(where: { hosts[$0] == nil && liveState.servers[$0]?.answers == true }) {
+            throw Unknown(reason: "the host of \(liveState.name(of: id)) is unknown")
         }
         return ids.map { hosts[$0] }
     }
@@ -133,11 +133,11 @@ struct ObservedModel {
     private func workers(of ids: [NodeName], listedAt: Int64?) throws(Unknown) -> [String?] {
         guard let listedAt else { throw Unknown(reason: "kubectl has not listed the pods") }
         for id in ids {
-            guard let server = standing.servers[id], server.answers else { continue }
+            guard let server = liveState.servers[id], server.answers else { continue }
             guard server.found?.worker != nil, server.firstSeen <= listedAt else {
-                throw Unknown(reason: "the worker of \(standing.name(of: id)) is unknown")
+                throw Unknown(reason: "the worker of \(liveState.name(of: id)) is unknown")
             }
         }
-        return ids.map { standing.servers[$0]?.found?.worker }
+        return ids.map { liveState.servers[$0]?.found?.worker }
     }
 }

@@ -1,7 +1,7 @@
 /// Selects the incidents to delete: oldest first, by age or total size, whichever limit is reached first.
 package struct Retention: Sendable {
     /// All files of one incident.
-    package struct Kept: Sendable, Equatable {
+    package struct StoredIncident: Sendable, Equatable {
         package var name: String
         package var bytes: Int64
         /// Seconds since 1970.
@@ -26,7 +26,7 @@ package struct Retention: Sendable {
     }
 
     /// - Parameter growing: the incident that is being written, which is never deleted.
-    package func outdated(_ all: [Kept], now: Int64, growing: String?) -> [Kept] {
+    package func outdated(_ all: [StoredIncident], now: Int64, growing: String?) -> [StoredIncident] {
         var bytes = all.reduce(0) { $0 + $1.bytes }
         return all.sorted { ($0.time, $0.name) < ($1.time, $1.name) }.filter { kept in
             guard kept.name != growing, now - kept.time > longest || bytes > largest else { return false }

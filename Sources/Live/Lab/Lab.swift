@@ -51,7 +51,7 @@ package struct Lab: Sendable {
                     while !Task.isCancelled {
                         let index = counter.take()
                         guard index < options.trials else { break }
-                        if try await hold(writer.first + index, writer, onProgress) { held += 1 }
+                        if try await runWithRetries(writer.first + index, writer, onProgress) { held += 1 }
                     }
                     return held
                 }
@@ -67,7 +67,7 @@ package struct Lab: Sendable {
     }
 
     /// Runs one trial, retrying if the cluster is at fault. Throws if its results can't be written.
-    private func hold(
+    private func runWithRetries(
         _ number: Int, _ writer: TrialWriter, _ onProgress: @Sendable (Progress) -> Void
     ) async throws -> Bool {
         for attempt in 1...Lab.attempts {
@@ -95,9 +95,9 @@ package struct Lab: Sendable {
     private func attemptTrial(_ number: Int, _ writer: TrialWriter) async throws -> TrialLine {
         // Addresses differ each time, so that two labs with the same seed don't collide.
         var places = RandomStream(key: UInt64(bitPattern: Moment.now.wall) &* 1_000_003 &+ UInt64(number))
-        let cluster = try await LabCluster(binary, model, hosts: options.hosts, storage, dice: &places)
+        let cluster = try await LabCluster(binary, model, hosts: options.hosts, storage, rng: &places)
         do {
-            let outcome = try await holdTrial(number, on: cluster, writer)
+            let outcome = try await runTrial(number, on: cluster, writer)
             await cluster.close()
             return line(number, writer.name(of: number), outcome)
         } catch {
@@ -106,16 +106,16 @@ package struct Lab: Sendable {
         }
     }
 
-    private func holdTrial(_ number: Int, on cluster: LabCluster, _ writer: TrialWriter) async throws -> TrialOutcome {
-        var dice = RandomStream(seed: options.seed, replication: UInt64(number), purpose: .fault, entity: 0)
+    private func runTrial(_ number: Int, on cluster: LabCluster, _ writer: TrialWriter) async throws -> TrialOutcome {
+        var rng = RandomStream(seed: options.seed, replication: UInt64(number), purpose: .fault, entity: 0)
         try await cluster.start()
         try await cluster.create()
         try await Task.sleep(for: .nanoseconds(options.settle))
         try await cluster.awaitHealth(within: .seconds(60))
-        guard let application = options.application else { return try await record(number, on: cluster, writer, &dice) }
+        guard let application = options.application else { return try await record(number, on: cluster, writer, &rng) }
         let run = try await ApplicationRun.begin(application, on: cluster, output: writer.outputPath(of: number))
         do {
-            var outcome = try await record(number, on: cluster, writer, &dice, run)
+            var outcome = try await record(number, on: cluster, writer, &rng, run)
             outcome.application = try await run.outcome(within: .nanoseconds(scenario.horizon))
             await run.close()
             return outcome
@@ -126,7 +126,7 @@ package struct Lab: Sendable {
     }
 
     private func record(
-        _ number: Int, on cluster: LabCluster, _ writer: TrialWriter, _ dice: inout RandomStream,
+        _ number: Int, on cluster: LabCluster, _ writer: TrialWriter, _ rng: inout RandomStream,
         _ application: ApplicationRun? = nil
     ) async throws -> TrialOutcome {
         let path = writer.path(of: number)
@@ -135,13 +135,13 @@ package struct Lab: Sendable {
             to: LiveRecorder.Destination(path: path, mode: .replace))
         do {
             // The time of the fault must not be in phase with any periodic activity of the servers.
-            let phase = dice.uniform() * Double(model.conf.nodeTimeout) * 1e6
+            let phase = rng.uniform() * Double(model.conf.nodeTimeout) * 1e6
             try await Task.sleep(for: .nanoseconds(Lab.recordedBefore + Int64(phase)))
-            let trial = Trial(scenario, on: cluster, dice: dice) { action in
-                try await application?.strike(at: action.moment.monotonic)
+            let trial = Trial(scenario, on: cluster, rng: rng) { action in
+                try await application?.markFault(at: action.moment.monotonic)
                 try await application?.follow(cluster)
                 try await recorder.note(
-                    action.spoken, action: action.action.rawValue, targets: action.names + action.partnerNames,
+                    action.displayName, action: action.action.rawValue, targets: action.names + action.partnerNames,
                     mode: action.mode == .plain ? nil : action.mode.rawValue, at: action.moment.monotonic)
             }
             let outcome = try await trial.run()

@@ -47,7 +47,7 @@ package struct ClusterReading: Sendable {
         var reading = ClusterReading(servers: [], problems: [])
         let (nodes, contact) = try await reading.nodes(seeds, options)
         try await reading.ask(
-            nodes, contact?.owners, ServerQuestions.directives, options: options, watch: watch, sample: sample)
+            nodes, contact?.owners, ServerQueries.directives, options: options, watch: watch, sample: sample)
         if let shortfall = contact.flatMap({ reading.shortfall(of: $0.view) }) { reading.problems.append(shortfall) }
         return reading
     }
@@ -70,10 +70,10 @@ package struct ClusterReading: Sendable {
         var open: [Opened] = []
         for address in nodes {
             do {
-                let questions = ServerQuestions(
+                let queries = ServerQueries(
                     connection: try await RedisConnection.connect(to: address, options: options))
                 open.append(
-                    Opened(address: address, questions: questions, before: try await questions.info(), start: .now))
+                    Opened(address: address, queries: queries, before: try await queries.info(), start: .now))
             } catch {
                 problems.append("\(address): \(error)")
             }
@@ -83,31 +83,31 @@ package struct ClusterReading: Sendable {
         for entry in open {
             do {
                 // Read the counters before sampling, so that they exclude the sample's commands.
-                let after = try await entry.questions.info()
+                let after = try await entry.queries.info()
                 let seconds = (ContinuousClock.now - entry.start) / .seconds(1)
                 var server = ServerReading(
                     address: entry.address, before: entry.before, after: after, seconds: seconds,
-                    configuration: try await entry.questions.configuration(directives), keys: [])
+                    configuration: try await entry.queries.configuration(directives), keys: [])
                 if server.configuration.isEmpty {
                     problems.append("\(entry.address): CONFIG GET is not allowed")
                 }
-                if asksOwnLines { server.ownLine = try await entry.questions.ownLine() }
+                if asksOwnLines { server.ownLine = try await entry.queries.ownLine() }
                 server.ownsSlots = owners?.contains(entry.address)
-                if server.isMaster { try await look(into: &server, entry.questions, sample) }
+                if server.isMaster { try await look(into: &server, entry.queries, sample) }
                 // All servers are assumed to be the same build.
-                if servers.isEmpty { server.hasBundledAllocator = try await entry.questions.hasBundledAllocator() }
+                if servers.isEmpty { server.hasBundledAllocator = try await entry.queries.hasBundledAllocator() }
                 servers.append(server)
             } catch {
                 problems.append("\(entry.address): \(error)")
             }
-            await entry.questions.connection.close()
+            await entry.queries.connection.close()
         }
         guard !servers.isEmpty else { throw Failure.noAnswer(problems) }
     }
 
     /// Samples a master's keys.
     private mutating func look(
-        into server: inout ServerReading, _ questions: ServerQuestions, _ sample: Int
+        into server: inout ServerReading, _ queries: ServerQueries, _ sample: Int
     ) async throws(RedisError) {
         if server.after["loading"] == "1" {
             let share = server.after["loading_loaded_perc"].map { ", \($0) % done" } ?? ""
@@ -117,7 +117,7 @@ package struct ClusterReading: Sendable {
             return
         }
         guard sample > 0 else { return }
-        let (keys, refusal) = try await questions.sample(sample, of: server.after.databases)
+        let (keys, refusal) = try await queries.sample(sample, of: server.after.databases)
         server.keys = keys
         if let refusal { problems.append("\(server.address): \(refusal)") }
     }
@@ -125,7 +125,7 @@ package struct ClusterReading: Sendable {
     /// A server after the first reading.
     private struct Opened {
         var address: ServerAddress
-        var questions: ServerQuestions
+        var queries: ServerQueries
         var before: InfoReply
         var start: ContinuousClock.Instant
     }

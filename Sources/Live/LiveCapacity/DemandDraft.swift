@@ -23,17 +23,19 @@ struct DemandDraft {
         }
     }
 
-    mutating func tell(
+    mutating func setMeasured(
         _ path: String, _ setting: WritableKeyPath<Demand, Double>, _ value: Double, _ unit: QuantityUnit = .plain
     ) {
-        tell(path, text: unit.text(value)) { $0[keyPath: setting] = value }
+        setMeasured(path, text: unit.text(value)) { $0[keyPath: setting] = value }
     }
 
-    mutating func tell(_ path: String, _ setting: WritableKeyPath<Demand, Double?>, _ value: Double) {
-        tell(path, text: QuantityUnit.plain.text(value)) { $0[keyPath: setting] = value }
+    mutating func setMeasured(_ path: String, _ setting: WritableKeyPath<Demand, Double?>, _ value: Double) {
+        setMeasured(path, text: QuantityUnit.plain.text(value)) { $0[keyPath: setting] = value }
     }
 
-    mutating func tell(_ path: String, text: String, source other: String? = nil, _ change: (inout Demand) -> Void) {
+    mutating func setMeasured(
+        _ path: String, text: String, source other: String? = nil, _ change: (inout Demand) -> Void
+    ) {
         guard !isSet(path) else { return }
         change(&demand)
         told.append(.init(path: path, value: text, source: other ?? source))

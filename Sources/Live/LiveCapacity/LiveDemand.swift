@@ -19,12 +19,12 @@ package struct LiveDemand: Sendable {
     /// The servers' version, and their directives, as `--set` options of the model.
     package var directives: [String] {
         let engine = reading.version.map { ["engine=\(Engine.nearest(to: $0).rawValue)"] } ?? []
-        return engine + ServerQuestions.directives.compactMap { name in setting(name).map { "\(name)=\($0)" } }
+        return engine + ServerQueries.directives.compactMap { name in setting(name).map { "\(name)=\($0)" } }
     }
 
     /// Describes the directives in which the servers differ, and the value used for all.
     package var disagreements: [String] {
-        ServerQuestions.directives.compactMap { name in
+        ServerQueries.directives.compactMap { name in
             let values = Set(reading.servers.compactMap { $0.configuration[name] })
             guard values.count > 1, let taken = setting(name) else { return nil }
             return "the servers' \(name) differs: \(values.sorted().joined(separator: ", ")); using \(taken) for all"
@@ -56,21 +56,21 @@ package struct LiveDemand: Sendable {
         let databases = masters.map(\.after.databases)
         let keys = databases.map { $0.reduce(0) { $0 + $1.keys } }
         let total = keys.reduce(0, +)
-        draft.tell("keys", \.keys.value, total)
+        draft.setMeasured("keys", \.keys.value, total)
         guard total > 0 else { return }
         let expiring = databases.joined().reduce(0) { $0 + $1.expires } / total
-        draft.tell("expiring", \.expiring, min(1, expiring), .share)
+        draft.setMeasured("expiring", \.expiring, min(1, expiring), .share)
         // Commands without keys, such as PING, do not count as load. Load does not show where the keys are.
         let calls = masters.map { $0.calls(of: CommandNames.reads.union(CommandNames.writes)).calls }
-        draft.tell("hottestShard", \.hottestShard, Self.busiest(keys))
+        draft.setMeasured("hottestShard", \.hottestShard, Self.busiest(keys))
         if calls.reduce(0, +) >= 1000, !draft.isSet("hottestShard") {
-            draft.tell("hottestLoad", \.hottestLoad, Self.busiest(calls))
+            draft.setMeasured("hottestLoad", \.hottestLoad, Self.busiest(calls))
         }
         let bytes = masters.reduce(0) { $0 + keyspaceBytes($1.after) } - slotTables(databases.flatMap { $0 })
         // The measurement holds for the current keys. If the user describes other keys, the formulas are used.
         let isAsWanted = !draft.isSet("keySize", "values", "expiring", "server.bundledAllocator")
-        if bytes >= Self.leastKeyspace * Double(masters.count), isAsWanted {
-            draft.tell("server.bytesPerKey", \.server.bytesPerKey, bytes / total)
+        if bytes >= Self.minKeyspace * Double(masters.count), isAsWanted {
+            draft.setMeasured("server.bytesPerKey", \.server.bytesPerKey, bytes / total)
         }
     }
 
@@ -82,7 +82,7 @@ package struct LiveDemand: Sendable {
 
     /// The minimum keyspace bytes per server for measuring bytes per key. Other memory that a server allocates after
     /// its start (command histograms, scripts, internal tables) was about 0.2 MB on 7.0.15, and counts as keys.
-    private static let leastKeyspace = 5e6
+    private static let minKeyspace = 5e6
 
     /// Used memory minus startup memory, buffers and scripts.
     private func keyspaceBytes(_ info: InfoReply) -> Double {
@@ -120,30 +120,30 @@ package struct LiveDemand: Sendable {
             $0 + ($1.seconds > 0 ? $1.calls(of: CommandNames.reads).calls / $1.seconds : 0)
         }
         let reads = perSecond(CommandNames.reads) + ofReplicas
-        draft.tell("reads", \.reads.value, reads)
-        if ofReplicas > 0 { draft.tell("replicaReads", \.replicaReads, ofReplicas / reads, .share) }
-        draft.tell("writes", \.writes.value, perSecond(CommandNames.writes))
+        draft.setMeasured("reads", \.reads.value, reads)
+        if ofReplicas > 0 { draft.setMeasured("replicaReads", \.replicaReads, ofReplicas / reads, .share) }
+        draft.setMeasured("writes", \.writes.value, perSecond(CommandNames.writes))
         let connections = reading.servers.compactMap { $0.after.number("connected_clients") }
         if !connections.isEmpty {
             // Subtract this reading's own connection.
             let others = connections.reduce(0, +) / Double(connections.count) - 1
-            draft.tell("connections", \.connections.value, max(0, others))
+            draft.setMeasured("connections", \.connections.value, max(0, others))
         }
         let written = masters.reduce(0) { $0 + $1.calls(of: CommandNames.writes).calls }
         let stream = masters.reduce(0) { $0 + ($1.rate("master_repl_offset") ?? 0) * $1.seconds }
         if written >= 100, stream > 0, !draft.isSet("keySize", "values", "expiring") {
-            draft.tell("server.bytesPerWrite", \.server.bytesPerWrite, stream / written)
+            draft.setMeasured("server.bytesPerWrite", \.server.bytesPerWrite, stream / written)
         }
         readBytes(&draft, reads: reads, writes: perSecond(CommandNames.writes), each: stream / max(1, written))
         let known = masters.map { $0.calls(of: CommandNames.reads.union(CommandNames.writes)) }
         let calls = known.reduce(0) { $0 + $1.calls }
         guard calls >= 1000 else { return }
         let command = known.reduce(0) { $0 + $1.microseconds } / calls * 1e-6
-        draft.tell("server.commandTime", \.server.commandTime, command, .seconds)
+        draft.setMeasured("server.commandTime", \.server.commandTime, command, .seconds)
         let busy = masters.reduce(0) { sum, server in
             sum + ["used_cpu_user", "used_cpu_sys"].reduce(0) { $0 + (server.rate($1) ?? 0) * server.seconds }
         }
-        draft.tell("server.requestTime", \.server.requestTime, max(0, busy / calls - command), .seconds)
+        draft.setMeasured("server.requestTime", \.server.requestTime, max(0, busy / calls - command), .seconds)
     }
 
     /// Client bytes in and out per read: all traffic that does not belong to writes, including other commands.
@@ -153,9 +153,9 @@ package struct LiveDemand: Sendable {
             !draft.isSet("keySize", "values")
         else { return }
         let (received, sent) = traffic.reduce((0, 0)) { ($0.0 + $1.received, $0.1 + $1.sent) }
-        draft.tell(
+        draft.setMeasured(
             "server.bytesPerRequest", \.server.bytesPerRequest, max(0, received - writes * written) / reads)
-        draft.tell(
+        draft.setMeasured(
             "server.bytesPerReply", \.server.bytesPerReply, max(0, sent - writes * CommandBytes.writeReply) / reads)
     }
 
@@ -170,7 +170,7 @@ package struct LiveDemand: Sendable {
         let used = large.reduce(0) { $0 + ($1.number("used_memory") ?? 0) }
         let resident = large.reduce(0) { $0 + max(0, ($1.number("used_memory_rss") ?? 0) - Self.program) }
         if used > 0, resident > 0 {
-            draft.tell("server.fragmentation", \.server.fragmentation, max(1, resident / used))
+            draft.setMeasured("server.fragmentation", \.server.fragmentation, max(1, resident / used))
         }
         let forks = large.compactMap { info in
             info.number("latest_fork_usec").flatMap { pause in
@@ -178,22 +178,22 @@ package struct LiveDemand: Sendable {
             }
         }
         if let slowest = forks.max(), slowest > 0 {
-            draft.tell("server.forkPerGiB", \.server.forkPerGibibyte, slowest, .seconds)
+            draft.setMeasured("server.forkPerGiB", \.server.forkPerGibibyte, slowest, .seconds)
         }
         readAllocator(&draft)
     }
 
     private func readAllocator(_ draft: inout DemandDraft) {
-        func tell(_ isBundled: Bool, _ source: String?) {
-            draft.tell("server.bundledAllocator", text: "\(isBundled)", source: source) {
+        func setMeasured(_ isBundled: Bool, _ source: String?) {
+            draft.setMeasured("server.bundledAllocator", text: "\(isBundled)", source: source) {
                 $0.server.bundledAllocator = isBundled
             }
         }
-        if let told = reading.servers.lazy.compactMap(\.hasBundledAllocator).first { return tell(told, nil) }
+        if let told = reading.servers.lazy.compactMap(\.hasBundledAllocator).first { return setMeasured(told, nil) }
         guard let allocator = reading.servers.first?.after["mem_allocator"], let version = reading.version else {
             return
         }
-        tell(
+        setMeasured(
             allocator == Engine.nearest(to: version).allocator,
             "guess: based on the allocator version, because MEMORY MALLOC-STATS is not allowed")
     }
@@ -206,13 +206,13 @@ package struct LiveDemand: Sendable {
         let sampled = "live: \(keys.count) random keys"
         let isAsWanted = !draft.isSet("keySize", "values", "expiring", "server.compression")
         if let names = sizes(keys.map(\.nameLength)) {
-            draft.tell("keySize", text: names.text, source: sampled) { $0.keySize = names }
+            draft.setMeasured("keySize", text: names.text, source: sampled) { $0.keySize = names }
         }
         let values = values(keys)
         let words = values.map { "\($0.kind.rawValue) \(Int(($0.share * 100).rounded())) %: \($0.size.text)" }
-        draft.tell("values", text: words.joined(separator: ", "), source: sampled) { $0.values = values }
+        draft.setMeasured("values", text: words.joined(separator: ", "), source: sampled) { $0.values = values }
         if isAsWanted, let saved = SampledSnapshot(keys).perKey(expiring: draft.expiring) {
-            draft.tell("server.snapshotPerKey", text: QuantityUnit.plain.text(saved), source: sampled) {
+            draft.setMeasured("server.snapshotPerKey", text: QuantityUnit.plain.text(saved), source: sampled) {
                 $0.server.snapshotPerKey = saved
             }
         }

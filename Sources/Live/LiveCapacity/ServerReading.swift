@@ -73,7 +73,7 @@ package struct ServerReading: Sendable {
 }
 
 /// The read-only queries to one server.
-struct ServerQuestions {
+struct ServerQueries {
     /// Keys per pipeline: a server needs less than a millisecond for one batch.
     private static let batch = 20
 
@@ -135,7 +135,7 @@ struct ServerQuestions {
     /// Up to `count` random keys. Skips keys that vanish meanwhile, and names that are not text.
     private func sample(_ count: Int) async throws(RedisError) -> (keys: [ServerReading.SampledKey], refusal: String?) {
         var keys: [ServerReading.SampledKey] = []
-        var (left, savable) = (count, Self.mostSaved)
+        var (left, savable) = (count, Self.maxSaved)
         while left > 0 {
             let batch = min(left, Self.batch)
             left -= batch
@@ -167,7 +167,7 @@ struct ServerQuestions {
     /// Limits for dumping values to find their snapshot size: per value and per server, in bytes. Dumps are measured
     /// and discarded.
     private static let largestSaved = 16_384.0
-    private static let mostSaved = 1_000_000.0
+    private static let maxSaved = 1_000_000.0
 
     /// The command that counts the elements of each type.
     private static let counts = ["hash": "HLEN", "list": "LLEN", "set": "SCARD", "zset": "ZCARD"]
@@ -176,22 +176,22 @@ struct ServerQuestions {
     private func look(
         into found: [(name: String, key: ServerReading.SampledKey)], _ savable: inout Double
     ) async throws(RedisError) -> [ServerReading.SampledKey] {
-        var questions: [[String]] = []
+        var queries: [[String]] = []
         var asked: [(index: Int, isCount: Bool)] = []
         for (index, entry) in found.enumerated() {
             if let count = Self.counts[entry.key.type] {
-                questions.append([count, entry.name])
+                queries.append([count, entry.name])
                 asked.append((index, true))
             }
             if entry.key.bytes <= Self.largestSaved, entry.key.bytes <= savable {
                 savable -= entry.key.bytes
-                questions.append(["DUMP", entry.name])
+                queries.append(["DUMP", entry.name])
                 asked.append((index, false))
             }
         }
         var keys = found.map(\.key)
-        guard !questions.isEmpty else { return keys }
-        for (question, reply) in zip(asked, try await connection.pipeline(questions)) {
+        guard !queries.isEmpty else { return keys }
+        for (question, reply) in zip(asked, try await connection.pipeline(queries)) {
             if question.isCount {
                 keys[question.index].elements = reply.integer.map(Double.init)
             } else if let bytes = reply.bytes {

@@ -34,7 +34,7 @@ package struct ClusterContact: Sendable {
     package static func make(
         _ seeds: [ServerAddress], _ options: ConnectionOptions, asksEpoch: Bool = true
     ) async throws(LiveClusterError) -> ClusterContact {
-        let inquiry = await ClusterInquiry(seeds, options, asksEpoch: asksEpoch)
+        let inquiry = await ClusterDiscovery(seeds, options, asksEpoch: asksEpoch)
         var problems = inquiry.failures.map { "\(seeds[$0.seed]): \($0.error)" }
         // A loading node has a stale view, so it is only used to find other nodes.
         let answers = inquiry.answers.filter { !$0.isLoading }
@@ -46,7 +46,7 @@ package struct ClusterContact: Sendable {
             problems += loading.map { "\($0.address): it is loading its data, and no other server answers" }
             throw .noAnswer(problems)
         }
-        let weighed = WeighedView(answers.map(\.view))
+        let weighed = ReconciledView(answers.map(\.view))
         let best = answers[weighed.best]
         problems += loading.map {
             "\($0.address): it is loading its data; using \(best.address) to discover the servers"
@@ -64,7 +64,7 @@ package struct ClusterContact: Sendable {
     }
 
     private static func members(
-        of view: ClusterView, _ answers: [ClusterInquiry.Answer], _ seeds: [ServerAddress]
+        of view: ClusterView, _ answers: [ClusterDiscovery.Answer], _ seeds: [ServerAddress]
     ) -> [Member] {
         let answering = Dictionary(
             answers.compactMap { answer in answer.view.myself.map { ($0, answer.address) } }

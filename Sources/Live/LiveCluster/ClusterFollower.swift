@@ -9,11 +9,11 @@ import RedisCluster
 /// silent node is looked for at its last address and at any address that others report, so it is followed when it
 /// moves.
 struct ClusterFollower {
-    typealias PlaceID = Int
+    typealias AddressID = Int
 
     enum Request: Equatable {
-        case start(PlaceID, ServerAddress)
-        case stop(PlaceID)
+        case start(AddressID, ServerAddress)
+        case stop(AddressID)
     }
 
     struct Output: Equatable {
@@ -22,13 +22,13 @@ struct ClusterFollower {
         /// The answering node's view or role has changed, so its other facts may have changed too.
         var isNews = false
         /// There is unusual activity in the cluster.
-        var isStir = false
+        var isUnusualActivity = false
         /// Describes a reply that could not be understood.
         var problem: String?
     }
 
     /// An address that is polled.
-    struct AskedAddress {
+    struct PolledAddress {
         var address: ServerAddress
         var isSeed: Bool
         /// The address is known only from an earlier recorder, so it may belong to another cluster by now.
@@ -41,11 +41,11 @@ struct ClusterFollower {
     }
 
     let interval: Int64
-    private(set) var places: [PlaceID: AskedAddress] = [:]
+    private(set) var places: [AddressID: PolledAddress] = [:]
     private(set) var nodes: [NodeName: FollowedNode] = [:]
     private(set) var pods: [PodObservation] = []
     private var formerIDs: Set<NodeName> = []
-    private var nextPlace: PlaceID = 0
+    private var nextAddressID: AddressID = 0
     /// When something was last recorded.
     private var lastEntry: Int64 = 0
 
@@ -53,7 +53,7 @@ struct ClusterFollower {
     static let heartbeat: Int64 = 1_000_000
 
     /// A live server answers within this time, even on a busy machine, µs.
-    static let ampleAnswer: Int64 = 100_000
+    static let maxAnswerTime: Int64 = 100_000
 
     init(interval: Int64) { self.interval = interval }
 
@@ -65,14 +65,14 @@ struct ClusterFollower {
         formerIDs = Set(formerMembers.keys)
         for address in Set(formerMembers.values).subtracting(seeds).sorted(by: { $0.description < $1.description }) {
             start(address, isSeed: false, &output)
-            places[nextPlace - 1]?.isFormer = true
+            places[nextAddressID - 1]?.isFormer = true
         }
         return output
     }
 
     // MARK: Answers
 
-    mutating func answered(_ place: PlaceID, _ answer: PollAnswer, sent: Int64, received: Int64) -> Output {
+    mutating func answered(_ place: AddressID, _ answer: PollAnswer, sent: Int64, received: Int64) -> Output {
         var output = Output()
         guard places[place] != nil else { return output }
         switch answer {
@@ -98,7 +98,7 @@ struct ClusterFollower {
     }
 
     private mutating func take(
-        _ bytes: [UInt8], from place: PlaceID, _ poll: ObservedInterval, _ output: inout Output
+        _ bytes: [UInt8], from place: AddressID, _ poll: ObservedInterval, _ output: inout Output
     ) {
         if let id = places[place]?.id, places[place]?.answers == true, nodes[id]?.place == place,
             let known = nodes[id]?.reply, ClusterNodesReply.areSame(known, bytes)
@@ -139,7 +139,7 @@ struct ClusterFollower {
         } else if let change = node.view.flatMap({ view.change(since: $0) }) {
             let entry = Recording.Entry.change(
                 ObservedChange(interval: since, observer: id, lines: change.lines, gone: change.gone))
-            output.isStir = entry.isStir(since: node.view)
+            output.isUnusualActivity = entry.isUnusualActivity(since: node.view)
             output.entries.append(entry)
         }
         output.isNews = !output.entries.isEmpty
@@ -153,7 +153,7 @@ struct ClusterFollower {
     }
 
     /// Records that node `id` responds at `place`. Returns false if it is already polled at another of its addresses.
-    private mutating func settle(_ id: NodeName, at place: PlaceID, _ output: inout Output) -> Bool {
+    private mutating func settle(_ id: NodeName, at place: AddressID, _ output: inout Output) -> Bool {
         if let other = nodes[id]?.place, other != place, let there = places[other], there.answers, there.id == id {
             if there.identity?.runID == places[place]?.identity?.runID {
                 stop(place, &output)
@@ -170,7 +170,7 @@ struct ClusterFollower {
     }
 
     /// A heartbeat for every answering node, based on its last answer.
-    func signsOfLife() -> [Recording.Entry] {
+    func heartbeats() -> [Recording.Entry] {
         nodes.keys.sorted().compactMap { id in
             guard isAnswering(id), let poll = nodes[id]?.lastPoll else { return nil }
             return .status(ObservedStatus(interval: poll, observer: id, fields: []))
@@ -192,7 +192,7 @@ struct ClusterFollower {
     /// - Parameters:
     ///   - asked: when the failed query was sent, or the failed connection was attempted.
     ///   - failed: when the failure was detected.
-    mutating func failed(_ place: PlaceID, _ failure: PollFailure, asked: Int64, failed: Int64) -> Output {
+    mutating func failed(_ place: AddressID, _ failure: PollFailure, asked: Int64, failed: Int64) -> Output {
         var output = Output()
         guard let found = places[place] else { return output }
         places[place]?.answers = false
@@ -215,7 +215,7 @@ struct ClusterFollower {
     }
 
     /// Handles a query that was sent at `asked` and is long overdue, but may still be answered.
-    mutating func overdue(_ place: PlaceID, asked: Int64, at time: Int64) -> Output {
+    mutating func overdue(_ place: AddressID, asked: Int64, at time: Int64) -> Output {
         var output = Output()
         guard places[place]?.answers == true else {
             if let id = places[place]?.id, nodes[id]?.place == place { nodes[id]?.lastFailure = time }
@@ -223,7 +223,7 @@ struct ClusterFollower {
         }
         places[place]?.answers = false
         // The silence had begun by the time that the first unanswered poll should have been answered.
-        let lost = min(time, asked + max(interval, ClusterFollower.ampleAnswer))
+        let lost = min(time, asked + max(interval, ClusterFollower.maxAnswerTime))
         fallSilent(place, .timeout, ObservedInterval(after: asked, before: lost), &output)
         follow(&output)
         finish(&output)
@@ -231,7 +231,7 @@ struct ClusterFollower {
     }
 
     private mutating func fallSilent(
-        _ place: PlaceID, _ kind: ObservedSilence.Kind, isRefusal: Bool = false, _ attempt: ObservedInterval,
+        _ place: AddressID, _ kind: ObservedSilence.Kind, isRefusal: Bool = false, _ attempt: ObservedInterval,
         _ output: inout Output
     ) {
         guard let id = places[place]?.id, var node = nodes[id], node.place == place else { return }
@@ -239,7 +239,7 @@ struct ClusterFollower {
             var after = node.silence == nil ? node.lastPoll?.after ?? attempt.after : node.lastFailure
             // A closed connection is detected at once, however long ago the last poll was.
             if kind == .refused, node.silence == nil {
-                after = max(after, attempt.before - max(interval, ClusterFollower.ampleAnswer))
+                after = max(after, attempt.before - max(interval, ClusterFollower.maxAnswerTime))
             }
             let interval = ObservedInterval(after: after, before: attempt.before).ordered
             output.entries.append(
@@ -267,7 +267,7 @@ struct ClusterFollower {
 
     // MARK: Servers
 
-    private mutating func describeServer(at place: PlaceID, _ time: Int64, _ output: inout Output) {
+    private mutating func describeServer(at place: AddressID, _ time: Int64, _ output: inout Output) {
         guard let found = places[place], let id = found.id, found.answers, let identity = found.identity,
             let configuration = found.configuration
         else { return }
@@ -324,7 +324,7 @@ struct ClusterFollower {
     }
 
     /// Whether a place has never answered, although it is a seed or an answering node reports a healthy node there.
-    func isMissing(_ place: PlaceID) -> Bool {
+    func isMissing(_ place: AddressID) -> Bool {
         guard let found = places[place], found.id == nil else { return false }
         if found.isSeed { return true }
         return nodes.values.contains { node in
@@ -350,21 +350,21 @@ struct ClusterFollower {
             }
             stop(place, &output)
         }
-        places[nextPlace] = AskedAddress(address: address, isSeed: isSeed)
-        output.actions.append(.start(nextPlace, address))
-        nextPlace += 1
+        places[nextAddressID] = PolledAddress(address: address, isSeed: isSeed)
+        output.actions.append(.start(nextAddressID, address))
+        nextAddressID += 1
     }
 
-    private mutating func stop(_ place: PlaceID, _ output: inout Output) {
+    private mutating func stop(_ place: AddressID, _ output: inout Output) {
         places[place] = nil
         output.actions.append(.stop(place))
     }
 
     private mutating func finish(_ output: inout Output) {
         if let last = output.entries.last { lastEntry = max(lastEntry, last.time) }
-        output.isStir =
-            output.isStir
-            || output.entries.contains { if case .change = $0 { false } else { $0.isStir(since: nil) } }
+        output.isUnusualActivity =
+            output.isUnusualActivity
+            || output.entries.contains { if case .change = $0 { false } else { $0.isUnusualActivity(since: nil) } }
     }
 }
 

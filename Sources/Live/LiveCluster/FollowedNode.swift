@@ -4,7 +4,7 @@ import RedisCluster
 /// The state of one server, from its own replies.
 struct FollowedNode {
     /// The address at which the server responds, or last responded.
-    var place: ClusterFollower.PlaceID?
+    var place: ClusterFollower.AddressID?
     /// The last recorded view.
     var view: ClusterView?
     /// The last reply, which has newer ping and pong times.
@@ -20,7 +20,7 @@ struct FollowedNode {
     /// The last recorded status fields.
     private(set) var status: [String: String] = [:]
     private var statusAnswered: [StatusSource: Int64] = [:]
-    private var restlessRecorded: [StatusSource: Int64] = [:]
+    private var volatileRecordedAt: [StatusSource: Int64] = [:]
 
     var silenceKind: ObservedSilence.Kind? { silence?.kind }
 
@@ -36,10 +36,10 @@ struct FollowedNode {
         _ fields: [ObservedServer.Setting], from source: StatusSource, _ interval: ObservedInterval, _ id: NodeName
     ) -> ObservedStatus? {
         let changed = fields.filter { status[$0.name] != $0.value }
-        let isRestless = changed.allSatisfy { StatusFields.restless.contains($0.name) }
-        let isDue = interval.before - restlessRecorded[source, default: .min / 2] >= StatusFields.restlessInterval
-        guard !changed.isEmpty, !isRestless || isDue else { return nil }
-        restlessRecorded[source] = interval.before
+        let isVolatile = changed.allSatisfy { StatusFields.volatileFields.contains($0.name) }
+        let isDue = interval.before - volatileRecordedAt[source, default: .min / 2] >= StatusFields.volatileInterval
+        guard !changed.isEmpty, !isVolatile || isDue else { return nil }
+        volatileRecordedAt[source] = interval.before
         for field in changed { status[field.name] = field.value }
         return ObservedStatus(interval: interval, observer: id, fields: changed)
     }

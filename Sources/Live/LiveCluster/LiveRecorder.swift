@@ -31,7 +31,7 @@ package struct LiveObserver: Sendable {
     package var entries: @Sendable ([Recording.Entry]) -> Void
     /// Reports each problem with the recording once.
     package var problem: @Sendable (String) -> Void
-    /// Receives the current view of every node when `tellWhole` is called.
+    /// Receives the current view of every node when `sendSnapshot` is called.
     package var whole: @Sendable ([Recording.Entry]) -> Void
 
     package init(
@@ -164,9 +164,9 @@ package final class LiveRecorder: Sendable {
     }
 
     /// Sends every node's current view to the observer. A new recording can start from these entries.
-    package func tellWhole() {
+    package func sendSnapshot() {
         let core = core
-        core.queue.execute { core.value.tellWhole() }
+        core.queue.execute { core.value.sendSnapshot() }
     }
 
     /// Sets the options for new connections, for example after a password change.

@@ -33,15 +33,15 @@ package struct LiveTable {
         case .status(let status):
             for field in status.fields where field.name == "cluster_state" {
                 if let old = states[status.observer], old != field.value {
-                    tell(status.interval.before, "\(name(status.observer)) says cluster_state \(field.value)")
+                    addEvent(status.interval.before, "\(name(status.observer)) says cluster_state \(field.value)")
                 }
                 states[status.observer] = field.value
             }
         case .silence(let silence):
             silences[silence.observer] = silence.kind == .answers ? nil : silence.kind
-            tell(silence.interval.before, "\(name(silence.observer)) \(LiveTable.words(silence.kind))")
+            addEvent(silence.interval.before, "\(name(silence.observer)) \(LiveTable.words(silence.kind))")
         case .note(let note):
-            tell(note.at, "note: \(note.text)")
+            addEvent(note.at, "note: \(note.text)")
         }
     }
 
@@ -53,12 +53,12 @@ package struct LiveTable {
         }
         guard let earlier else { return }
         for transition in view.transitions(since: earlier) {
-            tell(time, "\(name(observer)) sees \(name(transition.subject)): \(LiveTable.words(transition.change))")
+            addEvent(time, "\(name(observer)) sees \(name(transition.subject)): \(LiveTable.words(transition.change))")
         }
         order.removeAll { id in servers[id] == nil && !views.values.contains { $0[id] != nil } }
     }
 
-    private mutating func tell(_ time: Int64, _ text: String) {
+    private mutating func addEvent(_ time: Int64, _ text: String) {
         events.append("\(LiveTable.clock(time))  \(text)")
         if events.count > LiveTable.eventCount { events.removeFirst() }
     }

@@ -5,7 +5,7 @@ import RedisClient
 /// Polls one address on its own connection, at fixed instants that do not drift, independently of other pollers. Use
 /// only on its queue.
 final class NodePoller {
-    private let place: ClusterFollower.PlaceID
+    private let place: ClusterFollower.AddressID
     private unowned let core: RecorderCore
     private let queue: EventQueue
     private var connection: RedisConnection?
@@ -32,7 +32,7 @@ final class NodePoller {
     /// Before Redis 7.0, CONFIG GET takes only one directive.
     private var asksDirectivesSingly = false
 
-    init(place: ClusterFollower.PlaceID, core: RecorderCore) {
+    init(place: ClusterFollower.AddressID, core: RecorderCore) {
         self.place = place
         self.core = core
         queue = core.queue
@@ -43,11 +43,11 @@ final class NodePoller {
 
     func start() {
         connect()
-        keepPace()
+        applyInterval()
     }
 
     /// Polls at the core's interval from now on.
-    func keepPace() {
+    func applyInterval() {
         guard !isStopped else { return }
         ticks?.cancel()
         stateDue = .distantPast
@@ -110,7 +110,7 @@ final class NodePoller {
         poll(now)
     }
 
-    private static let unwelcomeDelay = Duration.seconds(2)
+    private static let delayAfterRejection = Duration.seconds(2)
 
     private func failed(_ error: RedisError, asked: Instant) {
         guard !isStopped else { return }
@@ -125,7 +125,7 @@ final class NodePoller {
         let bound = Bound(self, to: queue)
         // A server logs every rejected attempt, so retry slowly.
         let delay =
-            if case .unusable = failure { NodePoller.unwelcomeDelay } else { max(core.interval, reconnectDelay) }
+            if case .unusable = failure { NodePoller.delayAfterRejection } else { max(core.interval, reconnectDelay) }
         queue.execute(at: .now + delay) { bound.value.connect() }
         reconnectDelay = min(delay * 2, RecordingOptions.slowestReconnect)
     }
@@ -157,42 +157,42 @@ final class NodePoller {
         beginWaiting()
         if core.isAtRest { expectAnswer(to: now) }
         guard !isLoading else { return ask([.info, .nodes]) }
-        var questions = [Question.nodes]
+        var queries = [PollQuery.nodes]
         if now >= stateDue {
             stateDue = now + (max(core.interval, NodePoller.shortestStateInterval) - core.interval / 2)
-            questions.append(.clusterInfo)
+            queries.append(.clusterInfo)
         }
         if now >= statusDue {
             statusDue = now + core.statusInterval
-            questions += [.role, .info]
+            queries += [.role, .info]
         }
-        ask(questions)
+        ask(queries)
     }
 
     /// The next poll is far off, so a late answer is treated as an early sign of trouble.
-    private func expectAnswer(to question: Instant) {
+    private func expectAnswer(to query: Instant) {
         let bound = Bound(self, to: queue)
-        queue.execute(at: question + NodePoller.lateAfter) {
+        queue.execute(at: query + NodePoller.lateAfter) {
             let poller = bound.value
-            guard !poller.isStopped, poller.asked == question, poller.waited > NodePoller.lateAfter * 0.8 else {
+            guard !poller.isStopped, poller.asked == query, poller.waited > NodePoller.lateAfter * 0.8 else {
                 return
             }
-            poller.core.stir(isCertain: false)
+            poller.core.noteActivity(isCertain: false)
         }
     }
 
     private static let lateAfter = Duration.milliseconds(250)
 
-    private func ask(_ questions: [Question]) {
+    private func ask(_ queries: [PollQuery]) {
         let bound = Bound(self, to: queue)
         connection?.request(
-            questions.map { question in (question.command, { bound.value.take($0, to: question) }) })
+            queries.map { query in (query.command, { bound.value.take($0, to: query) }) })
     }
 
     private func askConfiguration() {
         guard let connection else { return }
         configurationDue = .now + core.configurationInterval
-        let commands = asksDirectivesSingly ? Question.singleDirectives : [Question.allDirectives]
+        let commands = asksDirectivesSingly ? PollQuery.singleDirectives : [PollQuery.allDirectives]
         let bound = Bound(self, to: queue)
         let answers = Bound(ConfigurationAnswers(awaited: commands.count), to: queue)
         let requests = commands.map { command in
@@ -217,24 +217,24 @@ final class NodePoller {
         core.answered(place, .configuration(settings), reply)
     }
 
-    private func take(_ result: Result<TimedReply, RedisError>, to question: Question) {
+    private func take(_ result: Result<TimedReply, RedisError>, to query: PollQuery) {
         guard !isStopped else { return }
         switch result {
         case .success(let reply):
-            if question == .nodes { (asked, awaitedSince) = (nil, nil) }
-            take(reply, to: question)
+            if query == .nodes { (asked, awaitedSince) = (nil, nil) }
+            take(reply, to: query)
         case .failure(let error):
             // The other queries on this connection fail too.
             if connection != nil, error != .closed { failed(error, asked: asked ?? .now) }
         }
     }
 
-    private func take(_ reply: TimedReply, to question: Question) {
+    private func take(_ reply: TimedReply, to query: PollQuery) {
         if let (code, message) = reply.value.failure {
-            refused(question, code, message, reply)
+            refused(query, code, message, reply)
             return
         }
-        switch question {
+        switch query {
         case .nodes where isLoading: core.answered(place, .loading(reply.value.bytes), reply)
         case .clusterInfo where isLoading, .role where isLoading: break
         case .nodes:
@@ -245,7 +245,7 @@ final class NodePoller {
             let info = InfoReply(bytes: reply.value.bytes ?? [])
             core.answered(place, .status(.clusterInfo, info.fields(StatusFields.clusterInfo)), reply)
         case .info:
-            let info = InfoReply(bytes: reply.value.bytes ?? [], keeping: StatusFields.readOfInfo)
+            let info = InfoReply(bytes: reply.value.bytes ?? [], keeping: StatusFields.usedInfoFields)
             isLoading = info.isStarting
             core.answered(place, .identity(ServerIdentity(info)), reply)
             var fields = info.fields(StatusFields.info)
@@ -257,8 +257,8 @@ final class NodePoller {
     }
 
     /// Only CLUSTER NODES is required; other queries may be refused.
-    private func refused(_ question: Question, _ code: String, _ message: String, _ reply: TimedReply) {
-        switch question {
+    private func refused(_ query: PollQuery, _ code: String, _ message: String, _ reply: TimedReply) {
+        switch query {
         case .nodes where code == "LOADING": core.answered(place, .loading(nil), reply)
         case .nodes:
             failed(.server(code: code, message: message), asked: reply.sentAt)
@@ -272,15 +272,15 @@ final class NodePoller {
 }
 
 /// The repeated commands, which are encoded only once.
-private enum Question {
+private enum PollQuery {
     case nodes, clusterInfo, info, role
 
     var command: RESPCommand {
         switch self {
-        case .nodes: Question.nodesCommand
-        case .clusterInfo: Question.clusterInfoCommand
-        case .info: Question.infoCommand
-        case .role: Question.roleCommand
+        case .nodes: PollQuery.nodesCommand
+        case .clusterInfo: PollQuery.clusterInfoCommand
+        case .info: PollQuery.infoCommand
+        case .role: PollQuery.roleCommand
         }
     }
 
@@ -325,7 +325,7 @@ extension PollFailure {
         case .refused, .reset, .closed: self = .refused
         case .timeout: self = .timeout
         case .unreachable: self = .unreachable
-        case .tls, .auth, .stranger, .protocol, .server: self = .unusable(error.description)
+        case .tls, .auth, .unexpectedPeer, .protocol, .server: self = .unusable(error.description)
         }
     }
 }

@@ -6,7 +6,7 @@ import RedisCluster
 final class RecorderCore {
     let queue: EventQueue
     private(set) var connectionOptions: ConnectionOptions
-    private var pace: Pace
+    private var pace: PollingRate
     let statusInterval: Duration
     let configurationInterval: Duration
     let silenceAfter: Duration
@@ -17,7 +17,7 @@ final class RecorderCore {
     private var clock: RunningTime
     private var beat: QueueTimer?
     private var follower: ClusterFollower
-    private var pollers: [ClusterFollower.PlaceID: NodePoller] = [:]
+    private var pollers: [ClusterFollower.AddressID: NodePoller] = [:]
     private var redactor: Redactor?
     private var writer: RecordingWriter?
     /// Entries that were recorded before the file was opened.
@@ -25,13 +25,13 @@ final class RecorderCore {
     private let observer: LiveObserver
     private var reported: Set<String> = []
     /// The latest failure of each seed, by place.
-    private var seedFailures: [ClusterFollower.PlaceID: String] = [:]
+    private var seedFailures: [ClusterFollower.AddressID: String] = [:]
     /// Why a place has not answered yet, and since when.
-    private var missing: [ClusterFollower.PlaceID: (since: Instant, error: RedisError)] = [:]
+    private var missing: [ClusterFollower.AddressID: (since: Instant, error: RedisError)] = [:]
     /// The missing places that were already reported.
-    private var toldOf: Set<ClusterFollower.PlaceID> = []
+    private var reportedMissing: Set<ClusterFollower.AddressID> = []
     /// Places whose certificate was not accepted.
-    private var distrusted: Set<ClusterFollower.PlaceID> = []
+    private var distrusted: Set<ClusterFollower.AddressID> = []
     /// Succeeds with the first view, and fails if no seed gives one.
     private var contact: Promise?
     /// Fails when the file can't be written.
@@ -53,7 +53,7 @@ final class RecorderCore {
         self.contact = contact
         self.end = end
         connectionOptions = connection
-        pace = Pace(options, at: .now)
+        pace = PollingRate(options, at: .now)
         statusInterval = options.statusInterval
         configurationInterval = options.configurationInterval
         silenceAfter = options.silenceAfter
@@ -67,12 +67,14 @@ final class RecorderCore {
     var isAtRest: Bool { pace.isAtRest }
 
     /// Switches all pollers to the fast rate, after activity or a late answer.
-    func stir(isCertain: Bool = true) { if pace.stir(at: .now, isCertain: isCertain) { keepPace() } }
+    func noteActivity(isCertain: Bool = true) {
+        if pace.noteActivity(at: .now, isCertain: isCertain) { applyInterval() }
+    }
 
     /// The time for which the recorder has actually been running.
     var runningTime: Duration { clock.read(at: .now) }
 
-    private func keepPace() { for place in pollers.keys.sorted() { pollers[place]?.keepPace() } }
+    private func applyInterval() { for place in pollers.keys.sorted() { pollers[place]?.applyInterval() } }
 
     /// Sets the options for new connections.
     func connect(with options: ConnectionOptions) {
@@ -81,7 +83,7 @@ final class RecorderCore {
     }
 
     /// Sends every node's current view to the observer.
-    func tellWhole() { observer.whole(follower.wholeViews(at: time(.now))) }
+    func sendSnapshot() { observer.whole(follower.snapshotViews(at: time(.now))) }
 
     func begin(_ seeds: [ServerAddress]) {
         let bound = Bound(self, to: queue)
@@ -104,10 +106,10 @@ final class RecorderCore {
     /// Ends the recording. A final heartbeat for each node shows how long it stayed unchanged.
     func close() -> RecordingSummary {
         guard !isClosed else { return summary }
-        record(follower.signsOfLife())
+        record(follower.heartbeats())
         if !summary.nodes.isEmpty {
-            missing.keys.sorted().forEach(tellOfMissing)
-            summary.missing = toldOf.count(where: follower.isMissing)
+            missing.keys.sorted().forEach(reportMissing)
+            summary.missing = reportedMissing.count(where: follower.isMissing)
         }
         isClosed = true
         beat?.cancel()
@@ -124,7 +126,7 @@ final class RecorderCore {
 
     /// Returns whether there was anything new.
     @discardableResult
-    func answered(_ place: ClusterFollower.PlaceID, _ answer: PollAnswer, _ reply: TimedReply) -> Bool {
+    func answered(_ place: ClusterFollower.AddressID, _ answer: PollAnswer, _ reply: TimedReply) -> Bool {
         let output = follower.answered(
             place, answer, sent: time(reply.sentAt), received: time(reply.receivedAt))
         if case .nodes = answer {
@@ -144,7 +146,7 @@ final class RecorderCore {
         return output.isNews
     }
 
-    func failed(_ place: ClusterFollower.PlaceID, _ failure: PollFailure, _ error: RedisError, asked: Instant) {
+    func failed(_ place: ClusterFollower.AddressID, _ failure: PollFailure, _ error: RedisError, asked: Instant) {
         let address = address(of: place)
         // Before the first contact, the failure is reported as a reason for the missing contact. A TLS failure may be
         // temporary: a joining node's name may still arrive and make its certificate acceptable.
@@ -156,11 +158,11 @@ final class RecorderCore {
         handle(follower.failed(place, failure, asked: time(asked), failed: time(.now)), from: place)
         let since = missing[place]?.since ?? asked
         missing[place] = (since, error)
-        if !summary.nodes.isEmpty, .now - since >= RecorderCore.patience { tellOfMissing(place) }
+        if !summary.nodes.isEmpty, .now - since >= RecorderCore.missingAfter { reportMissing(place) }
     }
 
     /// There is no contact once every seed has failed.
-    private func noteFailureOfSeed(_ place: ClusterFollower.PlaceID, _ reason: String) {
+    private func noteFailureOfSeed(_ place: ClusterFollower.AddressID, _ reason: String) {
         guard contact != nil, place < seeds, let address = address(of: place) else { return }
         seedFailures[place] = "\(address): \(reason)"
         guard seedFailures.count == seeds else { return }
@@ -171,13 +173,13 @@ final class RecorderCore {
     }
 
     /// Nodes that join are announced before they can be reached.
-    private static let patience = Duration.seconds(2)
+    private static let missingAfter = Duration.seconds(2)
 
     /// Reports that a node's view is not recorded because it never answered.
-    private func tellOfMissing(_ place: ClusterFollower.PlaceID) {
-        guard toldOf.insert(place).inserted else { return }
+    private func reportMissing(_ place: ClusterFollower.AddressID) {
+        guard reportedMissing.insert(place).inserted else { return }
         guard follower.isMissing(place), let error = missing[place]?.error, let address = address(of: place) else {
-            toldOf.remove(place)
+            reportedMissing.remove(place)
             missing[place] = nil
             return
         }
@@ -185,22 +187,22 @@ final class RecorderCore {
         report("\(address): \(error); this server's view is not recorded")
     }
 
-    func overdue(_ place: ClusterFollower.PlaceID, asked: Instant) {
+    func overdue(_ place: ClusterFollower.AddressID, asked: Instant) {
         handle(follower.overdue(place, asked: time(asked), at: time(.now)), from: place)
     }
 
     /// The address, with the name that its server currently announces.
-    func address(of place: ClusterFollower.PlaceID) -> ServerAddress? { follower.places[place]?.address }
+    func address(of place: ClusterFollower.AddressID) -> ServerAddress? { follower.places[place]?.address }
 
     func show(_ pods: [PodObservation]) { handle(follower.show(pods, at: time(.now)), from: nil) }
 
     func report(_ problem: String) {
-        guard reported.count < RecorderCore.mostProblems, reported.insert(problem).inserted else { return }
+        guard reported.count < RecorderCore.maxProblems, reported.insert(problem).inserted else { return }
         observer.problem(problem)
     }
 
     /// Problems are deduplicated by their text; this bounds the memory for that.
-    private static let mostProblems = 1000
+    private static let maxProblems = 1000
 
     /// - Parameter instant: on CLOCK_MONOTONIC in ns; now if not given.
     func note(_ note: Note, at instant: UInt64?) {
@@ -214,10 +216,10 @@ final class RecorderCore {
 
     // MARK: Requests from the follower
 
-    private func handle(_ output: ClusterFollower.Output, from place: ClusterFollower.PlaceID?) {
+    private func handle(_ output: ClusterFollower.Output, from place: ClusterFollower.AddressID?) {
         record(output.entries)
-        if !output.actions.isEmpty, pace.resize(servers: follower.places.count) { keepPace() }
-        if output.isStir { stir() } else if pace.look(at: .now) { keepPace() }
+        if !output.actions.isEmpty, pace.resize(servers: follower.places.count) { applyInterval() }
+        if output.isUnusualActivity { noteActivity() } else if pace.look(at: .now) { applyInterval() }
         if let problem = output.problem, let place, let address = address(of: place) {
             report("\(address): \(problem)")
         }

@@ -6,9 +6,9 @@ package struct RecordingOptions: Sendable {
     /// The polling interval for each node's CLUSTER NODES and CLUSTER INFO; at least 5 ms.
     package var interval: Duration
     /// The interval while the cluster is quiet; nil always uses `interval`.
-    package var restInterval: Duration?
+    package var idleInterval: Duration?
     /// The cluster counts as quiet once nothing has happened for this long.
-    package var calmAfter = Duration.seconds(120)
+    package var quietAfter = Duration.seconds(120)
     /// The members that an earlier recorder knew. Their addresses are tried besides the seeds.
     package var formerMembers: [NodeName: ServerAddress] = [:]
     /// Whether addresses, IDs and names are replaced by consistent pseudonyms in the recording.
@@ -43,9 +43,9 @@ package struct RecordingOptions: Sendable {
     /// therefore polls more than 50 servers less often: 60 servers every 90 ms, 100 every 250 ms, and 200 or more at
     /// the quiet interval.
     package func interval(forServers count: Int) -> Duration {
-        guard let restInterval, count > 50 else { return interval }
+        guard let idleInterval, count > 50 else { return interval }
         let rounded = count / 10 * 10
-        return max(interval, min(restInterval, .microseconds(25 * rounded * rounded)))
+        return max(interval, min(idleInterval, .microseconds(25 * rounded * rounded)))
     }
 
     package static let shortestInterval = Duration.milliseconds(5)

@@ -16,13 +16,13 @@ enum StatusFields {
     ]
 
     /// Every field of INFO that the recorder reads.
-    static let readOfInfo = Set(
+    static let usedInfoFields = Set(
         info + WriteCheck.infoFields + ["run_id", "redis_version", "valkey_version", "server_name"])
 
     /// Fields that change constantly. They are recorded along with other changes, and periodically.
-    static let restless: Set = ["master_repl_offset", "slave_repl_offset", "replication_offset"]
+    static let volatileFields: Set = ["master_repl_offset", "slave_repl_offset", "replication_offset"]
     /// The interval in µs at which the constantly changing fields are recorded if nothing else changes.
-    static let restlessInterval: Int64 = 10_000_000
+    static let volatileInterval: Int64 = 10_000_000
 
     /// The directives that the simulation needs. Those that a server does not know or refuses to report are omitted.
     static let directives = RedisConf.directives.filter { !$0.isOfPlace }.map(\.name)

@@ -61,7 +61,7 @@ package struct LiveModel: Sendable {
         }
         var model = LiveModel()
         model.remarks = problems
-        let asked = Asked(
+        let asked = ServerReplies(
             contact: contact, servers: servers, trips: await trips,
             slow: await SlowWrites.read(members, connection), objects: objects,
             password: connection.credentials?.password,
@@ -71,7 +71,7 @@ package struct LiveModel: Sendable {
     }
 
     /// Everything that the servers reported.
-    struct Asked {
+    struct ServerReplies {
         var contact: ClusterContact
         var servers: [ServerReading]
         var trips: RoundTrips
@@ -83,9 +83,9 @@ package struct LiveModel: Sendable {
         var day: CivilDate
     }
 
-    private mutating func write(_ asked: Asked, _ name: String) throws(ModelError) {
+    private mutating func write(_ asked: ServerReplies, _ name: String) throws(ModelError) {
         let (engine, version) = engine(of: asked)
-        var found = FoundCluster(
+        var found = DiscoveredCluster(
             name: name, engine: engine, view: asked.contact.view, observer: asked.contact.observer.description)
         let members = Set(asked.contact.members.map(\.ip))
         let objectsFile = asked.objects?.text(members: members, password: asked.password?.secret)
@@ -127,7 +127,7 @@ package struct LiveModel: Sendable {
     /// Writes a report for each member, including those that did not respond.
     ///
     /// - Parameter common: the model's redis.conf. Reports leave out its values, so that editing it has an effect.
-    private mutating func writeReports(_ asked: Asked, differingFrom common: FoundConfiguration?) {
+    private mutating func writeReports(_ asked: ServerReplies, differingFrom common: MajorityConfiguration?) {
         let reports = asked.contact.members.map { member in
             var report = ServerReport()
             (report.id, report.address) = (member.id, member.address.description)
@@ -153,7 +153,7 @@ package struct LiveModel: Sendable {
     }
 
     /// The engine whose rules apply, and a sentence that describes the servers.
-    private mutating func engine(of asked: Asked) -> (Engine, sentence: String) {
+    private mutating func engine(of asked: ServerReplies) -> (Engine, sentence: String) {
         let told = asked.servers.map { ServerIdentity($0.after) }.map { "\($0.product) \($0.version)" }
         let greeting = asked.contact.greeting
         let greeted = [greeting.server, greeting.version].compactMap { $0 }.joined(separator: " ")
@@ -204,9 +204,9 @@ package struct LiveModel: Sendable {
     }
 
     /// Nil if there is nothing to write.
-    private mutating func writeConfiguration(_ asked: Asked, _ engine: Engine) -> FoundConfiguration? {
+    private mutating func writeConfiguration(_ asked: ServerReplies, _ engine: Engine) -> MajorityConfiguration? {
         guard !asked.servers.isEmpty else { return nil }
-        let configuration = FoundConfiguration(asked.servers, engine: engine)
+        let configuration = MajorityConfiguration(asked.servers, engine: engine)
         remarks += configuration.remarks
         guard !configuration.lines.isEmpty else { return nil }
         var heading = [
@@ -220,7 +220,7 @@ package struct LiveModel: Sendable {
     }
 
     /// The masters' data and load as demand.yaml, and their writes per second.
-    private func demand(_ asked: Asked, _ name: String) -> (text: String, writes: Double)? {
+    private func demand(_ asked: ServerReplies, _ name: String) -> (text: String, writes: Double)? {
         guard asked.servers.contains(where: \.isMaster), let base = try? DemandReader.read(overrides: []) else {
             return nil
         }

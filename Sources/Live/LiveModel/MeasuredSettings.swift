@@ -10,7 +10,7 @@ struct MeasuredSettings {
     private(set) var environment = Environment()
 
     /// With less uptime, the fork count reflects only the server's first hours.
-    private static let leastUptime = 86_400.0
+    private static let minUptime = 86_400.0
     private static let month = 30 * 86_400.0
 
     /// - Parameter day: the date of the measurement, for the sources.
@@ -32,7 +32,7 @@ struct MeasuredSettings {
         let lives = servers.compactMap { server -> (forks: Double, seconds: Double)? in
             guard let forks = server.after.number("total_forks"),
                 let seconds = server.after.number("uptime_in_seconds"),
-                seconds >= Self.leastUptime
+                seconds >= Self.minUptime
             else { return nil }
             return (forks, seconds)
         }

@@ -82,7 +82,7 @@ struct Redactor {
 
     private mutating func redact(line: [Unicode.Scalar]) -> String {
         var (result, position) = (String.UnicodeScalarView(), 0)
-        for range in PasswordPlaces(line, secretVariables: secretVariables).all where range.lowerBound >= position {
+        for range in PasswordLocator(line, secretVariables: secretVariables).all where range.lowerBound >= position {
             guard isLiteral(String(String.UnicodeScalarView(line[range]))) else { continue }
             result.append(contentsOf: line[position..<range.lowerBound])
             result.append(contentsOf: ImportedText.placeholder.unicodeScalars)

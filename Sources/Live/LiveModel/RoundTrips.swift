@@ -10,7 +10,7 @@ struct RoundTrips: Sendable {
     var betweenHosts: [Double] = []
 
     /// The maximum probe rate over all nodes. Faster probing would distort the measurement.
-    private static let mostPerSecond = 500.0
+    private static let maxPerSecond = 500.0
 
     /// Spreads the probes over time, so that one busy moment does not affect them all.
     static func measure(
@@ -20,8 +20,8 @@ struct RoundTrips: Sendable {
         func isHere(_ ip: String) -> Bool { isLoopback(ip) || own.contains(ip) }
         // A pod that is reached through loopback is behind a tunnel.
         let direct = members.filter { isHere($0.ip) || !isLoopback($0.address.host) }
-        let bearable = time / .seconds(1) * mostPerSecond / Double(max(1, direct.count))
-        let count = min(probes, max(1, Int(bearable)))
+        let allowedProbes = time / .seconds(1) * maxPerSecond / Double(max(1, direct.count))
+        let count = min(probes, max(1, Int(allowedProbes)))
         return await withTaskGroup(of: (Bool, [Double]).self) { group in
             for member in direct where count > 0 {
                 let isHere = isHere(member.ip)

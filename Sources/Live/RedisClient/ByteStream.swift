@@ -132,7 +132,7 @@ final class ByteStream {
                     outgoing.removeFirst(taken)
                     taken = 0
                 }
-                return awaitRoom()
+                return awaitWritable()
             } else if errno != EINTR {
                 return end(RedisError(errno: errno))
             }
@@ -144,7 +144,7 @@ final class ByteStream {
         if isEnding { close() } else { onDrained?() }
     }
 
-    private func awaitRoom() {
+    private func awaitWritable() {
         guard writer == nil else { return }
         let source = queue.whenWritable(socket)
         writer = source
@@ -154,10 +154,10 @@ final class ByteStream {
     // MARK: In
 
     /// Limits reads per event so that other sockets get a turn. Remaining data triggers another event.
-    private static let mostReads = 16
+    private static let maxReads = 16
 
     private func read() {
-        for _ in 0..<ByteStream.mostReads where isOpen && !isEnding {
+        for _ in 0..<ByteStream.maxReads where isOpen && !isEnding {
             let count = buffer.withUnsafeMutableBytes { recv(socket, $0.baseAddress, $0.count, 0) }
             if count > 0 {
                 take(count)

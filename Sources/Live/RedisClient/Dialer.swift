@@ -4,7 +4,7 @@ import Glibc
 /// Connects to the first of a host's addresses that answers (RFC 8305). Use only on its queue.
 final class Dialer {
     /// After this time the next address is tried as well (RFC 8305, 5).
-    private static let patience = Duration.milliseconds(250)
+    private static let attemptDelay = Duration.milliseconds(250)
 
     private let queue: EventQueue
     private let limit: Duration
@@ -85,7 +85,7 @@ final class Dialer {
         attempts[socket] = source
         source.activate()
         if !untried.isEmpty {
-            timers.append(queue.execute(at: .now + Dialer.patience) { bound.value.tryNext() })
+            timers.append(queue.execute(at: .now + Dialer.attemptDelay) { bound.value.tryNext() })
         }
     }
 

@@ -39,7 +39,7 @@ struct Handshake {
         guard let (code, message) = reply.failure else {
             let greeting = Handshake.greeting(reply)
             // A Sentinel has no data and knows no cluster.
-            if greeting.mode == "sentinel" { throw .stranger(Stranger.sentinel) }
+            if greeting.mode == "sentinel" { throw .unexpectedPeer(UnexpectedPeer.sentinel) }
             return greeting
         }
         // Valkey 9 requires authentication even before it reports an unknown command.
@@ -48,24 +48,24 @@ struct Handshake {
             // Redis replies ERR to a password if none is configured.
             let mayBeGone = code == "WRONGPASS" && credentials?.user != nil
             throw code == "NOAUTH" || code == "WRONGPASS" || message.contains("AUTH")
-                ? .auth(discreet(message) + (mayBeGone ? Handshake.ofLostUsers : ""))
-                : .server(code: code, message: discreet(message))
+                ? .auth(withoutPassword(message) + (mayBeGone ? Handshake.unsavedUserHint : ""))
+                : .server(code: code, message: withoutPassword(message))
         }
         try await authenticate()
         return Greeting(protocolVersion: 2)
     }
 
-    private static let ofLostUsers = "; a user is lost on restart unless it is saved with ACL SAVE"
+    private static let unsavedUserHint = "; a user is lost on restart unless it is saved with ACL SAVE"
 
     private func authenticate() async throws(RedisError) {
         guard let credentials else { return }
         let words = ["AUTH"] + (credentials.user.map { [$0] } ?? []) + [credentials.password.secret]
         let reply = try await send(RESPCommand(words)).get().value
-        if let (_, message) = reply.failure { throw .auth(discreet(message)) }
+        if let (_, message) = reply.failure { throw .auth(withoutPassword(message)) }
     }
 
     /// The error for an unknown command repeats its arguments, which include the password.
-    private func discreet(_ message: String) -> String {
+    private func withoutPassword(_ message: String) -> String {
         let mark = ", with args beginning with"
         let head = message.ranges(of: mark).first.map { String(message[..<$0.lowerBound]) } ?? message
         guard let secret = credentials?.password.secret, !secret.isEmpty, head.contains(secret) else { return head }

@@ -23,7 +23,7 @@ package final class Promise: Sendable {
     }
 
     /// Runs `action` once it is settled, or immediately if it already is.
-    func whenSettled(_ action: @escaping @Sendable (Value) -> Void) {
+    func whenComplete(_ action: @escaping @Sendable (Value) -> Void) {
         let value: Value? = state.withLock { state in
             switch state {
             case .settled(let value): return value
@@ -37,7 +37,7 @@ package final class Promise: Sendable {
 
     package func get() async throws {
         try await withCheckedThrowingContinuation { continuation in
-            whenSettled { continuation.resume(with: $0) }
+            whenComplete { continuation.resume(with: $0) }
         }
     }
 }

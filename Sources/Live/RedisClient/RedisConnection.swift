@@ -41,8 +41,8 @@ package final class RedisConnection: Sendable {
         let handshake = Handshake(credentials: options.credentials) { command in
             await RedisConnection.send([command], through: opened.requests)[0]
         }
-        let doubt = options.tls.map { askInTheClear($0, of: opened.requests, address) }
-        defer { doubt?.cancel() }
+        let plainTextProbe = options.tls.map { probePlainText($0, of: opened.requests, address) }
+        defer { plainTextProbe?.cancel() }
         do throws(RedisError) {
             return RedisConnection(address: address, greeting: try await handshake.greet(), opened: opened)
         } catch {
@@ -78,23 +78,23 @@ package final class RedisConnection: Sendable {
     }
 
     /// If the handshake takes longer than this, check whether the server uses TLS at all.
-    private static let patienceWithTLS = Duration.milliseconds(500)
+    private static let tlsProbeDelay = Duration.milliseconds(500)
 
     /// A server without TLS treats the handshake as the start of a long line, and waits for its end. It does answer a
     /// plain-text PING on another connection.
-    private static func askInTheClear(_ tls: TLS, of requests: Bound<RequestQueue>, _ address: ServerAddress) -> Task<
+    private static func probePlainText(_ tls: TLS, of requests: Bound<RequestQueue>, _ address: ServerAddress) -> Task<
         Void, Never
     > {
         Task {
-            guard (try? await Task.sleep(for: patienceWithTLS)) != nil, !tls.context.hasWorked else { return }
+            guard (try? await Task.sleep(for: tlsProbeDelay)) != nil, !tls.context.hasWorked else { return }
             let options = ConnectionOptions(connectTimeout: .seconds(1), replyTimeout: .seconds(1))
             guard let plain = try? await open(address, options, EventQueue(), { _ in }) else { return }
             let answer = await send([RESPCommand("PING")], through: plain.requests)[0]
             close(plain.requests)
             guard !Task.isCancelled else { return }
             switch answer {
-            case .success: close(requests, .stranger(Stranger.withoutTLS))
-            case .failure(.stranger(let what)): close(requests, .stranger(what))
+            case .success: close(requests, .unexpectedPeer(UnexpectedPeer.withoutTLS))
+            case .failure(.unexpectedPeer(let what)): close(requests, .unexpectedPeer(what))
             case .failure: break
             }
         }
@@ -197,7 +197,7 @@ package final class RedisConnection: Sendable {
     /// Calls `action` on the queue when the connection has ended, for whatever reason.
     package func onClose(_ action: @escaping @Sendable () -> Void) {
         let queue = opened.requests.queue
-        opened.closed.whenSettled { _ in queue.execute(action) }
+        opened.closed.whenComplete { _ in queue.execute(action) }
     }
 
     private static func close(_ requests: Bound<RequestQueue>, _ reason: RedisError = .closed) {

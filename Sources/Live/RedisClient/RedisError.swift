@@ -18,7 +18,7 @@ package enum RedisError: Error, Sendable, Equatable, CustomStringConvertible {
     /// The server requires other credentials.
     case auth(String)
     /// The peer is not a Redis data server. The message identifies it and suggests a remedy.
-    case stranger(String)
+    case unexpectedPeer(String)
     /// The bytes are not RESP, or not the expected reply.
     case `protocol`(what: String, offset: Int)
     /// An error reply. The code is empty if the server gave none.
@@ -33,7 +33,7 @@ package enum RedisError: Error, Sendable, Equatable, CustomStringConvertible {
         case .closed: "connection closed by Rehearse"
         case .tls(let reason): "TLS: \(reason)\(RedisError.advice(on: reason))"
         case .auth(let reason): "not authenticated: \(RedisError.plain(reason))"
-        case .stranger(let what): what
+        case .unexpectedPeer(let what): what
         case .protocol(let what, let offset): "protocol error: \(what), at byte \(offset)"
         case .server(let code, let message): code.isEmpty ? message : "\(code) \(message)"
         }

@@ -5,7 +5,7 @@ package final class RelayedSocket {
     package weak var source: RelayedSocket?
 
     /// The backlog at which the source is paused; about the size of kernel socket buffers.
-    private static let mostUnsent = 1 << 20
+    private static let maxUnsent = 1 << 20
 
     /// Takes ownership of a non-blocking socket.
     package init(
@@ -20,7 +20,7 @@ package final class RelayedSocket {
 
     package func send(_ bytes: [UInt8]) {
         stream.send(bytes)
-        if stream.unsent > RelayedSocket.mostUnsent { source?.stream.pause() }
+        if stream.unsent > RelayedSocket.maxUnsent { source?.stream.pause() }
     }
 
     package func close() { stream.close() }

@@ -116,8 +116,8 @@ final class RequestQueue {
                 take(value, received: received, offset: start)
             }
         } catch {
-            let what = error.offset == 0 ? Stranger.words(for: bytes) : nil
-            close(what.map { .stranger($0) } ?? .protocol(what: error.what, offset: error.offset))
+            let what = error.offset == 0 ? UnexpectedPeer.words(for: bytes) : nil
+            close(what.map { .unexpectedPeer($0) } ?? .protocol(what: error.what, offset: error.offset))
         }
     }
 

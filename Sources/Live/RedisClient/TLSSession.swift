@@ -102,7 +102,7 @@ final class TLSSession {
         default:
             let verdict = SSL_get_verify_result(session)
             let code = ERR_GET_REASON(ERR_peek_error())
-            if let what = TLSSession.answerInTheClear(code) { throw .stranger(what) }
+            if let what = TLSSession.plainTextReplyMessage(code) { throw .unexpectedPeer(what) }
             if let refusal = context.hasIdentity ? TLSSession.refusal(of: code) : nil {
                 throw .tls("the server does not accept our certificate (--cert): \(refusal)")
             }
@@ -125,7 +125,7 @@ final class TLSSession {
     }
 
     /// The message for a reply that is not TLS.
-    private static func answerInTheClear(_ code: CInt) -> String? {
-        code == SSL_R_WRONG_VERSION_NUMBER || code == SSL_R_HTTP_REQUEST ? Stranger.withoutTLS : nil
+    private static func plainTextReplyMessage(_ code: CInt) -> String? {
+        code == SSL_R_WRONG_VERSION_NUMBER || code == SSL_R_HTTP_REQUEST ? UnexpectedPeer.withoutTLS : nil
     }
 }

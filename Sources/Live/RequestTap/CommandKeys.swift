@@ -7,7 +7,7 @@ package struct CommandKeys: Sendable {
         /// The preceding word gives the number of keys.
         case counted(Int)
         /// The key follows the word STREAMS.
-        case behindStreams
+        case afterStreams
     }
 
     private var places: [String: KeyPosition] = [:]
@@ -16,7 +16,7 @@ package struct CommandKeys: Sendable {
     private static let others: [(names: String, place: KeyPosition)] = [
         ("eval evalsha eval_ro evalsha_ro fcall fcall_ro blmpop bzmpop", .counted(3)),
         ("lmpop zmpop sintercard zunion zinter zdiff zintercard", .counted(2)),
-        ("xread xreadgroup", .behindStreams),
+        ("xread xreadgroup", .afterStreams),
     ]
 
     /// - Parameter reply: the COMMAND reply, with each command's name, arity, flags, first key and more.

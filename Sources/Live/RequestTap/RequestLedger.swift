@@ -26,7 +26,7 @@ package struct RequestLedger: Sendable {
     private let shards: [Int16]
 
     /// Error codes that mean that the cluster is unavailable. All other replies count as answers.
-    private static let troubles: Set = [
+    private static let unavailableErrors: Set = [
         "CLUSTERDOWN", "LOADING", "MASTERDOWN", "NOREPLICAS", "READONLY", "TRYAGAIN", "BUSY", "MISCONF",
     ]
 
@@ -37,22 +37,22 @@ package struct RequestLedger: Sendable {
     }
 
     /// Marks the time of the fault. Later pauses may be caused by it, except for keys that are no longer requested.
-    package mutating func strike(at time: UInt64) {
+    package mutating func markFault(at time: UInt64) {
         guard fault == nil else { return }
         fault = time
         for index in parts.indices {
-            let patience = max(RequestLedger.leastPatience, 2 * parts[index].usualPause)
-            if let last = parts[index].lastAnswer, last + patience < time { parts[index].lastAnswer = nil }
+            let timeout = max(RequestLedger.minTimeout, 2 * parts[index].usualPause)
+            if let last = parts[index].lastAnswer, last + timeout < time { parts[index].lastAnswer = nil }
         }
     }
 
-    private static let leastPatience: UInt64 = 3_000_000_000
+    private static let minTimeout: UInt64 = 3_000_000_000
 
     mutating func answer(_ slot: Int?, _ code: String?, at time: UInt64) {
         switch code {
         // The client retries on another server.
         case "MOVED", "ASK": break
-        case .some(let code) where RequestLedger.troubles.contains(code): fail(slot, code)
+        case .some(let code) where RequestLedger.unavailableErrors.contains(code): fail(slot, code)
         default:
             let fault = fault
             change(slot) { $0.note(answerAt: time, fault: fault) }

@@ -28,13 +28,13 @@ struct RequestScanner {
     private var name = ""
     private var place: CommandKeys.KeyPosition?
     /// The next word is the key.
-    private var isBehindStreams = false
+    private var isAfterStreams = false
     private var request = Request()
 
     /// Longer keys get no slot here, and longer lines are truncated.
     private static let longest = 1 << 16
     /// No server accepts a longer argument, whatever length a program claims.
-    private static let mostBytes = 1 << 40
+    private static let maxBytes = 1 << 40
 
     init(_ keys: CommandKeys) { self.keys = keys }
 
@@ -65,7 +65,7 @@ struct RequestScanner {
         line.removeAll(keepingCapacity: true)
         let number = Int(String(decoding: text.dropFirst(), as: UTF8.self))
         if missing > 0 {
-            rest = min(max(0, number ?? 0), RequestScanner.mostBytes) + 2
+            rest = min(max(0, number ?? 0), RequestScanner.maxBytes) + 2
             isKept = rest < RequestScanner.longest && concerns(position)
         } else if text.first == UInt8(ascii: "*") {
             missing = max(0, number ?? 0)
@@ -86,7 +86,7 @@ struct RequestScanner {
         return switch place {
         case .at(let key): position == key
         case .counted(let key): position == key || position == key - 1
-        case .behindStreams: request.slot == nil
+        case .afterStreams: request.slot == nil
         case nil: false
         }
     }
@@ -104,7 +104,7 @@ struct RequestScanner {
         guard position == 0 else { return takeArgument(word, position) }
         name = lowercase(word)
         place = keys.place(of: name)
-        isBehindStreams = false
+        isAfterStreams = false
         switch name {
         case "cluster", "info", "role": request.kind = .aboutServers
         case "subscribe", "psubscribe", "ssubscribe", "monitor", "sync", "psync": request.kind = .endsPairing
@@ -119,8 +119,8 @@ struct RequestScanner {
             // A script without keys: the remaining words are arguments.
             if word.elementsEqual([UInt8(ascii: "0")]) { place = nil }
         case .counted: request.slot = KeySlot.slot(of: word)
-        case .behindStreams where isBehindStreams: request.slot = KeySlot.slot(of: word)
-        case .behindStreams: isBehindStreams = lowercase(word) == "streams"
+        case .afterStreams where isAfterStreams: request.slot = KeySlot.slot(of: word)
+        case .afterStreams: isAfterStreams = lowercase(word) == "streams"
         case nil: if lowercase(word) == "reply" { request.kind = .endsPairing }
         }
     }

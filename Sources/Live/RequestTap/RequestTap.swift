@@ -31,9 +31,9 @@ package final class RequestTap: Sendable {
     }
 
     /// Records the time of the fault.
-    package func strike(at time: UInt64) async throws {
+    package func markFault(at time: UInt64) async throws {
         let core = core
-        try await queue.run { core.value.ledger.strike(at: time) }
+        try await queue.run { core.value.ledger.markFault(at: time) }
     }
 
     package var ledger: RequestLedger {
@@ -58,7 +58,7 @@ private final class Core {
     private let prefix: (server: String, tap: String)
     private let names: ReplyScanner.Names
     private let keys: CommandKeys
-    private var gates: [String: TapGate] = [:]
+    private var listeners: [String: TapListener] = [:]
     private var connections: [Int: TapConnection] = [:]
     private var made = 0
     private var isOver = false
@@ -72,12 +72,12 @@ private final class Core {
     }
 
     func stand(inFor server: String) {
-        guard gates[server] == nil, server.hasPrefix(prefix.server), !isOver else { return }
+        guard listeners[server] == nil, server.hasPrefix(prefix.server), !isOver else { return }
         let tap = RequestTap.standIn(for: server, prefix)
-        let gate = TapGate(
+        let gate = TapListener(
             queue, tap: LocalAddress(host: tap, port: port), server: LocalAddress(host: server, port: port)
         ) { [unowned self] client, server in connect(client, server) }
-        gates[server] = gate
+        listeners[server] = gate
         gate.watch()
     }
 
@@ -102,9 +102,9 @@ private final class Core {
 
     func close() {
         isOver = true
-        for gate in gates.values { gate.close() }
+        for gate in listeners.values { gate.close() }
         for connection in connections.values { connection.end("") }
         connections = [:]
-        gates = [:]
+        listeners = [:]
     }
 }

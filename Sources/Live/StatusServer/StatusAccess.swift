@@ -87,9 +87,9 @@ final class ServerContext {
 struct PasswordCheck {
     private let users: [String: String]
     /// Hashes of accepted headers, cached because checking a password hash takes 0.1 s.
-    private var right = Set<Int>()
+    private var acceptedHeaders = Set<Int>()
 
-    private static let mostRemembered = 1000
+    private static let maxCached = 1000
 
     init(_ users: [String: String]) { self.users = users }
 
@@ -98,13 +98,13 @@ struct PasswordCheck {
         if users.isEmpty { return true }
         guard let header, header.hasPrefix("Basic ") else { return false }
         let known = header.hashValue
-        if right.contains(known) { return true }
+        if acceptedHeaders.contains(known) { return true }
         guard let data = Data(base64Encoded: String(header.dropFirst(6))),
             let text = String(data: data, encoding: .utf8),
             let colon = text.firstIndex(of: ":"), let hash = users[String(text[..<colon])],
             let found = crypt(String(text[text.index(after: colon)...]), hash), String(cString: found) == hash
         else { return false }
-        if right.count < PasswordCheck.mostRemembered { right.insert(known) }
+        if acceptedHeaders.count < PasswordCheck.maxCached { acceptedHeaders.insert(known) }
         return true
     }
 }

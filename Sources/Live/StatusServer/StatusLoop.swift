@@ -7,7 +7,7 @@ import Synchronization
 final class StatusLoop {
     private let base: OpaquePointer
     private let http: OpaquePointer
-    private let answer: (StatusQuestion) -> StatusAnswer
+    private let answer: (StatusRequest) -> StatusResponse
     private var listeners: [OpaquePointer] = []
     /// The access settings for new connections and later requests. Any thread may set them.
     private let renewed: SharedAccess
@@ -16,21 +16,21 @@ final class StatusLoop {
     private(set) var addresses: [StatusServer.Address] = []
 
     /// Seconds after which a connection without a request is closed.
-    private static let patience: CInt = 10
+    private static let timeout: CInt = 10
     private static let longestHeaders = 16 << 10
     /// The pause for a listener that is short of descriptors. Without it the listener would retry in a busy loop.
     private static let pause = timeval(tv_sec: 0, tv_usec: 200_000)
 
     init(
         _ wanted: [StatusServer.Address], _ access: SharedAccess, stop: CInt,
-        answer: @escaping (StatusQuestion) -> StatusAnswer
+        answer: @escaping (StatusRequest) -> StatusResponse
     ) throws(StatusServerError) {
         guard let base = event_base_new(), let http = evhttp_new(base) else {
             throw StatusServerError("can't initialize libevent")
         }
         (self.base, self.http, self.answer, renewed) = (base, http, answer, access)
         takeAccess()
-        evhttp_set_timeout(http, StatusLoop.patience)
+        evhttp_set_timeout(http, StatusLoop.timeout)
         evhttp_set_max_headers_size(http, StatusLoop.longestHeaders)
         evhttp_set_max_body_size(http, 0)
         evhttp_set_allowed_methods(http, UInt16(EVHTTP_REQ_GET.rawValue | EVHTTP_REQ_HEAD.rawValue))
@@ -98,7 +98,7 @@ final class StatusLoop {
 
     /// The stream through which a new connection reads and writes.
     private func stream(_ base: OpaquePointer?) -> OpaquePointer? {
-        if isCrowded { for listener in listeners { StatusLoop.rest(listener) } }
+        if isLowOnDescriptors { for listener in listeners { StatusLoop.rest(listener) } }
         takeAccess()
         guard let context else { return bufferevent_socket_new(base, -1, CInt(BEV_OPT_CLOSE_ON_FREE.rawValue)) }
         guard let session = SSL_new(context.pointer) else { return nil }
@@ -113,7 +113,7 @@ final class StatusLoop {
     private static let reserve: CInt = 64
 
     /// Whether descriptors are running out, judged by the lowest free one.
-    private var isCrowded: Bool {
+    private var isLowOnDescriptors: Bool {
         var limit = rlimit()
         guard getrlimit(__rlimit_resource_t(RLIMIT_NOFILE.rawValue), &limit) == 0 else { return false }
         let free = dup(STDERR_FILENO)
@@ -142,16 +142,16 @@ final class StatusLoop {
         takeAccess()
         guard StatusLoop.open.contains(path) || passwords.lets(in: header("Authorization")) else {
             evhttp_add_header(evhttp_request_get_output_headers(request), "WWW-Authenticate", "Basic")
-            send(StatusAnswer(status: 401, "a user and a password are needed"), to: request)
+            send(StatusResponse(status: 401, "a user and a password are needed"), to: request)
             return
         }
-        send(answer(StatusQuestion(path: path.isEmpty ? "/" : path, accept: header("Accept"))), to: request)
+        send(answer(StatusRequest(path: path.isEmpty ? "/" : path, accept: header("Accept"))), to: request)
     }
 
     /// Health checks need no password, and reveal nothing else.
     private static let open: Set = ["/healthz", "/readyz", "/-/healthy", "/-/ready"]
 
-    private func send(_ answer: StatusAnswer, to request: OpaquePointer) {
+    private func send(_ answer: StatusResponse, to request: OpaquePointer) {
         let headers = evhttp_request_get_output_headers(request)
         evhttp_add_header(headers, "Content-Type", answer.contentType)
         evhttp_add_header(headers, "Content-Length", "\(answer.body.count)")

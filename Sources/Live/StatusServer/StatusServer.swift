@@ -19,7 +19,7 @@ package final class StatusServer: Sendable {
 
     private let stopPipe: (read: CInt, write: CInt)
     private let isStopped = Atomic<Bool>(false)
-    private let ended: ThreadEnd
+    private let ended: JoinableThread
     private let access: SharedAccess
     /// The listening addresses, with the assigned port wherever 0 was requested.
     package let addresses: [Address]
@@ -27,7 +27,7 @@ package final class StatusServer: Sendable {
     /// Returns once all addresses listen. Throws StatusServerError if one can't.
     package init(
         _ addresses: [Address], access: StatusAccess = StatusAccess(),
-        answer: @escaping @Sendable (StatusQuestion) -> StatusAnswer
+        answer: @escaping @Sendable (StatusRequest) -> StatusResponse
     ) throws(StatusServerError) {
         let shared = try SharedAccess(access)
         self.access = shared
@@ -46,13 +46,13 @@ package final class StatusServer: Sendable {
             throw error
         }
         self.addresses = loop.addresses
-        ended = ThreadEnd { loop.run() }
+        ended = JoinableThread { loop.run() }
     }
 
     /// Applies new certificates and users. Throws StatusServerError, and then nothing changes.
     ///
     /// It refuses to turn off TLS, client certificates or passwords: a half-written file looks just like that.
-    package func renew(_ access: StatusAccess) throws(StatusServerError) { try self.access.set(access) }
+    package func reload(_ access: StatusAccess) throws(StatusServerError) { try self.access.set(access) }
 
     /// Returns when nothing listens any more.
     package func stop() {
@@ -66,7 +66,7 @@ package final class StatusServer: Sendable {
 }
 
 /// A joinable thread.
-private final class ThreadEnd: Sendable {
+private final class JoinableThread: Sendable {
     nonisolated(unsafe) private var thread = pthread_t()
 
     init(_ work: @escaping () -> Void) {

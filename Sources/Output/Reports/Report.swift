@@ -29,7 +29,7 @@ package struct Report: Sendable, Equatable {
     /// The picture at the top of a page. Terminals and Markdown omit it.
     package var drawing: Drawing?
     /// Whether a terminal also lists the assumptions and limitations.
-    package var isBasisTold = false
+    package var showsAssumptions = false
     /// Explanations of the report's terms, and the next steps.
     package var closing: [Block] = []
     /// The most helpful change, and the commands that apply it.
@@ -126,7 +126,7 @@ package struct Report: Sendable, Equatable {
 
     package enum Drawing: Sendable, Equatable {
         /// A story, with a headline that summarizes it.
-        case story(StoryReel, headline: String)
+        case story(StoryPlayback, headline: String)
         case pictures([ScenePicture])
     }
 

@@ -3,7 +3,7 @@
 // To add a format:
 // 1. Add a struct in Formats/ that conforms to `CommandResult`. Its properties are written in the order in which they
 //    are declared. Start with `@Inline var header: ResultHeader`.
-// 2. Build it in the command, and pass it to `AnswerOptions.give`. Round each Double with `rounded(decimals:)`, or with
+// 2. Build it in the command, and pass it to `OutputOptions.give`. Round each Double with `rounded(decimals:)`, or with
 //    `finite(decimals:)` if it can be infinite, so that a page shows the same whether or not it was read from a file.
 // 3. Give it a page: conform it to `Reportable` and list it in `ReportBuilder.formats`.
 //

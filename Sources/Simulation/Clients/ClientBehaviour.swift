@@ -67,7 +67,7 @@ package struct ClientBehaviour: Sendable, Equatable {
         /// A refresh requested too soon is deferred rather than dropped.
         var remembers = false
         /// A command's next attempt performs the refresh and waits for it. If false, refreshes run in the background.
-        var isByCommands = false
+        var isInline = false
         /// The client queries all known servers and waits for all. If false, it tries one at a time until one answers.
         var asksAll = false
         /// Servers that just failed are asked last.
@@ -86,15 +86,15 @@ package struct ClientBehaviour: Sendable, Equatable {
 
     /// How long a connection may go unanswered before it is closed: if not even the host answers (TCP_USER_TIMEOUT),
     /// and in any case.
-    var deafHostLimit: Int64?
-    var deafServerLimit: Int64?
+    var silentHostTimeout: Int64?
+    var silentServerTimeout: Int64?
 
     /// Presets of one library begin with its name; the name alone means the library's defaults.
     package var library: String {
         ClientBehaviour.libraries.first { name == $0 || name.hasPrefix("\($0)-") } ?? name
     }
 
-    package var isAsItComes: Bool { name == library }
+    package var hasDefaultSettings: Bool { name == library }
 
     private static let libraries = presets.map(\.name).filter { name in
         !presets.contains { $0.name != name && name.hasPrefix("\($0.name)-") }

@@ -12,7 +12,7 @@ struct ClientLinks {
         /// A command on this connection waits until then for a write pause to end, and blocks the commands behind it.
         fileprivate(set) var heldUntil = Int64.min
         /// Since when the server has not answered; .max if the last command was answered.
-        fileprivate var deafSince = Int64.max
+        fileprivate var silentSince = Int64.max
     }
 
     /// A server that the client tries to reach again.
@@ -28,11 +28,11 @@ struct ClientLinks {
     private var losses: [Loss] = []
     /// A loss, or an attempt to reconnect, makes the client ask for the topology.
     private var hasAlarm = false
-    private var dice: RandomStream
+    private var rng: RandomStream
 
-    init(_ behaviour: ClientBehaviour, dice: RandomStream) {
+    init(_ behaviour: ClientBehaviour, rng: RandomStream) {
         self.behaviour = behaviour
-        self.dice = dice
+        self.rng = rng
     }
 
     /// The next attempt to reconnect.
@@ -56,7 +56,7 @@ struct ClientLinks {
     func isLost(_ address: Address) -> Bool { losses.contains { $0.address == address } }
 
     /// The connection to an address, if it is open as far as the client knows.
-    mutating func standing(to address: Address, _ world: ClusterSimulation, at time: Int64) -> Link? {
+    mutating func currentLink(to address: Address, _ world: ClusterSimulation, at time: Int64) -> Link? {
         guard let index = links.firstIndex(where: { $0.address == address }) else { return nil }
         let link = links[index]
         if world.isConnected(to: link.process, life: link.life, at: time), !isGivenUp(link, world, at: time) {
@@ -64,7 +64,7 @@ struct ClientLinks {
         }
         links.remove(at: index)
         if let pauses {
-            let first = pauses.pause(after: 1, left: 0, rest: 0, &dice)
+            let first = pauses.pause(after: 1, left: 0, rest: 0, &rng)
             losses.append(Loss(address: address, next: time + max(first, 1), markedAt: time))
             if behaviour.refresh.afterReconnects == 0 { hasAlarm = true }
         }
@@ -72,9 +72,9 @@ struct ClientLinks {
     }
 
     private func isGivenUp(_ link: Link, _ world: ClusterSimulation, at time: Int64) -> Bool {
-        guard link.deafSince < time else { return false }
-        if let limit = behaviour.deafServerLimit, time - link.deafSince >= limit { return true }
-        guard let limit = behaviour.deafHostLimit, time - link.deafSince >= limit else { return false }
+        guard link.silentSince < time else { return false }
+        if let limit = behaviour.silentServerTimeout, time - link.silentSince >= limit { return true }
+        guard let limit = behaviour.silentHostTimeout, time - link.silentSince >= limit else { return false }
         return world.connect(to: link.address, at: time) == .silence
     }
 
@@ -82,14 +82,14 @@ struct ClientLinks {
     mutating func any(but address: Address, _ world: ClusterSimulation, at time: Int64) -> Link? {
         var others = links.map(\.address).filter { $0 != address }
         while !others.isEmpty {
-            if let link = standing(to: others.remove(at: dice.below(others.count)), world, at: time) { return link }
+            if let link = currentLink(to: others.remove(at: rng.below(others.count)), world, at: time) { return link }
         }
         return nil
     }
 
     mutating func noteAnswer(_ address: Address, isSilence: Bool, at time: Int64) {
         guard let index = links.firstIndex(where: { $0.address == address }) else { return }
-        links[index].deafSince = isSilence ? min(links[index].deafSince, time) : .max
+        links[index].silentSince = isSilence ? min(links[index].silentSince, time) : .max
     }
 
     mutating func hold(_ address: Address, until time: Int64) {
@@ -98,9 +98,9 @@ struct ClientLinks {
     }
 
     /// Makes the reconnect attempts that are due. Returns the addresses that are reachable again.
-    mutating func mend(_ world: ClusterSimulation, at time: Int64) -> [Address] {
+    mutating func reconnect(_ world: ClusterSimulation, at time: Int64) -> [Address] {
         guard let pauses, next <= time else { return [] }
-        var mended: [Address] = []
+        var reconnected: [Address] = []
         for index in losses.indices where losses[index].next <= time {
             losses[index].attempts += 1
             let loss = losses[index]
@@ -113,15 +113,15 @@ struct ClientLinks {
             switch world.connect(to: loss.address, at: time) {
             case .accepted(let process):
                 links.append(Link(address: loss.address, process: process, life: world.life(of: process)))
-                mended.append(loss.address)
+                reconnected.append(loss.address)
             case .refused: break
             case .unreachable(let after): length = min(after, behaviour.connectTimeout)
             case .silence: length = behaviour.connectTimeout
             }
-            losses[index].next = time + length + pauses.pause(after: loss.attempts + 1, left: 0, rest: 0, &dice)
+            losses[index].next = time + length + pauses.pause(after: loss.attempts + 1, left: 0, rest: 0, &rng)
         }
-        losses.removeAll { mended.contains($0.address) }
-        return mended
+        losses.removeAll { reconnected.contains($0.address) }
+        return reconnected
     }
 
     mutating func takeAlarm() -> Bool {

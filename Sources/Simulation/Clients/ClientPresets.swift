@@ -49,12 +49,12 @@ extension ClientBehaviour {
             source: "Jedis 7.5 and 8: timeouts 2 s, ClusterCommandExecutor.handleConnectionProblem and "
                 + "getBackoffSleepMillis",
             connectTimeout: 2 * second, answerTimeout: 2 * second, commandTimeout: 10 * second, attempts: 5)
-        client.backOff = .shareOfRest
+        client.backOff = .remainingTimeJitter
         client.retriesRefused = false
         client.refresh = Refresh(connectTimeout: 2 * second, answerTimeout: 2 * second)
         client.refresh.onMoved = true
         client.refresh.afterFailures = 2
-        client.refresh.isByCommands = true
+        client.refresh.isInline = true
         return client
     }
 
@@ -66,7 +66,7 @@ extension ClientBehaviour {
                 "Redisson 4.7: ClusterServersConfig.scanInterval, BaseConfig.retryDelay (which also limits a "
                 + "connection attempt), timeout 3 s, RedisExecutor",
             connectTimeout: 0, answerTimeout: 3 * second, attempts: 5)
-        client.backOff = .upperHalf(first: second, longest: 2 * second)
+        client.backOff = .equalJitter(first: second, longest: 2 * second)
         client.learnsFromMoved = false
         client.refresh = Refresh(connectTimeout: 10 * second, answerTimeout: 3 * second)
         client.refresh.period = 5 * second

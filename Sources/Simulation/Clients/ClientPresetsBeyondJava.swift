@@ -33,13 +33,13 @@ extension ClientBehaviour {
                 + "ExponentialWithJitterBackoff 10 ms to 1 s, topology_refresh_min_interval 1 s, 0.25 s after "
                 + "CLUSTERDOWN",
             connectTimeout: 5 * second, answerTimeout: 5 * second, attempts: 11)
-        plain.backOff = .anything(first: 20 * millisecond, longest: second)
+        plain.backOff = .fullJitter(first: 20 * millisecond, longest: second)
         plain.refusalPause = 250 * millisecond
         plain.refresh.afterFailures = 1
         plain.refresh.onRefusal = true
         plain.refresh.spacing = second
         plain.refresh.remembers = true
-        plain.refresh.isByCommands = true
+        plain.refresh.isInline = true
         plain.refresh.avoidsFailed = true
         var quick = plain
         quick.name = "redis-py-1s"
@@ -105,13 +105,13 @@ extension ClientBehaviour {
             connectTimeout: 5 * second, commandTimeout: 5 * second, attempts: 2)
         client.retriesRefused = false
         client.retriesLost = false
-        client.lostConnection = .avoidedOnce(.tenthMore(first: 2_500 * millisecond, longest: 10 * second))
+        client.lostConnection = .avoidedOnce(.growingJitter(first: 2_500 * millisecond, longest: 10 * second))
         client.isShared = true
         client.refresh.onMoved = true
         client.refresh.afterReconnects = 0
         client.refresh.spacing = 5 * second
         client.refresh.asksAll = true
-        client.deafServerLimit = 20 * second
+        client.silentServerTimeout = 20 * second
         return client
     }
 
@@ -135,7 +135,7 @@ extension ClientBehaviour {
         client.refresh.period = 60 * second
         client.refresh.onMoved = true
         client.refresh.spacing = 15 * second
-        client.deafHostLimit = 5 * second
+        client.silentHostTimeout = 5 * second
         return client
     }
 }

@@ -4,7 +4,7 @@ import RedisCluster
 
 /// A client's view of which servers serve which slots, and how it refreshes that view.
 struct ClientTopology {
-    private let habits: ClientBehaviour.Refresh
+    private let refreshPolicy: ClientBehaviour.Refresh
     private let access: ClientAccess
     /// The owner of each slot range; a redirection may correct one.
     var owners: [Address]
@@ -14,11 +14,11 @@ struct ClientTopology {
     private var isWanted = false
     private var isUrgent = false
     private var notBefore = Int64.min
-    private var asking: Asking?
-    private var dice: RandomStream
+    private var asking: PendingQuery?
+    private var rng: RandomStream
 
     /// A pending topology query to one server, or to all.
-    private struct Asking {
+    private struct PendingQuery {
         var until: Int64
         var isLast: Bool
         var givenUp: [Address]
@@ -30,13 +30,14 @@ struct ClientTopology {
         case silence(Int64)
     }
 
-    init(_ habits: ClientBehaviour.Refresh, _ access: ClientAccess, parts: Int, start: Int64, dice: RandomStream) {
-        self.habits = habits
+    init(_ refreshPolicy: ClientBehaviour.Refresh, _ access: ClientAccess, parts: Int, start: Int64, rng: RandomStream)
+    {
+        self.refreshPolicy = refreshPolicy
         self.access = access
-        self.dice = dice
+        self.rng = rng
         owners = Array(repeating: noAddress, count: parts)
-        let phase = self.dice.uniform()
-        nextRegular = habits.period.map { start + Int64(phase * Double($0)) } ?? .max
+        let phase = self.rng.uniform()
+        nextRegular = refreshPolicy.period.map { start + Int64(phase * Double($0)) } ?? .max
     }
 
     /// Sets up a client that has been connected for a long time.
@@ -53,11 +54,11 @@ struct ClientTopology {
     /// The time of the next work that no command triggers.
     var next: Int64 {
         if let asking { return asking.until }
-        return min(nextRegular, isWanted && !habits.isByCommands ? notBefore : .max)
+        return min(nextRegular, isWanted && !refreshPolicy.isInline ? notBefore : .max)
     }
 
     /// Until when a command that needs a topology refresh has to wait.
-    var busyUntil: Int64? { habits.isByCommands ? asking?.until : nil }
+    var busyUntil: Int64? { refreshPolicy.isInline ? asking?.until : nil }
 
     /// Requests a refresh; an urgent one ignores the minimum interval and may ask any server.
     mutating func want(at time: Int64, isUrgent: Bool = false) {
@@ -65,7 +66,7 @@ struct ClientTopology {
             notBefore = min(notBefore, time)
             self.isUrgent = true
         }
-        if time >= notBefore || habits.remembers { isWanted = true }
+        if time >= notBefore || refreshPolicy.remembers { isWanted = true }
     }
 
     /// Refreshes if that is due; true if that brought new information. `failed` selects the servers that just failed.
@@ -77,9 +78,9 @@ struct ClientTopology {
             return ask(world, at: time, givenUp: waiting.givenUp, isLast: waiting.isLast, failed)
         }
         let isRegular = nextRegular <= time
-        guard isRegular || isWanted && time >= notBefore && byCommand == habits.isByCommands else { return false }
-        if isRegular || habits.countsFromLast, let period = habits.period { nextRegular = time + period }
-        if isWanted { notBefore = time + habits.spacing }
+        guard isRegular || isWanted && time >= notBefore && byCommand == refreshPolicy.isInline else { return false }
+        if isRegular || refreshPolicy.countsFromLast, let period = refreshPolicy.period { nextRegular = time + period }
+        if isWanted { notBefore = time + refreshPolicy.spacing }
         isWanted = false
         defer { isUrgent = false }
         return ask(world, at: time, givenUp: [], isLast: false, failed)
@@ -90,8 +91,8 @@ struct ClientTopology {
         _ world: ClusterSimulation, at time: Int64, givenUp: [Address], isLast: Bool, _ failed: (Address) -> Bool
     ) -> Bool {
         asking = nil
-        if habits.asksAll, !isLast, let wait = longestSilence(world, at: time) {
-            asking = Asking(until: time + wait, isLast: true, givenUp: [])
+        if refreshPolicy.asksAll, !isLast, let wait = longestSilence(world, at: time) {
+            asking = PendingQuery(until: time + wait, isLast: true, givenUp: [])
             return false
         }
         var givenUp = givenUp
@@ -100,7 +101,7 @@ struct ClientTopology {
             switch reply(of: address, world, at: time) {
             case .topology(let owners, let server): return learn(owners, world, from: server)
             case .silence(let wait) where !isLast:
-                asking = Asking(until: time + wait, isLast: false, givenUp: givenUp)
+                asking = PendingQuery(until: time + wait, isLast: false, givenUp: givenUp)
                 return false
             case .nothing, .silence: continue
             }
@@ -119,9 +120,9 @@ struct ClientTopology {
     ) -> Address? {
         let all = access == .service ? world.endpoints.map { world.address(of: $0) } : servers
         let left = all.filter { !givenUp.contains($0) }
-        let better = habits.avoidsFailed && !isUrgent ? left.filter { !failed($0) } : left
+        let better = refreshPolicy.avoidsFailed && !isUrgent ? left.filter { !failed($0) } : left
         let choice = better.isEmpty ? left : better
-        return choice.isEmpty ? nil : choice[dice.below(choice.count)]
+        return choice.isEmpty ? nil : choice[rng.below(choice.count)]
     }
 
     private func reply(of address: Address, _ world: ClusterSimulation, at time: Int64) -> Reply {
@@ -130,10 +131,10 @@ struct ClientTopology {
             if let owners = world.slots(accordingTo: process, at: time) { return .topology(owners, from: process) }
             // A loading server replies with an error.
             return world.write(toPart: 0, at: process, time: time) == .silence
-                ? .silence(habits.answerTimeout) : .nothing
+                ? .silence(refreshPolicy.answerTimeout) : .nothing
         case .refused: return .nothing
-        case .unreachable(let after): return .silence(min(after, habits.connectTimeout))
-        case .silence: return .silence(habits.connectTimeout)
+        case .unreachable(let after): return .silence(min(after, refreshPolicy.connectTimeout))
+        case .silence: return .silence(refreshPolicy.connectTimeout)
         }
     }
 

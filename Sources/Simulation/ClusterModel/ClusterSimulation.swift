@@ -28,7 +28,7 @@ package final class ClusterSimulation {
     /// Whether clients write, so that offsets grow and AOFs are written.
     let underLoad: Bool
     /// Nil begins at a random moment of the cluster's life.
-    package var beginning: Beginning?
+    package var beginning: ReplayStart?
     /// A worker upgrade continues as soon as the cluster has settled. The downtime is the same, but the run is shorter.
     package var skipsIdleUpgradeTime = false
 
@@ -47,11 +47,11 @@ package final class ClusterSimulation {
     var queues = ProcessQueues()
     /// When each process's serverCron may have something to do.
     var alarms: Alarms
-    let rhythm: Rhythm
+    let cronPeriods: CronPeriods
     let costs: Costs
     /// If false, every tick is simulated individually: slower, with the same outcome, as a test shows. Also false if
     /// not every tick runs clusterCron.
-    package var makesUpForQuietTicks: Bool
+    package var batchesQuietTicks: Bool
 
     // Network, Storage, Faults, Pods
     var network: Network
@@ -81,16 +81,16 @@ package final class ClusterSimulation {
         longestNodeTimeout = model.longestNodeTimeout
         underLoad = model.environment.load > 0
         events = EventList(minimumCapacity: 1024)
-        rhythm = Rhythm(hz: model.conf.hz)
-        costs = Costs(model.environment, tickPeriod: rhythm.period)
-        makesUpForQuietTicks = rhythm.cluster == 1
+        cronPeriods = CronPeriods(hz: model.conf.hz)
+        costs = Costs(model.environment, tickPeriod: cronPeriods.period)
+        batchesQuietTicks = cronPeriods.cluster == 1
         servers = Servers(
             model: model,
             ticks: TickDurations(
-                processes: count, cost: costs.tick, wakeUp: costs.wakeUp, period: rhythm.period))
-        let layout = model.standing.layout(model.shape)
+                processes: count, cost: costs.tick, wakeUp: costs.wakeUp, period: cronPeriods.period))
+        let layout = model.initialState.layout(model.shape)
         partCount = layout.parts.count
-        firstMasters = model.standing.masters(model.shape)
+        firstMasters = model.initialState.masters(model.shape)
         bus = ClusterBus(layout: layout, nodes: count) { LargePages.allocateIfWorthwhile($0) }
         alarms = Alarms(count: count)
         network = Network(model: model)
@@ -106,7 +106,7 @@ package final class ClusterSimulation {
     /// Each server's view of the cluster, process state and random streams.
     var nodes: UnsafeMutablePointer<ClusterNode> { @inline(__always) get { servers.nodes } }
     var processes: UnsafeMutablePointer<RedisProcess> { @inline(__always) get { servers.processes } }
-    var dice: UnsafeMutablePointer<ProcessDice> { @inline(__always) get { servers.dice } }
+    var rng: UnsafeMutablePointer<ProcessRNGs> { @inline(__always) get { servers.rng } }
 
     // MARK: Time
 
@@ -134,8 +134,8 @@ package final class ClusterSimulation {
     func runToHorizon() {
         let restarts = scenario?.timeline.contains { if case .restartServers = $0.action { true } else { false } }
         var time = max(events.now, faultTime)
-        while restarts == true, time + ServerRestarts.glance < horizon {
-            time += ServerRestarts.glance
+        while restarts == true, time + ServerRestarts.pollInterval < horizon {
+            time += ServerRestarts.pollInterval
             run(until: time)
         }
         run(until: horizon)
@@ -147,7 +147,7 @@ package final class ClusterSimulation {
             let alarm = alarms.earliest
             if let event = events.next(notAfter: min(alarm, horizon)) {
                 eventCount &+= 1
-                if servers.areMany { prepareForNext() }
+                if servers.exceedsCache { prepareForNext() }
                 dispatch(event)
             } else if alarm <= horizon {
                 tickDue(alarms.owner)
@@ -179,7 +179,9 @@ package final class ClusterSimulation {
         case .closed(let connection, let generation, let atAcceptor):
             arrive(InboxItem(connection: connection, generation: generation, message: -1, toAcceptor: atAcceptor))
         case .acknowledged(let connection, let generation):
-            if network.stands(connection, generation) { network.releaseHeld(connection, at: now, &events, &bus) }
+            if network.isCurrentConnection(connection, generation) {
+                network.releaseHeld(connection, at: now, &events, &bus)
+            }
         case .replication(let p, let generation, let step):
             if processes[Int(p)].generation == generation { replicationStep(Int(p), step) }
         case .creation: continueCreation()
@@ -187,7 +189,7 @@ package final class ClusterSimulation {
         case .handOver(let p, let generation):
             if processes[Int(p)].generation == generation { takeOver(Int(p)) }
         case .fault, .order, .cutEnds, .start, .loaded, .resume, .exit, .starved, .portClosed, .thaw, .kubernetes:
-            settleRetries()
+            catchUpRetries()
             change(event)
         }
     }
@@ -195,8 +197,8 @@ package final class ClusterSimulation {
     /// Handles events that may change whether a process or host is reachable.
     private func change(_ event: Event) {
         switch event {
-        case .fault(let step): inflict(Int(step))
-        case .order(let number): carryOut(Int(number))
+        case .fault(let step): inject(Int(step))
+        case .order(let number): execute(Int(number))
         case .cutEnds: servingChanged(at: now)
         case .start(let p, let generation):
             if processes[Int(p)].generation == generation { startProcess(Int(p)) }

@@ -16,14 +16,14 @@ extension ClusterSimulation {
         }
         nameShards()
         let members = (0..<count).filter { isMember($0) }
-        for p in 0..<count { if beginsUncreated || !isMember(p) { leaveAlone(p) } else { fillTable(p, members) } }
-        if !beginsUncreated {
+        for p in 0..<count { if startsUnclustered || !isMember(p) { setUpUnjoined(p) } else { fillTable(p, members) } }
+        if !startsUnclustered {
             for p in members {
                 for q in members where p != q { join(p, q) }
             }
         }
-        for p in 0..<count { if isMember(p) { startRunning(p) } else { standAside(p) } }
-        for p in 0..<count where traits[p].isDown { die(p, goodbye: true) }
+        for p in 0..<count { if isMember(p) { startRunning(p) } else { setUpNeverStarted(p) } }
+        for p in 0..<count where traits[p].isDown { die(p, closesSockets: true) }
         servingChanged(at: 0)
         scheduleTimeline()
         pods?.retryPending(self)
@@ -42,8 +42,8 @@ extension ClusterSimulation {
         let drawn = ClusterSimulation.epoch + Int64(clock.uniform() * 1e10)
         self.clock.offset = beginning.map { $0.wallClock * 1000 } ?? drawn
         faults.reset(stream(.fault, 0), orders: stream(.creation, 1))
-        let settle = longestNodeTimeout * 1_000_000 + ClusterSimulation.warmUp
-        faultTime = beginning?.lead ?? settle + Int64(faults.dice.uniform() * 2e9)
+        let warmUpTime = longestNodeTimeout * 1_000_000 + ClusterSimulation.warmUp
+        faultTime = beginning?.lead ?? warmUpTime + Int64(faults.rng.uniform() * 2e9)
         horizon = faultTime + (scenario?.horizon ?? 0)
     }
 
@@ -67,7 +67,7 @@ extension ClusterSimulation {
         for p in 0..<shape.masters {
             var names = stream(.identity, p)
             for _ in 0..<3 { _ = names.next() }
-            if let part = model.standing.part(ofMaster: p) { keys[part] = names.next() }
+            if let part = model.initialState.part(ofMaster: p) { keys[part] = names.next() }
         }
         bus.nameShards(keys)
     }
@@ -86,51 +86,51 @@ extension ClusterSimulation {
 
     /// The master that `p` follows in the initial cluster. A replica whose master has never started has no master and
     /// no slots.
-    private func standingMaster(of p: Int) -> Int? { shape.master(of: p).flatMap { isMember($0) ? $0 : nil } }
+    private func initialMaster(of p: Int) -> Int? { shape.master(of: p).flatMap { isMember($0) ? $0 : nil } }
 
     /// A table as it is after `redis-cli --cluster create`, or as the model says: masters in their epochs, replicas
     /// attached.
     private func fillTable(_ p: Int, _ members: [Int]) {
         nodes[p].conf = traits[p].conf
-        nodes[p].startFresh(id: processes[p].nodeID, at: network.addresses[p], &dice[p].node, &bus)
+        nodes[p].startFresh(id: processes[p].nodeID, at: network.addresses[p], &rng[p].node, &bus)
         let time = wall(0)
         var others: [Peer] = []
         for q in members where q != p {
             let contact = bus.contact(processes[q].nodeID, at: network.addresses[q])
-            var peer = Peer(contact, flags: standingMaster(of: q) == nil ? .master : .replica)
+            var peer = Peer(contact, flags: initialMaster(of: q) == nil ? .master : .replica)
             peer.link = .connected
             // Ages as in a steady state; the first seconds before the fault make them exact.
-            let drawn = dice[p].node.gossip.uniform() * Double(min(traits[p].conf.pongPatience, 2500))
+            let drawn = rng[p].node.gossip.uniform() * Double(min(traits[p].conf.maxPongAge, 2500))
             peer.dataReceived = time - (beginning?.pongAges[p * count + q] ?? Int64(drawn))
             peer.configEpoch = initialEpoch(q)
             others.append(peer)
         }
-        nodes[p].table.add(contentsOf: others, linkedAt: time - 3_600_000, &dice[p].node.table)
-        nodes[p].table.peers[0].configEpoch = standingMaster(of: p) == nil ? initialEpoch(p) : 0
-        nodes[p].currentEpoch = model.standing.currentEpoch(shape)
+        nodes[p].table.add(contentsOf: others, linkedAt: time - 3_600_000, &rng[p].node.table)
+        nodes[p].table.peers[0].configEpoch = initialMaster(of: p) == nil ? initialEpoch(p) : 0
+        nodes[p].currentEpoch = model.initialState.currentEpoch(shape)
         assignRoles(p, members)
         nodes[p].stateIsOk = true
-        nodes[p].size = members.count { $0 < shape.masters && model.standing.part(ofMaster: $0) != nil }
+        nodes[p].size = members.count { $0 < shape.masters && model.initialState.part(ofMaster: $0) != nil }
         nodes[p].firstStateCall = time - 3_600_000
-        nodes[p].ticksUntilRandomPing = 1 + dice[p].node.gossip.below(10)
+        nodes[p].ticksUntilRandomPing = 1 + rng[p].node.gossip.below(10)
         nodes[p].save(into: &storage.nodesConf[p], &bus)
     }
 
     private func initialEpoch(_ q: Int) -> UInt64 {
-        model.standing.configEpoch(ofMaster: standingMaster(of: q) ?? q)
+        model.initialState.configEpoch(ofMaster: initialMaster(of: q) ?? q)
     }
 
     private func assignRoles(_ p: Int, _ members: [Int]) {
         for q in members {
             let index = nodes[p].table.index(of: processes[q].nodeID)
-            if let master = standingMaster(of: q) {
+            if let master = initialMaster(of: q) {
                 if q == p {
                     nodes[p].table.peers[0].flags.remove(.master)
                     nodes[p].table.peers[0].flags.insert(.replica)
                 }
                 nodes[p].setMaster(of: index, to: nodes[p].table.index(of: processes[master].nodeID))
             } else if q < shape.masters {
-                if let part = model.standing.part(ofMaster: q) { nodes[p].setOwner(of: part, to: index, &bus) }
+                if let part = model.initialState.part(ofMaster: q) { nodes[p].setOwner(of: part, to: index, &bus) }
                 if shape.hasReplicas(q) { nodes[p].table.peers[Int(index)].flags.insert(.migrateTo) }
             }
         }
@@ -144,9 +144,9 @@ extension ClusterSimulation {
     }
 
     private func startRunning(_ p: Int) {
-        beginMidLife(p)
+        setUpLongRunning(p)
         if storage.onNFS { storage.hold(p, by: network.host(of: p), configLength: configLength(p)) }
-        if !beginsUncreated { beginReplication(p, following: standingMaster(of: p)) }
+        if !startsUnclustered { beginReplication(p, following: initialMaster(of: p)) }
         ensureTick(p)
     }
 }

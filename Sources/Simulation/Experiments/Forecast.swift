@@ -139,10 +139,10 @@ package struct Forecast: Sendable {
             let lengths = ended + [Double](repeating: .infinity, count: unended)
             guard let summary = Summary(lengths) else { return nil }
             self.unended = unended
-            p50 = summary.endlessQuantileEstimate(0.50)
-            p90 = summary.endlessQuantileEstimate(0.90)
-            p95 = summary.endlessQuantileEstimate(0.95)
-            p99 = summary.endlessQuantileEstimate(0.99)
+            p50 = summary.unboundedQuantileEstimate(0.50)
+            p90 = summary.unboundedQuantileEstimate(0.90)
+            p95 = summary.unboundedQuantileEstimate(0.95)
+            p99 = summary.unboundedQuantileEstimate(0.99)
             mean = Summary(ended)?.meanEstimate(atLeast: 0)
         }
 

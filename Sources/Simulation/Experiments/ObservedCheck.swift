@@ -4,11 +4,11 @@ package import SystemModel
 /// Checks whether an observation of a real incident is consistent with a forecast.
 package struct ObservedCheck: Sendable {
     /// An observation outside this central fraction of the forecast's runs is inconsistent with it.
-    package static let centralShare = 0.98
+    package static let centralFraction = 0.98
 
     /// The forecast for the observation's subject.
     package enum Prediction: Sendable {
-        /// Quantiles over all runs, infinite if the event never happened or ended. With probability `centralShare`, the
+        /// Quantiles over all runs, infinite if the event never happened or ended. With probability `centralFraction`, the
         /// band contains the median of as many trials as were observed.
         case quantiles(p5: Double, p50: Double, p95: Double, band: Interval)
         /// The event's probability with its 95 % interval.
@@ -32,7 +32,7 @@ package struct ObservedCheck: Sendable {
                 let value = summary.quantile(p)
                 return value.isNaN ? .infinity : value
             }
-            let band = summary.medianBand(ofTrials: trials, probability: Self.centralShare)
+            let band = summary.medianBand(ofTrials: trials, probability: Self.centralFraction)
             prediction = .quantiles(p5: quantile(0.05), p50: quantile(0.5), p95: quantile(0.95), band: band)
             isPossible = low <= band.high && band.low <= high
         case .counted(let event, let times, let trials):
@@ -41,7 +41,7 @@ package struct ObservedCheck: Sendable {
                 let seen = Proportion(times, of: trials)
             else { return nil }
             prediction = .probability(estimate)
-            let least = (1 - Self.centralShare) / 2
+            let least = (1 - Self.centralFraction) / 2
             isPossible =
                 seen.tails(probability: estimate.interval.high).atLeast >= least
                 && seen.tails(probability: estimate.interval.low).atMost >= least
@@ -49,7 +49,7 @@ package struct ObservedCheck: Sendable {
     }
 
     /// All observations of a case, in their order.
-    package static func all(_ observed: ObservedCase?, in table: OutcomeTable) -> [ObservedCheck] {
+    package static func all(_ observed: IncidentObservation?, in table: OutcomeTable) -> [ObservedCheck] {
         (observed?.facts ?? []).compactMap { ObservedCheck($0, in: table) }
     }
 }

@@ -76,7 +76,7 @@ package final class OutcomeTable: @unchecked Sendable {
     }
 
     /// How many shards were out of service, in order of time, in each of the first runs.
-    package var shardCourses: UnsafeBufferPointer<[ShardCount]> {
+    package var shardHistories: UnsafeBufferPointer<[ShardCount]> {
         UnsafeBufferPointer(start: shardCounts, count: min(counted, count))
     }
 

@@ -48,7 +48,7 @@ package struct Runner: Sendable {
     ) {
         guard count > table.count else { return }
         let (known, offset) = (table.count, first)
-        let done = Replications.forEach(
+        let done = ParallelRuns.forEach(
             known..<count, workers: workers, shouldStop: shouldStop, onProgress: { onProgress(known + $0) },
             means: {
                 let simulation = ClusterSimulation(model: model, scenario: scenario, seed: seed)

@@ -32,7 +32,7 @@ package struct SensitivityStudy: Sendable {
 
     package var replications: Int { base.count }
     package var baseMean: Double { base.reduce(0, +) / Double(base.count) }
-    package var basePromotedShare: Double { Double(basePromoted) / Double(base.count) }
+    package var basePromotedFraction: Double { Double(basePromoted) / Double(base.count) }
 
     /// Nil if `shouldStop` became true before the result was known.
     package func effect(

@@ -47,7 +47,7 @@ extension Statistic {
                 return Estimate(value: .infinity, interval: Interval(low: .infinity, high: .infinity))
             }
             return summary.meanEstimate()
-        case .quantile(_, let p): return summary.endlessQuantileEstimate(p)
+        case .quantile(_, let p): return summary.unboundedQuantileEstimate(p)
         }
     }
 

@@ -8,12 +8,12 @@ package import SystemModel
 /// Measures on real servers the values that the sizing formulas predict.
 package struct FormulaMeasurements: Sendable {
     /// The path on Debian.
-    package static let usualBinary = "/usr/bin/redis-server"
+    package static let defaultBinary = "/usr/bin/redis-server"
 
     /// A redis-server: a path, or a name along PATH.
     package let binary: String
 
-    package init(binary: String = usualBinary) { self.binary = binary }
+    package init(binary: String = defaultBinary) { self.binary = binary }
 
     package struct TookTooLong: Error {}
 
@@ -167,9 +167,9 @@ package struct FormulaMeasurements: Sendable {
         // The child waits this long at each key, us. The directive exists for redis-server's own tests.
         try await server.ask("CONFIG", "SET", "rdb-key-save-delay", "\(max(1, Int(seconds * 1e6) / keys))")
         try await server.ask("BGSAVE")
-        var dice = SystemRandomNumberGenerator()
+        var rng = SystemRandomNumberGenerator()
         try await load(server, 0..<writes) { _ in
-            [["SET", Self.key(Int.random(in: 0..<keys, using: &dice)), Self.text(size)]]
+            [["SET", Self.key(Int.random(in: 0..<keys, using: &rng)), Self.text(size)]]
         }
         guard try await server.info()["rdb_bgsave_in_progress"] == "1" else { throw TookTooLong() }
         try await until(looks: 2400) { try await server.info()["rdb_bgsave_in_progress"] == "0" }

@@ -51,8 +51,8 @@ extension FormulaMeasurements {
         model.conf.savePoints = false
         model.environment.disk.sync = .constant(Double(sync))
         let storage = sync > 0 ? try SlowStorageSettings(model.environment, model.deployment) : nil
-        var dice = RandomStream(key: .random(in: .min ... .max))
-        let cluster = try await LabCluster(ServerBinary(finding: binary), model, storage, dice: &dice)
+        var rng = RandomStream(key: .random(in: .min ... .max))
+        let cluster = try await LabCluster(ServerBinary(finding: binary), model, storage, rng: &rng)
         do {
             try await cluster.start()
             try await cluster.create()

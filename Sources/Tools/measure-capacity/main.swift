@@ -10,8 +10,8 @@ func say(_ text: String) { FileHandle.standardError.write(Data((text + "\n").utf
 do {
     let given = Array(CommandLine.arguments.dropFirst())
     var servers: [[MeasuredCase]] = []
-    for binary in given.isEmpty ? [FormulaMeasurements.usualBinary] : given {
-        let campaign = FormulaCampaign(FormulaMeasurements(binary: binary)) { measured in
+    for binary in given.isEmpty ? [FormulaMeasurements.defaultBinary] : given {
+        let campaign = FormulaSuite(FormulaMeasurements(binary: binary)) { measured in
             let check = measured.check
             say("\(measured.server.name): \(check.name), \(check.setting): \((check.error * 1000).rounded() / 10) %")
         }

@@ -22,29 +22,33 @@ struct PholdBenchmark {
     /// Our median rate by size, in events per CPU second: the baseline for the cost of a model's event.
     private(set) var rates: [Int: Double] = [:]
 
-    mutating func run(rounds: Int, rivals: Rivals?, targets: inout Targets) throws {
+    mutating func run(rounds: Int, referenceEngines: ReferenceEngines?, targets: inout Targets) throws {
         print("PHOLD, \(Phold.processes) processes: million events per CPU second, median (min-max), \(rounds) rounds")
-        for pending in sizes { try run(pending: pending, rounds: rounds, rivals: rivals, targets: &targets) }
+        for pending in sizes {
+            try run(pending: pending, rounds: rounds, referenceEngines: referenceEngines, targets: &targets)
+        }
     }
 
-    private mutating func run(pending: Int, rounds: Int, rivals: Rivals?, targets: inout Targets) throws {
+    private mutating func run(pending: Int, rounds: Int, referenceEngines: ReferenceEngines?, targets: inout Targets)
+        throws
+    {
         let expected = Phold.run(pending: pending, events: Self.events).checksum
         let expectedShort = Phold.run(pending: pending, events: Self.simpyEvents).checksum
         var ours = Series(name: "Rehearse")
-        var theirs = rivals == nil ? [] : Rivals.Engine.allCases.map { Series(name: $0.rawValue) }
+        var theirs = referenceEngines == nil ? [] : ReferenceEngines.Engine.allCases.map { Series(name: $0.rawValue) }
         for _ in 0..<rounds {
             note(&ours, Phold.run(pending: pending, events: Self.events), Self.events, expected)
-            for (index, engine) in Rivals.Engine.allCases.enumerated() {
-                guard let rivals else { break }
+            for (index, engine) in ReferenceEngines.Engine.allCases.enumerated() {
+                guard let referenceEngines else { break }
                 let events = engine == .simpy ? Self.simpyEvents : Self.events
-                let timing = try rivals.run(engine, pending: pending, events: events)
+                let timing = try referenceEngines.run(engine, pending: pending, events: events)
                 note(&theirs[index], timing, events, engine == .simpy ? expectedShort : expected)
             }
         }
         rates[pending] = ours.median
         print("\(pending) pending, checksum \(expected) (\(expectedShort) after \(Self.simpyEvents) events)")
         print("  \(padded(ours.name, 10)) \(ours.text)")
-        for (series, engine) in zip(theirs, Rivals.Engine.allCases) {
+        for (series, engine) in zip(theirs, ReferenceEngines.Engine.allCases) {
             let ratio = ours.median / series.median
             let target = engine == .simpy ? 60.0 : 4
             let verdict = targets.judge("\(pending) pending: \(series.name)", ratio >= target, fixed(target, 0))

@@ -26,7 +26,7 @@ func stop(_ message: String, status: Int32) -> Never {
 }
 
 var rounds = 7
-var wantsRivals = true
+var wantsReferenceEngines = true
 var modelOnly = false
 var checksTargets = false
 var onlyCase: String?
@@ -37,10 +37,10 @@ var arguments = CommandLine.arguments.dropFirst()
 while let argument = arguments.popFirst() {
     switch argument {
     case "--no-rivals":
-        wantsRivals = false
+        wantsReferenceEngines = false
     case "--model-only":
         modelOnly = true
-        wantsRivals = false
+        wantsReferenceEngines = false
     case "--rounds":
         guard let value = arguments.popFirst().flatMap({ Int($0) }), (1...1000).contains(value) else {
             stop("--rounds takes a number from 1 to 1000\n\n\(usage)", status: 64)
@@ -93,13 +93,13 @@ if !programs.isEmpty || watcher != nil {
         stop("\(error)", status: 70)
     }
 }
-var rivals: Rivals?
-if wantsRivals {
+var referenceEngines: ReferenceEngines?
+if wantsReferenceEngines {
     do {
-        let installed = try Rivals(
+        let installed = try ReferenceEngines(
             root: root, largestPending: PholdBenchmark.allSizes.max() ?? 0, simpyEvents: PholdBenchmark.simpyEvents)
         print("Rivals: \(try installed.versions())")
-        rivals = installed
+        referenceEngines = installed
     } catch {
         stop("Cimba and SimPy can't be installed (--no-rivals runs without them).\n\(error)", status: 69)
     }
@@ -108,7 +108,7 @@ do {
     var targets = Targets()
     var phold = PholdBenchmark()
     if modelOnly { phold.sizes = [64] }
-    try phold.run(rounds: rounds, rivals: rivals, targets: &targets)
+    try phold.run(rounds: rounds, referenceEngines: referenceEngines, targets: &targets)
     let cases = try ModelCases(directory: root.appending(path: "models/six-processes").path, named: onlyCase)
     try cases.run(rounds: rounds, pholdRate: phold.rates[64] ?? 0, targets: &targets)
     if !targets.missed.isEmpty { print("Missed: \(targets.missed.joined(separator: "; "))") }

@@ -13,8 +13,8 @@ package final class Advisor {
     package let before: Assessment
     /// Nil if changes are not ranked by the downtime that they save in a year.
     package let year: YearOutlook?
-    let homes: [ServerHome]
-    private let processor: MoreProcessor?
+    let homes: [DataDirectory]
+    private let processor: CPUProposal?
     let reader: ChangeReader?
     /// The model includes earlier steps. The reader knows only the original files, so it only validates changes.
     var followsOtherSteps = false
@@ -27,7 +27,7 @@ package final class Advisor {
     ///   - reader: reads the model's files again with a change in them.
     ///   - runs: per fault in a comparison. By default it does not depend on the effort, so that all commands agree.
     package init(
-        _ before: Assessment, homes: [ServerHome] = [], processor: MoreProcessor? = nil, reader: ChangeReader? = nil,
+        _ before: Assessment, homes: [DataDirectory] = [], processor: CPUProposal? = nil, reader: ChangeReader? = nil,
         runs: Int? = nil, year: YearOutlook? = nil
     ) {
         self.year = year
@@ -69,7 +69,7 @@ package final class Advisor {
         _ proposal: Proposal, judge: (Proposal) throws(Interrupted) -> JudgedProposal
     ) throws(Interrupted) -> JudgedProposal {
         let judged = try judge(proposal)
-        guard judged.prices.contains(where: \.isOfDrift), let job = FailbackProposal(before.state) else {
+        guard judged.tradeOffs.contains(where: \.measuresDrift), let job = FailbackProposal(before.state) else {
             return judged
         }
         return try judge(job.added(to: proposal))
@@ -161,7 +161,7 @@ package final class Advisor {
             let proposal = left.remove(at: index).0
             let judged = needsGain ? try judge(proposal) : try judgeOnAll(proposal)
             guard needsGain ? judged.isAdvised : judged.verdict != .harms else { continue }
-            (best.price, best.proposal) = (judged.prices.first, judged.proposal)
+            (best.price, best.proposal) = (judged.tradeOffs.first, judged.proposal)
             best.title = judged.proposal.title
             if !best.apply.isEmpty { best.apply = judged.proposal.apply }
             return best
@@ -224,5 +224,5 @@ extension Proposal.Kind {
     var changesLayout: Bool { onlyMovesServers || self == .anotherReplica }
 
     /// Its benefit only shows over a year.
-    var isForTheYear: Bool { targets.isEmpty }
+    var hasOnlyYearlyBenefit: Bool { targets.isEmpty }
 }

@@ -17,7 +17,7 @@ package struct ChangeSequence {
 
     /// Each advised change alone, and the first two, three or more steps of the plan.
     package static func all(of plan: AdvicePlan, for model: SystemModel) -> [ChangeSequence] {
-        let single = plan.proposals.filter { $0.isAdvised && (!$0.isCure || $0.step == 1) }.map { [$0.proposal] }
+        let single = plan.proposals.filter { $0.isAdvised && (!$0.isDriftFix || $0.step == 1) }.map { [$0.proposal] }
         let stacked = plan.steps.indices.dropFirst().map { plan.steps[...$0].map(\.proposal) }
         // A change with another baseline is advice for a new cluster.
         return (single + stacked).filter { $0.allSatisfy { $0.insteadOf == nil } }.map { ChangeSequence($0, to: model) }

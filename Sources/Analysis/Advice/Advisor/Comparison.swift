@@ -20,11 +20,11 @@ struct Comparison {
             guard !now.isEmpty, !then.isEmpty else { continue }
             measures += driftMeasures(kind, now, then)
             switch kind {
-            case .loseWorker, .loseZone: measures += ofLosses(kind, now, then)
-            case .rollingRestart: measures += ofRestart(now[0], then[0])
-            case .upgradeWorkers: measures += ofUpgrade(now[0], then[0])
-            case .drain: measures += ofDrains(now, then)
-            default: measures += ofMasters(kind, now, then)
+            case .loseWorker, .loseZone: measures += lossMeasures(kind, now, then)
+            case .rollingRestart: measures += restartMeasures(now[0], then[0])
+            case .upgradeWorkers: measures += upgradeMeasures(now[0], then[0])
+            case .drain: measures += drainMeasures(now, then)
+            default: measures += masterMeasures(kind, now, then)
             }
         }
         return measures
@@ -58,14 +58,14 @@ struct Comparison {
         if kinds.contains(.loseWorker) {
             exact("any one machine may be lost") { $0.estimate($0.survivalProbability(of: $0.faults(of: .loseWorker))) }
             // Replicas that are never promoted count as having no worker, which would mislead here.
-            if isKubernetes, before.model.hinderedReplicas.isEmpty {
+            if isKubernetes, before.model.impairedReplicas.isEmpty {
                 exact("every pod has a node", mustNotRegress: true) { state in
                     state.estimate(state.situations.probability { !$0.machines.contains(nil) })
                 }
             }
         }
         if kinds.contains(.loseZone), hasDomains {
-            exact("any one \(before.state.kindsOfDomain) may be lost") { state in
+            exact("any one \(before.state.domainKindsText) may be lost") { state in
                 state.estimate(state.survivalProbability(of: state.domains.map(Fault.loseDomain)))
             }
         }
@@ -77,8 +77,8 @@ struct Comparison {
 
     // MARK: Simulated
 
-    private func ofLosses(_ kind: FaultKind, _ now: [FaultResult], _ then: [FaultResult]) -> [Measure] {
-        let noun = kind == .loseZone ? before.state.kindsOfDomain : "machine"
+    private func lossMeasures(_ kind: FaultKind, _ now: [FaultResult], _ then: [FaultResult]) -> [Measure] {
+        let noun = kind == .loseZone ? before.state.domainKindsText : "machine"
         var recovery = Measure(
             name: "recovers from the loss of a \(noun)", unit: .share, isBetterWhenSmaller: false,
             affectsSurvival: true, before: now.recovery, after: then.recovery)
@@ -89,7 +89,7 @@ struct Comparison {
         return [recovery, downtime("outage of a lost machine, p50", one, other)]
     }
 
-    private func ofMasters(_ kind: FaultKind, _ now: [FaultResult], _ then: [FaultResult]) -> [Measure] {
+    private func masterMeasures(_ kind: FaultKind, _ now: [FaultResult], _ then: [FaultResult]) -> [Measure] {
         guard let now = now.worst, let then = then.worst else { return [] }
         let (fault, subject) =
             switch kind {
@@ -107,22 +107,22 @@ struct Comparison {
         ]
     }
 
-    private func ofRestart(_ now: FaultResult, _ then: FaultResult) -> [Measure] {
+    private func restartMeasures(_ now: FaultResult, _ then: FaultResult) -> [Measure] {
         guard let deployment = before.state.kubernetes,
-            !MaintenanceGoal(work: .rollingRestart, deployment: deployment).isNobodyReplaced
+            !MaintenanceGoal(work: .rollingRestart, deployment: deployment).replacesNoPod
         else { return [] }
         let served = recovery("a rolling restart is done, every slot served", now, then, mustNotRegress: true)
         // A restart that hangs before it reaches a master has no downtime, but making it finish is not a regression.
         return now.hangs == then.hangs ? [served] + downtimes("a rolling restart", now, then) : [served]
     }
 
-    private func ofUpgrade(_ now: FaultResult, _ then: FaultResult) -> [Measure] {
+    private func upgradeMeasures(_ now: FaultResult, _ then: FaultResult) -> [Measure] {
         let served = recovery("an upgrade of all workers is done, every slot served", now, then)
         return now.hangs == then.hangs ? [served] + downtimes("an upgrade of all workers", now, then) : [served]
     }
 
     /// Compares the worst drain, because moving masters also moves their downtime to another drain.
-    private func ofDrains(_ now: [FaultResult], _ then: [FaultResult]) -> [Measure] {
+    private func drainMeasures(_ now: [FaultResult], _ then: [FaultResult]) -> [Measure] {
         var (blocked, changed, isComparable): ([Measure], [Measure], Bool) = ([], [], true)
         for result in then {
             for earlier in now {
@@ -260,7 +260,7 @@ extension ClusterState {
     }
 
     /// The word for its fault domains: "zone", or "zone or rack".
-    package var kindsOfDomain: String {
+    package var domainKindsText: String {
         var kinds: [String] = []
         for kind in domains.map(\.kind) where !kinds.contains(kind) { kinds.append(kind) }
         return kinds.joined(separator: " or ")

@@ -11,14 +11,14 @@ extension Advisor {
 
     /// The cheapest change that removes the exposure, or else the one that lowers it most; nil if none lowers it
     /// enough.
-    private func bestCure(except rejected: Set<String> = []) throws(Interrupted) -> JudgedProposal? {
+    private func bestDriftFix(except rejected: Set<String> = []) throws(Interrupted) -> JudgedProposal? {
         guard let year else { return nil }
         var (best, exposure): (JudgedProposal?, Double) = (nil, try year.forecast().exposure(in: before.state))
         guard exposure > Self.tolerableExposure else { return nil }
-        for proposal in Proposals(before.state).againstDrift
+        for proposal in Proposals(before.state).driftProposals
         where exposure > Self.tolerableExposure && !rejected.contains(proposal.title) {
-            let judged = year.triedCures[proposal.title] ?? unmeasured(proposal, like: year)
-            year.triedCures[proposal.title] = judged
+            let judged = year.triedDriftFixes[proposal.title] ?? unmeasured(proposal, like: year)
+            year.triedDriftFixes[proposal.title] = judged
             guard judged.after.state.unplacedProbability <= before.state.unplacedProbability + 1e-9,
                 let left = try judged.year?.forecast().exposure(in: judged.after.state),
                 left < exposure - Self.tolerableExposure
@@ -35,18 +35,18 @@ extension Advisor {
     }
 
     /// The lowest yearly downtime with a fix for drift, in seconds; nil if there is no such fix.
-    func downtimeWithCure() throws(Interrupted) -> Double? {
-        try bestCure()?.year?.forecast().downtime.value
+    func downtimeWithDriftFix() throws(Interrupted) -> Double? {
+        try bestDriftFix()?.year?.forecast().downtime.value
     }
 
     /// The cheapest change that removes most of the exposure and harms nothing else.
     ///
     /// - Parameter mayWait: other steps follow, so a change that would add downtime now is not replaced by a costlier
     ///   one. Pods that wait for their worker add downtime until a hook fails their masters over.
-    func cure(mayWait: Bool = false) throws(Interrupted) -> JudgedProposal? {
+    func driftFix(mayWait: Bool = false) throws(Interrupted) -> JudgedProposal? {
         guard let now = try year?.forecast() else { return nil }
         var rejected = Set<String>()
-        while var judged = try bestCure(except: rejected), let then = try judged.year?.forecast() {
+        while var judged = try bestDriftFix(except: rejected), let then = try judged.year?.forecast() {
             rejected.insert(judged.proposal.title)
             if then.downtime.interval.low > now.downtime.interval.high {
                 if mayWait { return nil }
@@ -60,7 +60,7 @@ extension Advisor {
             } else {
                 judged = try compare(judged, on: [.loseWorker, .loseZone, .drain])
             }
-            let blocksDrain = judged.prices.contains { !$0.drainedWorkers.isEmpty }
+            let blocksDrain = judged.tradeOffs.contains { !$0.drainedWorkers.isEmpty }
             if judged.isAdvised, !blocksDrain { return judged }
         }
         return nil
@@ -74,7 +74,7 @@ extension Advisor {
         guard let then = try judged.year?.forecast().downtime.value, then < 0.9 * now - 60 else { return nil }
         judged.measures = [
             Measure(
-                name: "downtime in a year", unit: .duration, isBetterWhenSmaller: true, restsOn: "operations",
+                name: "downtime in a year", unit: .duration, isBetterWhenSmaller: true, dependsOn: "operations",
                 before: Estimate(exactly: now * 1e9), after: Estimate(exactly: then * 1e9))
         ]
         judged.isComplete = true
@@ -86,7 +86,7 @@ extension Advisor {
             guard let before, let after, abs(before.value - after.value) > 0.01 else { return nil }
             return Measure(
                 name: "fraction of the year with a fatal \(place)", unit: .share, isBetterWhenSmaller: true,
-                affectsSurvival: true, restsOn: "rates", before: before, after: after)
+                affectsSurvival: true, dependsOn: "rates", before: before, after: after)
         }
         return [
             exposure("worker", now.workerExposure, then.workerExposure),
@@ -122,7 +122,7 @@ extension Comparison {
                 name: "a \(loss == .loseZone ? "zone" : "worker") is fatal after \(event)", unit: .share,
                 isBetterWhenSmaller: true, mustNotRegress: true, before: drifted(now, before.state),
                 after: drifted(then, after.state))
-            measure.isOfDrift = true
+            measure.measuresDrift = true
             return measure.before.value == measure.after.value ? nil : measure
         }
     }

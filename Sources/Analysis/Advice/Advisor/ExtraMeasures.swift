@@ -38,7 +38,7 @@ struct ExtraMeasures {
             count("servers that refuse writes as masters") { model in
                 (0..<model.shape.nodes).count { model.writeRefusal(of: $0) != nil }
             },
-            count("replicas that can't take over") { $0.hinderedReplicas.count },
+            count("replicas that can't take over") { $0.impairedReplicas.count },
         ].filter { $0.effect != .none }
     }
 

@@ -22,7 +22,7 @@ package struct JudgedProposal {
     var saving = 0.0
 
     /// Whether it is advised because it keeps the cluster safe over time.
-    var isCure: Bool { measures.contains { $0.restsOn == "rates" } }
+    var isDriftFix: Bool { measures.contains { $0.dependsOn == "rates" } }
 
     package enum Verdict: String, Sendable {
         case helps
@@ -47,10 +47,10 @@ package struct JudgedProposal {
     package var isAdvised: Bool { verdict == .helps || verdict == .costs }
 
     /// A CPU limit below one core is not a mistake, so more CPU is mentioned only if it makes a difference.
-    var isWorthTelling: Bool { proposal.kind != .moreProcessor || verdict != .useless }
+    var isWorthReporting: Bool { proposal.kind != .moreProcessor || verdict != .useless }
 
     /// The measures that get worse, the most serious first.
-    package var prices: [Measure] {
+    package var tradeOffs: [Measure] {
         let worse = measures.filter { $0.effect == .worse }
         // Something that no longer completes outweighs something that takes longer.
         return Measure.drains(hanging: worse) + worse.filter(\.affectsSurvival)

@@ -23,13 +23,13 @@ package struct Measure: Sendable {
     /// It must not get worse, whatever else improves.
     package let mustNotRegress: Bool
     /// The section of environment.yaml on which the value depends, apart from the simulation; nil if none.
-    package let restsOn: String?
+    package let dependsOn: String?
     package let before: Estimate
     package let after: Estimate
     /// The 95 % interval of after minus before, from runs that share their random numbers; nil if they don't.
     var pairedDifference: Interval?
     /// Whether it is the probability that maintenance leaves a fatal worker or zone behind.
-    var isOfDrift = false
+    var measuresDrift = false
     /// Whether it is the probability that a drain leaves a pod Pending.
     package internal(set) var isOfPendingPod = false
     /// The workers whose drain it is about, if it is the probability that the drain finishes.
@@ -37,14 +37,14 @@ package struct Measure: Sendable {
 
     package init(
         name: String, unit: Unit, isBetterWhenSmaller: Bool, affectsSurvival: Bool = false,
-        mustNotRegress: Bool = false, restsOn: String? = nil, before: Estimate, after: Estimate
+        mustNotRegress: Bool = false, dependsOn: String? = nil, before: Estimate, after: Estimate
     ) {
         self.name = name
         self.unit = unit
         self.isBetterWhenSmaller = isBetterWhenSmaller
         self.affectsSurvival = affectsSurvival
         self.mustNotRegress = mustNotRegress
-        self.restsOn = restsOn
+        self.dependsOn = dependsOn
         self.before = before
         self.after = after
     }

@@ -15,33 +15,36 @@ extension Advisor {
         for proposal in proposals { candidates.append(try judgeOnTargets(proposal)) }
         if let timeout = try TimeoutAdvice(before, reader: reader).judged() { candidates.append(timeout) }
         if let procedure = try procedure() { candidates.append(procedure) }
-        candidates = try rankedBySaving(candidates.bestFirst.filter(\.isWorthTelling))
+        candidates = try rankedBySaving(candidates.bestFirst.filter(\.isWorthReporting))
         var steps: [JudgedProposal] = []
-        var cure: JudgedProposal?
-        var hasTriedCure = false
-        func addCure(isLastTry: Bool) throws(Interrupted) {
-            guard cure == nil, isLastTry || !hasTriedCure, steps.first?.proposal.insteadOf == nil else { return }
-            hasTriedCure = true
-            cure = try (steps.last.map(advisor(after:)) ?? self).cure(mayWait: !isLastTry)
-            cure?.step = steps.count + 1
-            steps += [cure].compactMap(\.self)
+        var driftFix: JudgedProposal?
+        var hasTriedDriftFix = false
+        func addDriftFix(isLastTry: Bool) throws(Interrupted) {
+            guard driftFix == nil, isLastTry || !hasTriedDriftFix, steps.first?.proposal.insteadOf == nil else {
+                return
+            }
+            hasTriedDriftFix = true
+            driftFix = try (steps.last.map(advisor(after:)) ?? self).driftFix(mayWait: !isLastTry)
+            driftFix?.step = steps.count + 1
+            steps += [driftFix].compactMap(\.self)
         }
-        let savingOfCure = try saving(of: nil)
+        let driftFixSaving = try saving(of: nil)
         for index in candidates.indices where candidates[index].isAdvised {
             let kind = candidates[index].proposal.kind
             // Steps for the year need few runs, so they don't count towards the limit.
-            let counted = steps.count { !$0.isCure && !$0.proposal.kind.isForTheYear }
-            guard counted < SampleSize(model).steps || kind.isForTheYear, steps.first?.proposal.insteadOf == nil else {
+            let counted = steps.count { !$0.isDriftFix && !$0.proposal.kind.hasOnlyYearlyBenefit }
+            guard counted < SampleSize(model).steps || kind.hasOnlyYearlyBenefit, steps.first?.proposal.insteadOf == nil
+            else {
                 continue
             }
             // A fix for drift follows the steps that move servers, because it keeps them from being undone.
             let followsMove = steps.last?.proposal.kind.changesLayout ?? false
             // A PodDisruptionBudget rules out the fixes for drift that leave drained pods Pending, so these go first.
-            let addsBudget = (kind == .disruptionBudget || kind == .safeDrain) && !steps.isEmpty
-            if addsBudget { hasTriedCure = false }
-            let isDue = followsMove || addsBudget || savingOfCure > candidates[index].saving
+            let addsPDB = (kind == .disruptionBudget || kind == .safeDrain) && !steps.isEmpty
+            if addsPDB { hasTriedDriftFix = false }
+            let isDue = followsMove || addsPDB || driftFixSaving > candidates[index].saving
             if !kind.changesLayout, !kind.isFundamental, isDue {
-                try addCure(isLastTry: false)
+                try addDriftFix(isLastTry: false)
             }
             if steps.isEmpty { candidates[index] = try complete(candidates[index]) }
             guard var step = steps.isEmpty ? candidates[index] : try next(candidates[index], after: steps),
@@ -50,10 +53,10 @@ extension Advisor {
             (step.step, candidates[index].step) = (steps.count + 1, steps.count + 1)
             steps.append(step)
         }
-        try addCure(isLastTry: true)
+        try addDriftFix(isLastTry: true)
         for index in candidates.indices where judgingAll { candidates[index] = try complete(candidates[index]) }
-        candidates.removeAll { $0.step == nil && $0.proposal.kind == cure?.proposal.kind }
-        candidates += [cure].compactMap(\.self)
+        candidates.removeAll { $0.step == nil && $0.proposal.kind == driftFix?.proposal.kind }
+        candidates += [driftFix].compactMap(\.self)
         return AdvicePlan(steps: steps, candidates: candidates, savings: try savings(of: steps))
     }
 
@@ -90,10 +93,10 @@ extension Advisor {
     /// would soon be undone, so it is credited together with its fix for drift.
     private func saving(of judged: JudgedProposal?) throws(Interrupted) -> Double {
         guard let now = try year?.forecast().downtime.value else { return 0 }
-        guard let judged else { return now - (try downtimeWithCure() ?? now) }
+        guard let judged else { return now - (try downtimeWithDriftFix() ?? now) }
         guard let then = try judged.year?.forecast().downtime.value else { return 0 }
-        let cured = judged.proposal.kind.changesLayout ? try advisor(after: judged).downtimeWithCure() : nil
-        return now - min(then, cured ?? then)
+        let fixedDowntime = judged.proposal.kind.changesLayout ? try advisor(after: judged).downtimeWithDriftFix() : nil
+        return now - min(then, fixedDowntime ?? then)
     }
 
     /// A change outranks another only if it clearly saves more, so that sampling noise does not decide the order.
@@ -119,8 +122,8 @@ extension Advisor {
         var savings: [AdvicePlan.Saving] = []
         var first = 0
         for (index, step) in steps.enumerated() {
-            let following = steps[index...].first { !$0.proposal.kind.changesLayout || $0.isCure }
-            if !step.isCure, following?.isCure == true { continue }
+            let following = steps[index...].first { !$0.proposal.kind.changesLayout || $0.isDriftFix }
+            if !step.isDriftFix, following?.isDriftFix == true { continue }
             guard let left = try step.year?.forecast().downtime.value else { return savings }
             savings.append(AdvicePlan.Saving(steps: (first + 1)...(index + 1), seconds: reached - left))
             (reached, first) = (left, index + 1)

@@ -29,7 +29,7 @@ struct TimeoutAdvice {
                 name: "outage of a master that hangs, p50", unit: .duration, isBetterWhenSmaller: true,
                 before: now.outage.p50, after: point.outage.p50),
             Measure(
-                name: "false failovers a month", unit: .amount, isBetterWhenSmaller: true, restsOn: "disturbances",
+                name: "false failovers a month", unit: .amount, isBetterWhenSmaller: true, dependsOn: "disturbances",
                 before: now.falseFailovers.total, after: point.falseFailovers.total),
         ]
         return JudgedProposal(proposal: proposal, measures: measures, after: before.assessing(proposal.model))

@@ -10,7 +10,7 @@ package final class YearOutlook {
     private let costs: SimulatedCosts
     private var known: YearForecast?
     /// The fixes for drift that have been tried on this cluster, by title.
-    var triedCures: [String: JudgedProposal] = [:]
+    var triedDriftFixes: [String: JudgedProposal] = [:]
 
     /// Nil if the cluster has no meaningful year, or is too large for a quick forecast.
     package init?(_ assessment: Assessment) {
@@ -52,7 +52,7 @@ extension Proposal.Kind {
     fileprivate func affects(_ event: CostedEvent) -> Bool {
         if isFundamental || self == .anotherReplica { return true }
         if self == .failoverFirst { return event == .rollingRestart }
-        if onlyMovesServers || isForTheYear || self == .spareWorker { return false }
+        if onlyMovesServers || hasOnlyYearlyBenefit || self == .spareWorker { return false }
         return switch event {
         case .failover, .zoneFailover, .masterCrash: targets.contains(.freeze)
         case .podDeletion: targets.contains(.deletePod) || mayAddHook

@@ -48,10 +48,10 @@ extension SystemModel {
         var model = self
         model.shape = shape.withAnotherReplica
         // Masters keep their slots. IDs and addresses are per server, and there are more servers now.
-        model.standing = StandingCluster()
-        model.standing.slots = standing.slots
-        model.standing.unownedSlots = standing.unownedSlots
-        model.standing.renumberedSlots = standing.renumberedSlots
+        model.initialState = InitialClusterState()
+        model.initialState.slots = initialState.slots
+        model.initialState.unownedSlots = initialState.unownedSlots
+        model.initialState.renumberedSlots = initialState.renumberedSlots
         switch deployment {
         case .processes(var processes):
             let hosts = max(processes.hosts.count, 1)

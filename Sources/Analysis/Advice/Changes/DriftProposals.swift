@@ -8,7 +8,7 @@ import Wording
 /// Changes that keep workers and zones safe to lose while roles and pods drift.
 extension Proposals {
     /// The cheapest first.
-    var againstDrift: [Proposal] {
+    var driftProposals: [Proposal] {
         guard model.shape.isReplicated, state.situations.likeliest.shards.count > 2 else { return [] }
         let job = FailbackProposal(state)
         let apart = state.usableWorkers.count >= model.shape.nodes ? requiredAntiAffinity : nil

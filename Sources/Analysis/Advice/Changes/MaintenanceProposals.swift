@@ -9,9 +9,9 @@ extension Proposals {
     /// Nil if the pods already fail over before they stop.
     var handOver: Proposal? {
         guard let deployment = faults.deployment, !deployment.handsOver, model.shape.isReplicated else { return nil }
-        let files = HandOverHook.change(for: model)
+        let files = FailoverHook.change(for: model)
         return Proposal(
-            kind: .handOver, title: "Add a \(HandOverHook.inWords)", model: model(with: files, or: model.handingOver),
+            kind: .handOver, title: "Add a \(FailoverHook.summary)", model: model(with: files, or: model.handingOver),
             files: files)
     }
 
@@ -37,20 +37,20 @@ extension Proposals {
         guard let deployment = faults.deployment, !deployment.waitsForSync, model.shape.isReplicated else { return nil }
         // Simulating this restart of a huge cluster takes minutes, so the hook alone is tried first.
         guard deployment.handsOver || !SampleSize(model).isHuge else { return nil }
-        return proposal(.dataBeforeNext, missingHandOverParts(deployment))
+        return proposal(.dataBeforeNext, missingFailoverParts(deployment))
     }
 
     var disruptionBudget: Proposal? {
-        guard let deployment = faults.deployment, !deployment.isBudgeted else { return nil }
+        guard let deployment = faults.deployment, !deployment.hasPDB else { return nil }
         return proposal(.disruptionBudget, [budget(deployment)])
     }
 
     /// Everything that a drain without downtime needs. A PodDisruptionBudget alone may not help at all.
     var safeDrain: Proposal? {
-        guard let deployment = faults.deployment, !deployment.isBudgeted, model.shape.isReplicated,
+        guard let deployment = faults.deployment, !deployment.hasPDB, model.shape.isReplicated,
             !SampleSize(model).isLarge
         else { return nil }
-        let missing = missingHandOverParts(deployment)
+        let missing = missingFailoverParts(deployment)
         return missing.isEmpty ? nil : proposal(.safeDrain, [budget(deployment)] + missing)
     }
 
@@ -69,9 +69,9 @@ extension Proposals {
     }
 
     /// A master can hand over only with a hook, and to a replica that is in sync.
-    private func missingHandOverParts(_ deployment: KubernetesDeployment) -> [Part] {
-        let probe = Part(name: SyncProbe.inWords, files: SyncProbe.change(for: model), apply: \.waitingForSync)
-        let hook = Part(name: HandOverHook.inWords, files: HandOverHook.change(for: model), apply: \.handingOver)
+    private func missingFailoverParts(_ deployment: KubernetesDeployment) -> [Part] {
+        let probe = Part(name: SyncProbe.summary, files: SyncProbe.change(for: model), apply: \.waitingForSync)
+        let hook = Part(name: FailoverHook.summary, files: FailoverHook.change(for: model), apply: \.handingOver)
         return (deployment.waitsForSync ? [] : [probe]) + (deployment.handsOver ? [] : [hook])
     }
 
@@ -83,7 +83,7 @@ extension Proposals {
             "spec": ["maxUnavailable": 1, "selector": (budget.selector ?? LabelSelector()).fragment],
         ]
         return Part(name: "PodDisruptionBudget with maxUnavailable 1", files: FileChange([.object(object)])) {
-            $0.budgeted(deployment.objects.podDisruptionBudgets + [budget])
+            $0.withPDBs(deployment.objects.podDisruptionBudgets + [budget])
         }
     }
 }

@@ -10,7 +10,7 @@ struct NewReplicas {
     let model: SystemModel
     let situation: Situation
     /// The scheduler may still put a replica on its master's worker, or needlessly in its master's zone.
-    let mayMeetTheirMasters: Bool
+    let mayShareWithMasters: Bool
     /// Empty unless each shard has its own StatefulSet, and its new pod could land beside its master.
     let cordons: [Cordon]
 
@@ -58,7 +58,7 @@ struct NewReplicas {
         // The advice reports the likeliest placement, not a lucky one.
         guard let likeliest = places.first?.places else { return nil }
         let isApart = meetings(likeliest) == 0
-        mayMeetTheirMasters = places.contains { draw in
+        mayShareWithMasters = places.contains { draw in
             pairs.enumerated().contains {
                 let met = meet($0.offset, $0.element, draw.places)
                 return met.machine || met.zone && isApart
@@ -107,7 +107,7 @@ struct NewReplicas {
     ) -> [(places: [Placement], weight: Int)] {
         let old = before.shape.nodes
         let draws = max(4, min(24, 400 / max(1, grown.shape.nodes - old)))
-        var dice = RandomStream(seed: 1, replication: 0, purpose: .scheduler, entity: 0)
+        var rng = RandomStream(seed: 1, replication: 0, purpose: .scheduler, entity: 0)
         let order = cordons.isEmpty ? nil : cordons.flatMap(\.masters).map { old + $0 }
         let closed = Dictionary(
             uniqueKeysWithValues: cordons.flatMap { cordon in cordon.masters.map { (old + $0, cordon.workers) } })
@@ -125,7 +125,7 @@ struct NewReplicas {
             + (0..<draws).map { _ in
                 let drawn = grown.places(beside: before, in: order) { pod, decision, places in
                     let tied = decision.tied.filter { isOpen($0, to: pod) }
-                    return tied.isEmpty ? emptiest(pod, decision, places) : tied[Int(dice.next() % UInt64(tied.count))]
+                    return tied.isEmpty ? emptiest(pod, decision, places) : tied[Int(rng.next() % UInt64(tied.count))]
                 }
                 return (drawn, 1)
             }
@@ -153,7 +153,7 @@ struct NewReplicas {
 
 extension SystemModel {
     /// Adds pods to a running cluster. The old pods stay where they are, and the scheduler places the new ones.
-    func settledBeside(_ before: SystemModel) -> SystemModel {
+    func scheduledAlongside(_ before: SystemModel) -> SystemModel {
         guard case .kubernetes(let old) = before.deployment, let placement = old.placement else { return self }
         return settled(at: places(beside: before) { _, decision, _ in decision.tied.first }, beside: placement.count)
     }
@@ -189,7 +189,7 @@ extension SystemModel {
     fileprivate func settled(at places: [Placement], beside count: Int) -> SystemModel {
         guard case .kubernetes(var kubernetes) = deployment else { return self }
         kubernetes.placement = places.map(\.node)
-        kubernetes.tieVolumes(of: count..<places.count, to: places.map(\.node))
+        kubernetes.pinVolumes(of: count..<places.count, to: places.map(\.node))
         return configured { $0.deployment = .kubernetes(kubernetes) }
     }
 }

@@ -92,7 +92,7 @@ extension StatefulSet {
 }
 
 /// The model read from files that have a change applied.
-package struct ChangedReading: Sendable {
+package struct PatchedModel: Sendable {
     /// Nil if the change can't be written into the files.
     package let model: SystemModel?
     /// How to make the change, in the form that the user edits.
@@ -107,4 +107,4 @@ package struct ChangedReading: Sendable {
 }
 
 /// Writes a change into copies of the model's files, and reads these.
-package typealias ChangeReader = @Sendable (FileChange) -> ChangedReading
+package typealias ChangeReader = @Sendable (FileChange) -> PatchedModel

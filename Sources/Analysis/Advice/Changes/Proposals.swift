@@ -11,12 +11,12 @@ struct Proposals {
     let state: ClusterState
     let faults: StandardFaults
     let shell: ServerShell
-    private let homes: [ServerHome]
-    private let processor: MoreProcessor?
+    private let homes: [DataDirectory]
+    private let processor: CPUProposal?
     private let reader: ChangeReader?
 
     init(
-        _ state: ClusterState, homes: [ServerHome] = [], processor: MoreProcessor? = nil,
+        _ state: ClusterState, homes: [DataDirectory] = [], processor: CPUProposal? = nil,
         reader: ChangeReader? = nil
     ) {
         model = state.model
@@ -37,10 +37,10 @@ struct Proposals {
         // Replicas are not rearranged or added while some can't take their roles.
         let placing =
             repairs.isEmpty
-            ? ofRoles + [zoneSpread, setPerShard, requiredAntiAffinity].compactMap(\.self) + anotherWorker
+            ? roleProposals + [zoneSpread, setPerShard, requiredAntiAffinity].compactMap(\.self) + anotherWorker
                 + [lacksPods ? nil : anotherReplica].compactMap(\.self)
-            : repairs + (finishedMigrations == nil ? ofRoles.filter { $0.kind == .mastersElsewhere } : [])
-        return [repair, failoverAllowed, OwnClaims(model, homes)?.proposal(reader)].compactMap(\.self) + placing
+            : repairs + (finishedMigrations == nil ? roleProposals.filter { $0.kind == .mastersElsewhere } : [])
+        return [repair, failoverAllowed, PerPodClaims(model, homes)?.proposal(reader)].compactMap(\.self) + placing
             + [handOver, dataBeforeNext, disruptionBudget, safeDrain, spareWorker].compactMap(\.self)
             + [lazyFlush, minReplicas, processor?.proposal].compactMap(\.self)
     }
@@ -65,11 +65,11 @@ struct Proposals {
     }
 
     /// Which pod lands in which zone is up to the scheduler.
-    var anyPods: [String] { (1...model.shape.nodes).map { "pod \($0)" } }
+    var placeholderPodNames: [String] { (1...model.shape.nodes).map { "pod \($0)" } }
 
     /// Each server is named after the one that has its role in the situation.
     func names(in situation: Situation) -> [String] {
-        situation.cast(in: model.shape).map { $0.map(faults.name(of:)) ?? "" }
+        situation.serversByPosition(in: model.shape).map { $0.map(faults.name(of:)) ?? "" }
     }
 
     /// Steps that are right only if the scheduler puts the pods where the situation has them.

@@ -10,8 +10,10 @@ struct Repair {
         guard let defect = model.defect else { return nil }
         var repaired = model
         repaired.defect = nil
-        for (replica, hindrance) in model.hinderedReplicas where defect == .refusedReplicas {
-            if hindrance.isOnlyStaleData || hindrance == .outOfSync { repaired.servers[replica].health.value = .ready }
+        for (replica, replicaProblem) in model.impairedReplicas where defect == .refusedReplicas {
+            if replicaProblem.isOnlyStaleData || replicaProblem == .outOfSync {
+                repaired.servers[replica].health.value = .ready
+            }
         }
         let step = Step.manual("change the manifests by hand, and apply them", details: defect.lines)
         proposal = Proposal(kind: .connection, title: defect.remedy, model: repaired, steps: [step])

@@ -16,7 +16,7 @@ extension Proposals {
         guard roster?.sets.contains(where: { $0.controller == .deployment }) != true else { return nil }
         let (larger, workers) = withRoom(model.withAnotherReplica())
         let first = NewReplicas(of: larger, beside: model, domains: faults.domains)
-        let settled = first?.model ?? larger.settledBeside(model)
+        let settled = first?.model ?? larger.scheduledAlongside(model)
         let count = model.shape.masters
         let news = (0..<count).map { model.shape.nodes + $0 }
         // Each new server follows a master on another worker, as far as possible.
@@ -34,7 +34,7 @@ extension Proposals {
         steps +=
             faults.isKubernetes
             ? scaling(to: settled, pairs, first?.cordons ?? []) : starting(pairs, situation, in: settled)
-        if first?.mayMeetTheirMasters == true {
+        if first?.mayShareWithMasters == true {
             if pairs.allSatisfy({ situation.machines[$0.server] != situation.machines[$0.master] }) {
                 steps.append(ServerShell(settled).keepApart(pairs).as(.scaling))
             }
@@ -57,9 +57,9 @@ extension Proposals {
             kind: .anotherReplica, title: "\(title) for each master\(place)", model: changed, steps: steps,
             names: chosen.map { chosen in
                 let faults = StandardFaults(settled)
-                return chosen.cast(in: settled.shape).map { $0.map(faults.name(of:)) ?? "" }
+                return chosen.serversByPosition(in: settled.shape).map { $0.map(faults.name(of:)) ?? "" }
             },
-            condition: first?.mayMeetTheirMasters == true
+            condition: first?.mayShareWithMasters == true
                 ? "This works only if the scheduler puts no new pod on its master's worker"
                     + (faults.domains.isEmpty ? "." : ", or in its zone.") : nil)
         proposal.filesAfterSteps = FileChange(

@@ -17,7 +17,7 @@ extension Proposals {
         let next = "when all replicas are in sync, run rehearse advise again"
         guard faults.isKubernetes else {
             return running(
-                broken, in: repaired, steps: [.manual("fix the errors logged by \(spoken(broken)); \(next)")])
+                broken, in: repaired, steps: [.manual("fix the errors logged by \(displayName(broken)); \(next)")])
         }
         let looks = broken.map { shell.describe($0) }
         return running(broken, in: repaired, steps: looks + [.manual("fix the errors in the pod events; \(next)")])
@@ -32,7 +32,7 @@ extension Proposals {
         func fatal(_ way: Situation) -> Int { faults.machines.count { !way.losing(machine: $0).recovers } }
         let after = ways.max { fatal($0) < fatal($1) }.flatMap { $0 == whole ? nil : $0 }
         return Proposal(
-            kind: .connection, title: "Get \(spoken(servers)) running again",
+            kind: .connection, title: "Get \(displayName(servers)) running again",
             model: after.map(repaired.placed) ?? repaired,
             steps: steps, names: after.map(names(in:)))
     }
@@ -46,13 +46,13 @@ extension Proposals {
 
     /// Nil if there is no such server.
     var workingReplicas: Proposal? {
-        let hindered = model.hinderedReplicas
-        guard !hindered.isEmpty else { return nil }
-        func servers(_ hindrances: Hindrance...) -> [Int] {
-            hindered.filter { hindrances.contains($0.value) }.keys.sorted()
+        let impaired = model.impairedReplicas
+        guard !impaired.isEmpty else { return nil }
+        func servers(_ replicaProblems: ReplicaProblem...) -> [Int] {
+            impaired.filter { replicaProblems.contains($0.value) }.keys.sorted()
         }
         var repaired = model
-        for replica in hindered.keys {
+        for replica in impaired.keys {
             repaired.servers[replica].health = Fact(.ready, .option)
             repaired.servers[replica].directives["cluster-replica-no-failover"] = nil
         }
@@ -74,15 +74,15 @@ extension Proposals {
         steps += shell.replicate(
             (empty + servers(.chained)).map { ($0, master($0)) } + moves.map { ($0.replica, $0.master) })
         steps += shell.awaitSync(unlisted)
-        let role = hindered.count == 1 ? "an eligible replica" : "eligible replicas"
+        let role = impaired.count == 1 ? "an eligible replica" : "eligible replicas"
         return Proposal(
-            kind: .connection, title: "Make \(spoken(hindered.keys.sorted())) \(role) for failover",
+            kind: .connection, title: "Make \(displayName(impaired.keys.sorted())) \(role) for failover",
             model: apart.map { repaired.placed($0.result) } ?? repaired,
             steps: steps + [.note("when all replicas are in sync, run rehearse advise again")],
             names: apart.map { names(in: $0.result) })
     }
 
-    func spoken(_ servers: [Int]) -> String {
+    func displayName(_ servers: [Int]) -> String {
         servers.count > 3 ? "\(servers.count) servers" : Phrase.list(servers.map(faults.name(of:)))
     }
 }

@@ -4,7 +4,7 @@ import SystemModel
 
 /// Proposals that change roles without moving servers.
 extension Proposals {
-    var ofRoles: [Proposal] {
+    var roleProposals: [Proposal] {
         guard situations.isKnown else { return [pairsOncePlaced].compactMap(\.self) }
         let now = situations.likeliest
         var proposals: [Proposal] = []
@@ -12,10 +12,10 @@ extension Proposals {
             proposals.append(
                 Proposal(
                     kind: .replicasElsewhere,
-                    title: "Reassign \(spoken(apart.moves.map(\.replica))) to masters \(place(now))",
+                    title: "Reassign \(displayName(apart.moves.map(\.replica))) to masters \(place(now))",
                     model: model.placed(apart.result), steps: shell.replicate(moves: apart.moves),
                     names: names(in: apart.result)))
-            proposals += [thenMasters(apart)].compactMap(\.self)
+            proposals += [alsoMovingMasters(apart)].compactMap(\.self)
         }
         if let moved = Promotions(spreading: now, machines: faults.occupied, domains: faults.domains) {
             proposals.append(
@@ -28,18 +28,18 @@ extension Proposals {
     }
 
     private func title(promoting replicas: [Int]) -> String {
-        "Run CLUSTER FAILOVER on \(spoken(replicas)) to spread the masters"
+        "Run CLUSTER FAILOVER on \(displayName(replicas)) to spread the masters"
     }
 
     /// With zones, both changes may be needed: a whole shard may be in one zone, and the majority in another.
-    private func thenMasters(_ apart: Rearrangement) -> Proposal? {
+    private func alsoMovingMasters(_ apart: Rearrangement) -> Proposal? {
         guard !faults.domains.isEmpty,
             let moved = Promotions(spreading: apart.result, machines: faults.occupied, domains: faults.domains)
         else { return nil }
         return Proposal(
             kind: .replicasElsewhere,
-            title: "Reassign \(spoken(apart.moves.map(\.replica))) to masters \(place(situations.likeliest)), "
-                + "then run CLUSTER FAILOVER on \(spoken(moved.replicas))",
+            title: "Reassign \(displayName(apart.moves.map(\.replica))) to masters \(place(situations.likeliest)), "
+                + "then run CLUSTER FAILOVER on \(displayName(moved.replicas))",
             model: model.placed(moved.result),
             steps: shell.replicate(moves: apart.moves) + [
                 .hint("wait until all replicas are in sync with their masters")

@@ -39,7 +39,7 @@ package struct Safeguards {
             change.edits.append(spread(over: Self.hostnameKey))
         }
         if spreadsOverZones { change.edits.append(spread(over: Self.zoneKey)) }
-        if model.shape.isReplicated { change = change + SyncProbe.change(for: model) + HandOverHook.change(for: model) }
+        if model.shape.isReplicated { change = change + SyncProbe.change(for: model) + FailoverHook.change(for: model) }
         let job = hasFailback ? FailbackProposal(proposals.state)?.proposal : nil
         self.change = change + (job?.files ?? FileChange())
         manualSteps = job?.steps ?? []

@@ -13,7 +13,7 @@ extension Proposals {
         var repaired = model
         for master in importers { repaired.servers[master].importsFrom = Fact([], .option) }
         return Proposal(
-            kind: .connection, title: "Finish the slot migration to \(spoken(importers))", model: repaired,
+            kind: .connection, title: "Finish the slot migration to \(displayName(importers))", model: repaired,
             steps: [
                 .manual("check that no resharding is running: the next command moves the remaining keys"),
                 shell.finishMigrations(from: first),
@@ -31,7 +31,8 @@ extension Proposals {
         for server in full + unsaved { repaired.servers[server].writeRefusal = Fact(nil, .option) }
         let title =
             full.isEmpty
-            ? "Fix the failing saves on \(spoken(unsaved))" : "Raise maxmemory on \(spoken(full)), or delete keys"
+            ? "Fix the failing saves on \(displayName(unsaved))"
+            : "Raise maxmemory on \(displayName(full)), or delete keys"
         let steps =
             (full.isEmpty ? [] : raisingMaxmemory(of: full))
             + unsaved.map { Step.manual("check the log of \(faults.name(of: $0)) to see why saves fail, and fix it") }

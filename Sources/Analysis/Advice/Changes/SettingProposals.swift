@@ -27,7 +27,7 @@ extension Proposals {
     /// it.
     var lazyFlush: Proposal? {
         let time = model.environment.process.emptying.quantile(0.5)
-        guard model.shape.isReplicated, time > 1e9, !model.conf.emptiesInBackground,
+        guard model.shape.isReplicated, time > 1e9, !model.conf.replicaLazyFlush,
             !model.engine.rules.answersWhileEmptying
         else { return nil }
         return setting(.lazyFlush, "replica-lazy-flush", "yes", title: "replica-lazy-flush yes")

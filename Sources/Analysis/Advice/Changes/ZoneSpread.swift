@@ -25,7 +25,7 @@ extension Proposals {
                 + (apart == nil ? "" : ", then reassign replicas to masters in other \(first.kind)s"),
             model: changed.placed(apart?.result ?? settled), files: files,
             steps: pairsAfterRollout(apart),
-            names: situations.isKnown ? nil : anyPods)
+            names: situations.isKnown ? nil : placeholderPodNames)
     }
 
     func isSpread(_ roster: PodRoster, over key: String) -> Bool {

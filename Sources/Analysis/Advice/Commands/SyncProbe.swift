@@ -8,7 +8,7 @@ package import SystemModel
 /// Rolling updates and PodDisruptionBudgets go by readiness. Without the probe they stop a master whose replica runs
 /// but cannot take over yet.
 enum SyncProbe {
-    static let inWords = "readiness probe that waits for a replica's sync"
+    static let summary = "readiness probe that waits for a replica's sync"
 
     static func change(for model: SystemModel) -> FileChange {
         FileChange([.readiness(HookScript(definition: script(for: model), function: "in_sync"))])

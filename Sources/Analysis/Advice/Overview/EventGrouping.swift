@@ -45,7 +45,7 @@ struct EventGrouping {
             return OverviewEvent(
                 words: words(faults, worst, total: total, isLast: isLast), result: worst, verdict: verdict,
                 subjects: subjects(faults, worst), notSimulated: state.situations.isKnown ? skipped : 0, total: total,
-                limit: assessment.usualLimit(of: worst.kind),
+                limit: assessment.defaultLimit(of: worst.kind),
                 drift: worst.isDown ? nil : Drift(group.flatMap(\.trials).map(\.situations), in: state))
         }
     }

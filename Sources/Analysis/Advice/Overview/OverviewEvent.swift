@@ -60,7 +60,7 @@ package struct OverviewEvent: Sendable {
         return tail > 0.9 * limit ? .close : .ok
     }
 
-    fileprivate var gravity: Int {
+    fileprivate var severity: Int {
         if status == .down { return 3 }
         if result.hangs { return 2 }
         return result.endless > 0 || verdict.harm != nil ? 1 : 0
@@ -71,8 +71,8 @@ extension [OverviewEvent] {
     /// First by whether writes resume at all, then by downtime. The order of equals is kept.
     var worstFirst: [OverviewEvent] {
         enumerated().sorted { one, other in
-            (one.element.gravity, one.element.result.downtime.p50.value, other.offset)
-                > (other.element.gravity, other.element.result.downtime.p50.value, one.offset)
+            (one.element.severity, one.element.result.downtime.p50.value, other.offset)
+                > (other.element.severity, other.element.result.downtime.p50.value, one.offset)
         }.map(\.element)
     }
 }

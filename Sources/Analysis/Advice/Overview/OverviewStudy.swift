@@ -32,7 +32,7 @@ package struct OverviewStudy {
     }
 
     /// Finds the operator's action for each event whose downtime does not end by itself.
-    package mutating func findRescues() throws(Interrupted) {
+    package mutating func findInterventions() throws(Interrupted) {
         let model = assessment.model
         for (index, event) in events.enumerated()
         where event.result.isDown && !event.result.hangs && event.kind != .upgradeWorkers {
@@ -84,11 +84,11 @@ package struct OverviewStudy {
     /// The step against drift, if no worker or zone stays fatal after the event once all steps are applied.
     private func fixOfDrift(_ event: OverviewEvent, _ steps: [JudgedProposal]) throws(Interrupted) -> OverviewEvent.Fix?
     {
-        guard let last = steps.last, let cure = steps.firstIndex(where: \.isCure),
+        guard let last = steps.last, let driftFix = steps.firstIndex(where: \.isDriftFix),
             let final = try result(of: event, in: last.after, runs: SampleSize(assessment.model).comparisons),
             final.trials.harm == nil, Drift(final.trials.map(\.situations), in: last.after.state)?.isLasting != true
         else { return nil }
-        return OverviewEvent.Fix(step: cure + 1, result: final)
+        return OverviewEvent.Fix(step: driftFix + 1, result: final)
     }
 
     /// The worst result of an event's faults in a changed cluster.

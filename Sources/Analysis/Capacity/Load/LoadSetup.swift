@@ -31,7 +31,7 @@ package struct LoadSetup: Sendable {
     package var appendOnly: Bool
     package var onNFS: Bool
     /// `everysec` counts from each server's last fsync instead of in wall-clock seconds.
-    package var hasOwnSeconds = false
+    package var timesFromLastFsync = false
     package var environment: Environment
     package var hz: Double
     /// Bus messages that a server reads in a second.

@@ -34,7 +34,7 @@ struct LoadSimulation {
         var phase: Int64 = 0
         /// The second in which a write was first postponed; -1 if there is none.
         var postponedSince: Int64 = -1
-        var processor: ProcessorQuota
+        var processor: CPUQuota
         var arrivals: RandomStream
         var work: RandomStream
         var storage: RandomStream
@@ -73,11 +73,11 @@ struct LoadSimulation {
             Server(
                 reads: server.reads * factor, writes: server.writes * factor, host: server.host,
                 // Child processes are assigned to the servers in turn, as in `chunk`.
-                processor: ProcessorQuota(cores: setup.coreLimit, hasChild: index < setup.rewriting),
+                processor: CPUQuota(cores: setup.coreLimit, hasChild: index < setup.rewriting),
                 arrivals: stream(.client, index), work: stream(.workload, index), storage: stream(.storage, index))
         }
         storage = SharedStorage(setup)
-        guard setup.hasOwnSeconds else { return }
+        guard setup.timesFromLastFsync else { return }
         for index in servers.indices { servers[index].phase = Int64(servers[index].storage.uniform() * 1e9) }
     }
 
@@ -96,7 +96,7 @@ struct LoadSimulation {
         }
         outcome.seconds = Double(horizon) / 1e9
         outcome.commits = storage.commits
-        outcome.storageBusy = min(1, Double(storage.worked) / Double(horizon) / Double(storage.diskCount))
+        outcome.storageBusy = min(1, Double(storage.busyTime) / Double(horizon) / Double(storage.diskCount))
         return outcome
     }
 
@@ -142,7 +142,7 @@ struct LoadSimulation {
         arrivals.removeAll(keepingCapacity: true)
         while servers[index].nextArrival <= begin, servers[index].nextArrival <= horizon {
             arrivals.append(servers[index].nextArrival)
-            let written = writesOfTrip(index, share)
+            let written = writesPerPipeline(index, share)
             writes += written
             let commands = written * setup.writeTime + (setup.pipelining - written) * setup.readTime
             end = servers[index].processor.run(Int64(min(perTrip + commands * 1e9, Self.longestWork)), at: end)
@@ -155,7 +155,7 @@ struct LoadSimulation {
     }
 
     /// The number of writes in a group of commands: exact on average, and an integer if the group size is.
-    private mutating func writesOfTrip(_ index: Int, _ share: Double) -> Double {
+    private mutating func writesPerPipeline(_ index: Int, _ share: Double) -> Double {
         if setup.pipelining < 2 { return servers[index].work.chance(share) ? setup.pipelining : 0 }
         let mean = setup.pipelining * share
         let whole = mean.rounded(.down)
@@ -213,7 +213,7 @@ struct LoadSimulation {
     private mutating func beginSync(_ index: Int, at time: Int64) {
         let bytes = Double(time - servers[index].fsyncBegan) / 1e9 * servers[index].writes * setup.bytesPerWrite
         // The next one is due a second after this one.
-        if setup.hasOwnSeconds { servers[index].phase = (Self.second - time % Self.second) % Self.second }
+        if setup.timesFromLastFsync { servers[index].phase = (Self.second - time % Self.second) % Self.second }
         servers[index].fsyncSecond = second(index, at: time)
         servers[index].fsyncBegan = time
         servers[index].fsyncEnds = flush(index, bytes, at: time)

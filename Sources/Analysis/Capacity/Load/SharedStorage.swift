@@ -18,7 +18,7 @@ struct SharedStorage {
     private var disks: [Facility]
     private(set) var commits = 0
     /// Nanoseconds of work of the disks so far.
-    private(set) var worked: Int64 = 0
+    private(set) var busyTime: Int64 = 0
 
     init(_ setup: LoadSetup) {
         onNFS = setup.onNFS
@@ -30,22 +30,22 @@ struct SharedStorage {
     var diskCount: Int { disks.count }
 
     /// The time at which `bytes`, flushed by a server on `host` at `time`, are durable, ns.
-    mutating func flush(_ bytes: Double, host: Int, at time: Int64, _ dice: inout RandomStream) -> Int64 {
+    mutating func flush(_ bytes: Double, host: Int, at time: Int64, _ rng: inout RandomStream) -> Int64 {
         commits += 1
         guard onNFS else {
-            let service = Self.bounded(Double(environment.disk.sync.sample(&dice)))
-            worked += service
+            let service = Self.bounded(Double(environment.disk.sync.sample(&rng)))
+            busyTime += service
             return disks[host].offer(arrival: time, service: service).finish
         }
         let nfs = environment.nfs
-        let rtt = Self.bounded(Double(nfs.rtt.sample(&dice)))
+        let rtt = Self.bounded(Double(nfs.rtt.sample(&rng)))
         let windows = (max(0, bytes - 1) / Self.windowBytes).rounded(.down)
-        let service = Self.bounded(Double(nfs.service.sample(&dice)) + bytes * Self.nanosecondsPerByte)
+        let service = Self.bounded(Double(nfs.service.sample(&rng)) + bytes * Self.nanosecondsPerByte)
         let arrival = time + rtt / 2 + Self.bounded(windows * Double(rtt))
         var done = processor.offer(arrival: arrival, service: service).finish
         if nfs.export == .sync {
-            let commit = Self.bounded(Double(nfs.commit.sample(&dice)))
-            worked += commit
+            let commit = Self.bounded(Double(nfs.commit.sample(&rng)))
+            busyTime += commit
             done = disks[0].offer(arrival: done, service: commit).finish
         }
         return done + rtt - rtt / 2

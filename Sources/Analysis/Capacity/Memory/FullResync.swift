@@ -21,12 +21,12 @@ package struct FullResync: Sendable {
     ///   - demand: the workload, with speeds throttled to the container's CPU limit.
     init(snapshot: Double, _ demand: Demand, model: SystemModel, directives: SizingDirectives) {
         let conf = model.conf
-        buffersOnReplica = conf.disklessSync && conf.copiesOnOwnConnection
+        buffersOnReplica = conf.disklessSync && conf.usesRDBChannel
         keepsOldDataset = conf.disklessLoad == .swapDatabase
         replicaForks = conf.appendOnly || !directives.savePoints.isEmpty
         childSeconds = snapshot / demand.server.snapshotRate
         guard model.shape.isReplicated else { return }
-        seconds = DatasetTimes.fullCopySeconds(of: snapshot, demand)
+        seconds = DatasetTimes.fullResyncSeconds(of: snapshot, demand)
         guard conf.disklessSync else { return }
         childSeconds = max(childSeconds, snapshot / demand.hardware.workerBandwidth)
         if conf.disklessLoad != .disabled { childSeconds = max(childSeconds, snapshot / demand.server.loadRate) }

@@ -45,9 +45,9 @@ package struct StorageLayout: Sendable, Equatable {
     /// Small sets use a listpack too, and small lists use a bare listpack without a quicklist.
     package private(set) var packsAll = false
     /// A hash's field and value share one allocation of up to 128 bytes (entry.c, EMBED_VALUE_MAX_ALLOC_SIZE).
-    package private(set) var joinsFields = false
+    package private(set) var embedsValues = false
     /// Bytes before a sorted set's element if it is embedded in its skip list node; nil if it is allocated separately.
-    package private(set) var elementMark: Double?
+    package private(set) var elementHeaderBytes: Double?
     package private(set) var quicklist = 40.0
     package private(set) var quicklistNode = 40.0
     /// `used_memory_startup` in cluster mode, as measured: tables, shared objects and the command table.
@@ -86,7 +86,7 @@ package struct StorageLayout: Sendable, Equatable {
             slot?.keys += 4 * 8
             (hashDictionary, dictionary, quicklist) = (64, 64, 48)
         }
-        if since(8, 6) { (hashes, sortedSets, joinsFields, elementMark) = (.keys, .keys, true, 0) }
+        if since(8, 6) { (hashes, sortedSets, embedsValues, elementHeaderBytes) = (.keys, .keys, true, 0) }
         if since(8, 8) { slot?.keys -= Self.keySizes }
     }
 
@@ -94,13 +94,13 @@ package struct StorageLayout: Sendable, Equatable {
         // An entry holds a value pointer, a next pointer and the length of the name's header.
         if since(8, 0) { (names, entry, slot) = (.inEntry, 8 + 8 + 1, Slot(keys: 56 + 8, expiries: 56 + 8)) }
         if since(8, 1) {
-            (names, joinsFields) = (.inObject(room: 64, overPointer: false), true)
+            (names, embedsValues) = (.inObject(room: 64, overPointer: false), true)
             (keyspace, hashes, sets, sortedSets) = (.buckets, .buckets, .buckets, .buckets)
             (dictionary, hashDictionary, slot) = (72, 72, Slot(keys: 72 + 16, expiries: 72 + 16))
         }
         if since(9, 0) { hashDictionary = 80 }
         if since(9, 1) {
-            (names, elementMark) = (.inObject(room: 128, overPointer: true), 1)
+            (names, elementHeaderBytes) = (.inObject(room: 128, overPointer: true), 1)
             (dictionary, hashDictionary, slot) = (80, 88, Slot(keys: 80 + 16, expiries: 80 + 16))
         }
     }

@@ -15,17 +15,17 @@ package struct TableMemory: Sendable {
 
     /// The number of elements per bucket at which a table doubles.
     private var perBucket: Double { kind == .buckets ? 7 : 1 }
-    private var leastBuckets: Double { kind == .buckets ? 1 : 4 }
+    private var minBuckets: Double { kind == .buckets ? 1 : 4 }
 
     /// Bytes of a table with `count` elements.
     package func bytes(of count: Double) -> Double {
         guard count > 0 else { return 0 }
-        return bytes(of: count, buckets: max(leastBuckets, exp2(log2(count / perBucket).rounded(.up))))
+        return bytes(of: count, buckets: max(minBuckets, exp2(log2(count / perBucket).rounded(.up))))
     }
 
     /// Extra bytes while such a table doubles and the old and the new one coexist.
     package func nextDoubling(of count: Double) -> Double {
-        let buckets = max(leastBuckets, exp2(log2(max(count, 1) / perBucket).rounded(.up)))
+        let buckets = max(minBuckets, exp2(log2(max(count, 1) / perBucket).rounded(.up)))
         return allocator.usable((kind == .buckets ? 64 : 8) * 2 * buckets)
     }
 
@@ -36,12 +36,12 @@ package struct TableMemory: Sendable {
             // Elements beyond the first of each bucket.
             allocator.usable(8 * buckets)
                 + allocator.usable(16) * (count - buckets * (1 - pow(1 - 1 / buckets, count)))
-        case .buckets: allocator.usable(64 * buckets) + 64 * buckets * Self.furtherBuckets(count, buckets)
+        case .buckets: allocator.usable(64 * buckets) + 64 * buckets * Self.overflowBuckets(count, buckets)
         }
     }
 
     /// Overflow buckets per bucket: the eighth element adds one, and so does every sixth after it.
-    private static func furtherBuckets(_ count: Double, _ buckets: Double) -> Double {
+    private static func overflowBuckets(_ count: Double, _ buckets: Double) -> Double {
         guard buckets > 1 else { return 0 }
         var share = pow(1 - 1 / buckets, count)
         var (sum, elements) = (0.0, 0.0)
@@ -61,7 +61,7 @@ package struct TableMemory: Sendable {
         guard keys > 0, slots > 0 else { return 0 }
         let mean = keys / slots
         guard mean.isFinite else { return .infinity }
-        var (sum, buckets, smaller, below) = (0.0, leastBuckets, 0.0, exp(-mean))
+        var (sum, buckets, smaller, below) = (0.0, minBuckets, 0.0, exp(-mean))
         while true {
             let capacity = buckets * perBucket
             let upTo = Self.share(upTo: capacity, mean: mean)

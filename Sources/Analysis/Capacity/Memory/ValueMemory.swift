@@ -53,7 +53,7 @@ package struct ValueMemory: Sendable {
         let limit = directives.hashListpackValue
         let fields = value.fieldSize.points
         let element =
-            layout.joinsFields
+            layout.embedsValues
             ? fields.reduce(0) { sum, field in sum + value.size.mean { joined(field: field, value: $0) } }
                 / Double(fields.count)
             : value.fieldSize.mean(of: allocator.string) + value.size.mean(of: allocator.string)
@@ -84,19 +84,19 @@ package struct ValueMemory: Sendable {
 
     private func sortedSet(_ value: Demand.ValueClass) -> Double {
         // The skip list (server.h): its head has 32 levels, and a node has 4/3 levels of 16 bytes on average.
-        let fixed = layout.elementMark == nil ? 24.0 : 16.0
+        let fixed = layout.elementHeaderBytes == nil ? 24.0 : 16.0
         var (element, share) = (0.0, 0.75)
         for level in 1...8 {
             let node = fixed + 16 * Double(level)
             element +=
                 share
-                * (layout.elementMark.map { mark in
+                * (layout.elementHeaderBytes.map { mark in
                     value.size.mean { allocator.usable(node + mark + Allocator.text($0)) }
                 }
                     ?? allocator.usable(node))
             share *= 0.25
         }
-        if layout.elementMark == nil { element += value.size.mean(of: allocator.string) }
+        if layout.elementHeaderBytes == nil { element += value.size.mean(of: allocator.string) }
         let head = allocator.usable(fixed + 16 * 32) + allocator.usable(32) + allocator.usable(16)
         return packed(
             value, entries: directives.zsetListpackEntries,

@@ -82,7 +82,7 @@ extension CapacityModel {
                 let soft = directives.replicaBufferSoft > 0 ? directives.replicaBufferSoft + lasting : .infinity
                 // Since Redis 8 the replica receives the stream in parallel with the dataset, and buffers as much again
                 // itself (replica-full-sync-buffer-limit, by default its own hard limit).
-                let isShared = model.conf.disklessSync && model.conf.copiesOnOwnConnection
+                let isShared = model.conf.disklessSync && model.conf.usesRDBChannel
                 let capacity = min(hard, soft) + (isShared ? hard : 0)
                 guard capacity.isFinite else { return nil }
                 return LimitUse(
@@ -110,7 +110,7 @@ extension CapacityModel {
                         consequence: "servers wait for a core", kind: .hard, unit: .share, use: load.threads + 1,
                         capacity: limit))
             }
-            wire.append(wireLimit("network.worker", "network of \(worker.name)", load))
+            wire.append(networkLimit("network.worker", "network of \(worker.name)", load))
         }
         return worst(memory) + worst(cores) + worst(wire)
     }
@@ -127,7 +127,7 @@ extension CapacityModel {
                     load.largestWithAll > load.largest
                         ? "memory of \(worker.name) with the pods from \(name) after its loss"
                         : "memory of \(worker.name) with \(name) lost")
-                wire.append(wireLimit("network.workerLost", "network of \(worker.name) with \(name) lost", load))
+                wire.append(networkLimit("network.workerLost", "network of \(worker.name) with \(name) lost", load))
             }
         }
         return worst(memory) + worst(wire)
@@ -146,7 +146,7 @@ extension CapacityModel {
         ]
     }
 
-    private func wireLimit(_ name: String, _ subject: String, _ load: CapacityPlan.WorkerUse.Situation) -> LimitUse {
+    private func networkLimit(_ name: String, _ subject: String, _ load: CapacityPlan.WorkerUse.Situation) -> LimitUse {
         LimitUse(
             name: name, subject: subject, consequence: "replies and replication are delayed", kind: .hard,
             unit: .bytesPerSecond, use: max(load.sent, load.received), capacity: demand.hardware.workerBandwidth)
@@ -163,13 +163,13 @@ extension CapacityModel {
                 let files = uses.filter { $0.server.worker == index }.reduce(0) { $0 + $1.files.peak }
                 return LimitUse(
                     name: "storage.disk", subject: "disk of \(worker.name), with all its servers' files at peak",
-                    consequence: withoutRoom, kind: .hard, unit: .bytes, use: files,
+                    consequence: fullDiskConsequence, kind: .hard, unit: .bytes, use: files,
                     capacity: max(1, disk))
             })
     }
 
     /// The consequence for a master that can't write its files.
-    private var withoutRoom: String {
+    private var fullDiskConsequence: String {
         if model.conf.appendOnly, model.conf.appendFsync == .always {
             return "its master exits, because of appendfsync always"
         }
@@ -187,7 +187,7 @@ extension CapacityModel {
                     name: "storage.volume",
                     subject: "volume of \(use.server.name) (\(model.conf.appendOnly ? "AOF rewrite" : "snapshot"))",
                     consequence: site.onNFS
-                        ? "the export's disk fills up, because NFS does not enforce the size" : withoutRoom,
+                        ? "the export's disk fills up, because NFS does not enforce the size" : fullDiskConsequence,
                     kind: site.onNFS ? .agreed : .hard, unit: .bytes, use: use.files.peak, capacity: volume)
             })
     }

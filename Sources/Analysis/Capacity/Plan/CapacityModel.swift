@@ -210,7 +210,7 @@ package struct CapacityModel: Sendable {
             appendOnly: model.conf.appendOnly, onNFS: site.onNFS, environment: model.environment,
             hz: Double(model.conf.hz), packetsPerSecond: bus.packetsPerSecond, rewriting: rewriting,
             snapshotRate: demand.server.snapshotRate, coreLimit: site.coreLimit)
-        setup.hasOwnSeconds = model.engine.rules.countsAppendMilliseconds
+        setup.timesFromLastFsync = model.engine.rules.countsAppendMilliseconds
         return setup
     }
 }

@@ -54,7 +54,7 @@ package struct CapacityPlan: Sendable {
         limits = found.enumerated().sorted { ($0.element.factor, $0.offset) < ($1.element.factor, $1.offset) }
             .map(\.element)
         if case .kubernetes(let deployment) = model.model.deployment {
-            let names = model.usedWorkers(now).prefix(PodFit.mostWorkers).map { model.site.workers[$0].name }
+            let names = model.usedWorkers(now).prefix(PodFit.maxWorkers).map { model.site.workers[$0].name }
             fits = PodFit.all(deployment, workers: names, seed: seed)
         } else {
             fits = []

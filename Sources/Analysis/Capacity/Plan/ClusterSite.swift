@@ -24,7 +24,7 @@ package struct ClusterSite: Sendable {
         /// Index into `workers`; nil for an unschedulable pod.
         package var worker: Int?
         /// The other workers on which the pod can be recreated; empty without Kubernetes.
-        package var refuges: Set<Int> = []
+        package var fallbackWorkers: Set<Int> = []
         /// Pods of this kind never share a worker, so each worker takes at most one displaced pod.
         package var isApart = false
     }
@@ -47,9 +47,9 @@ package struct ClusterSite: Sendable {
 
     package init(_ model: SystemModel) {
         let shape = model.shape
-        let layout = model.standing.layout(shape)
+        let layout = model.initialState.layout(shape)
         shardShares = (0..<shape.masters).map { master in
-            Double(model.standing.part(ofMaster: master).map { layout.parts[$0].count } ?? 0) / 16_384
+            Double(model.initialState.part(ofMaster: master).map { layout.parts[$0].count } ?? 0) / 16_384
         }
         switch model.deployment {
         case .processes(let deployment):
@@ -89,7 +89,7 @@ package struct ClusterSite: Sendable {
                 return Server(
                     name: deployment.roster.name(of: index), shard: shape.master(of: index) ?? index,
                     isMaster: shape.master(of: index) == nil, worker: worker,
-                    refuges: worker.map { mounts.intersection(moves.targets(of: index, from: $0)) } ?? [],
+                    fallbackWorkers: worker.map { mounts.intersection(moves.targets(of: index, from: $0)) } ?? [],
                     isApart: moves.keepsApart(index))
             }
         }

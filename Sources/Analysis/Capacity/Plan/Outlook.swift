@@ -79,7 +79,7 @@ package struct LossLoad: Sendable {
         }.filter { !$0.lost.isDisjoint(with: used) }
         return [(Kind.worker, workers), (.zone, zones)].compactMap { kind, candidates in
             let loads = candidates.map { LossLoad(kind, $0.name, without: $0.lost, model, sizing.demand, uses) }
-            return loads.filter { !$0.workers.isEmpty }.max { $0.fullness < $1.fullness }
+            return loads.filter { !$0.workers.isEmpty }.max { $0.utilisation < $1.utilisation }
         }
     }
 
@@ -92,9 +92,11 @@ package struct LossLoad: Sendable {
         workers = loads.indices.filter { !lost.contains($0) && loads[$0].podsWithAll > 0 }.map {
             (model.site.workers[$0], loads[$0])
         }
-        homeless = model.site.servers.count { $0.worker.map(lost.contains) == true && $0.refuges.isSubset(of: lost) }
+        homeless = model.site.servers.count {
+            $0.worker.map(lost.contains) == true && $0.fallbackWorkers.isSubset(of: lost)
+        }
         shardsLost = model.site.shardsLost(without: lost)
     }
 
-    private var fullness: Double { workers.map { $0.load.largestWithAll / ($0.worker.room ?? 1) }.max() ?? 0 }
+    private var utilisation: Double { workers.map { $0.load.largestWithAll / ($0.worker.room ?? 1) }.max() ?? 0 }
 }

@@ -20,7 +20,7 @@ package struct PodFit: Sendable, Equatable {
     /// The maximum number of pods to try.
     package static let most = 500
     /// The maximum number of workers whose loss is tried: with more, a single worker hardly matters.
-    static let mostWorkers = 12
+    static let maxWorkers = 12
     private static let trials = 5
 
     /// The fit with all workers, and after the loss of each worker that runs a pod.

@@ -31,7 +31,7 @@ struct PodMoves {
         if let targets = known[lost] { return targets }
         let name = nodes[worker].name
         let stay = places.enumerated().filter { $0.element != name }
-        let found = takers(of: pod, beside: stay.map { ($0.offset, $0.element) }, without: name)
+        let found = feasibleNodes(of: pod, beside: stay.map { ($0.offset, $0.element) }, without: name)
         let targets = Set(nodes.indices.filter { found.contains(nodes[$0].name) })
         known[lost] = targets
         return targets
@@ -41,14 +41,17 @@ struct PodMoves {
     mutating func keepsApart(_ pod: Int) -> Bool {
         let set = deployment.roster.seats[pod].set
         if let known = apart[set] { return known }
-        let alone = takers(of: pod, beside: [], without: nil)
-        let isApart = alone.first.map { !takers(of: pod, beside: [(pod, $0)], without: nil).contains($0) } ?? false
+        let alone = feasibleNodes(of: pod, beside: [], without: nil)
+        let isApart =
+            alone.first.map { !feasibleNodes(of: pod, beside: [(pod, $0)], without: nil).contains($0) } ?? false
         apart[set] = isApart
         return isApart
     }
 
     /// Names of the nodes that can take a pod like this one, given the placement of `others`.
-    private func takers(of pod: Int, beside others: [(pod: Int, node: String?)], without lost: String?) -> [String] {
+    private func feasibleNodes(of pod: Int, beside others: [(pod: Int, node: String?)], without lost: String?)
+        -> [String]
+    {
         var objects = deployment.objects
         objects.nodes.removeAll { $0.name == lost }
         objects.pods.removeAll { deployment.roster.owns($0) || $0.nodeName == lost }

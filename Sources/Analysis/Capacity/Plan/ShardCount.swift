@@ -9,7 +9,7 @@ struct ShardCount {
     /// The names of the limits that more shards lift.
     let limitNames: [String]
 
-    private static let mostShards = 1000
+    private static let maxShards = 1000
 
     /// Nil if no number is enough.
     init?(_ model: CapacityModel, for demand: Demand, reached: [LimitForecast]) {
@@ -29,7 +29,7 @@ struct ShardCount {
                 uses.largest(\.thread) / SizeBounds.thread, uses.largest(\.largest.resident) / largest), excess > 1
             {
                 let wanted = (Double(shards) * excess).rounded(.up)
-                guard wanted <= Double(Self.mostShards), shards < Self.mostShards else { return nil }
+                guard wanted <= Double(Self.maxShards), shards < Self.maxShards else { return nil }
                 shards = max(shards + 1, Int(wanted))
                 amounts = demand.scaled(by: Double(today) / Double(shards))
                 uses = model.uses(amounts)

@@ -114,7 +114,7 @@ struct SizeTable {
         let memory = needed(site.isBare ? .memoryLimit : .memoryRequest) ?? 0
         let cores = needed(.cpuRequest) ?? 0
         let proportional = (today * shards.needed + shards.today - 1) / shards.today
-        var (workers, crowd) = (proportional, resized.mostServersOnAWorker(shards.amounts))
+        var (workers, crowd) = (proportional, resized.maxServersPerWorker(shards.amounts))
         let largest = max(
             Double(SizeBounds.workerGibibytes) * 0x1p30, site.workers.compactMap(\.memoryBytes).max() ?? 0)
         while crowd > 1, Double(crowd) * memory > largest || Double(crowd) * cores > Double(SizeBounds.workerCores) {

@@ -65,16 +65,18 @@ extension CapacityModel {
     /// The lost pods that are recreated on `worker`. Pods spread evenly over the workers that can take
     /// them. Unschedulable pods stay Pending and use no memory.
     private func arriving(_ homeless: [ServerUse], at worker: Int, without lost: Set<Int>) -> ArraySlice<ServerUse> {
-        let movable = homeless.filter { $0.server.refuges.contains(worker) }
+        let movable = homeless.filter { $0.server.fallbackWorkers.contains(worker) }
         let places = max(
-            1, movable.map { $0.server.refuges.count - lost.count(where: $0.server.refuges.contains) }.min() ?? 1)
+            1,
+            movable.map { $0.server.fallbackWorkers.count - lost.count(where: $0.server.fallbackWorkers.contains) }
+                .min() ?? 1)
         let fair = (movable.count + places - 1) / places
         let share = movable.contains(where: \.server.isApart) ? min(1, fair) : fair
         return movable.prefix(share)
     }
 
     /// The most servers that one worker runs, also after the loss of another.
-    func mostServersOnAWorker(_ amounts: Demand) -> Int {
+    func maxServersPerWorker(_ amounts: Demand) -> Int {
         let now = uses(amounts)
         let losses = [Set<Int>()] + usedWorkers(now).map { [$0] }
         return max(1, losses.flatMap { situations(amounts, now, without: $0).map(\.podsWithAll) }.max() ?? 1)

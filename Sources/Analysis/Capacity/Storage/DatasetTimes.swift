@@ -34,18 +34,18 @@ package struct DatasetTimes: Sendable, Equatable {
         let grows = conf.appendOnly && demand.writes.value > 0 && files.largestAppendOnly.isFinite
         let most = grows ? nanoseconds(files.largestAppendOnly) : least
         loading = least < most ? .uniform(least, most) : .constant(least)
-        fullCopy = .constant(min(Self.fullCopySeconds(of: snapshot, demand) * 1e9, Self.longest))
+        fullCopy = .constant(min(Self.fullResyncSeconds(of: snapshot, demand) * 1e9, Self.longest))
     }
 
     /// The snapshot is transferred while the child writes it, and then the replica loads it (replication.c).
-    static func fullCopySeconds(of snapshot: Double, _ demand: Demand) -> Double {
+    static func fullResyncSeconds(of snapshot: Double, _ demand: Demand) -> Double {
         snapshot / min(demand.server.snapshotRate, demand.hardware.workerBandwidth) + snapshot / demand.server.loadRate
     }
 }
 
 extension Demand {
     /// Loading and saving a dataset are single-threaded. With a CPU limit below one core, the thread uses up its quota
-    /// early in each period and is throttled for the remainder (see `ProcessorQuota`).
+    /// early in each period and is throttled for the remainder (see `CPUQuota`).
     func throttled(to cores: Double?) -> Demand {
         let share = min(1, cores ?? 1)
         guard share > 0, share < 1 else { return self }

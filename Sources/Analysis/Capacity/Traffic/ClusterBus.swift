@@ -5,11 +5,11 @@ import Synchronization
 package struct ClusterBus: Sendable, Equatable {
     package let nodes: Int
     /// How old the last pong of a peer may be before it is pinged, seconds.
-    private let pongPatience: Double
+    private let maxPongAge: Double
     /// Bytes of the extensions that follow the gossip section of a ping or pong.
     package let extensionBytes: Int
     /// The number of gossip entries in a ping or pong.
-    private let told: Int
+    private let gossipEntries: Int
 
     /// - Parameters:
     ///   - nodeTimeout: seconds.
@@ -18,34 +18,34 @@ package struct ClusterBus: Sendable, Equatable {
         nodes: Int, nodeTimeout: Double, pingInterval: Double = 0, gossipPercentage: Int = 10, extensionBytes: Int = 0
     ) {
         self.nodes = nodes
-        pongPatience = pingInterval > 0 ? pingInterval : nodeTimeout / 2
+        maxPongAge = pingInterval > 0 ? pingInterval : nodeTimeout / 2
         self.extensionBytes = extensionBytes
-        told = NodeTable.gossipShare(of: nodes, percentage: gossipPercentage)
+        gossipEntries = NodeTable.gossipWanted(of: nodes, percentage: gossipPercentage)
     }
 
     package var messageBytes: Double {
-        Double(ClusterMessage.headerBytes + GossipEntry.bytes * told + extensionBytes)
+        Double(ClusterMessage.headerBytes + GossipEntry.bytes * gossipEntries + extensionBytes)
     }
 
     /// Pings that a node sends per second.
     package var pingsPerSecond: Double {
         guard nodes > 1 else { return 0 }
-        let question = Question(nodes: nodes, pongPatience: pongPatience, told: told)
+        let question = PingRateKey(nodes: nodes, maxPongAge: maxPongAge, gossipEntries: gossipEntries)
         if let known = Self.known.withLock({ $0[question] }) { return known }
-        var pings = PingRate(nodes: nodes, pongPatience: pongPatience, told: told)
+        var pings = PingRate(nodes: nodes, maxPongAge: maxPongAge, gossipEntries: gossipEntries)
         let rate = pings.perSecond()
         Self.known.withLock { $0[question] = rate }
         return rate
     }
 
-    private struct Question: Hashable {
+    private struct PingRateKey: Hashable {
         let nodes: Int
-        let pongPatience: Double
-        let told: Int
+        let maxPongAge: Double
+        let gossipEntries: Int
     }
 
     /// A cache: sizing asks for the same cluster's rate many times.
-    private static let known = Mutex<[Question: Double]>([:])
+    private static let known = Mutex<[PingRateKey: Double]>([:])
 
     /// Bytes per second that a node sends, and receives: its pings and its answers to those of others.
     package var bytesPerSecond: Double { 2 * pingsPerSecond * messageBytes }

@@ -10,38 +10,38 @@ import Randomness
 struct PingRate: ~Copyable {
     private let nodes: Int
     /// In seconds, like all times here.
-    private let patience: Float
+    private let pongTimeout: Float
     /// The number of gossip entries in a message.
-    private let told: Int
+    private let gossipEntries: Int
     /// By server and peer: the time of the latest pong that the server knows of.
     private let pongs: UnsafeMutablePointer<Float>
     /// By server: before this moment no peer is due.
     private var quietUntil: [Float]
     private var due: [Int] = []
-    private var dice = RandomStream(key: 1)
+    private var rng = RandomStream(key: 1)
 
     /// The time between two ticks, including the half millisecond that a tick takes.
     private static let tick: Float = 0.1005
     /// The warm-up time in seconds; pings are then counted for equally long. Each second costs the square of the server
     /// count, and large clusters need fewer seconds for the same mean.
-    private var settling: Float { max(nodes > 400 ? 10 : 30, 4 * patience) }
-    /// The cap on `patience`, in seconds: beyond it most pings are the once-per-second random pings anyway.
-    private static let longestPatience: Float = 60
+    private var warmUp: Float { max(nodes > 400 ? 10 : 30, 4 * pongTimeout) }
+    /// The cap on `pongTimeout`, in seconds: beyond it most pings are the once-per-second random pings anyway.
+    private static let maxPongTimeout: Float = 60
 
-    init(nodes: Int, pongPatience: Double, told: Int) {
+    init(nodes: Int, maxPongAge: Double, gossipEntries: Int) {
         self.nodes = nodes
-        self.told = told
-        patience = min(Float(pongPatience), Self.longestPatience)
+        self.gossipEntries = gossipEntries
+        pongTimeout = min(Float(maxPongAge), Self.maxPongTimeout)
         pongs = .allocate(capacity: nodes * nodes)
         quietUntil = [Float](repeating: 0, count: nodes)
-        for pair in 0..<nodes * nodes { pongs[pair] = -Float(dice.uniform()) * min(patience, 2.5) }
+        for pair in 0..<nodes * nodes { pongs[pair] = -Float(rng.uniform()) * min(pongTimeout, 2.5) }
     }
 
     deinit { pongs.deallocate() }
 
     /// Pings that a server sends in a second.
     mutating func perSecond() -> Double {
-        let ticks = Int(settling / Self.tick)
+        let ticks = Int(warmUp / Self.tick)
         var pings = 0
         for tick in 0..<2 * ticks {
             for server in 0..<nodes {
@@ -61,7 +61,7 @@ struct PingRate: ~Copyable {
         if pingsAnyway {
             // Some of the five may be the same, or the server itself.
             for _ in 0..<5 {
-                let peer = dice.below(nodes)
+                let peer = rng.below(nodes)
                 if peer == server { continue }
                 if due.isEmpty { due.append(peer) } else if known[peer] < known[due[0]] { due[0] = peer }
             }
@@ -70,26 +70,26 @@ struct PingRate: ~Copyable {
         let oldest = due.first
         var earliest = now
         for peer in 0..<nodes where peer != server {
-            if now - known[peer] <= patience {
+            if now - known[peer] <= pongTimeout {
                 earliest = min(earliest, known[peer])
             } else if peer != oldest {
                 due.append(peer)
             }
         }
-        quietUntil[server] = earliest + patience
+        quietUntil[server] = earliest + pongTimeout
     }
 
     /// All pings of a tick are written before the first pong is read.
     private mutating func ping(_ server: Int, _ now: Float) {
-        for peer in due { tell(from: server, to: peer) }
-        for peer in due { tell(from: peer, to: server) }
+        for peer in due { gossip(from: server, to: peer) }
+        for peer in due { gossip(from: peer, to: server) }
         for peer in due { pongs[server * nodes + peer] = now }
     }
 
-    private mutating func tell(from sender: Int, to receiver: Int) {
+    private mutating func gossip(from sender: Int, to receiver: Int) {
         let (source, target) = (pongs + sender * nodes, pongs + receiver * nodes)
-        for _ in 0..<told {
-            let subject = dice.below(nodes)
+        for _ in 0..<gossipEntries {
+            let subject = rng.below(nodes)
             let heard = source[subject].rounded(.down)
             if heard > target[subject], subject != sender, subject != receiver { target[subject] = heard }
         }

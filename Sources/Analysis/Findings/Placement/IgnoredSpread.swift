@@ -2,7 +2,7 @@ import Kubernetes
 import ModelFile
 import SystemModel
 
-extension PlacementOdds {
+extension PossiblePlacements {
     /// v1.17 has the field but not the feature: EvenPodsSpread is an alpha gate there, and off. 1.18 shares its other
     /// rules.
     var ignoredSpread: [Finding] {

@@ -1,7 +1,7 @@
 import ModelFile
 import SystemModel
 
-extension AlikeDomains {
+extension SameKindDomains {
     /// Reported if a zone is more likely than a worker to hold a majority.
     var majorityInOneDomain: [Finding] {
         let (masters, kind) = (odds.shape.masters, domains[0].kind)

@@ -2,11 +2,11 @@ import Kubernetes
 import ModelFile
 import SystemModel
 
-extension PresentPlaces {
+extension CurrentPlacement {
     var majorityInOnePlace: [Finding] {
-        let grave = placesByKind.lazy.map { $0.filter(takesMajority) }.first { !$0.isEmpty } ?? []
+        let fatalPlaces = placesByKind.lazy.map { $0.filter(holdsMasterMajority) }.first { !$0.isEmpty } ?? []
         let down = model.placedPods?.losing { _ in false }.mastersLost.count ?? 0
-        return grave.map { place in
+        return fatalPlaces.map { place in
             let lost = place.verdict.mastersLost.count
             return Finding(
                 .problem, place.object,
@@ -29,7 +29,7 @@ extension PresentPlaces {
                 "run CLUSTER FAILOVER on \(names) to take over from "
                 + "\(spread.replicas.count == 1 ? "its master" : "their masters") (rehearse advise prints the commands)"
         }
-        guard model.hinderedReplicas.isEmpty else {
+        guard model.impairedReplicas.isEmpty else {
             return "first get all replicas in sync, then run this command again"
         }
         return place.count < 3

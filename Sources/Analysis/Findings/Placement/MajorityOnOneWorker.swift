@@ -1,7 +1,7 @@
 import ModelFile
 import SystemModel
 
-extension PlacementOdds {
+extension PossiblePlacements {
     /// Whether the loss of a single worker can leave less than a majority of the masters.
     var majorityOnOneWorker: [Finding] {
         let (masters, workers) = (shape.masters, usableWorkers.count)

@@ -1,7 +1,7 @@
 import Kubernetes
 import ModelFile
 
-extension PlacementOdds {
+extension PossiblePlacements {
     /// The first unschedulable pod.
     var pendingPod: [Finding] {
         for pod in roster.seats.indices {

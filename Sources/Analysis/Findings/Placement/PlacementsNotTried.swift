@@ -2,7 +2,7 @@ import Kubernetes
 import ModelFile
 import SystemModel
 
-extension PlacementOdds {
+extension PossiblePlacements {
     /// Says that placements were not tried, because silence would read as "nothing can go wrong".
     var placementsNotTried: [Finding] {
         guard distribution.trials == 0 else { return [] }

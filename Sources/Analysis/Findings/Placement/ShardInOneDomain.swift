@@ -2,7 +2,7 @@ import Kubernetes
 import ModelFile
 import SystemModel
 
-extension AlikeDomains {
+extension SameKindDomains {
     /// Reported if a zone is more likely than a worker to hold a whole shard.
     var shardInOneDomain: [Finding] {
         guard odds.shape.isReplicated else { return [] }

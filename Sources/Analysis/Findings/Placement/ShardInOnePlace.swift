@@ -3,7 +3,7 @@ import ModelFile
 import RedisCluster
 import SystemModel
 
-extension PresentPlaces {
+extension CurrentPlacement {
     /// Reports each shard with the smallest failure domain that holds all of it.
     var shardInOnePlace: [Finding] {
         guard shape.isReplicated else { return [] }
@@ -33,22 +33,22 @@ extension PresentPlaces {
         return Finding(
             .problem, place.object,
             "it holds \(roster.name(of: master)) and \(whom), \(names): \(slots(of: master)) lost with it",
-            advice: partingAdvice(place))
+            advice: separationAdvice(place))
     }
 
     private func slots(of master: Int) -> String {
-        let standing = model.standing
-        guard let part = standing.part(ofMaster: master) else { return "both are" }
-        let slots = standing.layout(shape).parts[part]
-        return "slots \(standing.slotText(of: slots)) are"
+        let initialState = model.initialState
+        guard let part = initialState.part(ofMaster: master) else { return "both are" }
+        let slots = initialState.layout(shape).parts[part]
+        return "slots \(initialState.slotText(of: slots)) are"
     }
 
-    private func partingAdvice(_ place: FailureDomain) -> String {
+    private func separationAdvice(_ place: FailureDomain) -> String {
         guard let apart, let after = place.verdictApart, after.shardsWithoutCopy.isEmpty else {
             return place.count < 2
                 ? "add a second \(place.kind)"
                 : "spread the pods evenly first: topologySpreadConstraints on \(place.key)"
         }
-        return "let \(apart.spoken(roster.name)) instead (rehearse advise prints the commands)"
+        return "let \(apart.displayName(roster.name)) instead (rehearse advise prints the commands)"
     }
 }

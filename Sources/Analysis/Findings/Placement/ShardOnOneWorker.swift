@@ -2,7 +2,7 @@ import Kubernetes
 import ModelFile
 import SystemModel
 
-extension PlacementOdds {
+extension PossiblePlacements {
     var shardOnOneWorker: [Finding] {
         guard !(present?.holdsShard ?? false), shape.isReplicated else { return [] }
         let chance = sharesPlace { $0 }
@@ -14,11 +14,11 @@ extension PlacementOdds {
                 .problem, "cluster",
                 "a master can share a worker with \(replicas)\(pair): \(likelihood(chance)) at least one does, and "
                     + "its slots are lost with that worker\(cause)",
-                advice: partingAdvice)
+                advice: separationAdvice)
         ]
     }
 
-    private var partingAdvice: String {
+    private var separationAdvice: String {
         let workers = usableWorkers.count
         if workers < 2 { return "add workers" }
         let isPlain = roster.sets.allSatisfy { $0.template.spec.affinity.podAnti.required.isEmpty }

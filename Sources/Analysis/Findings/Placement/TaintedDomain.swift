@@ -2,7 +2,7 @@ import Kubernetes
 import ModelFile
 import SystemModel
 
-extension PlacementOdds {
+extension PossiblePlacements {
     /// A tainted node counts as an empty domain, so maxSkew caps the other domains (nodeTaintsPolicy is Ignore).
     var taintedDomain: [Finding] {
         guard deployment.version == .current else { return [] }

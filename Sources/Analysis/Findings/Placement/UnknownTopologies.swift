@@ -2,7 +2,7 @@ import Kubernetes
 import ModelFile
 import SavedText
 
-extension PlacementOdds {
+extension PossiblePlacements {
     /// Anti-affinity over a label that no worker has.
     var unknownTopologies: [Finding] { roster.sets.flatMap(unknownTopologies) }
 

@@ -9,16 +9,16 @@ extension ServerSet {
     /// shards. The liveness probe restarts it, and it starts over.
     var emptyingUnderProbe: [Finding] {
         guard let probe = container.livenessProbe, ![.nothing, .connection].contains(probe.demand),
-            probe.countsSilence(under: deployment.version), model.shape.isReplicated,
-            !model.conf.emptiesInBackground, !model.engine.rules.answersWhileEmptying
+            probe.failsOnTimeout(under: deployment.version), model.shape.isReplicated,
+            !model.conf.replicaLazyFlush, !model.engine.rules.answersWhileEmptying
         else { return [] }
         let seconds = model.environment.process.emptying.quantile(0.5) / 1e9
-        guard seconds > probe.patience else { return [] }
+        guard seconds > probe.failureWindow else { return [] }
         return [
             Finding(
                 .problem, object,
                 "before a full resync, a replica frees its old keys and does not respond for \(Self.text(seconds)); "
-                    + "its liveness probe restarts it after \(Self.text(probe.patience)), again and again",
+                    + "its liveness probe restarts it after \(Self.text(probe.failureWindow)), again and again",
                 advice: "set replica-lazy-flush yes in redis.conf")
         ]
     }

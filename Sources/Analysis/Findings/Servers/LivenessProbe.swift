@@ -6,7 +6,7 @@ import SystemModel
 extension ServerSet {
     var livenessProbe: [Finding] {
         guard let probe = container.livenessProbe, probe.demand != .nothing else { return [] }
-        guard probe.demand != .connection, probe.countsSilence(under: deployment.version) else {
+        guard probe.demand != .connection, probe.failsOnTimeout(under: deployment.version) else {
             let why =
                 probe.demand == .connection
                 ? "only opens a connection, which the kernel accepts even if the server does not respond"
@@ -22,7 +22,7 @@ extension ServerSet {
         }
         return [
             note(
-                "if a server does not answer for \(Self.text(probe.patience)), the kubelet restarts its container",
+                "if a server does not answer for \(Self.text(probe.failureWindow)), the kubelet restarts its container",
                 advice: "make that longer than a failover takes, so that a replica is master by then")
         ]
     }
@@ -35,5 +35,5 @@ extension ServerSet {
 
 extension LivenessProbe {
     /// Whether the probe treats -LOADING as a failure.
-    var wantsDataset: Bool { demand == .dataset || demand == .link || demand == .state }
+    var requiresDataset: Bool { demand == .dataset || demand == .link || demand == .state }
 }

@@ -7,10 +7,10 @@ extension ServerSet {
     /// A probe that checks the reply restarts a server that is only loading its dataset.
     var loadingUnderProbe: [Finding] {
         let probes = [("startup", startupProbe), ("liveness", container.livenessProbe)]
-        guard case (let name, let probe?)? = probes.first(where: { $0.1?.wantsDataset == true }) else { return [] }
+        guard case (let name, let probe?)? = probes.first(where: { $0.1?.requiresDataset == true }) else { return [] }
         let allowed =
             "its \(name) probe treats -LOADING as a failure, and stops a container after "
-            + "\(Self.text(probe.patienceAtStart))"
+            + "\(Self.text(probe.startupWindow))"
         guard !model.environment.isDatasetUnknown else {
             return [
                 Finding(
@@ -20,8 +20,8 @@ extension ServerSet {
         }
         let process = model.environment.process
         let rare = (process.startUp.quantile(0.99) + process.loading.quantile(0.99)) / 1e9
-        guard rare > probe.patienceAtStart else { return [] }
-        let isUsual = process.typicalStart / 1e9 > probe.patienceAtStart + Double(probe.periodSeconds)
+        guard rare > probe.startupWindow else { return [] }
+        let isUsual = process.typicalStart / 1e9 > probe.startupWindow + Double(probe.periodSeconds)
         return [
             Finding(
                 isUsual ? .problem : .warning, object,

@@ -4,7 +4,7 @@ import SystemModel
 
 extension ServerSet {
     var movingTag: [Finding] {
-        guard !container.image.isEmpty, container.asksForLatest, ImagePull(of: container) == .always else { return [] }
+        guard !container.image.isEmpty, container.usesLatestTag, ImagePull(of: container) == .always else { return [] }
         return [
             note(
                 "image \(container.image) has no fixed tag: each start contacts the registry, fails while the registry "

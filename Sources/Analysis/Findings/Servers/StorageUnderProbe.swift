@@ -8,18 +8,18 @@ extension ServerSet {
     var storageUnderProbe: [Finding] {
         guard deployment.dataOnNFS, let probe = container.livenessProbe, probe.demand != .nothing,
             probe.demand != .connection,
-            probe.countsSilence(under: deployment.version)
+            probe.failsOnTimeout(under: deployment.version)
         else { return [] }
         let nfs = model.environment.nfs
         let waits = [nfs.fullGrace.quantile(0.5), nfs.version == .v41 ? nfs.recall.quantile(0.5) : 0]
         let longest = (waits.max() ?? 0) / 1e9
-        guard longest > probe.patience else { return [] }
+        guard longest > probe.failureWindow else { return [] }
         let failures = Int((longest / Double(probe.periodSeconds)).rounded(.up)) + 1
         return [
             Finding(
                 .warning, object,
                 "NFS may block its servers for \(Self.text(longest)) while it waits for a lost NFS client, but their "
-                    + "liveness probe tolerates only \(Self.text(probe.patience)): the kubelet stops servers that are "
+                    + "liveness probe tolerates only \(Self.text(probe.failureWindow)): the kubelet stops servers that are "
                     + "only waiting",
                 advice: "set failureThreshold: \(failures) in the livenessProbe")
         ]

@@ -17,7 +17,7 @@ struct ConfiguredCluster {
         }
     }
 
-    var mastersWithoutReplicas: Int { model.standing.masters(shape).count { !shape.hasReplicas($0) } }
+    var mastersWithoutReplicas: Int { model.initialState.masters(shape).count { !shape.hasReplicas($0) } }
 
     /// " (the default)" if the directive is not set, else empty.
     func origin(_ directive: String) -> String { given.contains(directive) ? "" : " (the default)" }

@@ -23,7 +23,7 @@ struct AvailabilityCommand: ParsableCommand {
               rehearse availability my.yaml --set environment.rates.workerUpgrade=1/month
               rehearse availability my.yaml --fail-on availability:99.95% --no-advice
               rehearse availability my.yaml --patch fix
-            """.flowing)
+            """.reflowed)
 
     @OptionGroup var options: GateStudyOptions
 
@@ -56,7 +56,7 @@ struct AvailabilityCommand: ParsableCommand {
     func run() throws {
         try options.system.refuseScenario()
         let conditions = try gate.read()
-        let loaded = try options.system.loadToRun()
+        let loaded = try options.system.loadForSimulation()
         let state = ClusterState(try gate.withCountedRates(loaded.modelWithWorkload), isStrict: gate.strict)
         guard state.hasYear else {
             Console.error(
@@ -64,7 +64,7 @@ struct AvailabilityCommand: ParsableCommand {
             if options.output.output.format == .junit { writeFailure(of: state) }
             throw ExitCode(conditions.isEmpty ? ExpectationStatus.undecided : ExpectationStatus.missed)
         }
-        let options = options.suited(to: loaded.model)
+        let options = options.withDefaultRuns(to: loaded.model)
         let total = (noAdvice ? 20 : 140) * SampleSize(loaded.model).comparisons
         let report = options.study(total: total) { effort in
             try? self.report(loaded, Assessment(state, effort), conditions, options)
@@ -75,7 +75,7 @@ struct AvailabilityCommand: ParsableCommand {
         }
         var result = report.result
         result.patch = patch.folder
-        try options.output.give(result) { _, stream in stream.write(JUnit.text(of: result.gate?.conditions ?? [])) }
+        try options.output.emit(result) { _, stream in stream.write(JUnit.text(of: result.gate?.conditions ?? [])) }
         try patch.write(report.plan.steps.map(\.proposal), of: loaded, from: options.system)
         try Gate.check(result.gate?.conditions ?? [])
     }

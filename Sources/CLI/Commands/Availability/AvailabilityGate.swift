@@ -13,21 +13,21 @@ struct AvailabilityGate {
     /// Nil if the cluster has no meaningful year.
     let study: AvailabilityStudy?
     let cluster: String
-    let evidence: EvidenceWords
+    let evidence: MissingEvidenceText
 
     static func obstacle(_ state: ClusterState) -> String {
-        PresentOutage(state)?.clause ?? "the servers can't work as a cluster with these files"
+        CurrentDowntime(state)?.clause ?? "the servers can't work as a cluster with these files"
     }
 
     func condition(_ target: Double) -> OverviewResult.Condition {
         var condition = OverviewResult.Condition(
             id: Self.id, cluster: cluster, verdict: .failed, found: Self.obstacle(state),
-            allowed: "at least \(YearWords.target(target))")
+            allowed: "at least \(YearFormat.target(target))")
         guard let study else { return condition }
         let range = study.availabilityRange
         condition.found =
-            "\(YearWords.availability(range.value)) (\(YearWords.availability(range.low)) to "
-            + "\(YearWords.availability(range.high)) at \(rateWords))"
+            "\(YearFormat.availability(range.value)) (\(YearFormat.availability(range.low)) to "
+            + "\(YearFormat.availability(range.high)) at \(ratesText))"
         func undecided(_ gaps: [EvidenceGap]) {
             (condition.verdict, condition.needs) = (.undecided, gaps)
             condition.found += "; unknown: \(gaps.map(\.text).joined(separator: "; "))"
@@ -52,7 +52,7 @@ struct AvailabilityGate {
         return condition
     }
 
-    private var rateWords: String {
+    private var ratesText: String {
         let rates = EventRate.Cause.allCases.map(state.model.rate).filter { $0.high > 0 }
         return rates.contains { [.published, .estimate].contains($0.basis) }
             ? "high and low default rates" : "your rates"

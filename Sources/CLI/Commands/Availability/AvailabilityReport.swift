@@ -21,16 +21,16 @@ struct AvailabilityReport {
     var withFixes: YearForecast?
 
     private var state: ClusterState { study.state }
-    private var words: YearReportWords { YearReportWords(study: study) }
+    private var words: AvailabilityText { AvailabilityText(study: study) }
     private var budgetSeconds: Double? { target.map { (1 - $0) * YearForecast.secondsPerYear } }
 
     var result: AvailabilityResult {
         // The number of runs is part of the command only if the user gave one, because the default varies by event.
-        let runs = options.hasReplications ? ["--replications", "\(options.replications)"] : []
+        let runs = options.hasRequestedRuns ? ["--replications", "\(options.replications)"] : []
         let envelope = ResultEnvelope(
             "availability", arguments: options.system.paths + arguments + runs + ["--seed", "\(options.random.seed)"],
             loaded: loaded, scenario: nil, settings: options.system.overrides)
-        let evidence = EvidenceWords(state: state, rolesCommand: envelope.header.roles?.command)
+        let evidence = MissingEvidenceText(state: state, rolesCommand: envelope.header.roles?.command)
         let conditions = GateReport(state: state, cluster: loaded.model.name, evidence: evidence)
             .conditions(requirements, targets: gate.availabilityTargets, year: study)
         var summary = options.summary(loaded, answer: words.headline, notes: words.notes(evidence), isComplete: true)

@@ -40,11 +40,11 @@ extension SystemModel {
             (.serverCrash, Double(counts.serverCrashes), counts.serverSeconds),
         ]
         var model = self
-        let period = YearWords.time(minutes: counts.seconds / 60)
+        let period = YearFormat.time(minutes: counts.seconds / 60)
         for (cause, count, seconds) in observations where environment.operations.rates[cause] == nil {
             model.environment.operations.rates[cause] = rate(of: cause).updated(
                 events: count, years: seconds / YearForecast.secondsPerYear,
-                source: "watch counted \(YearWords.count(count)) in \(period)")
+                source: "watch counted \(YearFormat.count(count)) in \(period)")
         }
         return model
     }

@@ -43,7 +43,7 @@ struct CapacityReport {
     }
 
     /// The limitations of the sizing, which every report lists.
-    var notModelled: [String] { ModelBounds.notSized }
+    var notModelled: [String] { SimulatorLimitations.notSized }
 
     /// Estimates first, then stated values, then published ones.
     var assumptions: [Assumption] {
@@ -69,7 +69,7 @@ struct CapacityReport {
                 "The formulas for memory, files, the cluster bus and commits were validated against "
                     + "\(checks.server). Each is listed with its error."
             ])
-        envelope.tell(of: loaded, arguments)
+        envelope.addDetails(of: loaded, arguments)
         return envelope
     }
 

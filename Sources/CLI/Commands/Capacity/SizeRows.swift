@@ -77,7 +77,7 @@ struct SizeRows {
         case .shards: "one thread each"
         case .workers: "for \(Phrase.count(sizing.servers, server))"
         case .workerMemory where isBare: crowd
-        case .workerMemory where model.site.servers.contains(where: \.refuges.isEmpty):
+        case .workerMemory where model.site.servers.contains(where: \.fallbackWorkers.isEmpty):
             "\(crowd); lost pods may stay Pending"
         case .workerMemory: "\(crowd), even with one worker lost"
         case .workerCores: "\(crowd) and a snapshot"

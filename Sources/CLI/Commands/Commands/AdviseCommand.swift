@@ -24,17 +24,17 @@ struct AdviseCommand: ParsableCommand {
             the placement of masters and replicas, the placement rule, an extra worker, an extra replica, the node
             timeout, a PodDisruptionBudget, and more CPU for servers that load slowly. Fixes that help are listed first,
             with the results before and after, and the commands or YAML to apply them.
-            """.flowing)
+            """.reflowed)
 
     @OptionGroup var options: StudyOptions
 
     @OptionGroup var patch: PatchOptions
 
     func run() throws {
-        let loaded = try options.system.loadToRun()
-        let options = options.suited(to: loaded.model)
-        let processor = loaded.withMoreProcessor.map { changed in
-            MoreProcessor(model: changed.model, limit: changed.rise.limit, request: changed.rise.request)
+        let loaded = try options.system.loadForSimulation()
+        let options = options.withDefaultRuns(to: loaded.model)
+        let processor = loaded.withMoreCPU.map { changed in
+            CPUProposal(model: changed.model, limit: changed.rise.limit, request: changed.rise.request)
         }
         let reader = options.system.changeReader(of: loaded)
         let size = SampleSize(loaded.model)

@@ -45,11 +45,11 @@ struct CapacityCommand: ParsableCommand {
 
             The exit status is 2 if today's workload does not fit, 3 if that is unknown because the workers' resources
             are missing, and 0 otherwise. With --fail-on full, the check covers the whole period of --in.
-            """.flowing)
+            """.reflowed)
 
     /// A hard limit is exceeded today.
     static let doesNotFit: Int32 = 2
-    static let mostReplications = 1000
+    static let maxRuns = 1000
 
     @OptionGroup var input: OptionalModel
 
@@ -89,7 +89,7 @@ struct CapacityCommand: ParsableCommand {
 
     @OptionGroup var random: RandomOptions
 
-    @OptionGroup var output: AnswerOptions<GateFormats>
+    @OptionGroup var output: OutputOptions<GateFormats>
 
     @OptionGroup var connection: ConnectionArguments
 
@@ -102,9 +102,9 @@ struct CapacityCommand: ParsableCommand {
             throw ValidationError(
                 "--goal can't be used with --from: run rehearse import, then pass its folder or demand.yaml")
         }
-        guard (2...CapacityCommand.mostReplications).contains(replications) else {
+        guard (2...CapacityCommand.maxRuns).contains(replications) else {
             throw ValidationError(
-                "--runs \(replications) is out of range: use 2 to \(CapacityCommand.mostReplications)")
+                "--runs \(replications) is out of range: use 2 to \(CapacityCommand.maxRuns)")
         }
         if let later, MonthsArgument(later) == nil {
             throw ValidationError("--in \(later) is not a valid period: use a number with d, w, months or y, up to 50y")
@@ -144,7 +144,7 @@ struct CapacityCommand: ParsableCommand {
             result.gate = .init(passed: conditions.allSatisfy { $0.verdict == .passed }, conditions: conditions)
         }
         result.patch = patch.folder
-        try output.give(result) { _, stream in stream.write(JUnit.text(of: conditions)) }
+        try output.emit(result) { _, stream in stream.write(JUnit.text(of: conditions)) }
         try patch.write(
             [report.resizing?.proposal].compactMap(\.self), of: loaded, from: system,
             preview: .init(command: "capacity", options: workloadOptions))
@@ -168,8 +168,8 @@ struct CapacityCommand: ParsableCommand {
     private func inputs() throws -> (LoadedModel, Demand, files: [InputFile]) {
         let (ofDemand, ofModel) = DemandReader.split(system.overrides)
         // Read the model first, so that typos are reported before a live cluster is queried.
-        let loaded = try ModelWithDataset.readToSize(system.paths, overrides: ofModel)
-        tellWarnings(of: loaded)
+        let loaded = try ModelWithDataset.readForSizing(system.paths, overrides: ofModel)
+        printWarnings(of: loaded)
         var files = loaded.inputFiles(scenario: nil)
         // The model's own workload file is already among its files.
         let stated =
@@ -179,7 +179,7 @@ struct CapacityCommand: ParsableCommand {
             let base = try stated ?? DemandReader.read(overrides: ofDemand)
             let live = LiveDemand(try observe())
             live.disagreements.forEach { Console.error($0) }
-            let observed = try ModelWithDataset.readToSize(
+            let observed = try ModelWithDataset.readForSizing(
                 system.paths, observed: live.directives, overrides: ofModel)
             return (observed, live.replacing(base), files)
         }
@@ -197,8 +197,8 @@ struct CapacityCommand: ParsableCommand {
         ])
     }
 
-    private func tellWarnings(of loaded: LoadedModel) {
-        let waiting = PodsThatWait.warnings(of: loaded.model, path: ModelReader.location(of: system.paths))
+    private func printWarnings(of loaded: LoadedModel) {
+        let waiting = UnschedulablePods.warnings(of: loaded.model, path: ModelReader.location(of: system.paths))
         for warning in loaded.warnings + waiting { Console.error("warning: \(warning)") }
     }
 

@@ -20,11 +20,11 @@ struct CheckCommand: ParsableCommand {
               rehearse check my-cluster --verbose                  # list every estimate and assumption
               rehearse check my-cluster -o sarif > findings.sarif  # findings with their source lines
               rehearse check my-cluster --fail-on problem          # exit with status 2 on any problem
-            """.flowing)
+            """.reflowed)
 
     @OptionGroup var system: ModelOptions
 
-    @OptionGroup var output: AnswerOptions<FindingFormats>
+    @OptionGroup var output: OutputOptions<FindingFormats>
 
     @Option(
         name: .customLong("fail-on"),
@@ -64,12 +64,12 @@ struct CheckCommand: ParsableCommand {
         let report = loaded.checkReport()
         let roles = RoleNotice("check", loaded, arguments: system.paths, settings: system.overrides)
         var result = CheckResult(report, roles: roles, command: system.command("check"))
-        let evidence = EvidenceWords(state: ClusterState(loaded.model), rolesCommand: roles.source.command)
+        let evidence = MissingEvidenceText(state: ClusterState(loaded.model), rolesCommand: roles.source.command)
         let conditions = (failOn ?? .problem).conditions(of: report, evidence)
         if failOn != nil {
             result.gate = .init(passed: conditions.allSatisfy { $0.verdict == .passed }, conditions: conditions)
         }
-        try output.give(result, isWide: verbose) { format, stream in
+        try output.emit(result, isWide: verbose) { format, stream in
             guard format == .sarif else { return stream.write(JUnit.text(of: conditions)) }
             JSONWriter(output: stream).write(SARIF.document(of: report.findings, loaded.places, roles: roles))
         }

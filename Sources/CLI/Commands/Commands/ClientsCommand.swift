@@ -21,7 +21,7 @@ struct ClientsCommand: ParsableCommand {
             With manifests, each client is simulated twice: once with the servers' addresses as seeds, and once with the
             Service, which routes to a random Ready pod. MOVED replies and the topology still contain pod addresses, so
             a client that can't reach them can use the slots of only one pod, even without a fault.
-            """.flowing + "\n\nPRESETS\n"
+            """.reflowed + "\n\nPRESETS\n"
                 + ClientBehaviour.presets.map { "  \($0.name): \($0.summary) (\($0.source))" }.joined(separator: "\n"))
 
     @OptionGroup var options: StudyOptions
@@ -48,7 +48,7 @@ struct ClientsCommand: ParsableCommand {
     }
 
     func run() throws {
-        let loaded = try options.system.loadToAsk(scenario)
+        let loaded = try options.system.loadForScenario(scenario)
         let scenario = try options.system.named(scenario)
         let faults =
             try scenario.map { [try loaded.scenario(named: $0, overrides: options.system.overrides)] }

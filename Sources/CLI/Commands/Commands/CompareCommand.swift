@@ -23,7 +23,7 @@ struct CompareCommand: ParsableCommand {
               2    it does not match
               3    there is too little data to decide
               69   no server responds
-            """.flowing)
+            """.reflowed)
 
     @Argument(help: ArgumentHelp("Any server of the cluster. (default port: 6379)", valueName: "host:port"))
     var node: ServerAddress
@@ -61,10 +61,10 @@ struct CompareCommand: ParsableCommand {
     func run() throws {
         // Check that the report can be written before the user injects a fault.
         let writer = try reporting.writer()
-        let loaded = try system.loadToRun()
+        let loaded = try system.loadForSimulation()
         let scenario = try system.scenario(scenario, of: loaded)
         let connection = try connection.options()
-        try greetNode(connection)
+        try checkConnection(connection)
         Interruption.install()
         let options = ReplayOptions(
             replications: replications, seed: UInt64(random.seed), jobs: workers.count,
@@ -92,7 +92,7 @@ struct CompareCommand: ParsableCommand {
     }
 
     /// Checks the address and the password before the forecast, which can take minutes.
-    private func greetNode(_ connection: ConnectionOptions) throws {
+    private func checkConnection(_ connection: ConnectionOptions) throws {
         try AsynchronousWork.run { [node] in
             _ = try await LiveRecorder.start(seeds: [node], connection: connection).stop()
         }

@@ -18,7 +18,7 @@ struct CompareModelsCommand: ParsableCommand {
 
             Both models use the same random numbers, so each difference (second minus first) is paired and has its own
             95 % confidence interval.
-            """.flowing)
+            """.reflowed)
 
     @Argument(help: "The first model's directory.")
     var first: String
@@ -41,7 +41,7 @@ struct CompareModelsCommand: ParsableCommand {
 
     @OptionGroup var replication: ReplicationOptions
 
-    @OptionGroup var output: AnswerOptions<AnswerFormats>
+    @OptionGroup var output: OutputOptions<BasicFormats>
 
     func run() throws {
         let (one, other) = (try load(ShippedModels.path(first)), try load(ShippedModels.path(second)))
@@ -57,7 +57,7 @@ struct CompareModelsCommand: ParsableCommand {
             first: first, second: second, differences: ModelDifference.all(one.loaded, other.loaded),
             comparisons: comparisons, seed: replication.random.seed,
             envelope: try envelope(one, other, statistics, plan))
-        try output.give(report.result)
+        try output.emit(report.result)
         if comparisons.count < names.count || comparisons.contains(where: { !$0.result.isComplete }) {
             Console.error("interrupted: \(comparisons.count) of \(Phrase.count(names.count, "scenario")) compared")
             throw ExitCode(Interruption.exitStatus)
@@ -72,11 +72,11 @@ struct CompareModelsCommand: ParsableCommand {
 
     private func load(_ path: String) throws -> Side {
         let options = ModelOptions(words: [path], overrides: overrides)
-        return Side(options: options, loaded: try options.loadToRun(toAsk: scenario))
+        return Side(options: options, loaded: try options.loadForSimulation(forScenario: scenario))
     }
 
     private func envelope(
-        _ one: Side, _ other: Side, _ statistics: [Statistic], _ plan: ReplicationPlan
+        _ one: Side, _ other: Side, _ statistics: [Statistic], _ plan: RunCountPlan
     ) throws -> ResultEnvelope {
         let names = try scenarioNames(one, other)
         // Both models' files, with paths relative to the working directory.
@@ -96,7 +96,7 @@ struct CompareModelsCommand: ParsableCommand {
             "compare-models", arguments: arguments,
             inputs: inputs, settings: overrides,
             assumptions: Assumption.Kind.allCases.flatMap { kind in assumptions.filter { $0.kind == kind } },
-            evidence: ModelBounds.evidence(for: one.loaded.model))
+            evidence: SimulatorLimitations.evidence(for: one.loaded.model))
     }
 
     private func scenarioNames(_ one: Side, _ other: Side) throws -> [String] {
@@ -108,7 +108,7 @@ struct CompareModelsCommand: ParsableCommand {
     /// One scenario for each model. Rolling restarts and drains are observed until they finish in both, as in `run`.
     private func scenarios(named name: String, _ sides: [Side]) throws -> [Scenario] {
         var scenarios = try sides.map { try $0.options.scenario(name, of: $0.loaded) }
-        guard !sides.contains(where: { $0.loaded.saysHorizon(ofScenario: name) }) else { return scenarios }
+        guard !sides.contains(where: { $0.loaded.setsHorizon(ofScenario: name) }) else { return scenarios }
         let horizons = zip(sides, scenarios).map { side, scenario in
             side.loaded.watched(scenario, seed: replication.random.seed, workers: replication.workers).horizon
         }
@@ -118,7 +118,7 @@ struct CompareModelsCommand: ParsableCommand {
 
     /// Nil if nothing was run before an interruption.
     private func compare(
-        _ name: String, _ one: Side, _ other: Side, _ statistics: [Statistic], _ plan: ReplicationPlan
+        _ name: String, _ one: Side, _ other: Side, _ statistics: [Statistic], _ plan: RunCountPlan
     ) throws -> ModelComparison? {
         let alternatives = try zip([one, other], scenarios(named: name, [one, other])).map { side, scenario in
             Alternative(

@@ -11,7 +11,7 @@ struct CompletionCommand: ParsableCommand {
               rehearse completion bash > ~/.local/share/bash-completion/completions/rehearse
               rehearse completion zsh > ~/.zfunc/_rehearse                         # with ~/.zfunc in fpath
               rehearse completion fish > ~/.config/fish/completions/rehearse.fish
-            """.flowing)
+            """.reflowed)
 
     enum Shell: String, ExpressibleByArgument, CaseIterable {
         case bash, zsh, fish

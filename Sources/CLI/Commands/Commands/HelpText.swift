@@ -3,7 +3,7 @@ import Foundation
 extension String {
     /// The help text with each paragraph on one line, so that a terminal of any width can wrap it. Indented lines, such
     /// as commands, are kept if they fit in 80 columns; longer ones are split with shell continuations.
-    var flowing: String {
+    var reflowed: String {
         let lines = split(separator: "\n", omittingEmptySubsequences: false)
         var text = ""
         for (index, line) in lines.enumerated() {

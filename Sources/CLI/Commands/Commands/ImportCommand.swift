@@ -34,7 +34,7 @@ struct ImportCommand: ParsableCommand {
                 +memory|malloc-stats +strlen +hlen +llen +scard +zcard +dump +hello +auth
 
             To keep the user across restarts, run ACL SAVE, or CONFIG REWRITE if no aclfile is configured.
-            """.flowing)
+            """.reflowed)
 
     @Argument(help: ArgumentHelp("One or more servers of the cluster. (default port: 6379)", valueName: "host:port"))
     var nodes: [ServerAddress]
@@ -90,10 +90,10 @@ struct ImportCommand: ParsableCommand {
             let model = try read(as: folder.name)
             try folder.write(model.files)
             for remark in model.remarks { Console.error(remark) }
-            try tell(model)
+            try printSummary(model)
         } catch let error as ModelFolder.Failure {
             Console.error(error.description)
-            throw ExitCode(error.isOccupied ? Rehearse.wrongInput : ResultStream.writeFailure)
+            throw ExitCode(error.isOccupied ? Rehearse.invalidInput : ResultStream.writeFailure)
         }
     }
 
@@ -112,7 +112,7 @@ struct ImportCommand: ParsableCommand {
     }
 
     /// Prints the known and the estimated values, reading the model as any command would.
-    private func tell(_ model: LiveModel) throws {
+    private func printSummary(_ model: LiveModel) throws {
         let loaded = try ModelWithDataset.read([output])
         for warning in loaded.warnings { Console.error(warning.description) }
         let stream = ResultStream()

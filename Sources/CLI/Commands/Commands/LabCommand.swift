@@ -28,11 +28,11 @@ struct LabCommand: ParsableCommand {
             arguments. Its output is saved next to the recording.
 
             Servers inherit the lab's priority. On a busy host, raise it with nice.
-            """.flowing)
+            """.reflowed)
 
     static let standardModel = "models/six-processes"
-    static let mostTrials = 100_000
-    static let mostJobs = 64
+    static let maxTrials = 100_000
+    static let maxJobs = 64
     /// EX_UNAVAILABLE of sysexits.h: a cluster could not be started.
     static let unavailable: Int32 = 69
 
@@ -66,7 +66,7 @@ struct LabCommand: ParsableCommand {
     @Option(help: "Number of trials, 1 to 100000.")
     var trials = 1
 
-    @Option(help: "The server binary: a path, or a name in PATH. \(Engine.spokenRange) are known to work.")
+    @Option(help: "The server binary: a path, or a name in PATH. \(Engine.supportedVersionsText) are known to work.")
     var server = "redis-server"
 
     @Option(help: "Clusters to run in parallel, 1 to 64.")
@@ -95,11 +95,11 @@ struct LabCommand: ParsableCommand {
     var slowStorage = false
 
     func validate() throws {
-        guard (1...LabCommand.mostTrials).contains(trials) else {
-            throw ValidationError("--trials \(trials) is out of range: use 1 to \(LabCommand.mostTrials)")
+        guard (1...LabCommand.maxTrials).contains(trials) else {
+            throw ValidationError("--trials \(trials) is out of range: use 1 to \(LabCommand.maxTrials)")
         }
-        guard (1...LabCommand.mostJobs).contains(jobs) else {
-            throw ValidationError("--jobs \(jobs) is out of range: use 1 to \(LabCommand.mostJobs)")
+        guard (1...LabCommand.maxJobs).contains(jobs) else {
+            throw ValidationError("--jobs \(jobs) is out of range: use 1 to \(LabCommand.maxJobs)")
         }
         guard (1...2).contains(hosts) else { throw ValidationError("--hosts \(hosts) is out of range: use 1 or 2") }
         guard (5_000_000...10_000_000_000).contains(interval.nanoseconds) else {
@@ -109,12 +109,12 @@ struct LabCommand: ParsableCommand {
     }
 
     func run() throws {
-        var teller = WarningTeller()
+        var reporter = WarningReporter()
         // With --scenario a single word can only be the model.
-        let words = AskedWords(
+        let words = PositionalArguments(
             [model, named, last].compactMap(\.self), ifNone: scenario == nil ? LabCommand.standardModel : nil)
         try words.refuseSecondScenario()
-        let loaded = try teller.readToRun(words.paths, overrides)
+        let loaded = try reporter.readForSimulation(words.paths, overrides)
         // The lab kills real servers, so it never picks a default scenario.
         guard let name = try words.scenario(or: scenario) ?? (loaded.isScenarioGiven ? loaded.firstScenario : nil)
         else {
@@ -136,9 +136,10 @@ struct LabCommand: ParsableCommand {
         }
         let binary = try ServerBinary(finding: server)
         let lab = try Lab(binary, loaded.model, scenario, options)
-        Console.error("\(scenario.name) on \(binary.spoken), \(Phrase.count(trials, "trial")), results in \(output)/")
+        Console.error(
+            "\(scenario.name) on \(binary.displayName), \(Phrase.count(trials, "trial")), results in \(output)/")
         let report = LabReport(total: trials)
-        let held = try AsynchronousWork.run { try await lab.run { report.tell($0) } }
+        let held = try AsynchronousWork.run { try await lab.run { report.show($0) } }
         if Interruption.isRequested {
             Console.error("interrupted after \(Phrase.count(report.held, "trial")) of \(trials)")
             throw ExitCode(Interruption.exitStatus)
@@ -148,7 +149,7 @@ struct LabCommand: ParsableCommand {
                 loaded.model, scenario, on: binary.engine, seed: options.seed,
                 workers: ProcessInfo.processInfo.activeProcessorCount)
         {
-            report.tell(forecast)
+            report.show(forecast)
         }
         if held < trials { throw ExitCode(LabCommand.unavailable) }
     }
@@ -164,14 +165,14 @@ private final class LabReport: Sendable {
     /// The number of trials reported so far.
     var held: Int { lines.withLock { $0.count } }
 
-    func tell(_ words: String) {
+    func show(_ words: String) {
         lines.withLock { lines in
             lines.stream.line(words)
             lines.stream.flush()
         }
     }
 
-    func tell(_ progress: Lab.Progress) {
+    func show(_ progress: Lab.Progress) {
         switch progress {
         case .finished(let line):
             lines.withLock { lines in
@@ -189,7 +190,7 @@ private final class LabReport: Sendable {
 
     /// `kill process 2; promoted after 6.83 s, ok on all after 6.88 s`
     private static func sentence(_ outcome: TrialOutcome) -> String {
-        let actions = outcome.actions.map(\.spoken).joined(separator: ", ")
+        let actions = outcome.actions.map(\.displayName).joined(separator: ", ")
         func after(_ time: Int64) -> String { "after \(Phrase.duration(Double(time) * 1000))" }
         let milestones = outcome.milestones
         guard let promoted = milestones[.promoted] else {

@@ -16,7 +16,7 @@ struct LossesCommand: ParsableCommand {
             master never received. The count is repeated with min-replicas-to-write 1, and with clients that send WAIT 1
             after each write and count only confirmed writes as done. Each option is shown with its trade-off: how long
             writes are refused or stay unconfirmed.
-            """.flowing)
+            """.reflowed)
 
     @OptionGroup var options: StudyOptions
 
@@ -30,7 +30,7 @@ struct LossesCommand: ParsableCommand {
     }
 
     func run() throws {
-        let loaded = try options.system.loadToRun()
+        let loaded = try options.system.loadForSimulation()
         let own = loaded.model.environment.load
         let total = WriteLossStudy.replications(loaded.model, each: options.replications)
         let study = options.study(total: total) { effort in

@@ -19,14 +19,14 @@ struct MaintenanceCommand: ParsableCommand {
             Drains use the model's PodDisruptionBudget (PDB). If it has none, they run with and without a PDB with
             maxUnavailable 1. Like kubectl, a drain evicts all pods of a worker at once, and retries blocked evictions
             every 5 s.
-            """.flowing)
+            """.reflowed)
 
     @OptionGroup var options: StudyOptions
 
     @OptionGroup var patch: PatchOptions
 
     func run() throws {
-        let loaded = try options.system.loadToRun()
+        let loaded = try options.system.loadForSimulation()
         guard case .kubernetes = loaded.model.deployment else {
             throw ModelError([
                 Diagnostic(
@@ -35,7 +35,7 @@ struct MaintenanceCommand: ParsableCommand {
                     instead: "use a model with manifests in kubernetes/, or run: rehearse run MODEL rolling-restart")
             ])
         }
-        let options = options.suited(to: loaded.model)
+        let options = options.withDefaultRuns(to: loaded.model)
         let cases = MaintenanceStudy.cases(loaded.model).count
         let reader = options.system.changeReader(of: loaded)
         let study = options.study(total: cases * options.replications) {

@@ -15,7 +15,7 @@ struct ManCommand: ParsableCommand {
               rehearse man run                        # one command
               rehearse man models                     # the guide to input files
               rehearse man --into ~/.local/share/man  # install the pages for man
-            """.flowing)
+            """.reflowed)
 
     @Argument(
         help: "A command, or one of \(Guide.allCases.map(\.rawValue).joined(separator: ", ")).",

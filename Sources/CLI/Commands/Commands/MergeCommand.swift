@@ -17,7 +17,7 @@ struct MergeCommand: ParsableCommand {
 
             The output is identical to that of a single host. Run merge in the directory where you started the command,
             with the model at the same path. Missing or unfinished parts are reported.
-            """.flowing)
+            """.reflowed)
 
     @Argument(help: "The part files, in any order.", completion: .file(extensions: ["jsonl"]))
     var parts: [String]
@@ -25,17 +25,17 @@ struct MergeCommand: ParsableCommand {
     @Option(help: ArgumentHelp("Save all runs in this file, as sweep --resume does.", valueName: "file"))
     var journal: String?
 
-    @OptionGroup var output: AnswerOptions<EveryFormat>
+    @OptionGroup var output: OutputOptions<EveryFormat>
 
     func run() throws {
-        let pile = try PartPile(parts)
+        let pile = try PartContents(parts)
         switch pile.kind {
         case .sweep: try joinSweep(pile)
         case .rareEvent: try joinRareEvent(pile)
         }
     }
 
-    private func joinSweep(_ pile: PartPile) throws {
+    private func joinSweep(_ pile: PartContents) throws {
         let merger = try PartMerger(pile)
         let path = journal ?? FileManager.default.temporaryDirectory.appending(path: "rehearse-\(UUID()).jsonl").path
         defer { if journal == nil { try? FileManager.default.removeItem(atPath: path) } }
@@ -44,11 +44,11 @@ struct MergeCommand: ParsableCommand {
         else { throw ValidationError("\(parts[0]): not written by `rehearse sweep`") }
         do { try sweep.answer(output) } catch let error as JournalError where !error.isOutput {
             if journal != nil { try? FileManager.default.removeItem(atPath: path) }
-            throw othersModel
+            throw modelMismatch
         }
     }
 
-    private func joinRareEvent(_ pile: PartPile) throws {
+    private func joinRareEvent(_ pile: PartContents) throws {
         guard !output.output.format.isSpecial, journal == nil else {
             throw ValidationError("rows and --journal apply only to sweeps: these parts come from `rehearse rare`")
         }
@@ -56,10 +56,10 @@ struct MergeCommand: ParsableCommand {
         guard let rare = try Rehearse.parseAsRoot(joined.command + ["--quiet"]) as? RareCommand else {
             throw ValidationError("\(parts[0]): not written by `rehearse rare`")
         }
-        guard try rare.answer(from: joined, give: { try output.give($0) }) else { throw othersModel }
+        guard try rare.answer(from: joined, emit: { try output.emit($0) }) else { throw modelMismatch }
     }
 
-    private var othersModel: ModelError {
+    private var modelMismatch: ModelError {
         ModelError([
             Diagnostic(
                 at: .start(of: parts[0]), "the parts are from a different model",

@@ -7,7 +7,7 @@ import SystemModel
 
 /// The options of every command that reads a model.
 struct ModelOptions: ParsableArguments {
-    static let wordsHelp = ArgumentHelp(
+    static let argumentsHelp = ArgumentHelp(
         "The cluster: files with the output of kubectl get -o yaml or CLUSTER NODES, - for standard input, or a "
             + "model directory. Add a scenario name if the command takes one.",
         valueName: "model")
@@ -17,7 +17,7 @@ struct ModelOptions: ParsableArguments {
             + "Repeatable.",
         valueName: "key=value")
 
-    @Argument(help: wordsHelp, completion: ModelCompletion.words)
+    @Argument(help: argumentsHelp, completion: ModelCompletion.words)
     var words: [String] = []
 
     @Option(name: .customLong("set"), help: overridesHelp, completion: ModelCompletion.settings)
@@ -28,15 +28,15 @@ struct ModelOptions: ParsableArguments {
     @Option(name: [.customShort("f"), .long], help: ChartOptions.valuesHelp, completion: .file())
     var values: [String] = []
 
-    private var parts: AskedWords { AskedWords(words, ifNone: chartWord) }
+    private var parts: PositionalArguments { PositionalArguments(words, ifNone: chartArguments) }
 
-    private var chartWord: String? { chartOptions.source(values: values)?.word }
+    private var chartArguments: String? { chartOptions.source(values: values)?.word }
 
     /// The directories and files on the command line.
-    private var files: [String] { parts.paths.filter { $0 != chartWord } }
+    private var files: [String] { parts.paths.filter { $0 != chartArguments } }
 
     /// The directories and files, followed by the chart's placeholder word (see `ChartSource`).
-    var paths: [String] { files + [chartWord].compactMap(\.self) }
+    var paths: [String] { files + [chartArguments].compactMap(\.self) }
 
     /// The chart as it is rendered, with the release and the namespace of the dump; nil without `--chart`.
     func chart() throws -> ChartSource? { try chartOptions.source(values: values)?.matching(dump: files) }
@@ -60,27 +60,27 @@ struct ModelOptions: ParsableArguments {
     /// Reads the model from its files and `--set`. Warnings go to standard error.
     func load() throws -> LoadedModel {
         try refuseScenario()
-        tellOfTerminal()
+        warnIfTerminal()
         try renderChart()
-        var teller = WarningTeller()
-        return try teller.read(paths, overrides)
+        var reporter = WarningReporter()
+        return try reporter.read(paths, overrides)
     }
 
     /// Loads the model for a command that simulates it, and also warns about pods that never start.
     ///
     /// - Parameter scenario: the scenario that will run, if known.
-    func loadToRun(toAsk scenario: String? = nil) throws -> LoadedModel {
+    func loadForSimulation(forScenario scenario: String? = nil) throws -> LoadedModel {
         try refuseScenario()
-        return try loadToAsk(scenario)
+        return try loadForScenario(scenario)
     }
 
     /// Loads the model for a command that runs a scenario, which a positional argument or an option may name.
-    func loadToAsk(_ option: String?) throws -> LoadedModel {
+    func loadForScenario(_ option: String?) throws -> LoadedModel {
         try parts.refuseSecondScenario()
-        tellOfTerminal()
+        warnIfTerminal()
         try renderChart()
-        var teller = WarningTeller()
-        return try teller.readToRun(paths, overrides, toAsk: parts.scenario(or: option))
+        var reporter = WarningReporter()
+        return try reporter.readForSimulation(paths, overrides, forScenario: parts.scenario(or: option))
     }
 
     func refuseScenario() throws {
@@ -92,7 +92,7 @@ struct ModelOptions: ParsableArguments {
             "there is no file \"\(PrintableText.line(of: scenario))\", and this command takes no scenario")
     }
 
-    private func tellOfTerminal() {
+    private func warnIfTerminal() {
         guard paths.contains("-"), isatty(STDIN_FILENO) == 1 else { return }
         Console.error("paste the model here, and end it with Ctrl-D")
     }
@@ -129,30 +129,30 @@ extension ModelOptions {
 }
 
 /// Reads models, and prints their warnings on standard error: each one once, however many alternatives share it.
-struct WarningTeller {
+struct WarningReporter {
     private var told: Set<String> = []
 
     mutating func read(_ paths: [String], _ overrides: [String]) throws -> LoadedModel {
         let loaded = try ModelWithDataset.read(paths, overrides: overrides)
         let replaced = "note: the manifests replace \(loaded.replacedObjects.joined(separator: ", ")) of the dump"
         if !loaded.replacedObjects.isEmpty, told.insert(replaced).inserted { Console.error(replaced) }
-        tell(loaded.warnings)
+        warn(loaded.warnings)
         return loaded
     }
 
     /// Reads a model for a command that simulates it, and also warns about pods that never start.
-    mutating func readToRun(
-        _ paths: [String], _ overrides: [String], toAsk scenario: String? = nil
+    mutating func readForSimulation(
+        _ paths: [String], _ overrides: [String], forScenario scenario: String? = nil
     ) throws -> LoadedModel {
-        let loaded = try read(paths, overrides).standing(toAsk: scenario)
-        tell(loaded.warnings)
-        tell(PodsThatWait.warnings(of: loaded.model, path: ModelReader.location(of: paths)))
-        if !overrides.isEmpty { tellProblems(of: loaded, in: paths) }
+        let loaded = try read(paths, overrides).withLayout(forScenario: scenario)
+        warn(loaded.warnings)
+        warn(UnschedulablePods.warnings(of: loaded.model, path: ModelReader.location(of: paths)))
+        if !overrides.isEmpty { warnOfProblems(of: loaded, in: paths) }
         return loaded
     }
 
     /// Warns about `check` problems that only the settings introduce, because they can make results look better.
-    private mutating func tellProblems(of loaded: LoadedModel, in paths: [String]) {
+    private mutating func warnOfProblems(of loaded: LoadedModel, in paths: [String]) {
         guard let plain = try? ModelWithDataset.read(paths) else { return }
         for finding in loaded.newProblems(since: plain) {
             let text = "warning: with --set, \(finding.object): \(finding.sentence); \(finding.advice)"
@@ -160,7 +160,7 @@ struct WarningTeller {
         }
     }
 
-    mutating func tell(_ warnings: [Diagnostic]) {
+    mutating func warn(_ warnings: [Diagnostic]) {
         for warning in warnings where told.insert("\(warning)").inserted { Console.error("warning: \(warning)") }
     }
 }

@@ -9,9 +9,9 @@ enum ModelWithDataset {
     }
 
     /// Reads a model for sizing, which uses more directives. A live cluster's directives are applied before the user's.
-    static func readToSize(
+    static func readForSizing(
         _ paths: [String], observed: [String] = [], overrides: [String]
     ) throws(ModelError) -> LoadedModel {
-        try ModelReader.readToSize(paths, observed: observed, overrides: overrides).withDataset
+        try ModelReader.readForSizing(paths, observed: observed, overrides: overrides).withDataset
     }
 }

@@ -24,9 +24,9 @@ struct PlaceCommand: ParsableCommand {
             for each worker. The file is kubectl's YAML for nodes,ns,pods,svc,sts,rs,rc,pv,pvc,sc in all namespaces
             (-A). The scheduler is that of v1.17 or of the current release, whichever is closer to the workers' kubelet
             version (default: v1.17).
-            """.flowing)
+            """.reflowed)
 
-    static let mostTrials = 1_000_000
+    static let maxTrials = 1_000_000
 
     @Argument(
         help: "Files with the output of kubectl get -o yaml and CLUSTER NODES (- for stdin), or a model directory.")
@@ -57,7 +57,7 @@ struct PlaceCommand: ParsableCommand {
             "Override a setting. With -f, only kubernetes=1.17|current. Repeatable.", valueName: "key=value"))
     var overrides: [String] = []
 
-    @OptionGroup var output: AnswerOptions<ListingFormats>
+    @OptionGroup var output: OutputOptions<ListingFormats>
 
     func validate() throws {
         try chart.validate(values: values)
@@ -65,8 +65,8 @@ struct PlaceCommand: ParsableCommand {
             throw ValidationError(
                 "specify the cluster's files or a model directory, or use -f OBJECTS to place one pod")
         }
-        if let trials, !(1...PlaceCommand.mostTrials).contains(trials) {
-            throw ValidationError("--trials \(trials) is out of range: use 1 to \(PlaceCommand.mostTrials)")
+        if let trials, !(1...PlaceCommand.maxTrials).contains(trials) {
+            throw ValidationError("--trials \(trials) is out of range: use 1 to \(PlaceCommand.maxTrials)")
         }
         if explain, file == nil { throw ValidationError("--explain needs -f OBJECTS, with the one pod to place") }
         if trials != nil, file != nil { throw ValidationError("--trials needs a model: -f places a single pod once") }
@@ -85,8 +85,8 @@ struct PlaceCommand: ParsableCommand {
     // MARK: A model
 
     private func placeAll(_ paths: [String]) throws {
-        var teller = WarningTeller()
-        let loaded = try teller.read(paths, overrides)
+        var reporter = WarningReporter()
+        let loaded = try reporter.read(paths, overrides)
         guard case .kubernetes(let deployment) = loaded.model.deployment else {
             throw ModelError([
                 Diagnostic(
@@ -102,7 +102,7 @@ struct PlaceCommand: ParsableCommand {
         let report = PlacementReport(
             model: loaded.model, version: deployment.version, roster: deployment.roster, distribution: distribution,
             seed: random.seed, envelope: envelope(of: loaded, paths))
-        try output.give(report.result)
+        try output.emit(report.result)
     }
 
     private func envelope(of loaded: LoadedModel, _ paths: [String]) -> ResultEnvelope {
@@ -123,10 +123,10 @@ struct PlaceCommand: ParsableCommand {
         PlaceCommand.warn(of: pod, in: objects, path, version)
         let scheduler = Scheduler(version: version)
         let decision = scheduler.evaluate(pod: pod, in: objects, explainingAll: true)
-        var dice = RandomStream(seed: UInt64(random.seed), replication: 0, purpose: .scheduler, entity: 0)
+        var rng = RandomStream(seed: UInt64(random.seed), replication: 0, purpose: .scheduler, entity: 0)
         let report = DecisionReport(
-            pod: pod, rules: rules, decision: decision, chosen: scheduler.choose(decision, random: &dice))
-        try output.give(report.result, isWide: explain)
+            pod: pod, rules: rules, decision: decision, chosen: scheduler.choose(decision, random: &rng))
+        try output.emit(report.result, isWide: explain)
     }
 
     /// Warns about missing objects, and about fields that the Kubernetes version ignores.
@@ -140,12 +140,12 @@ struct PlaceCommand: ParsableCommand {
             (objects.pods + [pod]).contains(where: \.spec.needsNamespaces)
         {
             Console.error(
-                "warning: an affinity selects namespaces by labels, and \(ObjectsFile.spoken(path)) has no Namespace: "
+                "warning: an affinity selects namespaces by labels, and \(ObjectsFile.displayName(path)) has no Namespace: "
                     + "assuming that it selects none; add the output of kubectl get ns -o yaml")
         }
         if let owner = objects.missingController(of: pod, version) {
             Console.error(
-                "warning: \(pod.name): its \(owner.kind) \(owner.name) is not in \(ObjectsFile.spoken(path)): its "
+                "warning: \(pod.name): its \(owner.kind) \(owner.name) is not in \(ObjectsFile.displayName(path)): its "
                     + "selector is missing from the spreading score; add the output of kubectl get "
                     + "\(owner.kind.lowercased()) -n \(pod.namespace) -o yaml")
         }
@@ -158,7 +158,7 @@ struct PlaceCommand: ParsableCommand {
         let names = pods.prefix(3).map(\.name).joined(separator: ", ")
         throw ModelError([
             Diagnostic(
-                at: .start(of: ObjectsFile.spoken(path)),
+                at: .start(of: ObjectsFile.displayName(path)),
                 pods.isEmpty ? "no pod to place" : "\(pods.count) pods to place, \(names) among them",
                 "exactly one pod without spec.nodeName is needed",
                 instead: pods.isEmpty ? "add the Pending pod" : "set spec.nodeName on the others")

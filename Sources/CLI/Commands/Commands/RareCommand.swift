@@ -23,7 +23,7 @@ struct RareCommand: ParsableCommand {
             Events that need no unusual delay are found no faster than with `rehearse run`, so the result includes an
             upper bound on the probability of such unseen events. The exit status is 3 if the event occurred too rarely
             for a reliable interval.
-            """.flowing)
+            """.reflowed)
 
     @OptionGroup var system: ModelOptions
 
@@ -56,7 +56,7 @@ struct RareCommand: ParsableCommand {
     @Option(help: ArgumentHelp("With --part: save the part in this file, and resume from it.", valueName: "file"))
     var resume: String?
 
-    @OptionGroup var output: AnswerOptions<AnswerFormats>
+    @OptionGroup var output: OutputOptions<BasicFormats>
 
     func validate() throws {
         if resume != nil, sharing.part == nil { throw ValidationError("--resume needs --part") }
@@ -72,13 +72,13 @@ struct RareCommand: ParsableCommand {
         }
     }
 
-    func run() throws { _ = try answer { try output.give($0) } }
+    func run() throws { _ = try answer { try output.emit($0) } }
 
     /// - Parameter parts: the results from several machines; nil if this machine runs everything, or one part.
     /// - Returns: false if the parts belong to another model.
-    func answer(from parts: RareParts? = nil, give: (RareResult) throws -> Void) throws -> Bool {
+    func answer(from parts: RareParts? = nil, emit: (RareResult) throws -> Void) throws -> Bool {
         let event = try Expressions.event(event, option: "--event")
-        let loaded = try system.loadToAsk(scenario)
+        let loaded = try system.loadForScenario(scenario)
         let scenario = loaded.watched(
             try system.asked(scenario, of: loaded), seed: random.seed, workers: workers.count)
         InvariantFailure.install(
@@ -98,9 +98,9 @@ struct RareCommand: ParsableCommand {
         let report = RareEventReport(
             model: loaded.model, scenario: scenario, overrides: system.overrides, seed: random.seed, event: event,
             estimate: estimate, envelope: envelope(of: loaded, scenario))
-        try give(report.result)
+        try emit(report.result)
         if Interruption.isRequested { throw ExitCode(Interruption.exitStatus) }
-        if estimate.isVague { throw ExitCode(ExpectationStatus.undecided) }
+        if estimate.isUnreliable { throw ExitCode(ExpectationStatus.undecided) }
         return true
     }
 

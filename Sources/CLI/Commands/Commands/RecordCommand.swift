@@ -18,7 +18,7 @@ struct RecordCommand: ParsableCommand {
             Discovers all servers from the given addresses, polls each one, and appends every change to the output file.
             It stops on Ctrl-C, on SIGTERM or after --duration, and sends only read-only commands. Each line that you
             type is saved as a note: use notes to mark your own actions on the cluster.
-            """.flowing)
+            """.reflowed)
 
     /// EX_UNAVAILABLE of sysexits.h: no server answers.
     static let noAnswer: Int32 = 69
@@ -77,9 +77,9 @@ struct RecordCommand: ParsableCommand {
             let session = RecordSession(self, connection: options)
             try AsynchronousWork.run { try await session.run() }
         } catch let error as RecordingError {
-            let isInTheWay = wasThere && !append && !force
+            let wouldOverwrite = wasThere && !append && !force
             Console.error(
-                "\(error.description)\(isInTheWay ? "; --append continues it, --force replaces it" : "")")
+                "\(error.description)\(wouldOverwrite ? "; --append continues it, --force replaces it" : "")")
             throw ExitCode(ResultStream.writeFailure)
         }
     }

@@ -17,7 +17,7 @@ struct ReplayCommand: ParsableCommand {
               0    the recordings match the simulation
               2    they do not match
               3    there is too little data to decide
-            """.flowing)
+            """.reflowed)
 
     static let disagreement: Int32 = 2
     static let tooLittleData: Int32 = 3
@@ -57,7 +57,7 @@ struct ReplayCommand: ParsableCommand {
     @Flag(help: "Hide the progress bar.")
     var quiet = false
 
-    @OptionGroup var output: AnswerOptions<AnswerFormats>
+    @OptionGroup var output: OutputOptions<BasicFormats>
 
     func validate() throws {
         if let replications, !(100...1_000_000).contains(replications) {
@@ -70,13 +70,13 @@ struct ReplayCommand: ParsableCommand {
         InvariantFailure.install(context: "It happened in a replay with --seed \(random.seed).")
         Interruption.install()
         let options = ReplayOptions(
-            replications: replications ?? Judgement.sufficientReplications(recordings: inputs.recordings.count),
+            replications: replications ?? Judgement.sufficientRuns(recordings: inputs.recordings.count),
             seed: UInt64(random.seed), jobs: workers.count, shouldStop: { Interruption.isRequested })
         var isReadable = false
         let replays = try replay(&inputs, options, &isReadable)
         if replays.isEmpty {
             // A recording that starts too late is valid input, but has too little data.
-            let status = isReadable ? ReplayCommand.tooLittleData : Rehearse.wrongInput
+            let status = isReadable ? ReplayCommand.tooLittleData : Rehearse.invalidInput
             throw ExitCode(Interruption.isRequested ? Interruption.exitStatus : status)
         }
         let unreadable = Interruption.isRequested ? 0 : inputs.recordings.count - replays.count
@@ -84,7 +84,7 @@ struct ReplayCommand: ParsableCommand {
         let report = ReplayReport(
             comparison: comparison, paths: replays.map(\.path), inputs: inputs, options: options,
             unreadable: unreadable, scene: replays.count == 1 ? replays[0].scene : nil)
-        try output.give(report.result)
+        try output.emit(report.result)
         if Interruption.isRequested {
             let count = Phrase.count(inputs.recordings.count, "recording")
             Console.error("interrupted: the result covers \(replays.count) of \(count)")

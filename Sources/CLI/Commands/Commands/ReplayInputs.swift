@@ -32,8 +32,8 @@ struct ReplayInputs {
         }
         let isNamed = paths.count < arguments.count
         let recordings = try Self.recordings(at: paths)
-        var teller = WarningTeller()
-        let loaded = try modelPath.map { try teller.read([$0], overrides) }
+        var reporter = WarningReporter()
+        let loaded = try modelPath.map { try reporter.read([$0], overrides) }
         guard loaded != nil || overrides.isEmpty else {
             throw ValidationError("--set needs a model: add its directory after the recordings")
         }

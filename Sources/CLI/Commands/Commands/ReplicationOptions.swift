@@ -55,24 +55,24 @@ struct ReplicationOptions: ParsableArguments {
     var workers: Int { threads.count }
 
     /// The number of runs: from the options, else from an experiment's file, else 1000.
-    func plan(_ file: ExperimentFile? = nil) throws -> ReplicationPlan {
+    func plan(_ file: ExperimentFile? = nil) throws -> RunCountPlan {
         let option = try Expressions.precision(precision, option: "--precision")
         let goal = option ?? (replications == nil ? file?.precision : nil)
         guard let goal else {
             if minReplications ?? maxReplications != nil {
                 throw ValidationError("--min-replications and --max-replications need a --precision to bound")
             }
-            return ReplicationPlan(replications: replications ?? file?.replications ?? 1000)
+            return RunCountPlan(replications: replications ?? file?.replications ?? 1000)
         }
         let minimum = minReplications ?? file?.minimumReplications
         let usual = max(ReplicationOptions.precise.maximum, minimum ?? 0)
         let maximum = maxReplications ?? file?.maximumReplications ?? usual
-        return ReplicationPlan(
+        return RunCountPlan(
             minimum: min(minimum ?? ReplicationOptions.precise.minimum, maximum), maximum: maximum, goal: goal)
     }
 }
 
-extension ReplicationPlan {
+extension RunCountPlan {
     /// The options that request this plan.
     var arguments: [String] {
         guard let goal else { return ["--replications", "\(maximum)"] }

@@ -22,7 +22,7 @@ struct ReportCommand: ParsableCommand {
 
             Charts need gnuplot (Debian: gnuplot-nox). Without it, an HTML report exits with status 69 unless you add
             --no-figures.
-            """.flowing)
+            """.reflowed)
 
     @Argument(
         help: ArgumentHelp("Result files from -o json, or - for standard input.", valueName: "result"),

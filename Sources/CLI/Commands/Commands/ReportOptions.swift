@@ -3,7 +3,7 @@ import Foundation
 import Reports
 
 /// The output options of a command: the format to print, and an optional report file.
-struct AnswerOptions<Formats: OutputFormats>: ParsableArguments {
+struct OutputOptions<Formats: OutputFormats>: ParsableArguments {
     @Option(name: .shortAndLong, help: "The output format.")
     var output = OutputChoice<Formats>.table
 
@@ -12,7 +12,7 @@ struct AnswerOptions<Formats: OutputFormats>: ParsableArguments {
     /// - Parameters:
     ///   - isWide: whether to print more detail, in any format.
     ///   - special: writes formats that only some results support, such as CSV.
-    func give(
+    func emit(
         _ result: some Reportable, isWide: Bool = false, special: (OutputFormat, ResultStream) -> Void = { _, _ in }
     ) throws {
         if output.format.isSpecial {

@@ -16,7 +16,7 @@ struct RestartCommand: ParsableCommand {
             Shows the probability of a failover for each length of time that a master is down, and the time at which it
             reaches 50 %. It covers a restart at the same address (a restarted container or process) and at a new
             address (a replaced pod).
-            """.flowing)
+            """.reflowed)
 
     @OptionGroup var options: StudyOptions
 
@@ -28,7 +28,7 @@ struct RestartCommand: ParsableCommand {
     }
 
     func run() throws {
-        let loaded = try options.system.loadToRun()
+        let loaded = try options.system.loadForSimulation()
         let timeout = loaded.model.conf.nodeTimeout * 1_000_000
         let multiples = [2, 4, 6, 8, 9, 10, 11, 12, 13, 14, 16, 20]
         let asked = times?.values ?? multiples.map { timeout / 10 * Int64($0) }

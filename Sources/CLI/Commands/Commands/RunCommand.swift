@@ -25,9 +25,9 @@ struct RunCommand: ParsableCommand {
 
             Shows the events that follow the fault, with their timing and probability. The same model, scenario and seed
             always produce the same output, regardless of --jobs.
-            """.flowing)
+            """.reflowed)
 
-    static let mostReplications = ReplicationOptions.most
+    static let maxRuns = ReplicationOptions.most
 
     @OptionGroup var system: ModelOptions
 
@@ -59,7 +59,7 @@ struct RunCommand: ParsableCommand {
     }
 
     func run() throws {
-        let loaded = try system.loadToAsk(scenario)
+        let loaded = try system.loadForScenario(scenario)
         let scenario = loaded.watched(
             try system.asked(scenario, of: loaded), seed: seed, workers: replication.workers)
         let writer = try reporting.writer()
@@ -68,7 +68,7 @@ struct RunCommand: ParsableCommand {
         let expectations = try Expressions.expectations(expect, option: "--expect")
         let plan = try replication.plan()
         // CSV has no place for the detailed analysis.
-        let looks = output.format.isSpecial && writer == nil ? nil : LastLooks(loaded.model, scenario)
+        let looks = output.format.isSpecial && writer == nil ? nil : RunEndDetails(loaded.model, scenario)
         let (table, isComplete) = replicate(loaded.model, scenario, plan, looks)
         guard let forecast = Forecast(table) else { throw ExitCode(Interruption.exitStatus) }
         let verdicts = (expectations + scenario.expectations.filter { !expectations.contains($0) }).map {
@@ -81,7 +81,7 @@ struct RunCommand: ParsableCommand {
             envelope: envelope(of: loaded, scenario, replications: table.count),
             sensitivity: try examined(table, scenario, of: loaded))
         (report.keys, report.writes) = (loaded.demand?.keys.value, loaded.demand?.writes.value)
-        if let looks { lookCloser(&report, loaded, scenario, looks) }
+        if let looks { examineRuns(&report, loaded, scenario, looks) }
         try patch.write([report.best?.proposal].compactMap(\.self), of: loaded, from: system)
         if output.format == .junit {
             let stream = ResultStream()
@@ -89,7 +89,7 @@ struct RunCommand: ParsableCommand {
             stream.flush()
             try writer?.write(report.result)
         } else if output.format == .csv {
-            VerdictReport.complain(verdicts)
+            VerdictReport.printVerdicts(verdicts)
             let stream = ResultStream()
             report.writeCSV(withSamples: samples, to: stream)
             stream.flush()
@@ -114,30 +114,30 @@ struct RunCommand: ParsableCommand {
     /// The most runs that the search for a fix examines. More would not change the result.
     private static let looks = 10_000
     /// No picture is drawn for more servers than this.
-    private static let mostDrawn = 60
+    private static let maxDrawnServers = 60
 
     /// Finds the problems that remain at the end and examines two runs, mostly from recorded data. Then finds the best
     /// fix with some additional runs.
-    private func lookCloser(
-        _ report: inout ForecastReport, _ loaded: LoadedModel, _ scenario: Scenario, _ looks: LastLooks
+    private func examineRuns(
+        _ report: inout ForecastReport, _ loaded: LoadedModel, _ scenario: Scenario, _ looks: RunEndDetails
     ) {
         let (model, table) = (loaded.model, report.table)
         let rows = (0..<min(table.count, RunCommand.looks)).map { table[$0] }
         report.remains = looks.remains
         report.end = looks.endings
         report.drift = looks.drift
-        report.cases = ExampleCase.all(of: table, model, scenario, seed: UInt64(seed), known: looks.unserved)
-        report.work = looks.restart ?? WorkLength(model, scenario, most: table.count, effort)
+        report.cases = ExampleRun.all(of: table, model, scenario, seed: UInt64(seed), known: looks.unserved)
+        report.work = looks.restart ?? MaintenanceDuration(model, scenario, most: table.count, effort)
         let ends = rows.map { row in
             ChangeSearch.End(
-                isWell: row.recovered, isWhole: row.recovered && row.missing.isEmpty,
+                hasRecovered: row.recovered, isFullyRecovered: row.recovered && row.missing.isEmpty,
                 outage: row.unservedAtHorizon ? .infinity : Double(row.anySlotUnserved))
         }
         let reader = system.changeReader(of: loaded)
         report.best = ChangeSearch(model, scenario, before: ends, homes: loaded.homes, reader: reader).best(effort)
         report.intervention = InterventionSearch(model, scenario).best(
             insteadOf: report.forecast.recovered.value, most: table.count / 4, effort)
-        if let median = report.cases.first, model.shape.nodes <= RunCommand.mostDrawn {
+        if let median = report.cases.first, model.shape.nodes <= RunCommand.maxDrawnServers {
             let simulation = ClusterSimulation(model: model, scenario: scenario, seed: UInt64(seed))
             report.picture = StoryScene(of: median.replication, in: simulation).picture
         }
@@ -159,7 +159,7 @@ struct RunCommand: ParsableCommand {
         guard sensitivity, table.count >= 2, !Interruption.isRequested else { return nil }
         let study = SensitivityStudy(
             scenario: scenario, seed: UInt64(seed), table: table,
-            replications: min(table.count, Sensitivity.mostReplications))
+            replications: min(table.count, Sensitivity.maxRuns))
         return try Sensitivity(
             study, of: loaded, path: system.paths, overrides: system.overrides, workers: replication.workers,
             isQuiet: replication.quiet)
@@ -168,7 +168,7 @@ struct RunCommand: ParsableCommand {
     private var seed: Int { replication.random.seed }
 
     private func replicate(
-        _ model: SystemModel, _ scenario: Scenario, _ plan: ReplicationPlan, _ looks: LastLooks?
+        _ model: SystemModel, _ scenario: Scenario, _ plan: RunCountPlan, _ looks: RunEndDetails?
     ) -> (OutcomeTable, isComplete: Bool) {
         Interruption.install()
         var bar = ProgressBar(total: plan.maximum, isWanted: !replication.quiet)

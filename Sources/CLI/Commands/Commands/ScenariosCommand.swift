@@ -13,16 +13,16 @@ struct ScenariosCommand: ParsableCommand {
               rehearse scenarios models/two-nodes-six-pods
 
             Each parameter is shown with its default, in the form that `rehearse run` accepts, and its allowed values.
-            """.flowing)
+            """.reflowed)
 
     @OptionGroup var system: ModelOptions
 
-    @OptionGroup var output: AnswerOptions<StoryFormats>
+    @OptionGroup var output: OutputOptions<StoryFormats>
 
     func run() throws {
         let loaded = try system.load()
         let (scenarios, errors) = loaded.scenarioListing()
-        try output.give(
+        try output.emit(
             ScenariosResult(
                 format: ScenariosResult.format, version: Rehearse.version, model: loaded.model.name,
                 scenarios: scenarios.map(\.inResults), scenarioErrors: errors.map(\.description),

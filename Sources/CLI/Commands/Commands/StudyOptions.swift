@@ -16,7 +16,7 @@ typealias GateStudyOptions = StudyArguments<GateFormats>
 
 /// The options of every command that answers one question with many simulations.
 struct StudyArguments<Formats: OutputFormats>: ParsableArguments {
-    static var mostReplications: Int { 1_000_000 }
+    static var maxRuns: Int { 1_000_000 }
 
     @OptionGroup var system: ModelOptions
 
@@ -29,35 +29,35 @@ struct StudyArguments<Formats: OutputFormats>: ParsableArguments {
     private var wantedReplications: Int?
 
     /// The default for the cluster's size.
-    private var suitedReplications: Int?
+    private var defaultRuns: Int?
 
     var replications: Int {
-        get { wantedReplications ?? suitedReplications ?? SampleSize.usual }
+        get { wantedReplications ?? defaultRuns ?? SampleSize.usual }
         set { wantedReplications = newValue }
     }
 
     /// The user has chosen the number of runs.
-    var hasReplications: Bool { wantedReplications != nil }
+    var hasRequestedRuns: Bool { wantedReplications != nil }
 
     @OptionGroup var random: RandomOptions
 
     @OptionGroup var workers: WorkerOptions
 
-    @OptionGroup var output: AnswerOptions<Formats>
+    @OptionGroup var output: OutputOptions<Formats>
 
     @Flag(help: "No progress bar.")
     var quiet = false
 
     func validate() throws {
-        guard (1...StudyOptions.mostReplications).contains(replications) else {
-            throw ValidationError("--replications \(replications) is not in 1...\(StudyOptions.mostReplications)")
+        guard (1...StudyOptions.maxRuns).contains(replications) else {
+            throw ValidationError("--replications \(replications) is not in 1...\(StudyOptions.maxRuns)")
         }
     }
 
     /// The same options, with the default number of runs for a cluster of this size.
-    func suited(to model: SystemModel) -> Self {
+    func withDefaultRuns(to model: SystemModel) -> Self {
         var options = self
-        options.suitedReplications = SampleSize(model).replications
+        options.defaultRuns = SampleSize(model).replications
         return options
     }
 
@@ -101,14 +101,14 @@ struct StudyArguments<Formats: OutputFormats>: ParsableArguments {
 
     /// Writes the result, and exits with the status that matches how the study ended.
     func finish(_ result: some Reportable, _ end: StudyEnd) throws {
-        try output.give(result)
+        try output.emit(result)
 
         switch end {
         case .complete: return
         case .interrupted:
             Console.error("interrupted: the answer covers only what was simulated so far")
             throw ExitCode(Interruption.exitStatus)
-        case .withoutSome:
+        case .partlyAnswered:
             Console.error("some cases gave no result: the answer covers only the others")
             throw ExitCode(ExpectationStatus.undecided)
         }
@@ -121,10 +121,10 @@ enum StudyEnd {
     /// Interrupted by Ctrl-C. The results so far are valid.
     case interrupted
     /// Everything was simulated, but some results don't answer the question.
-    case withoutSome
+    case partlyAnswered
 
     init(isComplete: Bool) {
-        self = isComplete ? .complete : Interruption.isRequested ? .interrupted : .withoutSome
+        self = isComplete ? .complete : Interruption.isRequested ? .interrupted : .partlyAnswered
     }
 }
 

@@ -28,7 +28,7 @@ struct SweepCommand: ParsableCommand {
             joins them. To submit the parts to Slurm or Kubernetes:
               rehearse sweep experiment.yaml --slurm 40 > job.sh && sbatch job.sh
               rehearse sweep experiment.yaml --kubernetes 40 --image rehearse | kubectl apply -f -
-            """.flowing)
+            """.reflowed)
 
     @Argument(help: "A model directory or an experiment file.")
     var model: String?
@@ -78,7 +78,7 @@ struct SweepCommand: ParsableCommand {
 
     @OptionGroup var sharing: PartOptions
 
-    @OptionGroup var output: AnswerOptions<EveryFormat>
+    @OptionGroup var output: OutputOptions<EveryFormat>
 
     func validate() throws {
         try chart.validate(values: values)
@@ -89,7 +89,7 @@ struct SweepCommand: ParsableCommand {
 
     func run() throws { try answer(output) }
 
-    func answer(_ output: AnswerOptions<EveryFormat>) throws {
+    func answer(_ output: OutputOptions<EveryFormat>) throws {
         let request = try SweepRequest(self)
         let sweep = request.sweep
         InvariantFailure.install(
@@ -114,7 +114,7 @@ struct SweepCommand: ParsableCommand {
         }
         guard !result.findings.isEmpty else { throw ExitCode(Interruption.exitStatus) }
         let report = SweepReport(request: request, result: result)
-        try output.give(report.table) { format, stream in
+        try output.emit(report.table) { format, stream in
             if format == .csv { report.writeCSV(to: stream) } else { stream.write(JUnit.text(report.suites)) }
         }
         if !result.isComplete { throw ExitCode(Interruption.exitStatus) }
@@ -187,11 +187,11 @@ struct SweepRequest {
     private static func horizon(
         of alternatives: [Alternative], _ loaded: LoadedModel, _ seed: Int, _ workers: Int
     ) -> Int64? {
-        guard !loaded.saysHorizon(ofScenario: alternatives[0].scenario.name) else { return nil }
+        guard !loaded.setsHorizon(ofScenario: alternatives[0].scenario.name) else { return nil }
         let needed = alternatives.map { one in
             let effort = Effort(
                 replications: 1, seed: UInt64(seed), workers: workers, shouldStop: { Interruption.isRequested })
-            return WorkLength.watchedToTheEnd(one.scenario, one.model, effort).horizon
+            return MaintenanceDuration.withFullHorizon(one.scenario, one.model, effort).horizon
         }
         return needed.max().flatMap { $0 > alternatives[0].scenario.horizon ? $0 : nil }
     }
@@ -214,11 +214,12 @@ struct SweepRequest {
         var alternatives: [Alternative] = []
         var first: LoadedModel?
         var digest = InputDigest()
-        var teller = WarningTeller()
+        var reporter = WarningReporter()
         for values in Grid.combinations(of: factors.map(\.values)) {
             let settings = zip(factors, values).map { "\($0.key)=\($1)" }
             let options = ModelOptions(words: [model], overrides: overrides + settings)
-            let loaded = try teller.readToRun([ShippedModels.path(model)], options.overrides, toAsk: scenario)
+            let loaded = try reporter.readForSimulation(
+                [ShippedModels.path(model)], options.overrides, forScenario: scenario)
             let found = try options.scenario(scenario, of: loaded)
             if first == nil {
                 first = loaded
@@ -272,7 +273,7 @@ struct SweepRequest {
 enum ComparedStatistics {
     /// A grid has large tables, so it gets only the two most common statistics.
     static func usual(_ alternatives: [Alternative], grid: Bool) -> [Statistic] {
-        let event = { (quantity: Quantity) in Statistic.probability(ReplicationEvent(quantity, .holds(true))) }
+        let event = { (quantity: Quantity) in Statistic.probability(RunEvent(quantity, .holds(true))) }
         if grid { return [.quantile(.anySlotUnserved, 0.99), event(.promoted)] }
         let writes = alternatives.contains { $0.model.environment.load > 0 }
         return [

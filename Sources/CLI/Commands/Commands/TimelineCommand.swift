@@ -14,7 +14,7 @@ struct TimelineCommand: ParsableCommand {
               rehearse timeline models/six-processes --scenario kill-master --replication 17
 
             Shows each CLUSTER NODES line that changed, and the servers that saw the change.
-            """.flowing)
+            """.reflowed)
 
     @OptionGroup var system: ModelOptions
 
@@ -26,17 +26,17 @@ struct TimelineCommand: ParsableCommand {
     @Option(parsing: .unconditional, help: "The number of the run to show, 0 to 9999999.")
     var replication = 0
 
-    @OptionGroup var output: AnswerOptions<StoryFormats>
+    @OptionGroup var output: OutputOptions<StoryFormats>
 
     func validate() throws {
-        guard (0..<RunCommand.mostReplications).contains(replication) else {
+        guard (0..<RunCommand.maxRuns).contains(replication) else {
             throw ValidationError(
-                "--replication \(replication) is out of range: use 0 to \(RunCommand.mostReplications - 1)")
+                "--replication \(replication) is out of range: use 0 to \(RunCommand.maxRuns - 1)")
         }
     }
 
     func run() throws {
-        let loaded = try system.loadToAsk(scenario)
+        let loaded = try system.loadForScenario(scenario)
         let scenario = loaded.watched(
             try system.asked(scenario, of: loaded), seed: random.seed, workers: WorkerOptions.cores)
         InvariantFailure.install(
@@ -54,6 +54,6 @@ struct TimelineCommand: ParsableCommand {
             scene: StoryScene(of: replication, in: simulation),
             envelope: ResultEnvelope(
                 "timeline", arguments: arguments, loaded: loaded, scenario: scenario.name, settings: system.overrides))
-        try output.give(report.result)
+        try output.emit(report.result)
     }
 }

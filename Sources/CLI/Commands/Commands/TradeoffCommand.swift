@@ -22,7 +22,7 @@ struct TradeoffCommand: ParsableCommand {
 
             The knee of the curve is the point farthest below the straight line between its ends, with false failovers
             on a logarithmic scale.
-            """.flowing)
+            """.reflowed)
 
     @OptionGroup var options: StudyOptions
 
@@ -34,7 +34,7 @@ struct TradeoffCommand: ParsableCommand {
     }
 
     func run() throws {
-        let loaded = try options.system.loadToRun()
+        let loaded = try options.system.loadForSimulation()
         let milliseconds = timeouts?.values.map { $0 / 1_000_000 } ?? TimeoutTradeoff.timeouts(of: loaded.model)
         let total = TimeoutTradeoff.replications(loaded.model, timeouts: milliseconds, each: options.replications)
         let tradeoff = options.study(total: total) { TimeoutTradeoff(loaded.model, timeouts: milliseconds, $0) }

@@ -17,7 +17,7 @@ final class WatchScreen: Sendable {
     private let state = Mutex(State())
 
     private static let drawsPerSecond = 5.0
-    private static let mostProblems = 5
+    private static let maxProblems = 5
 
     /// Nil if standard output is not a terminal that can show the table.
     init?() {
@@ -33,7 +33,7 @@ final class WatchScreen: Sendable {
 
     func say(_ problem: String) {
         state.withLock {
-            $0.problems = ($0.problems + [problem]).suffix(WatchScreen.mostProblems)
+            $0.problems = ($0.problems + [problem]).suffix(WatchScreen.maxProblems)
             $0.isStale = true
         }
     }

@@ -6,9 +6,9 @@ import SystemModel
 extension LoadedModel {
     /// A rolling restart or a drain is observed until it finishes, unless the file sets a horizon.
     func watched(_ scenario: Scenario, seed: Int, workers: Int) -> Scenario {
-        guard !saysHorizon(ofScenario: scenario.name) else { return scenario }
+        guard !setsHorizon(ofScenario: scenario.name) else { return scenario }
         let effort = Effort(
             replications: 1, seed: UInt64(seed), workers: workers, shouldStop: { Interruption.isRequested })
-        return WorkLength.watchedToTheEnd(scenario, model, effort)
+        return MaintenanceDuration.withFullHorizon(scenario, model, effort)
     }
 }

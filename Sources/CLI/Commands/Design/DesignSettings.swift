@@ -10,15 +10,15 @@ struct DesignSettings {
     let name: String
     let namespace: String
     let inputs: PlannedInputs
-    let fixed: DesignMenu.Fixed
+    let fixed: DesignSpace.Fixed
     /// The `--set` options that are neither the workload nor a choice of the menu.
     let modelOverrides: [String]
 
-    private typealias Choice = (key: String, field: WritableKeyPath<DesignMenu.Fixed, Int?>, range: ClosedRange<Int>)
+    private typealias Choice = (key: String, field: WritableKeyPath<DesignSpace.Fixed, Int?>, range: ClosedRange<Int>)
 
     private static var choices: [Choice] {
         [
-            ("cluster.masters", \.shards, 3...DesignMenu.mostShards),
+            ("cluster.masters", \.shards, 3...DesignSpace.maxShards),
             ("cluster.replicas-per-master", \.replicas, 0...5),
             ("cluster.workers", \.workers, 3...600), ("cluster.zones", \.zones, 1...9),
             ("cluster-node-timeout", \.nodeTimeout, 500...600_000),
@@ -30,7 +30,7 @@ struct DesignSettings {
         if chart.chart == nil, !request.system.values.isEmpty { throw ValidationError("--values needs --chart PATH") }
         name = try Self.label(chart.release ?? "redis", option: "--release")
         namespace = try Self.label(chart.namespace ?? "redis", option: "--namespace")
-        var (fixed, others) = (DesignMenu.Fixed(), [String]())
+        var (fixed, others) = (DesignSpace.Fixed(), [String]())
         for text in request.system.overrides {
             guard let choice = Self.choices.first(where: { text.hasPrefix("\($0.key)=") }) else {
                 others.append(text)

@@ -111,7 +111,7 @@ struct DesignWriter {
             ["kubectl get namespace \(namespace) >/dev/null 2>&1 || kubectl create namespace \(namespace)"]
             + ["if [ \"${INSTALLED:-}\" != yes ]; then"] + deployment.installation.map { "  \($0)" } + ["fi"]
         return script.text(of: [
-            .init("Check the workers", [site.checkOfWorkers]),
+            .init("Check the workers", [site.workerCheck]),
             .init("Create the objects", [Step(script: installation)] + deployment.manualSteps),
             .init("Form the cluster", site.formation(of: model, createsCluster: !form.createsCluster)),
         ])
@@ -133,7 +133,7 @@ struct ManifestForm: DesignForm {
         (self.settings, self.manifests) = (settings, manifests)
         // As options, the user's settings are named in errors.
         sample = try PatchFolder.withTemporary([file]) {
-            try ModelReader.readToSize([$0], overrides: settings.modelOverrides)
+            try ModelReader.readForSizing([$0], overrides: settings.modelOverrides)
         }
     }
 

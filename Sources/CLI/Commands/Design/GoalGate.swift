@@ -73,7 +73,8 @@ struct GoalGate {
 
     private func report(_ state: ClusterState) -> GateReport {
         GateReport(
-            state: state, cluster: state.model.name, evidence: EvidenceWords(state: state, rolesCommand: rolesCommand))
+            state: state, cluster: state.model.name,
+            evidence: MissingEvidenceText(state: state, rolesCommand: rolesCommand))
     }
 
     private static func shortfall(in conditions: [OverviewResult.Condition]) -> Shortfall? {

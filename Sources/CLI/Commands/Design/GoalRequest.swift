@@ -29,11 +29,11 @@ struct GoalRequest {
         return pairs.flatMap { name, value in value.map { [name, $0] } ?? [] }
     }
 
-    func run(_ output: AnswerOptions<some OutputFormats>) throws {
+    func run(_ output: OutputOptions<some OutputFormats>) throws {
         let gate = GoalGate(try Gate(text, file: nil, option: "--goal"), seed: seed)
         Interruption.install()
         InvariantFailure.install(context: "It happened in capacity --goal \(text) with --seed \(seed).")
-        let answer: GoalAnswer
+        let answer: GoalOutput
         do {
             answer = try system.words.isEmpty ? NewCluster(self, gate).answer() : SmallestChange(self, gate).answer()
         } catch is Interrupted {
@@ -45,7 +45,7 @@ struct GoalRequest {
             try PatchFolder(path: folder).write(answer.files)
             result.patch = folder
         }
-        try output.give(result) { _, stream in stream.write(JUnit.text(of: result.testCases)) }
+        try output.emit(result) { _, stream in stream.write(JUnit.text(of: result.testCases)) }
         if patch.folder != nil {
             let reason = result.outcome == .met ? "no change is needed" : "nothing meets the goal"
             let lines = answer.files.isEmpty ? ["--patch: \(reason), so nothing was written"] : answer.instructions
@@ -60,7 +60,7 @@ struct GoalRequest {
 }
 
 /// A result, and the files that `--patch` writes for it.
-struct GoalAnswer {
+struct GoalOutput {
     var result: DesignResult
     var files: [PatchFolder.File] = []
     /// Lines for standard error once the files are written.

@@ -28,20 +28,20 @@ struct NewCluster {
 
     private var demand: Demand { settings.inputs.demand.after(months: request.months ?? 0) }
 
-    func answer() throws -> GoalAnswer {
+    func answer() throws -> GoalOutput {
         let sample = writer.form.sample
-        let menu = DesignMenu(
+        let menu = DesignSpace(
             like: sample.model, directives: try sample.sizingDirectives(), demand: demand, fixed: settings.fixed)
         if menu.designs.isEmpty, menu.tooSmall.isEmpty {
             throw ValidationError(
                 "--goal: no layout matches these numbers. The worker count must be a multiple of the zone count or "
                     + "equal the server count, and there can't be more workers or zones than servers")
         }
-        var judge = FileJudge(writer: writer, gate: gate)
+        var judge = FileEvaluator(writer: writer, gate: gate)
         defer { judge.bar.clear() }
         let goal = Goal(events: gate.gate.conditions.map { ($0.kind, $0.limit) })
         let search = try DesignSearch(menu, goal: goal, judge: &judge)
-        var answer = GoalAnswer(gate)
+        var answer = GoalOutput(gate)
         answer.result.header.platform = .kubernetes
         answer.result.rejected = search.rejections.filter { $0 != search.obstacle }.map { .init($0) }
         answer.result.notes = [workload]
@@ -73,7 +73,7 @@ struct NewCluster {
 
     // MARK: The answer
 
-    private func describe(_ best: FileJudge.Proof, safer: FileJudge.Proof?, in answer: inout GoalAnswer) {
+    private func describe(_ best: FileEvaluator.Proof, safer: FileEvaluator.Proof?, in answer: inout GoalOutput) {
         let design = best.design
         answer.accept(best.judgement)
         answer.result.designs = [.init(best, as: .cheapest)] + [safer].compactMap { $0.map { .init($0, as: .safer) } }
@@ -133,13 +133,13 @@ struct NewCluster {
         return ResultEnvelope(
             "capacity", arguments: chart + names + request.arguments, inputs: charts + settings.inputs.files,
             settings: request.system.overrides, assumptions: ofDemand + ofModel,
-            evidence: ModelBounds.evidence(for: writer.form.sample.model)
+            evidence: SimulatorLimitations.evidence(for: writer.form.sample.model)
         ).provenance
     }
 }
 
 /// Judges a design by writing its files and reading them back.
-private struct FileJudge: DesignJudge {
+private struct FileEvaluator: DesignEvaluator {
     struct Proof {
         let design: ClusterDesign
         let written: DesignWriter.Written
@@ -150,11 +150,11 @@ private struct FileJudge: DesignJudge {
     var gate: GoalGate
     /// The designs that have passed: the cheapest, and then the safer one.
     var proofs: [Proof] = []
-    var bar = ProgressBar(total: FileJudge.usualTests, isWanted: true)
+    var bar = ProgressBar(total: FileEvaluator.defaultTests, isWanted: true)
     var tests = 0
     var last: (design: ClusterDesign, written: DesignWriter.Written)?
 
-    private static let usualTests = 6
+    private static let defaultTests = 6
 
     mutating func screen(_ design: ClusterDesign) throws -> Shortfall? {
         let model = try files(of: design).loaded.modelWithWorkload
@@ -170,7 +170,7 @@ private struct FileJudge: DesignJudge {
 
     private mutating func files(of design: ClusterDesign) throws -> DesignWriter.Written {
         tests += 1
-        bar.show(min(tests, Self.usualTests - 1))
+        bar.show(min(tests, Self.defaultTests - 1))
         if let last, last.design == design { return last.written }
         let written = try writer.write(design)
         last = (design, written)
@@ -179,7 +179,7 @@ private struct FileJudge: DesignJudge {
 }
 
 extension DesignResult.Design {
-    fileprivate init(_ proof: FileJudge.Proof, as role: Role) {
+    fileprivate init(_ proof: FileEvaluator.Proof, as role: Role) {
         let (design, layout, sizes) = (proof.design, proof.design.layout, proof.design.sizes)
         self.init(role: role)
         (shards, replicasPerMaster, workers, zones) = (layout.shards, layout.replicas, layout.workers, layout.zones)

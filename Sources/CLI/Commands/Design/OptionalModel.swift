@@ -2,7 +2,7 @@ import ArgumentParser
 
 /// The options of `ModelOptions`, for a command that may do without a model. Validate `options` where one is needed.
 struct OptionalModel: ParsableArguments {
-    @Argument(help: ModelOptions.wordsHelp, completion: ModelCompletion.words)
+    @Argument(help: ModelOptions.argumentsHelp, completion: ModelCompletion.words)
     var words: [String] = []
 
     @Option(name: .customLong("set"), help: ModelOptions.overridesHelp, completion: ModelCompletion.settings)

@@ -26,7 +26,7 @@ struct SmallestChange {
                 "--goal on an existing cluster does not change sizes, so --in and --demand don't apply. Run capacity "
                     + "without --goal to get sizes, or without the model to design a new cluster")
         }
-        loaded = try request.system.loadToRun()
+        loaded = try request.system.loadForSimulation()
         envelope = ResultEnvelope(
             "capacity", arguments: request.system.paths + request.arguments, loaded: loaded, scenario: nil,
             settings: request.system.overrides)
@@ -35,8 +35,8 @@ struct SmallestChange {
         (self.request, self.gate) = (request, gate)
     }
 
-    func answer() throws -> GoalAnswer {
-        var (answer, gate, model) = (GoalAnswer(gate), gate, loaded.modelWithWorkload)
+    func answer() throws -> GoalOutput {
+        var (answer, gate, model) = (GoalOutput(gate), gate, loaded.modelWithWorkload)
         answer.result.header = envelope.header
         answer.result.header.format = DesignResult.format
         answer.result.provenance = envelope.provenance
@@ -94,7 +94,7 @@ struct SmallestChange {
         _ sequence: ChangeSequence, _ shortfall: Shortfall, after queue: [ChangeSequence] = []
     ) -> [ChangeSequence] {
         let goal = Goal(events: gate.gate.conditions.map { ($0.kind, $0.limit) })
-        let timeout = DesignMenu.usualTimeouts.first {
+        let timeout = DesignSpace.defaultTimeouts.first {
             $0 < sequence.model.conf.nodeTimeout && goal.rejection(ofNodeTimeout: $0) == nil
         }
         guard shortfall.cause == .slowEvent, let next = timeout.map(sequence.with(nodeTimeout:)) else { return [] }
@@ -103,7 +103,7 @@ struct SmallestChange {
     }
 
     /// Writes the patch, reads the cluster with it, and runs the gate with a new seed. Returns nil if it passes.
-    private func prove(_ sequence: ChangeSequence, _ gate: inout GoalGate, _ answer: inout GoalAnswer) throws
+    private func prove(_ sequence: ChangeSequence, _ gate: inout GoalGate, _ answer: inout GoalOutput) throws
         -> Shortfall?
     {
         let patch = try request.patch.contents(sequence.proposals, of: loaded, from: system)

@@ -48,7 +48,7 @@ struct ClusterDiff {
                 "The servers' configuration is unknown\(reason), and the change may alter it: their image, command, "
                     + "variables or files differ.")
         }
-        if findings?.losesBudget == true { discountDrains() }
+        if findings?.losesPDB == true { discountDrains() }
     }
 
     /// A drain that was blocked to protect the cluster is not improved by removing the protection.

@@ -20,7 +20,7 @@ struct DiffCommand: ParsableCommand {
               rehearse diff before/ after/
               rehearse diff cluster.yaml fix                     # a folder written by --patch
               rehearse main.yaml -o json > main.json && rehearse diff main.json mine.yaml
-            """.flowing)
+            """.reflowed)
 
     enum Threshold: String, ExpressibleByArgument, CaseIterable { case worse }
 
@@ -64,7 +64,7 @@ struct DiffCommand: ParsableCommand {
             stream.flush()
             try options.output.reporting.writer()?.write(result)
         } else {
-            try options.output.give(result) { _, stream in stream.write(JUnit.text(of: result.conditions)) }
+            try options.output.emit(result) { _, stream in stream.write(JUnit.text(of: result.conditions)) }
         }
         try Gate.check(result.gate?.conditions ?? [])
     }

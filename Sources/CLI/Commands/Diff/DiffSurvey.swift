@@ -98,8 +98,8 @@ struct DiffSurvey {
         let survey = overviewSurvey(of: paths)
         let reports = try survey.choices.map { sets in
             let overrides = survey.overrides(choosing: sets)
-            var teller = WarningTeller()
-            var loaded = try teller.readToRun(paths, overrides)
+            var reporter = WarningReporter()
+            var loaded = try reporter.readForSimulation(paths, overrides)
             // Assumed workers follow from the placement rules, and a change of rules does not change the workers.
             if Self.assumedWorkers(of: loaded) != nil, let other,
                 let workers = (try? ModelReader.read(other, overrides: overrides)).flatMap(Self.assumedWorkers)

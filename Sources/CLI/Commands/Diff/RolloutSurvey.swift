@@ -21,7 +21,7 @@ struct RolloutSurvey {
         )
         var comparison = DiffSurvey.Comparison()
         var reports: (old: [OverviewReport], new: [OverviewReport]) = ([], [])
-        var teller = WarningTeller()
+        var reporter = WarningReporter()
         let choices = old.choices
         for sets in choices {
             let overrides = old.overrides(choosing: sets)
@@ -34,7 +34,7 @@ struct RolloutSurvey {
                 continue
             }
             let applied = try change.after(overrides: overrides).withDataset
-            teller.tell(today.warnings + applied.warnings)
+            reporter.warn(today.warnings + applied.warnings)
             let rollout = Rollout(of: applied, restarting: change.changesTemplate)
             let baseline = rollout.flatMap { _ in Rollout(of: today, restarting: change.changesTemplate) }
             let before = try DiffSurvey.complete(old.report(of: baseline?.after ?? today, sets: sets))

@@ -77,15 +77,16 @@ enum JUnit {
     }
 
     private static func escaped(_ text: String) -> String {
-        text.map { sign in
-            switch sign {
+        text.map { character in
+            switch character {
             case "&": "&amp;"
             case "<": "&lt;"
             case ">": "&gt;"
             case "\"": "&quot;"
             // XML 1.0 has no other control characters.
-            case _ where sign.unicodeScalars.contains { $0.value < 0x20 && !"\t\n\r".unicodeScalars.contains($0) }: "?"
-            default: String(sign)
+            case _ where character.unicodeScalars.contains { $0.value < 0x20 && !"\t\n\r".unicodeScalars.contains($0) }:
+                "?"
+            default: String(character)
             }
         }.joined()
     }

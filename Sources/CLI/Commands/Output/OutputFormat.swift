@@ -68,7 +68,7 @@ enum EveryFormat: OutputFormats {
 }
 
 /// For results that can't be written as CSV.
-enum AnswerFormats: OutputFormats { static let all: [OutputFormat] = [.table, .markdown, .json, .yaml] }
+enum BasicFormats: OutputFormats { static let all: [OutputFormat] = [.table, .markdown, .json, .yaml] }
 
 /// For results that fit on one screen, with the details in `wide`.
 enum DetailedFormats: OutputFormats { static let all: [OutputFormat] = [.table, .wide, .markdown, .json, .yaml] }
@@ -78,7 +78,7 @@ enum GateFormats: OutputFormats { static let all = DetailedFormats.all + [.junit
 
 /// For results that consist of text and Rehearse's own pictures.
 enum StoryFormats: OutputFormats {
-    static let all = AnswerFormats.all
+    static let all = BasicFormats.all
     static let haveCharts = false
 }
 

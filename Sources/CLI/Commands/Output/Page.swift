@@ -11,7 +11,7 @@ struct Page {
         let caption = report.caption.map { [Report.Block.paragraph($0)] } ?? []
         let opening = report.opening ?? [Report.Section("", answer + caption)]
         let sections =
-            opening + report.sections.filter { !$0.isInOpening } + (report.isBasisTold ? Page.basis(report) : [])
+            opening + report.sections.filter { !$0.isInOpening } + (report.showsAssumptions ? Page.basis(report) : [])
         parts =
             ([Report.Section("", report.notice)] + sections + [
                 Report.Section("", report.closing), Report.Section("", report.change),

@@ -71,9 +71,9 @@ enum SARIF {
     /// A path as an RFC 3986 URI, with special characters percent-encoded.
     private static func uri(_ path: String) -> String {
         path.utf8.map { byte in
-            let sign = Character(Unicode.Scalar(byte))
-            let isPlain = byte < 0x80 && (sign.isLetter || sign.isNumber || "-._~/".contains(sign))
-            return isPlain ? String(sign) : "%" + (byte < 16 ? "0" : "") + String(byte, radix: 16).uppercased()
+            let character = Character(Unicode.Scalar(byte))
+            let isPlain = byte < 0x80 && (character.isLetter || character.isNumber || "-._~/".contains(character))
+            return isPlain ? String(character) : "%" + (byte < 16 ? "0" : "") + String(byte, radix: 16).uppercased()
         }.joined()
     }
 }

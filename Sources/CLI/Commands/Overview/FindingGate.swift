@@ -12,7 +12,7 @@ enum FindingGate: String, ExpressibleByArgument, CaseIterable {
 
     /// A failed condition for each such finding, and an undecided one if the input may hide more. Otherwise one passed
     /// condition.
-    func conditions(of report: CheckReport, _ evidence: EvidenceWords) -> [OverviewResult.Condition] {
+    func conditions(of report: CheckReport, _ evidence: MissingEvidenceText) -> [OverviewResult.Condition] {
         let failing: [Finding.Severity] = self == .problem ? [.problem] : [.problem, .warning]
         var conditions = report.findings.filter { failing.contains($0.severity) }.map { finding in
             OverviewResult.Condition(

@@ -11,7 +11,7 @@ import Wording
 struct GateReport {
     let state: ClusterState
     let cluster: String
-    let evidence: EvidenceWords
+    let evidence: MissingEvidenceText
 
     /// - Parameter year: nil if the cluster has no meaningful year.
     func conditions(_ requirements: [RequirementResult], targets: [Double], year: AvailabilityStudy?) -> [OverviewResult
@@ -40,7 +40,7 @@ struct GateReport {
 
     private func finding(_ requirement: RequirementResult) -> String {
         let unknown = "unknown: " + requirement.verdict.needs.map { evidence.gap($0).text }.joined(separator: "; ")
-        if requirement.verdict == .fails(.downAlready), let outage = PresentOutage(state) { return outage.clause }
+        if requirement.verdict == .fails(.downAlready), let outage = CurrentDowntime(state) { return outage.clause }
         guard let result = requirement.worst else {
             return requirement.verdict.isSurvival ? "does not apply to this cluster" : unknown
         }

@@ -18,7 +18,7 @@ struct OverviewCommand: ParsableCommand {
               rehearse my.yaml --client go-redis
               rehearse my.yaml --fail-on lose-worker,drain:5s --no-advice
               rehearse my.yaml --patch fix
-            """.flowing)
+            """.reflowed)
 
     @OptionGroup var options: GateStudyOptions
 
@@ -41,7 +41,7 @@ struct OverviewCommand: ParsableCommand {
     @OptionGroup var patch: PatchOptions
 
     /// More runs would take too long to change a figure.
-    private static let mostReplications = 25_600
+    private static let maxRuns = 25_600
 
     private var width: Double? {
         precision.flatMap { text in
@@ -73,7 +73,7 @@ struct OverviewCommand: ParsableCommand {
         }
         var reports = try survey.reports()
         while let width, !reports.allSatisfy({ $0.isKnown(within: width) }), reports.allSatisfy(\.isComplete),
-            survey.options.replications < Self.mostReplications
+            survey.options.replications < Self.maxRuns
         {
             survey.options.replications = 2 * (reports.map(\.study.assessment.effort.replications).max() ?? 1)
             reports = try survey.reports()
@@ -93,7 +93,7 @@ struct OverviewCommand: ParsableCommand {
 
     private func show(_ result: OverviewResult) throws {
         guard options.output.output.format == .table else {
-            return try options.output.give(result) { _, stream in
+            return try options.output.emit(result) { _, stream in
                 stream.write(JUnit.text(of: result.gate?.conditions ?? [], isComplete: result.complete))
             }
         }

@@ -16,8 +16,8 @@ struct OverviewHeadline {
 
     /// A headline that could be the title of a ticket.
     var text: String {
-        if let outage = PresentOutage(state) { return outage.clause }
-        let unowned = state.model.standing.unownedSlots
+        if let outage = CurrentDowntime(state) { return outage.clause }
+        let unowned = state.model.initialState.unownedSlots
         return unowned > 0 ? "\(Phrase.count(unowned, "slot")) without a master; for the others, \(worst)" : worst
     }
 
@@ -83,7 +83,7 @@ struct OverviewHeadline {
         let (result, aftermath) = (event.result, event.result.aftermath)
         if !result.isDown, result.endless > 0 { return "\(Phrase.percent(result.endless)) of runs never recover" }
         if let title = event.rescue?.title { return title.prefix(1).lowercased() + title.dropFirst() }
-        if aftermath.withoutKeys.value > 0 { return AftermathWords.withoutKeys }
+        if aftermath.withoutKeys.value > 0 { return ResidualRiskText.withoutKeys }
         if result.hangs { return "a PodDisruptionBudget or a pod that is not Ready blocks it" }
         if result.obstacle == .addressesLost { return "all pods get new addresses at once: run CLUSTER MEET" }
         if result.obstacle == .filesLost { return "a server comes back with a new id, and does not rejoin" }
@@ -107,6 +107,6 @@ struct OverviewHeadline {
         if verdict.needs.contains(.zones) {
             return "a zone dies: unknown, because the input has no zone for some servers"
         }
-        return state.zones.count == 1 ? "the zone dies: all servers are in \(state.zones[0].spoken)" : nil
+        return state.zones.count == 1 ? "the zone dies: all servers are in \(state.zones[0].displayName)" : nil
     }
 }

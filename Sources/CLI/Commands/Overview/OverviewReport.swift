@@ -35,7 +35,9 @@ struct OverviewReport {
     private var model: SystemModel { loaded.model }
     private var state: ClusterState { study.assessment.state }
     private var headline: OverviewHeadline { OverviewHeadline(study: study) }
-    var evidence: EvidenceWords { EvidenceWords(state: state, rolesCommand: envelope.header.roles?.command) }
+    var evidence: MissingEvidenceText {
+        MissingEvidenceText(state: state, rolesCommand: envelope.header.roles?.command)
+    }
 
     /// Named after its workloads, because the folder's name differs between the two sides of a diff.
     var cluster: String {
@@ -56,7 +58,7 @@ struct OverviewReport {
 
     var overview: ClusterOverview {
         let kinds = kinds
-        let losses = MachineLosses(state, [.loseWorker, .loseZone].flatMap { study.results[$0] ?? [] })
+        let losses = WorkerLosses(state, [.loseWorker, .loseZone].flatMap { study.results[$0] ?? [] })
         let needs = Set(study.events.flatMap(\.verdict.needs))
         return ClusterOverview(
             name: cluster, headline: headline.text, platform: state.kubernetes == nil ? .processes : .kubernetes,
@@ -109,7 +111,7 @@ struct OverviewReport {
             consequence: headline.consequence(of: event), drift: event.drift.map { RoleDrift($0, model) })
     }
 
-    private func loss(_ loss: MachineLosses.Loss) -> ClusterOverview.Loss {
+    private func loss(_ loss: WorkerLosses.Loss) -> ClusterOverview.Loss {
         .init(name: loss.name, verdict: VerdictValue(loss.verdict), survival: loss.survived.value.rounded(decimals: 6))
     }
 
@@ -122,7 +124,7 @@ struct OverviewReport {
 
     private var crashDowntime: Bounds? {
         guard let summary = Summary((study.results[.crash] ?? []).flatMap(\.trials).map(\.downtime)) else { return nil }
-        let quantiles = [0.05, 0.95].map { summary.endlessQuantileEstimate($0).value.inMilliseconds }
+        let quantiles = [0.05, 0.95].map { summary.unboundedQuantileEstimate($0).value.inMilliseconds }
         return Bounds(low: quantiles[0], high: quantiles[1])
     }
 }

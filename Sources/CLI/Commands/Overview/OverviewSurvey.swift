@@ -28,7 +28,7 @@ struct OverviewSurvey {
     /// Names of client presets. If empty, some of each kind are used.
     var clients: [String] = []
 
-    private static let usualClients = ["jedis", "go-redis", "lettuce", "node-redis"]
+    private static let defaultClients = ["jedis", "go-redis", "lettuce", "node-redis"]
 
     /// The workloads of each cluster; nil if there is one, or one was chosen.
     var choices: [[String]?] {
@@ -45,8 +45,9 @@ struct OverviewSurvey {
 
     func reports() throws -> [OverviewReport] {
         try choices.map { sets in
-            var teller = WarningTeller()
-            return report(of: try teller.readToRun(options.system.paths, overrides(choosing: sets)), sets: sets)
+            var reporter = WarningReporter()
+            return report(
+                of: try reporter.readForSimulation(options.system.paths, overrides(choosing: sets)), sets: sets)
         }
     }
 
@@ -56,9 +57,9 @@ struct OverviewSurvey {
         let (limits, model) = (loaded.capacityLimits, loaded.modelWithWorkload)
         let state = ClusterState(counts.map(model.withRates) ?? model, isStrict: isStrict)
         let size = SampleSize(loaded.model)
-        let options = options.suited(to: loaded.model)
+        let options = options.withDefaultRuns(to: loaded.model)
         let name = sets?.joined(separator: "+")
-        var look = FirstLook(state, name: name ?? loaded.model.name, options: options, isSlow: size.isHuge)
+        var look = EarlyVerdicts(state, name: name ?? loaded.model.name, options: options, isSlow: size.isHuge)
         defer { look.clear() }
         let envelope = ResultEnvelope(
             "overview", arguments: options.system.paths, loaded: loaded, scenario: nil, settings: overrides)
@@ -80,7 +81,7 @@ struct OverviewSurvey {
         }
         try report.study.simulate(scope == .gate ? gate.kinds(in: assessment.state) : FaultKind.allCases)
         guard scope != .gate else { return }
-        try report.study.findRescues()
+        try report.study.findInterventions()
         let outlook = YearOutlook(assessment)
         if report.year == nil { report.year = try outlook?.forecast() }
         guard scope == .everything else { return }
@@ -98,7 +99,7 @@ struct OverviewSurvey {
     }
 
     private func applications(_ model: SystemModel, _ effort: Effort) throws(Interrupted) -> [ClientStudy.Row] {
-        let chosen = (clients.isEmpty ? Self.usualClients : clients).compactMap(ClientBehaviour.preset(named:))
+        let chosen = (clients.isEmpty ? Self.defaultClients : clients).compactMap(ClientBehaviour.preset(named:))
         let size = SampleSize(model)
         let study = ClientStudy(
             model, ClientFaults(model).ofMaster, clients: chosen, effort.limited(to: size.isHuge ? 1 : size.comparisons)

@@ -26,20 +26,20 @@ extension ModelOptions {
 
     /// Evaluates advice as the owner of the files would apply it.
     func changeReader(of loaded: LoadedModel, overrides: [String]? = nil) -> ChangeReader {
-        let (rereader, readings) = (rereader(overrides: overrides), Memo<FileChange, ChangedReading>())
+        let (rereader, readings) = (rereader(overrides: overrides), Memo<FileChange, PatchedModel>())
         return { change in readings.value(for: change) { loaded.reading(with: change, rereader) } }
     }
 }
 
 extension LoadedModel {
-    fileprivate func reading(with change: FileChange, _ rereader: ModelRereader) -> ChangedReading {
+    fileprivate func reading(with change: FileChange, _ rereader: ModelRereader) -> PatchedModel {
         let files = ChangedFiles(change, of: self, rereader: rereader)
         let lines = files.lines(template: model.podTemplate)
         let obstacles = files.omissions.filter(\.lines.isEmpty).map { "\($0.what) can't be set: \($0.why)" }
         guard files.omissions.isEmpty, let changed = rereader.read(files.patch) else {
-            return ChangedReading(model: nil, lines: lines) { obstacles }
+            return PatchedModel(model: nil, lines: lines) { obstacles }
         }
-        return ChangedReading(model: changed.model, lines: lines) {
+        return PatchedModel(model: changed.model, lines: lines) {
             let problems = changed.findings.filter { $0.severity == .problem }
             guard !problems.isEmpty else { return [] }
             let known = Set(findings.filter { $0.severity == .problem }.map(\.sentence))
@@ -48,7 +48,7 @@ extension LoadedModel {
     }
 
     /// Where the servers of each StatefulSet keep nodes.conf.
-    var homes: [ServerHome] { serverHomes.map { ServerHome(directory: $0.directory, volume: $0.volume) } }
+    var homes: [DataDirectory] { serverDirectories.map { DataDirectory(directory: $0.directory, volume: $0.volume) } }
 }
 
 /// Caches the results for a few keys.

@@ -51,7 +51,7 @@ struct PatchLayout {
     /// If only the user's own files change, the unchanged files are copied too, so that the folder is a complete model.
     private mutating func addCopies(_ changed: ChangedFiles) {
         let places = places
-        index.isWholeModel = changed.isOfOwnFiles
+        index.isWholeModel = changed.isUserFilesOnly
         for (name, text) in loaded.fileTexts {
             let place = places[name] ?? name
             if let edited = changed.texts[name] {
@@ -97,7 +97,7 @@ struct PatchLayout {
 
     /// Patches go in a subfolder, so that `kubectl apply -f FOLDER` does not treat them as whole objects.
     private mutating func addPatches(_ changed: ChangedFiles) {
-        let folder = changed.beyondChart.isEmpty ? PatchIndex.patchesName : "kustomize"
+        let folder = changed.unsupportedByChart.isEmpty ? PatchIndex.patchesName : "kustomize"
         var names: [String] = []
         for patch in changed.patches {
             let (kind, name) = (patch["kind"]?.text ?? "", patch["metadata"]?["name"]?.text ?? "")
@@ -118,7 +118,7 @@ struct PatchLayout {
             manifests.append(objects)
             index.objectFiles.append(objects)
         }
-        guard !changed.beyondChart.isEmpty else { return }
+        guard !changed.unsupportedByChart.isEmpty else { return }
         var entries: [Fragment.Entry] = [
             .init("apiVersion", "kustomize.config.k8s.io/v1alpha1"), .init("kind", "Component"),
         ]

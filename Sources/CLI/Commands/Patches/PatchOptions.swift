@@ -80,9 +80,9 @@ struct PatchOptions: ParsableArguments {
         if files.values != nil {
             lines.append("values.yaml has values for \(files.owner.displayName): add them to your own.")
         }
-        if !files.beyondChart.isEmpty {
+        if !files.unsupportedByChart.isEmpty {
             lines.append(
-                "No key is known in \(files.owner.displayName) for \(Phrase.list(files.beyondChart)): "
+                "No key is known in \(files.owner.displayName) for \(Phrase.list(files.unsupportedByChart)): "
                     + "kustomize/ has a patch "
                     + "for a post-renderer."
                     + (system.chartOptions.chart == nil ? " With --chart, Rehearse tries the usual keys." : ""))

@@ -27,11 +27,11 @@ struct PatchScript {
         var script = StepScript(loaded.model)
         (script.namespace, script.kubectlOptions) = (namespace, Self.contextOptions(named: "--context"))
         script.asksForNamespace = loaded.isKustomized && !loaded.hasDump
-        return script.text(of: withoutMadeUpNames(sections).map { StepScript.Section($0.title, $0.steps) })
+        return script.text(of: withoutPlaceholderNames(sections).map { StepScript.Section($0.title, $0.steps) })
     }
 
     /// Without a release name, Helm renders the objects under made-up names, which no command may use.
-    private func withoutMadeUpNames(_ sections: [Section]) -> [Section] {
+    private func withoutPlaceholderNames(_ sections: [Section]) -> [Section] {
         guard case .chart = files.owner, chart?.release == nil, !loaded.hasDump else { return sections }
         func isUsable(_ step: Step) -> Bool { !step.script.contains { $0.contains("release-name-") } }
         guard !sections.allSatisfy({ $0.steps.allSatisfy(isUsable) }) else { return sections }

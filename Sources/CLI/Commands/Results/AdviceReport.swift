@@ -31,16 +31,17 @@ struct AdviceReport {
         let first = onlyIf.map { "If \($0), first" } ?? "First"
         let advice = best.map { " \(first): \(lowered($0.proposal.title))\(price($0))." } ?? ""
         guard let losses = study.losses else { return "Interrupted before every worker or host failure was simulated." }
-        let text = MachineLossesText(losses: losses, table: table)
-        return strangers + (PresentOutage(state)?.sentence ?? text.verdict) + advice
+        let text = WorkerLossesText(losses: losses, table: table)
+        return lostIdentityText + (CurrentDowntime(state)?.sentence ?? text.verdict) + advice
     }
 
     private func price(_ judged: JudgedProposal) -> String {
-        judged.tradeOff.map { ", though \($0)" } ?? judged.prices.first.map { ", at the cost of \($0.asPrice)" } ?? ""
+        judged.tradeOff.map { ", though \($0)" } ?? judged.tradeOffs.first.map { ", at the cost of \($0.tradeOffText)" }
+            ?? ""
     }
 
     /// Describes servers that come back with a new identity: the other results hold only until one of them restarts.
-    private var strangers: String {
+    private var lostIdentityText: String {
         let lost = study.faults.filter(\.losesIdentity)
         guard !lost.isEmpty, faults.isKubernetes else { return "" }
         let whose =
@@ -91,10 +92,10 @@ extension AdviceReport {
 
     /// The slot ranges, by shard index.
     private var slots: [AssumedPlacement.SlotRange] {
-        let parts = model.standing.layout(model.shape).parts
+        let parts = model.initialState.layout(model.shape).parts
         return (0..<model.shape.masters).compactMap { master in
-            model.standing.part(ofMaster: master).map { part in
-                AssumedPlacement.SlotRange(shard: master, slots: model.standing.slotText(of: parts[part]))
+            model.initialState.part(ofMaster: master).map { part in
+                AssumedPlacement.SlotRange(shard: master, slots: model.initialState.slotText(of: parts[part]))
             }
         }
     }
@@ -156,7 +157,7 @@ extension AdviceReport {
     }
 
     private func outlook(_ judged: JudgedProposal) -> String {
-        let text = MachineLossesText.outlook(judged.losses)
+        let text = WorkerLossesText.outlook(judged.losses)
         return RoleCondition(state).sentence == nil ? text : "With the assumed roles: \(lowered(text))"
     }
 
@@ -171,15 +172,15 @@ extension AdviceReport {
         // not decisive if the proposal harms anyway, because that verdict is based on survival.
         let decisive = judged.measures.first { measure in
             measure.effect != .none && judged.measures.count { $0.effect == measure.effect } == 1
-                && !(measure.effect == .better && judged.verdict == .harms) && isGuessed(measure.restsOn)
+                && !(measure.effect == .better && judged.verdict == .harms) && isEstimated(measure.dependsOn)
         }
-        guard let decisive, let section = decisive.restsOn else { return nil }
+        guard let decisive, let section = decisive.dependsOn else { return nil }
         return
             "The verdict on \(lowered(judged.proposal.title)) depends on the \(decisive.name). This figure is "
             + "based on estimates (environment.\(section)), and its interval covers only simulation noise."
     }
 
-    private func isGuessed(_ section: String?) -> Bool {
+    private func isEstimated(_ section: String?) -> Bool {
         guard let section else { return false }
         return loaded.assumptions.contains {
             $0.subject.hasPrefix("environment.\(section).") && [.guess, .default].contains($0.kind)

@@ -45,7 +45,7 @@ struct CompareSession: Sendable {
         let start = ContinuousClock.now
         var isShown = false
         while !Interruption.isRequested, !inbox.isClosed {
-            tell(comparison.take(inbox.take()))
+            printStages(comparison.take(inbox.take()))
             let elapsed = Int64(start.duration(to: .now) / .nanoseconds(1))
             if !isShown, elapsed > CompareSession.gathering {
                 show(comparison)
@@ -55,7 +55,7 @@ struct CompareSession: Sendable {
             try? await Task.sleep(for: CompareSession.look)
         }
         try await recorder.stop()
-        tell(comparison.take(inbox.take()))
+        printStages(comparison.take(inbox.take()))
     }
 
     /// Prints the commands to run, and the forecast.
@@ -83,7 +83,7 @@ struct CompareSession: Sendable {
         stream.flush()
     }
 
-    private func tell(_ reached: [LiveComparison.Reached]) {
+    private func printStages(_ reached: [LiveComparison.Reached]) {
         guard !reached.isEmpty else { return }
         let stream = ResultStream()
         for one in reached {

@@ -22,7 +22,7 @@ struct FaultCommand {
             return ["No server matches the target of the scenario's first step."]
         }
         let others = isAnyOfItsRole(target) ? " (or any other server with the same role)" : ""
-        return ["Now \(verb) \(victim.spoken)\(others):", ""] + victim.commands(step.action).map { "    " + $0 }
+        return ["Now \(verb) \(victim.displayName)\(others):", ""] + victim.commands(step.action).map { "    " + $0 }
     }
 
     private func described(_ action: Action) -> (String, Target)? {

@@ -6,7 +6,7 @@ import Wording
 
 /// A live server that a fault targets, and the commands that inject the fault.
 protocol FaultVictim {
-    var spoken: String { get }
+    var displayName: String { get }
 
     /// For an action on one server.
     func commands(_ action: Action) -> [String]
@@ -18,7 +18,7 @@ struct ProcessVictim: FaultVictim {
     /// redis-cli with this cluster's connection options.
     let client: String
 
-    var spoken: String { "\(address.ip):\(address.port)" }
+    var displayName: String { "\(address.ip):\(address.port)" }
 
     func commands(_ action: Action) -> [String] {
         let client = RedisCLI.at(host: address.ip, port: "\(address.port)", client: client)
@@ -41,7 +41,7 @@ struct PodVictim: FaultVictim {
     let deployment: KubernetesDeployment
     let cli: RedisCLI
 
-    var spoken: String {
+    var displayName: String {
         switch identity {
         case .name(let name): name
         case .address(let ip): "the pod at \(ip):\(port)"

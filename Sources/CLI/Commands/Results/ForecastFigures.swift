@@ -36,7 +36,7 @@ extension ForecastReport {
 
     // MARK: Example runs
 
-    func example(_ example: ExampleCase) -> RunResult.Example {
+    func example(_ example: ExampleRun) -> RunResult.Example {
         let row = table[example.replication]
         let milestones = Milestone.allCases.compactMap { milestone in
             table.time(of: milestone, in: example.replication).map { (milestone.name, $0.inMilliseconds) }

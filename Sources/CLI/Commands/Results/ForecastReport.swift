@@ -21,7 +21,7 @@ struct ForecastReport {
     /// The observations of a real incident, if the scenario's file has any.
     var observed: ObservedReport? { ObservedReport(scenario, in: table) }
     /// Nil if the number of runs was given.
-    var precision: ReplicationPlan.Reached?
+    var precision: RunCountPlan.Reached?
     let envelope: ResultEnvelope
     /// Nil unless it was requested.
     let sensitivity: Sensitivity?
@@ -32,21 +32,21 @@ struct ForecastReport {
     /// The problems that remain at the end; nil if there are none.
     var remains: EndState?
     /// Set if the scenario has a rolling restart or a drain.
-    var work: WorkLength?
+    var work: MaintenanceDuration?
     /// The placement and roles at the end.
-    var end: Endings?
+    var end: FinalStates?
     var drift: Drift?
     var best: BestChange?
     /// The remedy, if the fault does not end by itself.
     var intervention: Intervention?
-    var cases: [ExampleCase] = []
+    var cases: [ExampleRun] = []
     /// The picture of the median run.
     var picture: Scene?
 
     /// Nil if no two shards are ever down at the same time.
     var shards: ShardDowntime? {
         ShardRecovery(table)?.downtime(
-            of: model.standing.masters(model.shape).count, needsAll: model.conf.requireFullCoverage)
+            of: model.initialState.masters(model.shape).count, needsAll: model.conf.requireFullCoverage)
     }
 
     /// The best change. If the median run is drawn, the change comes with a picture of the same run, which hits the

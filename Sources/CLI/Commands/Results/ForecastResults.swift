@@ -49,7 +49,7 @@ extension ForecastReport {
         guard let keys, keys > 0 else { return nil }
         return RunResult.Keys(
             count: keys.rounded(.down), writesPerSecond: (writes ?? 0).rounded(decimals: 3),
-            shards: model.standing.masters(model.shape).count)
+            shards: model.initialState.masters(model.shape).count)
     }
 
     private var isPlacementDrawn: Bool {
@@ -70,7 +70,7 @@ extension ForecastReport {
         )
     }
 
-    private func finalPlacement(_ end: Endings) -> FinalPlacement {
+    private func finalPlacement(_ end: FinalStates) -> FinalPlacement {
         let machines = end.machines.map { machine in
             FinalPlacement.Machine(
                 name: machine.name, masters: machine.masters.rounded(decimals: 2),
@@ -78,7 +78,7 @@ extension ForecastReport {
         }
         let masters = end.holders.map { holder in
             FinalPlacement.Master(
-                slots: model.standing.slotText(of: holder.slots),
+                slots: model.initialState.slotText(of: holder.slots),
                 master: holder.server.map { model.name(ofProcess: $0) }, machine: holder.machine,
                 share: share(holder.share))
         }

@@ -24,7 +24,7 @@ struct MaintenanceReport {
                 ? "The pods' own preStop hook fails over to a replica first."
                 : "CLUSTER FAILOVER first: a preStop hook sends this command to an in-sync replica and waits for the "
                     + "failover to complete.",
-            isBudgeted
+            hasPDB
                 ? "Drains respect your PodDisruptionBudget; rolling restarts ignore it."
                 : "A PodDisruptionBudget with maxUnavailable 1 lets a drain evict one pod at a time; "
                     + "rolling restarts ignore it.",
@@ -34,7 +34,7 @@ struct MaintenanceReport {
                 "Hangs: the operation makes no more progress. A rollout waits for each pod to be Ready, and a drain "
                     + "waits for the PDB to allow the next eviction.")
         }
-        if let (plain, slower) = handOverInVain {
+        if let (plain, slower) = counterproductiveFailover {
             notes.append(
                 "CLUSTER FAILOVER first does not reduce the downtime of \(words(plain)) "
                     + "(\(Phrase.duration(slower.anySlot.p50.value)) instead of "
@@ -47,8 +47,8 @@ struct MaintenanceReport {
     }
 
     /// A drain without a PDB that a handover makes longer: its results without and with the handover.
-    private var handOverInVain: (plain: MaintenanceStudy.Row, slower: MaintenanceStudy.Row)? {
-        guard !isBudgeted else { return nil }
+    private var counterproductiveFailover: (plain: MaintenanceStudy.Row, slower: MaintenanceStudy.Row)? {
+        guard !hasPDB else { return nil }
         for plain in study.rows where !plain.work.failoverFirst && !plain.work.hasBudget {
             let kind = study.rows.first {
                 $0.work.work == plain.work.work && $0.work.failoverFirst && !$0.work.hasBudget
@@ -62,7 +62,7 @@ struct MaintenanceReport {
         if case .kubernetes(let deployment) = loaded.model.deployment { deployment } else { nil }
     }
 
-    private var isBudgeted: Bool { deployment?.isBudgeted == true }
+    private var hasPDB: Bool { deployment?.hasPDB == true }
 
     private var isOrdered: Bool {
         deployment?.roster.sets.contains { $0.podManagementPolicy == .orderedReady } == true
@@ -124,7 +124,7 @@ struct MaintenanceReport {
 
     /// Describes the worst and the best of the drains that finish.
     private var drains: String? {
-        let all = study.rows.filter { row in if case .drain = row.work.work { !row.movesNobody } else { false } }
+        let all = study.rows.filter { row in if case .drain = row.work.work { !row.evictsNoPod } else { false } }
         let done = all.filter { $0.end == .done }
         guard let worst = done.max(by: { $0.anySlot.p50.value < $1.anySlot.p50.value }),
             let best = done.min(by: { $0.anySlot.p50.value < $1.anySlot.p50.value })
@@ -201,7 +201,7 @@ struct MaintenanceReport {
     /// The hook, unless an operator would undo it. For a chart, this also says where the hook goes.
     private var hook: [String] {
         guard loaded.model.shape.isReplicated else { return [] }
-        let (lines, owner) = (HandOverHook.lines(for: loaded.model), loaded.owner)
+        let (lines, owner) = (FailoverHook.lines(for: loaded.model), loaded.owner)
         switch owner {
         case .user: return lines
         case .chart:

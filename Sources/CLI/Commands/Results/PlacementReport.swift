@@ -88,12 +88,13 @@ struct PlacementReport {
             + (quorum > 0 ? ", and the loss of one worker leaves no quorum in \(Phrase.percent(quorum))" : "")
             + (isPairingAssumed ? ", if the master-replica pairs are as assumed" : "")
         guard let situation = model.placedPods else { return "When the pods are created, \(future)." }
-        let today = [PlacementReport.spoken(situation, name), zones?.present, otherHarms(situation)].compactMap(\.self)
+        let today = [PlacementReport.displayName(situation, name), zones?.present, otherLossesText(situation)]
+            .compactMap(\.self)
         return "\(today.joined(separator: " ")) If the pods are recreated, \(future)."
     }
 
     /// The verdict for workers that hold neither a whole shard nor too many masters, unless their loss is survived.
-    private func otherHarms(_ situation: Situation) -> String? {
+    private func otherLossesText(_ situation: Situation) -> String? {
         let state = ClusterState(model)
         let others = state.faults(of: .loseWorker).filter { situation.losing(machine: $0.placeName).recovers }
         let verdicts = others.map { (name: $0.placeName, verdict: state.verdict(of: $0)) }
@@ -101,7 +102,7 @@ struct PlacementReport {
             return "But if \(failed.name) is lost, \(harm.words)."
         }
         guard let needs = Verdict.worst(of: verdicts.map(\.verdict))?.needs, !needs.isEmpty else { return nil }
-        let words = EvidenceWords(state: state, rolesCommand: nil)
+        let words = MissingEvidenceText(state: state, rolesCommand: nil)
         return
             "This does not prove that the cluster is safe. Unknown: "
             + "\(needs.map { words.gap($0).text }.joined(separator: "; "))."
@@ -118,7 +119,7 @@ struct PlacementReport {
     private var sets: String { roster.sets.map(\.name).joined(separator: ", ") }
 
     /// "Right now, redis-app-0 and redis-app-3 share node1; node2 holds 2 of 3 masters."
-    private static func spoken(_ situation: Situation, _ name: (Int) -> String) -> String {
+    private static func displayName(_ situation: Situation, _ name: (Int) -> String) -> String {
         let nodes = situation.machines
         let copies = situation.shards.map { $0.filter { nodes[$0] != nil } }
         let together = copies.compactMap { shard -> String? in

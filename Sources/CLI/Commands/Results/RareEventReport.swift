@@ -9,7 +9,7 @@ struct RareEventReport {
     let scenario: Scenario
     let overrides: [String]
     let seed: Int
-    let event: ReplicationEvent
+    let event: RunEvent
     let estimate: RareEventEstimate
     let envelope: ResultEnvelope
 
@@ -25,7 +25,7 @@ struct RareEventReport {
             event: "\(event)", replications: estimate.replications, hits: estimate.hits,
             effectiveHits: estimate.effectiveHits.finite(decimals: 1), searched: estimate.searched,
             probability: Numeral(scientific: estimate.estimate.value),
-            interval: [interval.low, interval.high].map(Numeral.init(scientific:)), trusted: !estimate.isVague,
+            interval: [interval.low, interval.high].map(Numeral.init(scientific:)), trusted: !estimate.isUnreliable,
             meanLikelihoodRatio: estimate.meanWeight.value.finite(decimals: 6),
             likelihoodRatioInterval: Bounds(estimate.meanWeight.interval),
             unseenAtMost: Numeral(scientific: estimate.unseen), causes: causes, provenance: envelope.provenance)

@@ -23,7 +23,7 @@ struct ReplayReport {
         let numbers = ["--replications", "\(options.replications)", "--seed", "\(options.seed)"]
         let envelope = ResultEnvelope(
             "replay", arguments: inputs.arguments + numbers, inputs: inputs.files, settings: inputs.overrides,
-            assumptions: inputs.assumptions, evidence: ModelBounds.evidence(for: inputs.model))
+            assumptions: inputs.assumptions, evidence: SimulatorLimitations.evidence(for: inputs.model))
         let verdict: ReplayResult.Verdict =
             switch judgement.verdict {
             case .agrees: .agrees

@@ -19,14 +19,14 @@ extension ReplayedRecording {
             Violation(time: $0.time.inMilliseconds, seen: $0.seen, expected: $0.expected)
         }
         let unpredicted = replay.firstUnpredicted.map { first in
-            Unpredicted(time: first.seen.before.inMilliseconds, seen: replay.sentence(first.seen.sighting))
+            Unpredicted(time: first.seen.before.inMilliseconds, seen: replay.sentence(first.seen.viewChange))
         }
         self.init(
             path: path, engine: model.engine.rawValue, masters: model.shape.masters,
             nodes: reconstruction.names.map(\.text),
             nodeTimeout: Int(model.conf.nodeTimeout), nodeTimeoutSource: timeoutSource,
             noted: !replay.scenario.isInferred,
-            done: replay.actionsInWords, victims: replay.victims.map { reconstruction.names[$0].text },
+            done: replay.actionDescriptions, victims: replay.victims.map { reconstruction.names[$0].text },
             caveats: reconstruction.caveats + replay.scenario.gaps + replay.scenario.obstacles,
             repeatable: replay.isRepeatable, pingsKnown: replay.isConditionedOnPings,
             horizon: replay.horizon.inMilliseconds,
@@ -49,16 +49,17 @@ extension ReplayedRecording {
         return Stage(stage: stage.stage.name, words: stage.stage.words, timing: timing)
     }
 
-    private static func transition(_ finding: RecordingReplay.ComparedSighting, of replay: RecordingReplay)
+    private static func transition(_ finding: RecordingReplay.ComparedViewChange, of replay: RecordingReplay)
         -> Transition
     {
-        let (sighting, names) = (finding.seen.sighting, replay.reconstruction.names)
+        let (viewChange, names) = (finding.seen.viewChange, replay.reconstruction.names)
         let timing = Timing(
             after: finding.seen.after.inMilliseconds, before: finding.seen.before.inMilliseconds,
             rank: finding.rank?.finite(decimals: 6), predicted: finding.prediction.inResults)
         return Transition(
-            kind: sighting.kind.name, observer: names[sighting.observer].text, subject: names[sighting.subject].text,
-            occurrence: sighting.occurrence, timing: timing)
+            kind: viewChange.kind.name, observer: names[viewChange.observer].text,
+            subject: names[viewChange.subject].text,
+            occurrence: viewChange.occurrence, timing: timing)
     }
 }
 

@@ -32,7 +32,7 @@ struct ResultEnvelope {
     /// - Parameter arguments: the arguments that affect the result, in a fixed order. `--set` options are appended.
     init(
         _ name: String, arguments: [String], inputs: [InputFile], settings: [String], assumptions: [Assumption],
-        notModelled: [String] = ModelBounds.notModelled, evidence: [String]
+        notModelled: [String] = SimulatorLimitations.notModelled, evidence: [String]
     ) {
         self.name = name
         command = ResultEnvelope.command(name, arguments, settings)
@@ -61,12 +61,12 @@ struct ResultEnvelope {
     init(_ name: String, arguments: [String], loaded: LoadedModel, scenario: String?, settings: [String]) {
         self.init(
             name, arguments: arguments, inputs: loaded.inputFiles(scenario: scenario), settings: settings,
-            assumptions: loaded.assumptions, evidence: ModelBounds.evidence(for: loaded.model))
-        tell(of: loaded, arguments)
+            assumptions: loaded.assumptions, evidence: SimulatorLimitations.evidence(for: loaded.model))
+        addDetails(of: loaded, arguments)
     }
 
     /// Records the platform and the source of the roles.
-    mutating func tell(of loaded: LoadedModel, _ arguments: [String]) {
+    mutating func addDetails(of loaded: LoadedModel, _ arguments: [String]) {
         let isKubernetes = if case .kubernetes = loaded.model.deployment { true } else { false }
         platform = isKubernetes ? .kubernetes : .processes
         let notice = RoleNotice(name, loaded, arguments: arguments, settings: settings)

@@ -35,7 +35,7 @@ struct RoleNotice {
 
     var source: RoleSource {
         var source = RoleSource(
-            source: loaded.model.evidence.roles.source.rawValue, outage: PresentOutage(state)?.sentence)
+            source: loaded.model.evidence.roles.source.rawValue, outage: CurrentDowntime(state)?.sentence)
         guard areAssumed else { return source }
         (source.notice, source.survivedOnlyIf) = (notice, Nullable(condition.sentence))
         (source.command, source.query) = (command, query)

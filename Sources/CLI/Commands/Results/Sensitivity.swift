@@ -9,10 +9,10 @@ import Wording
 struct Sensitivity {
     /// The number of runs compared. It is enough to detect effects of 0.1 s, and is kept low because each estimate
     /// needs two forecasts.
-    static let mostReplications = 200
+    static let maxRuns = 200
 
     struct Setting {
-        var variation: GuessVariation
+        var variation: EstimateVariation
         var low: SensitivityStudy.Effect?
         var high: SensitivityStudy.Effect?
 
@@ -33,13 +33,13 @@ struct Sensitivity {
         isQuiet: Bool
     ) throws {
         self.study = study
-        let variations = loaded.guessVariations
+        let variations = loaded.estimateVariations
         var bar = ProgressBar(total: variations.count * 2 * study.replications, isWanted: !isQuiet)
         var done = 0
-        func effect(_ variation: GuessVariation, _ value: String?) throws -> SensitivityStudy.Effect? {
+        func effect(_ variation: EstimateVariation, _ value: String?) throws -> SensitivityStudy.Effect? {
             defer { done += study.replications }
             guard let value, !Interruption.isRequested else { return nil }
-            let change = GuessVariation.override(variation.path, value)
+            let change = EstimateVariation.override(variation.path, value)
             let changed = try ModelWithDataset.read(path, overrides: overrides + [change]).model
             return study.effect(
                 of: changed, workers: workers, shouldStop: { Interruption.isRequested },
@@ -62,7 +62,7 @@ struct Sensitivity {
     var table: SensitivityTable {
         SensitivityTable(
             statistic: "outage.anySlot mean, up to the horizon", replications: study.replications,
-            mean: study.baseMean.inMilliseconds, promoted: study.basePromotedShare.finite(decimals: 6),
+            mean: study.baseMean.inMilliseconds, promoted: study.basePromotedFraction.finite(decimals: 6),
             complete: isComplete,
             settings: settings.map(setting))
     }

@@ -18,7 +18,7 @@ extension ShardRecovery {
             moments: moments, fullCoverage: needsAll)
     }
 
-    private func recovery(_ course: Course) -> ShardDowntime.Recovery {
+    private func recovery(_ course: RecoveryCurve) -> ShardDowntime.Recovery {
         ShardDowntime.Recovery(
             most: EstimateValue(course.most, decimals: 1), halfBack: DurationSummary(course.half),
             allBack: DurationSummary(course.none))

@@ -4,7 +4,7 @@ extension Action {
     /// Whether the action itself has victims, the servers to which the stages refer.
     var hitsServers: Bool {
         switch kind {
-        case .serverFault, .machineFault: true
+        case .serverFault, .workerFault: true
         case .storageFault: targets != [.all]
         case .networkFault, .order, .maintenance, .preparation, .creation: false
         }
@@ -26,7 +26,7 @@ extension Action {
                 : "No server fails here: the servers run the command, and a reassigned replica syncs last."
         case .storageFault:
             "The fault affects all servers. Any that are flagged FAIL are counted above as healthy servers."
-        case .serverFault, .machineFault, .networkFault:
+        case .serverFault, .workerFault, .networkFault:
             "No server fails: a server that is flagged PFAIL or FAIL was only unreachable. Each stage shows "
                 + "the first time that any server reaches it."
         }

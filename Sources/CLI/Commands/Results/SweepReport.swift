@@ -52,7 +52,7 @@ struct SweepReport {
     /// Expectations don't fit into CSV rows, so they go to standard error.
     func writeCSV(to stream: ResultStream) {
         for finding in result.findings {
-            VerdictReport.complain(finding.verdicts, about: finding.alternative.name)
+            VerdictReport.printVerdicts(finding.verdicts, about: finding.alternative.name)
         }
         let header =
             request.factors.map(\.key) + [
@@ -79,9 +79,9 @@ extension DifferenceValue {
     init(_ difference: SweepResult.Difference, _ kind: Quantity.Kind) {
         let value = kind.rounded(difference.estimate.value)
         // Needed only if the value could be mistaken for no difference in any run.
-        let isMistakable = !difference.isIdentical && value == 0
+        let looksIdentical = !difference.isIdentical && value == 0
         self.init(
             value: value, interval: kind.rounded(difference.estimate.interval), visible: difference.isVisible,
-            identical: isMistakable ? false : nil)
+            identical: looksIdentical ? false : nil)
     }
 }

@@ -23,7 +23,7 @@ struct TimelineReport {
             obstacle: outcome.recovered ? nil : outcome.obstacle.rawValue, missing: story.missing,
             anySlotUnserved: outcome.anySlotUnserved.inMilliseconds, elections: Int(outcome.elections),
             promotions: Int(outcome.promotions), fatalMachines: scene.fatalMachines,
-            before: story.cast.map { InitialNodeLine(who: name(of: $0.process), line: $0.line) },
+            before: story.initialNodeLines.map { InitialNodeLine(who: name(of: $0.process), line: $0.line) },
             story: story.lines.map(event), scene: scene.complete, provenance: envelope.provenance)
     }
 

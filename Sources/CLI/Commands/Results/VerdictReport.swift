@@ -8,7 +8,7 @@ import SystemModel
 /// Expectations with their verdicts.
 enum VerdictReport {
     /// Prints one line per verdict on standard error, for formats that can't include them.
-    static func complain(_ verdicts: [Verdict], about source: String = "") {
+    static func printVerdicts(_ verdicts: [Verdict], about source: String = "") {
         for verdict in verdicts {
             let cells = VerdictTable.cells(outcome(verdict))
             let text = "\(cells[0]): \(cells[1]): \(cells[2]) \(cells[3])".withoutTrailingBlanks
@@ -33,7 +33,7 @@ enum VerdictReport {
 }
 
 extension PrecisionOutcome {
-    init(_ reached: ReplicationPlan.Reached) {
+    init(_ reached: RunCountPlan.Reached) {
         let statistic = reached.goal.statistic
         self.init(
             goal: "\(reached.goal)", reached: reached.isReached, halfWidth: statistic.kind.rounded(reached.halfWidth),

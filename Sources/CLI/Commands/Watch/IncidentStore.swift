@@ -20,10 +20,10 @@ final class IncidentStore: Sendable {
     private let isComplete: @Sendable (String) -> Void
     private let queue = DispatchQueue(label: "rehearse.incidents")
     private let status = Mutex(Status())
-    private let writing: Writing
+    private let writing: WriterState
 
     /// Accessed only on the queue.
-    private final class Writing: @unchecked Sendable {
+    private final class WriterState: @unchecked Sendable {
         var file: IncidentFile?
         /// The ongoing recording that an earlier recorder left unfinished.
         var interrupted: String?
@@ -31,11 +31,11 @@ final class IncidentStore: Sendable {
         var pending = ""
         /// The same for incidents that are over.
         var unwritten: [(name: String, text: String)] = []
-        var hasComplained = false
+        var hasLoggedError = false
     }
 
     /// The most bytes that are kept in memory while the disk is full.
-    private static let mostPending = 16 << 20
+    private static let maxPendingBytes = 16 << 20
 
     init(
         folder: String, retention: Retention, log: WatchLog,
@@ -50,7 +50,7 @@ final class IncidentStore: Sendable {
         self.retention = retention
         self.log = log
         self.isComplete = isComplete
-        writing = Writing()
+        writing = WriterState()
     }
 
     var current: Status { status.withLock { $0 } }
@@ -66,7 +66,7 @@ final class IncidentStore: Sendable {
     }
 
     /// Recordings that an earlier recorder had no time to evaluate, the newest last.
-    static func unjudged(in folder: String) -> [Retention.Kept] {
+    static func unevaluated(in folder: String) -> [Retention.StoredIncident] {
         kept(in: folder).filter { !FileManager.default.fileExists(atPath: "\(folder)/\($0.name).txt") }
     }
 
@@ -78,12 +78,12 @@ final class IncidentStore: Sendable {
 
     private func perform(_ action: FlightRecorder.Write, _ wallClock: Int64, _ interval: Int64) {
         switch action {
-        case .begin(let start, let sign, let entries):
+        case .begin(let start, let trigger, let entries):
             let startedAt = wallClock + start
             let date = Date(timeIntervalSince1970: Double(startedAt) / 1e6)
             let name = writing.interrupted ?? "incident-" + IncidentStore.stamp(date)
             writing.interrupted = nil
-            log.say(.warn, "incident started", ("sign", sign), ("recording", name))
+            log.say(.warn, "incident started", ("sign", trigger), ("recording", name))
             status.withLock { $0.growing = name }
             writing.pending = Recording.Header(startedAt: startedAt, interval: interval).line
             write(entries)
@@ -96,7 +96,7 @@ final class IncidentStore: Sendable {
             if writing.pending.isEmpty {
                 isComplete("\(folder)/\(name).jsonl")
             } else {
-                writing.unwritten = writing.unwritten.suffix(IncidentStore.mostUnwritten) + [(name, writing.pending)]
+                writing.unwritten = writing.unwritten.suffix(IncidentStore.maxUnwritten) + [(name, writing.pending)]
             }
             writing.file = nil
             writing.pending = ""
@@ -117,20 +117,20 @@ final class IncidentStore: Sendable {
                 try writing.file?.append(text)
             }
             text = ""
-            writing.hasComplained = false
+            writing.hasLoggedError = false
         } catch {
             status.withLock { $0.errors += 1 }
-            if !writing.hasComplained { log.say(.error, "an incident can't be written", ("reason", "\(error)")) }
-            writing.hasComplained = true
+            if !writing.hasLoggedError { log.say(.error, "an incident can't be written", ("reason", "\(error)")) }
+            writing.hasLoggedError = true
         }
         // The start of an incident matters most.
-        if text.utf8.count <= IncidentStore.mostPending { writing.pending = text }
+        if text.utf8.count <= IncidentStore.maxPendingBytes { writing.pending = text }
     }
 
-    private static let mostUnwritten = 3
+    private static let maxUnwritten = 3
 
     /// Retries the pending writes, in case the disk has room again.
-    private func writeRest() {
+    private func flushPending() {
         while let (name, text) = writing.unwritten.first {
             do {
                 var file = try IncidentFile(path: "\(folder)/\(name).jsonl")
@@ -164,23 +164,23 @@ final class IncidentStore: Sendable {
     }
 
     /// Called periodically.
-    func tidy() {
+    func cleanUp() {
         queue.async { [self] in
-            writeRest()
+            flushPending()
             clean()
         }
     }
 
     private static let endings = [".jsonl", ".json", ".html", ".txt"]
 
-    static func kept(in folder: String) -> [Retention.Kept] {
-        var found: [String: Retention.Kept] = [:]
+    static func kept(in folder: String) -> [Retention.StoredIncident] {
+        var found: [String: Retention.StoredIncident] = [:]
         for name in (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? [] {
             guard name.hasPrefix("incident-"), let ending = endings.first(where: name.hasSuffix) else { continue }
             var file = stat()
             guard stat("\(folder)/\(name)", &file) == 0 else { continue }
             let stem = String(name.dropLast(ending.count))
-            var kept = found[stem] ?? Retention.Kept(name: stem, bytes: 0, time: 0)
+            var kept = found[stem] ?? Retention.StoredIncident(name: stem, bytes: 0, time: 0)
             kept.bytes += Int64(file.st_size)
             kept.time = max(kept.time, Int64(file.st_mtim.tv_sec))
             found[stem] = kept

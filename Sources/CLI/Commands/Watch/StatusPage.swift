@@ -9,9 +9,9 @@ struct StatusPage {
     let history: ClusterHistory
     /// µs on the recorder's clock.
     let now: Int64
-    let facts: RecorderFacts
+    let facts: RecorderStatus
     /// The newest first.
-    let incidents: [ClusterQuestions.Verdict]
+    let incidents: [SimulationRunner.Verdict]
     let growing: String?
 
     var text: String {
@@ -35,10 +35,10 @@ struct StatusPage {
     private func escaped(_ text: String) -> String { Markup.escaped(text) }
 
     private var headline: String {
-        let standing = history.standing
-        if standing.shards.isEmpty { return "No server has answered yet" }
-        if standing.isBlind { return "No server answers: is the recorder cut off?" }
-        let shards = facts.shownShards(of: standing)
+        let liveState = history.liveState
+        if liveState.shards.isEmpty { return "No server has answered yet" }
+        if liveState.isBlind { return "No server answers: is the recorder cut off?" }
+        let shards = facts.shownShards(of: liveState)
         let down = shards.filter(\.isDown).map { "\($0.number)" }
         let unknown = shards.count { $0.writes == .unknown }
         if down.isEmpty, unknown > 0 { return "The state of \(unknown) of \(shards.count) shards is unknown" }
@@ -58,7 +58,7 @@ struct StatusPage {
 
     private func bad(_ text: String) -> String { "<span class=\"bad\">\(escaped(text))</span>" }
 
-    private func cell(_ writes: ClusterStanding.Writes) -> String {
+    private func cell(_ writes: LiveClusterState.Writes) -> String {
         switch writes {
         case .accepted: "yes"
         case .unavailable: bad("no")
@@ -68,7 +68,7 @@ struct StatusPage {
     }
 
     private var readiness: String {
-        facts.reasonNotReady(history.standing).map { "<p>\(bad("The recorder is not ready: \($0)."))</p>\n" } ?? ""
+        facts.reasonNotReady(history.liveState).map { "<p>\(bad("The recorder is not ready: \($0)."))</p>\n" } ?? ""
     }
 
     private var fatal: String {
@@ -89,9 +89,9 @@ struct StatusPage {
         }
         return table(
             "Shards", ["", "master", "accepts writes", "replicas in sync", "write downtime so far"],
-            facts.shownShards(of: history.standing).map { shard in
+            facts.shownShards(of: history.liveState).map { shard in
                 [
-                    "\(shard.number)", escaped(history.standing.name(of: shard.master)),
+                    "\(shard.number)", escaped(history.liveState.name(of: shard.master)),
                     cell(shard.writes), "\(shard.replicasInSync)",
                     Phrase.duration(Double(away[shard.number] ?? 0) * 1000),
                 ]
@@ -100,9 +100,11 @@ struct StatusPage {
 
     private var losses: String {
         let survival = facts.shownSurvival
-        let doubt = survival.doubt.map { "<p>\(bad("The outcome of some losses is unknown: \($0)."))</p>\n" }
+        let unknownReason = survival.unknownReason.map {
+            "<p>\(bad("The outcome of some losses is unknown: \($0)."))</p>\n"
+        }
         let rows = survival.workers.map { ("worker", $0) } + survival.zones.map { ("zone", $0) }
-        return (doubt ?? "")
+        return (unknownReason ?? "")
             + table(
                 "If a worker or zone is lost now", ["", "", "writes resume without help"],
                 rows.map { kind, loss in

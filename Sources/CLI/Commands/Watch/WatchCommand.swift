@@ -21,7 +21,7 @@ struct WatchCommand: ParsableCommand {
             read-only commands. Metrics are at /metrics, and the status page is at /.
 
             SIGTERM or Ctrl-C stops it. SIGHUP reloads certificates and passwords. SIGUSR1 saves the last minute.
-            """.flowing)
+            """.reflowed)
 
     @Argument(help: ArgumentHelp("One or more servers of the cluster. (default port: 6379)", valueName: "host:port"))
     var nodes: [ServerAddress]
@@ -30,7 +30,7 @@ struct WatchCommand: ParsableCommand {
     var output = "incidents"
 
     @Option(help: "End an incident after this long without changes, 1s to 1h.")
-    var calm = DurationArgument(RecordingOptions().calmAfter)
+    var calm = DurationArgument(RecordingOptions().quietAfter)
 
     @Option(help: "Remove incidents older than this.")
     var keepFor = DurationArgument(.seconds(90 * 86_400))
@@ -113,7 +113,7 @@ struct WatchCommand: ParsableCommand {
     }
 
     /// The options with which `import` connects to the same cluster.
-    var importWords: [String] {
+    var importArguments: [String] {
         let kubectl = [("--kubernetes", kubernetes), ("--namespace", namespace)]
         return connection.words + kubectl.flatMap { name, value in value.map { [name, $0] } ?? [] }
     }
@@ -123,7 +123,7 @@ struct WatchCommand: ParsableCommand {
             let session = try WatchSession(self)
             if once {
                 let text = try AsynchronousWork.run { try await session.once() }
-                try give(text)
+                try emit(text)
             } else {
                 // SIGHUP reloads certificates and passwords.
                 try AsynchronousWork.run(endedBy: [SIGINT, SIGTERM]) { try await session.run() }
@@ -140,10 +140,10 @@ struct WatchCommand: ParsableCommand {
 
     private func refuse(_ error: any Error) throws {
         Console.error("\(error)")
-        throw ExitCode(Rehearse.wrongInput)
+        throw ExitCode(Rehearse.invalidInput)
     }
 
-    private func give(_ text: String) throws {
+    private func emit(_ text: String) throws {
         if let textfile {
             guard Textfile(path: textfile).write(text) else { throw ExitCode(ResultStream.writeFailure) }
             return

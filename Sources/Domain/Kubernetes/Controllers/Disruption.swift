@@ -72,7 +72,8 @@ package enum EvictionVerdict: Sendable, Equatable {
         let (healthy, expected) = count(budget)
         let desired = budget.desired(expected: expected)
         // A pod that is not Ready may be evicted if enough others are healthy, or if the PDB allows it.
-        let isFree = isCurrent && !pod.ready && (budget.letsUnhealthyGo || healthy >= desired && desired > 0)
+        let isFree =
+            isCurrent && !pod.ready && (budget.alwaysAllowsUnhealthyEviction || healthy >= desired && desired > 0)
         let isGranted = isFree || budget.allowedDisruptions(healthy: healthy, expected: expected) > 0
         self = isGranted ? .granted : .tooManyRequests(budget: budget.name)
     }

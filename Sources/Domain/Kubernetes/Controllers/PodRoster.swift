@@ -45,7 +45,7 @@ package struct PodRoster: Sendable, Equatable {
     package func number(set: Int, ordinal: Int) -> Int { numbers[set][ordinal] }
 
     /// Pod numbers in creation order: within each set, the lowest ordinal first.
-    var numbersByTurn: [Int] {
+    var creationOrder: [Int] {
         var next = Array(repeating: 0, count: sets.count)
         return seats.map { seat in
             defer { next[seat.set] += 1 }

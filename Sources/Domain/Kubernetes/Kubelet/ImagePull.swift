@@ -11,7 +11,7 @@ package enum ImagePull: Sendable, Equatable {
         case "Always": self = .always
         case "Never": self = .never
         case "IfNotPresent": self = .ifNotPresent
-        default: self = container.asksForLatest ? .always : .ifNotPresent
+        default: self = container.usesLatestTag ? .always : .ifNotPresent
         }
     }
 }
@@ -21,5 +21,5 @@ extension Container {
     package var taggedImage: String { ImageLocality.normalized(image) }
 
     /// The image's tag is `latest`, or there is neither a tag nor a digest.
-    package var asksForLatest: Bool { taggedImage.hasSuffix(":latest") }
+    package var usesLatestTag: Bool { taggedImage.hasSuffix(":latest") }
 }

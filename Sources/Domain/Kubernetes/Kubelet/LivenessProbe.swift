@@ -58,16 +58,16 @@ package struct LivenessProbe: Sendable, Equatable {
 
     /// Whether a timeout counts as a failure. Before 1.20, the kubelet let exec probes run past the timeout and used
     /// their eventual result (ExecProbeTimeout).
-    package func countsSilence(under version: KubernetesVersion) -> Bool { version != .v117 || !waitsForAnswer }
+    package func failsOnTimeout(under version: KubernetesVersion) -> Bool { version != .v117 || !waitsForAnswer }
 
     /// The minimum time that a server can be unresponsive before its container is stopped, in seconds.
-    package var patience: Double {
+    package var failureWindow: Double {
         // An attempt that lasts longer than the period delays the next one.
         Double(failureThreshold - 1) * Double(max(periodSeconds, timeoutSeconds)) + Double(timeoutSeconds)
     }
 
     /// The minimum time from a container's start until failed probes stop it, in seconds.
-    package var patienceAtStart: Double {
+    package var startupWindow: Double {
         Double(initialDelaySeconds) + Double(failureThreshold - 1) * Double(periodSeconds)
     }
 }

@@ -14,7 +14,7 @@ extension KubernetesVersion {
     /// The weight of a cgroup whose pods request `milli` millicores (MilliCPUToShares): 1,024 `cpu.shares` per core,
     /// and at least 2. cgroup v2, which 1.17 kubelets don't support, has its own weights of at least 1 (getCPUWeight).
     /// Newer runtimes (runc 1.3.2, crun 1.23) use a different formula, but only for the containers inside a pod.
-    package func processorWeight(ofRequest milli: Int) -> Int {
+    package func cpuShares(ofRequest milli: Int) -> Int {
         let shares = max(2, min(max(milli, 0), 256_000) * 1024 / 1000)
         return self == .v117 ? shares : 1 + (shares - 2) * 9999 / 262_142
     }

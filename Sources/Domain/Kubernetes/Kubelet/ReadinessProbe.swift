@@ -32,7 +32,7 @@ package struct ReadinessProbe: Sendable, Equatable {
     /// (prober_manager.go: UpdatePodStatus; pkg/kubelet/pleg).
     ///
     /// - Parameter phase: a random number from 0 to 1.
-    package func firstTry(_ version: KubernetesVersion, phase: Double) -> Int64 {
+    package func firstProbeDelay(_ version: KubernetesVersion, phase: Double) -> Int64 {
         let first = Int64(phase * Double(version == .v117 ? period : 1_000_000_000))
         let delay = Int64(initialDelaySeconds) * 1_000_000_000
         guard delay > first else { return first }

@@ -14,9 +14,11 @@ package enum Attachment {
     ///   - modes: the access modes. A volume that several nodes may use at once attaches to several.
     package static func isExclusive(driver: String, parameters: Labels = [:], modes: [AccessMode]) -> Bool {
         // Disks of the large clouds are exclusive, whatever the claim asks for.
-        if case .zone = VolumeReach(provisioner: driver) { return true }
+        if case .zone = VolumeTopology(provisioner: driver) { return true }
         let isShared = modes.contains(.readWriteMany) || modes.contains(.readOnlyMany)
-        guard !isShared, !unattached.contains(driver), VolumeReach(provisioner: driver) != .node else { return false }
+        guard !isShared, !unattached.contains(driver), VolumeTopology(provisioner: driver) != .node else {
+            return false
+        }
         return StorageKind(driver: driver, parameters: parameters) == .disk
     }
 

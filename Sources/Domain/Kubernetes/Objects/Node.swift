@@ -122,7 +122,7 @@ extension KubernetesNode {
 
     /// Whether a cloud provider can tell if the machine still exists. Portable distributions write provider IDs of
     /// their own, which don't count.
-    package var isOfCloud: Bool {
+    package var isCloudInstance: Bool {
         guard let scheme = providerID?.split(separator: ":").first else { return false }
         return !["kind", "k3s", "rke2", "k0s", "microk8s", "minikube"].contains(scheme)
     }

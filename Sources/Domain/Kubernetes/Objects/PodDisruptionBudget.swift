@@ -16,7 +16,7 @@ package struct PodDisruptionBudget: Sendable, Equatable {
     package var selector: LabelSelector?
     package var rule: Rule
     /// `unhealthyPodEvictionPolicy: AlwaysAllow`: pods that are not Ready may be evicted regardless of the PDB.
-    package var letsUnhealthyGo = false
+    package var alwaysAllowsUnhealthyEviction = false
 
     package init(namespace: String = "default", name: String, selector: LabelSelector?, rule: Rule) {
         self.namespace = namespace

@@ -144,7 +144,7 @@ package struct StorageClass: Sendable, Equatable {
     package var isDefault: Bool
     package var parameters: Labels
     /// Which nodes can mount the volumes that it provisions.
-    package var reach: VolumeReach
+    package var reach: VolumeTopology
     /// The nodes for which it provisions volumes; empty means all.
     package var allowedTopologies: [NodeSelectorTerm] = []
 
@@ -157,7 +157,7 @@ package struct StorageClass: Sendable, Equatable {
         self.bindingMode = bindingMode
         self.isDefault = isDefault
         self.parameters = parameters
-        reach = VolumeReach(provisioner: provisioner, parameters: parameters)
+        reach = VolumeTopology(provisioner: provisioner, parameters: parameters)
     }
 
     /// Whether volumes are provisioned dynamically. `kubernetes.io/no-provisioner` marks a class of static volumes.

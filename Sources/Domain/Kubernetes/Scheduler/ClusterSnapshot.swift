@@ -18,14 +18,14 @@ struct ClusterSnapshot {
 
     /// Finished pods use no resources: the scheduler's informers leave them out.
     ///
-    /// - Parameter standing: cached totals for the leading pods in `objects`.
-    init(objects: ClusterObjects, version: KubernetesVersion, standing: StandingPods? = nil) {
+    /// - Parameter placedTotals: cached totals for the leading pods in `objects`.
+    init(objects: ClusterObjects, version: KubernetesVersion, placedTotals: PlacedPodTotals? = nil) {
         self.objects = objects
-        let known = standing.flatMap { $0.count <= objects.pods.count ? $0 : nil }
-        let standing = known ?? StandingPods([], version)
-        let added = StandingPods(objects.pods[standing.count...], version)
+        let known = placedTotals.flatMap { $0.count <= objects.pods.count ? $0 : nil }
+        let placedTotals = known ?? PlacedPodTotals([], version)
+        let added = PlacedPodTotals(objects.pods[placedTotals.count...], version)
         nodes = objects.nodes.map { node in
-            var here = standing.byNode[node.name] ?? StandingPods.Here()
+            var here = placedTotals.byNode[node.name] ?? PlacedPodTotals.NodeTotals()
             if let more = added.byNode[node.name] { here.add(more) }
             return NodeSnapshot(
                 node: node, pods: here.pods, requested: here.requested, nonZeroRequested: here.nonZero)
@@ -34,13 +34,13 @@ struct ClusterSnapshot {
 }
 
 /// Per-node totals of pods that are already placed. A namespace may have hundreds that never move.
-struct StandingPods: Sendable {
-    struct Here: Sendable {
+struct PlacedPodTotals: Sendable {
+    struct NodeTotals: Sendable {
         var pods: [Pod] = []
         var requested = Resources()
         var nonZero = Resources()
 
-        mutating func add(_ other: Here) {
+        mutating func add(_ other: NodeTotals) {
             pods += other.pods
             requested.add(other.requested)
             nonZero.add(other.nonZero)
@@ -48,15 +48,15 @@ struct StandingPods: Sendable {
     }
 
     let count: Int
-    private(set) var byNode: [String: Here] = [:]
+    private(set) var byNode: [String: NodeTotals] = [:]
 
     init(_ pods: some Collection<Pod>, _ version: KubernetesVersion) {
         count = pods.count
         for pod in pods where !pod.isFinished {
             let requested = PodRequests.written(pod.spec, .inPlace(version))
             let nonZero = PodRequests.nonZeroInPlace(pod.spec, version)
-            byNode[pod.nodeName ?? "", default: Here()].add(
-                Here(pods: [pod], requested: requested, nonZero: nonZero))
+            byNode[pod.nodeName ?? "", default: NodeTotals()].add(
+                NodeTotals(pods: [pod], requested: requested, nonZero: nonZero))
         }
     }
 }

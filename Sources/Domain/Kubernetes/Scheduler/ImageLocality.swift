@@ -14,10 +14,10 @@ enum ImageLocality {
         let bound = cycle.version == .current ? most * max(containers.count, 1) : most
         let images = containers.map { container in
             let name = normalized(container.image)
-            return (name: name, worth: worth(of: name, in: cycle.snapshot.nodes))
+            return (name: name, scaledSize: scaledSize(of: name, in: cycle.snapshot.nodes))
         }
         return cycle.feasible.map { node in
-            let sum = images.reduce(0) { size(of: $1.name, on: node) == nil ? $0 : $0 &+ $1.worth }
+            let sum = images.reduce(0) { size(of: $1.name, on: node) == nil ? $0 : $0 &+ $1.scaledSize }
             let clamped = min(max(sum, least), bound)
             return ScorePlugin.maximum * (clamped - least) / (bound - least)
         }
@@ -25,7 +25,7 @@ enum ImageLocality {
 
     /// An image's size times the fraction of nodes that have it. The scheduler's cache keeps only the first size that
     /// it sees for each name (cache.go, addNodeImageStates).
-    private static func worth(of image: String, in nodes: [NodeSnapshot]) -> Int {
+    private static func scaledSize(of image: String, in nodes: [NodeSnapshot]) -> Int {
         let sizes = nodes.compactMap { size(of: image, on: $0) }
         guard let size = sizes.first else { return 0 }
         return ScorePlugin.truncated(Double(size) * (Double(sizes.count) / Double(nodes.count)))

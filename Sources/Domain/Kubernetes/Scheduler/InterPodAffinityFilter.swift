@@ -10,9 +10,9 @@ struct InterPodAffinityFilter {
     /// Topologies that hold a pod matching all of the incoming pod's required affinity terms, for each term.
     private var affinity: [Topology] = []
     /// Topologies that the incoming pod must avoid because of its own terms.
-    private var repelled: [Topology] = []
+    private var avoidedByOwnTerms: [Topology] = []
     /// Topologies that the incoming pod must avoid because of existing pods' terms.
-    private var repelling: [Topology] = []
+    private var avoidedByExistingPods: [Topology] = []
 
     private struct Topology: Equatable {
         let key: String
@@ -34,11 +34,11 @@ struct InterPodAffinityFilter {
                     for term in wanted { Self.add(term, node, to: &affinity) }
                 }
                 for term in unwanted where term.matches(resident, ofOwnerIn: pod.namespace) {
-                    Self.add(term, node, to: &repelled)
+                    Self.add(term, node, to: &avoidedByOwnTerms)
                 }
                 for term in resident.spec.affinity.podAnti.required
                 where term.matches(pod, ofOwnerIn: resident.namespace) {
-                    Self.add(term, node, to: &repelling)
+                    Self.add(term, node, to: &avoidedByExistingPods)
                 }
             }
         }
@@ -51,24 +51,24 @@ struct InterPodAffinityFilter {
     }
 
     func reasons(on node: NodeSnapshot) -> [String] {
-        let near = isNearWanted(node.node)
-        let far = !repelled.contains { $0.contains(node.node) }
-        let welcome = !repelling.contains { $0.contains(node.node) }
+        let near = satisfiesAffinity(node.node)
+        let far = !avoidedByOwnTerms.contains { $0.contains(node.node) }
+        let isAllowed = !avoidedByExistingPods.contains { $0.contains(node.node) }
         switch version {
         case .v117:
             // One reason per node. Existing pods' terms are checked first, and a failed affinity rule, which no
             // eviction can fix, is reported before the general reason.
-            if !welcome { return ["node(s) didn't match pod affinity/anti-affinity"] }
+            if !isAllowed { return ["node(s) didn't match pod affinity/anti-affinity"] }
             if !near { return ["node(s) didn't match pod affinity rules"] }
             return far ? [] : ["node(s) didn't match pod affinity/anti-affinity"]
         case .current:
             if !near { return ["node(s) didn't match pod affinity rules"] }
             if !far { return ["node(s) didn't match pod anti-affinity rules"] }
-            return welcome ? [] : ["node(s) didn't satisfy existing pods anti-affinity rules"]
+            return isAllowed ? [] : ["node(s) didn't satisfy existing pods anti-affinity rules"]
         }
     }
 
-    private func isNearWanted(_ node: KubernetesNode) -> Bool {
+    private func satisfiesAffinity(_ node: KubernetesNode) -> Bool {
         guard hasTerms else { return true }
         let terms = pod.spec.affinity.pod.required
         let hasKeys = terms.allSatisfy { node.labels[$0.topologyKey] != nil }

@@ -35,7 +35,7 @@ enum PodRequests {
     static func nonZeroInPlace(_ spec: PodSpec, _ version: KubernetesVersion) -> Resources {
         var omitted = defaults
         if version == .current, let whole = spec.podLevel, whole != PodLevelResources() {
-            for (asked, amount) in measures where isAsked(asked, by: spec) || spec.overhead[keyPath: asked] != nil {
+            for (asked, amount) in measures where isRequested(asked, by: spec) || spec.overhead[keyPath: asked] != nil {
                 omitted[keyPath: amount] = 0
             }
         }
@@ -60,7 +60,7 @@ enum PodRequests {
         let written = containers(spec, omitted: Resources(), .everything)
         let isCompleted = whole.limits != ContainerResources()
         for (asked, amount) in measures {
-            let completion = isAsked(asked, by: spec) ? written[keyPath: amount] : whole.limits[keyPath: asked]
+            let completion = isRequested(asked, by: spec) ? written[keyPath: amount] : whole.limits[keyPath: asked]
             let request = whole.requests[keyPath: asked] ?? (isCompleted ? completion : nil)
             if let request { sum[keyPath: amount] = request }
         }
@@ -71,7 +71,7 @@ enum PodRequests {
         [(\.cpuMilli, \.cpuMilli), (\.memoryBytes, \.memoryBytes)]
     }
 
-    private static func isAsked(_ measure: KeyPath<ContainerResources, Int?>, by spec: PodSpec) -> Bool {
+    private static func isRequested(_ measure: KeyPath<ContainerResources, Int?>, by spec: PodSpec) -> Bool {
         (spec.containers + spec.initContainers).contains {
             $0.requests[keyPath: measure] ?? $0.limits[keyPath: measure] != nil
         }

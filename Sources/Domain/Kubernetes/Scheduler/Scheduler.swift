@@ -17,8 +17,8 @@ package struct Scheduler: Sendable {
     /// The alpha gate BalanceAttachedNodeVolumes of v1.17, off by default; current releases have dropped it.
     package var balancesAttachedVolumes: Bool
     /// Cached totals for the leading pods of the objects, to speed up repeated evaluations.
-    private var standing: StandingPods?
-    private var standingRefer = false
+    private var placedTotals: PlacedPodTotals?
+    private var placedPodsReferToLabels = false
 
     package init(version: KubernetesVersion, hardPodAffinityWeight: Int = 1, balancesAttachedVolumes: Bool = false) {
         self.version = version
@@ -27,10 +27,10 @@ package struct Scheduler: Sendable {
     }
 
     /// A scheduler that caches these pods, for many evaluations of objects that begin with them.
-    func knowing(_ pods: [Pod]) -> Scheduler {
+    func caching(_ pods: [Pod]) -> Scheduler {
         var scheduler = self
-        scheduler.standing = StandingPods(pods, version)
-        scheduler.standingRefer = pods.contains(where: \.spec.refersToLabels)
+        scheduler.placedTotals = PlacedPodTotals(pods, version)
+        scheduler.placedPodsReferToLabels = pods.contains(where: \.spec.refersToLabels)
         return scheduler
     }
 
@@ -44,7 +44,7 @@ package struct Scheduler: Sendable {
         }
         let refers = refersToLabels(pod, in: objects)
         let (pod, objects) = refers ? resolvingReferences(of: pod, in: objects) : (pod, objects)
-        let snapshot = ClusterSnapshot(objects: objects, version: version, standing: refers ? nil : standing)
+        let snapshot = ClusterSnapshot(objects: objects, version: version, placedTotals: refers ? nil : placedTotals)
         var verdicts = filter(pod, snapshot)
         let refusal = refusal(of: pod, in: objects)
         if let refusal { for index in verdicts.indices { verdicts[index].refuse(refusal) } }
@@ -69,8 +69,8 @@ package struct Scheduler: Sendable {
 
     private func refersToLabels(_ pod: Pod, in objects: ClusterObjects) -> Bool {
         guard version == .current else { return false }
-        return standingRefer || pod.spec.refersToLabels
-            || objects.pods[(standing?.count ?? 0)...].contains(where: \.spec.refersToLabels)
+        return placedPodsReferToLabels || pod.spec.refersToLabels
+            || objects.pods[(placedTotals?.count ?? 0)...].contains(where: \.spec.refersToLabels)
     }
 
     private func resolvingReferences(of pod: Pod, in objects: ClusterObjects) -> (Pod, ClusterObjects) {

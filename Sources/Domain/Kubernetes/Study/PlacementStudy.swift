@@ -43,9 +43,9 @@ package struct PlacementStudy: Sendable {
             if !exists { start.persistentVolumeClaims.append(claim) }
         }
         self.start = start
-        scheduler = Scheduler(version: version).knowing(start.pods)
+        scheduler = Scheduler(version: version).caching(start.pods)
         let pods = roster.seats.indices.map { roster.pod($0, version: version) }
-        let numbers = roster.numbersByTurn
+        let numbers = roster.creationOrder
         (self.pods, self.numbers) = (pods, numbers)
         created = numbers.map { pods[$0] }
         var turns = numbers
@@ -61,7 +61,7 @@ package struct PlacementStudy: Sendable {
 
     /// Independent deployments; the same seed gives the same ones.
     package func run(trials: Int, seed: UInt64) -> [Trial] {
-        var drawing = PlacementDrawing(self)
+        var drawing = PlacementSampler(self)
         return (0..<max(trials, 0)).map { index in
             var choice = RandomStream(seed: seed, replication: UInt64(index), purpose: .scheduler, entity: 0)
             var binding = RandomStream(seed: seed, replication: UInt64(index), purpose: .volumeBinding, entity: 0)
@@ -104,7 +104,7 @@ package struct PlacementStudy: Sendable {
             walk.end(byNumber(path), probability, fraction)
             return
         }
-        guard !isHeldUp(path) else {
+        guard !awaitsPredecessor(path) else {
             visit(volumes: volumes, path: path + [.notCreated], probability: probability, fraction: fraction, &walk)
             return
         }
@@ -168,7 +168,7 @@ package struct PlacementStudy: Sendable {
     }
 
     /// Whether the next pod after `path` is blocked because its predecessor in the set is not running.
-    func isHeldUp(_ path: [Placement]) -> Bool {
+    func awaitsPredecessor(_ path: [Placement]) -> Bool {
         guard let predecessor = predecessors[path.count], path.indices.contains(predecessor) else { return false }
         return path[predecessor].node == nil
     }

@@ -1,6 +1,6 @@
 extension RedisDirective {
     /// Cluster and replication directives that don't affect the simulation.
-    static let ofClusters: [RedisDirective] = [
+    static let clusterDirectives: [RedisDirective] = [
         RedisDirective("availability-zone", .text, .valkey80),
         RedisDirective("cluster-allow-pubsubshard-when-down", .flag, .since70),
         RedisDirective("cluster-announce-bus-port", .number(0, 65_535)),

@@ -1,6 +1,6 @@
 extension RedisDirective {
     /// Directives for clients, ACLs and connections.
-    static let ofConnections: [RedisDirective] = [
+    static let connectionDirectives: [RedisDirective] = [
         RedisDirective("acl-pubsub-default", .word("allchannels resetchannels"), .since62),
         RedisDirective("aclfile", .text),
         RedisDirective("acllog-max-len", .number(0, .max)),

@@ -3,7 +3,7 @@ extension RedisDirective {
         "volatile-lru volatile-lfu volatile-random volatile-ttl allkeys-lru allkeys-lfu allkeys-random noeviction"
 
     /// Directives for keys, memory and files.
-    static let ofData: [RedisDirective] = [
+    static let dataDirectives: [RedisDirective] = [
         RedisDirective("active-defrag-cycle-max", .number(1, 99)),
         RedisDirective("active-defrag-cycle-min", .number(1, 99)),
         RedisDirective("active-defrag-cycle-us", .number(0, 100_000), .valkey81),

@@ -17,12 +17,12 @@ package struct DirectiveLifetime: Sendable {
     }
 
     /// Names the versions that support the directive, for an error message: `Redis knows it since 7.0`.
-    package func spoken(to version: ServerVersion) -> String {
-        if let last { return "\(last.product.spoken) supported it up to \(last.number)" }
+    package func displayName(to version: ServerVersion) -> String {
+        if let last { return "\(last.product.displayName) supported it up to \(last.number)" }
         let known = first.first { $0.product == version.product } ?? first[0]
         // For versions whose sources were not read, the first minor version is unknown.
         let since = RedisDirective.isCovered(known) ? known.number : String(known.major)
-        return "\(known.product.spoken) has supported it since \(since)"
+        return "\(known.product.displayName) has supported it since \(since)"
     }
 
     static let always = DirectiveLifetime(ServerVersion(.redis, 0, 0), ServerVersion(.valkey, 0, 0))

@@ -7,7 +7,7 @@ struct DirectiveSetting: Sendable {
     /// Sets a value in CONFIG GET format. Returns false, and changes nothing, if the model does not support it.
     let take: @Sendable (inout RedisConf, String) -> Bool
     /// The range that the model supports, if servers accept more.
-    private(set) var bearable: String?
+    private(set) var supportedRange: String?
 
     private init<Value>(
         _ setting: any WritableKeyPath<RedisConf, Value> & Sendable, isOfPlace: Bool = false,
@@ -41,7 +41,7 @@ struct DirectiveSetting: Sendable {
         var number = DirectiveSetting(setting, text: { "\($0)" }) { text in
             Value(text).flatMap { range.contains($0) ? $0 : nil }
         }
-        number.bearable = "\(range.lowerBound) to \(range.upperBound)"
+        number.supportedRange = "\(range.lowerBound) to \(range.upperBound)"
         return number
     }
 

@@ -1,5 +1,5 @@
 /// Why a server rejects the value of a directive, and which values it accepts.
-package struct ValueRefusal: Error, Sendable, Equatable {
+package struct InvalidValue: Error, Sendable, Equatable {
     package var why: String
     package var instead: String
 }
@@ -29,12 +29,12 @@ enum DirectiveValues: Sendable {
     case arguments(Int, Int)
 
     /// The value as CONFIG GET prints it, given the arguments that follow the directive's name.
-    func text(of arguments: [String]) throws(ValueRefusal) -> String {
+    func text(of arguments: [String]) throws(InvalidValue) -> String {
         switch self {
         case .arguments(let least, let most):
             guard (least...most).contains(arguments.count) else {
                 let wanted = least == most ? "\(least)" : "\(least) or more"
-                throw ValueRefusal(
+                throw InvalidValue(
                     why: "redis-server takes \(wanted) arguments here, but got \(arguments.count)",
                     instead: "write \(wanted)")
             }
@@ -46,24 +46,24 @@ enum DirectiveValues: Sendable {
         }
     }
 
-    private func text(of word: String) throws(ValueRefusal) -> String {
+    private func text(of word: String) throws(InvalidValue) -> String {
         switch self {
         case .flag:
             let choice = word.lowercased()
             guard ["yes", "no"].contains(choice) else {
-                throw ValueRefusal(why: "redis-server takes yes or no", instead: "write yes or no")
+                throw InvalidValue(why: "redis-server takes yes or no", instead: "write yes or no")
             }
             return choice
         case .number(let least, let most):
             // Forms such as +5 and 05 are rejected (util.c, string2ll).
             guard let number = Int64(word), word == "\(number)" else {
-                throw ValueRefusal(
+                throw InvalidValue(
                     why: "redis-server takes a whole number without a unit", instead: "write a number")
             }
             return try Self.text(number, within: least, most, "")
         case .octal:
             guard let mode = Int64(word, radix: 8), (0...0o777).contains(mode) else {
-                throw ValueRefusal(
+                throw InvalidValue(
                     why: "redis-server takes file permissions in octal", instead: "write 700 or 755")
             }
             return word
@@ -71,13 +71,13 @@ enum DirectiveValues: Sendable {
         case .bytesOrPercent:
             guard word.hasSuffix("%") else { return try Self.text(Self.bytes(word), within: 0, .max, " bytes") }
             guard let share = Int64(word.dropLast()), (0...100).contains(share) else {
-                throw ValueRefusal(why: "redis-server takes 0% to 100%", instead: "write 5%, or a number of bytes")
+                throw InvalidValue(why: "redis-server takes 0% to 100%", instead: "write 5%, or a number of bytes")
             }
             return word
         case .word(let known):
             let choices = known.split(separator: " ").map(String.init)
             guard choices.contains(word.lowercased()) else {
-                throw ValueRefusal(
+                throw InvalidValue(
                     why: "the server takes \(choices.joined(separator: ", "))", instead: "write one of them")
             }
             return word.lowercased()
@@ -87,16 +87,16 @@ enum DirectiveValues: Sendable {
 
     private static func text(
         _ number: Int64, within least: Int64, _ most: Int64, _ unit: String
-    ) throws(ValueRefusal) -> String {
+    ) throws(InvalidValue) -> String {
         guard number >= least, number <= most else {
-            throw ValueRefusal(
+            throw InvalidValue(
                 why: "it must be from \(least) to \(most)\(unit)", instead: "write a number in that range")
         }
         return "\(number)"
     }
 
     /// With redis-server's units: k, m, g are decimal and kb, mb, gb binary (util.c, memtoull).
-    private static func bytes(_ word: String) throws(ValueRefusal) -> Int64 {
+    private static func bytes(_ word: String) throws(InvalidValue) -> Int64 {
         let lower = word.lowercased()
         let digits = lower.prefix { $0.isASCII && $0.isNumber }
         let units: [String: Int64] = [
@@ -104,44 +104,44 @@ enum DirectiveValues: Sendable {
             "gb": 1_073_741_824,
         ]
         guard !digits.isEmpty, let unit = units[String(lower.dropFirst(digits.count))] else {
-            throw ValueRefusal(
+            throw InvalidValue(
                 why: "redis-server takes a number of bytes, with k, kb, m, mb, g or gb",
                 instead: "write 1mb or 1048576")
         }
         let product = Int64(digits)?.multipliedReportingOverflow(by: unit)
         guard let product, !product.overflow else {
-            throw ValueRefusal(why: "it is more than \(Int64.max) bytes", instead: "write a smaller number")
+            throw InvalidValue(why: "it is more than \(Int64.max) bytes", instead: "write a smaller number")
         }
         return product.partialValue
     }
 
-    private func words(_ words: [String], of known: String) throws(ValueRefusal) -> String {
+    private func words(_ words: [String], of known: String) throws(InvalidValue) -> String {
         let choices = known.split(separator: " ").map(String.init)
         let written = words.map { $0.lowercased() }
         guard !written.isEmpty, written.allSatisfy(choices.contains) else {
-            throw ValueRefusal(
+            throw InvalidValue(
                 why: "the server takes \(choices.joined(separator: ", "))", instead: "write one or more of them")
         }
         guard !written.contains("save") || !written.contains("nosave") else {
-            throw ValueRefusal(why: "the server rejects save together with nosave", instead: "write one of the two")
+            throw InvalidValue(why: "the server rejects save together with nosave", instead: "write one of the two")
         }
         return written.joined(separator: " ")
     }
 
-    private func savePoints(_ arguments: [String]) throws(ValueRefusal) -> String {
+    private func savePoints(_ arguments: [String]) throws(InvalidValue) -> String {
         if arguments == [""] { return "" }
         let numbers = Self.split(arguments).map { Int64($0) ?? -1 }
         let seconds = stride(from: 0, to: numbers.count, by: 2).map { numbers[$0] }
         guard !numbers.isEmpty, numbers.count % 2 == 0, numbers.allSatisfy({ $0 >= 0 }), !seconds.contains(0) else {
-            throw ValueRefusal(
+            throw InvalidValue(
                 why: "redis-server takes pairs of seconds and changes, or an empty string",
                 instead: "write save 3600 1, or save \"\"")
         }
         return numbers.map { "\($0)" }.joined(separator: " ")
     }
 
-    private func bufferLimits(_ words: [String]) throws(ValueRefusal) -> String {
-        let refusal = ValueRefusal(
+    private func bufferLimits(_ words: [String]) throws(InvalidValue) -> String {
+        let refusal = InvalidValue(
             why: "redis-server would not start with it",
             instead: "write CLASS HARD SOFT SECONDS, such as replica 256mb 64mb 60")
         guard !words.isEmpty, words.count % 4 == 0 else { throw refusal }
@@ -161,12 +161,12 @@ enum DirectiveValues: Sendable {
         arguments.flatMap { $0.split { $0.isWhitespace }.map(String.init) }
     }
 
-    private static func single(_ arguments: [String]) throws(ValueRefusal) -> String {
+    private static func single(_ arguments: [String]) throws(InvalidValue) -> String {
         guard arguments.count == 1 else {
-            let isFollowed = arguments.dropFirst().contains { $0.hasPrefix("#") }
-            throw ValueRefusal(
+            let hasComment = arguments.dropFirst().contains { $0.hasPrefix("#") }
+            throw InvalidValue(
                 why: "redis-server takes one value here, but got \(arguments.count)",
-                instead: isFollowed ? "put the comment on a line of its own" : "write one value")
+                instead: hasComment ? "put the comment on a line of its own" : "write one value")
         }
         return arguments[0]
     }

@@ -2,25 +2,25 @@ extension RedisDirective {
     static let int32 = Int64(Int32.max)
 
     /// The warm-up includes a node timeout: a timeout of one day costs a minute per run.
-    private static let longestTimeout: Int64 = 86_400_000
+    private static let maxNodeTimeout: Int64 = 86_400_000
 
     /// No replica has data older than this many node timeouts: 8 months at 2 s. Its product with the longest timeout
     /// does not overflow.
-    private static let longestValidity: Int64 = 10_000_000
+    private static let maxValidityFactor: Int64 = 10_000_000
 
     /// Directives that change what is simulated. Accepted values follow config.c of Redis 6.2.5 to 8.8.0 and Valkey
     /// 7.2.13 to 9.1.2.
-    static let followed: [RedisDirective] = [
+    static let simulatedDirectives: [RedisDirective] = [
         RedisDirective("cluster-enabled", .flag, follows: .flag(\.clusterEnabled, isOfPlace: true)),
         RedisDirective("cluster-config-file", .text, follows: .path(\.clusterConfigFile)),
         RedisDirective(
-            "cluster-node-timeout", .number(0, .max), follows: .number(\.nodeTimeout, within: 1...longestTimeout)),
+            "cluster-node-timeout", .number(0, .max), follows: .number(\.nodeTimeout, within: 1...maxNodeTimeout)),
         RedisDirective(
-            "cluster-ping-interval", .number(0, .max), follows: .number(\.pingInterval, cutTo: 0...longestTimeout),
+            "cluster-ping-interval", .number(0, .max), follows: .number(\.pingInterval, cutTo: 0...maxNodeTimeout),
             .since72),
         RedisDirective(
             "cluster-replica-validity-factor", formerly: "cluster-slave-validity-factor", .number(0, int32),
-            follows: .number(\.replicaValidityFactor, cutTo: 0...longestValidity)),
+            follows: .number(\.replicaValidityFactor, cutTo: 0...maxValidityFactor)),
         RedisDirective("cluster-migration-barrier", .number(0, int32), follows: .number(\.migrationBarrier)),
         RedisDirective("cluster-allow-replica-migration", .flag, follows: .flag(\.allowReplicaMigration), .since62),
         RedisDirective("cluster-require-full-coverage", .flag, follows: .flag(\.requireFullCoverage)),
@@ -55,11 +55,11 @@ extension RedisDirective {
             "repl-diskless-load", .word("disabled on-empty-db swapdb"), follows: .word(\.disklessLoad),
             others: (.valkey81, .word("disabled on-empty-db swapdb flush-before-load")),
             (.redis86, .word("disabled on-empty-db swapdb flushdb"))),
-        RedisDirective("repl-rdb-channel", .flag, follows: .flag(\.copiesOnOwnConnection), .redis80),
+        RedisDirective("repl-rdb-channel", .flag, follows: .flag(\.usesRDBChannel), .redis80),
         RedisDirective(
-            "dual-channel-replication-enabled", .flag, follows: .flag(\.copiesOnOwnConnection), .valkey80),
+            "dual-channel-replication-enabled", .flag, follows: .flag(\.usesRDBChannel), .valkey80),
         RedisDirective(
-            "replica-lazy-flush", formerly: "slave-lazy-flush", .flag, follows: .flag(\.emptiesInBackground)),
+            "replica-lazy-flush", formerly: "slave-lazy-flush", .flag, follows: .flag(\.replicaLazyFlush)),
         RedisDirective("rdb-del-sync-files", .flag, follows: .flag(\.deletesSyncFiles)),
         RedisDirective(
             "min-replicas-to-write", formerly: "min-slaves-to-write", .number(0, int32),

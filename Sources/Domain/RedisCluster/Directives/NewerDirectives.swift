@@ -1,7 +1,7 @@
 extension RedisDirective {
     /// Directives added in Redis 8 and Valkey 9, or with the last releases of older versions. None changes what is
     /// simulated.
-    static let ofNewerVersions: [RedisDirective] = [
+    static let newerDirectives: [RedisDirective] = [
         RedisDirective("aof-load-corrupt-tail-max-size", .number(0, .max), .redis84),
         RedisDirective("array-slice-size", .number(256, 65_536), .redis88),
         RedisDirective("array-sparse-kmax", .number(0, 256), .redis88),

@@ -46,14 +46,14 @@ package struct RedisDirective: Sendable {
     }
 
     /// The value as CONFIG GET prints it, given the arguments that follow the name in redis.conf.
-    package func value(of arguments: [String], for version: ServerVersion) throws(ValueRefusal) -> String {
+    package func value(of arguments: [String], for version: ServerVersion) throws(InvalidValue) -> String {
         let own = others.first { $0.versions.includes(version) }?.values ?? values
         return try own.text(of: arguments)
     }
 
     // MARK: Simulated directives
 
-    package var isFollowed: Bool { setting != nil }
+    package var isSimulated: Bool { setting != nil }
 
     /// The directive only sets a server's paths or port and does not affect cluster behaviour.
     package var isOfPlace: Bool { setting?.isOfPlace ?? false }
@@ -66,16 +66,18 @@ package struct RedisDirective: Sendable {
     package func take(_ conf: inout RedisConf, _ value: String) -> Bool { setting?.take(&conf, value) ?? false }
 
     /// Why `take` rejects a value that real servers accept.
-    package var bound: ValueRefusal {
-        ValueRefusal(
+    package var bound: InvalidValue {
+        InvalidValue(
             why: "redis-server accepts it, but Rehearse can't simulate it: it must be from "
-                + (setting?.bearable ?? "another range"),
+                + (setting?.supportedRange ?? "another range"),
             instead: "write a number in that range")
     }
 
     // MARK: The table
 
-    package static let all = [followed, ofClusters, ofData, ofServers, ofConnections, ofNewerVersions].flatMap { $0 }
+    package static let all = [
+        simulatedDirectives, clusterDirectives, dataDirectives, serverDirectives, connectionDirectives, newerDirectives,
+    ].flatMap { $0 }
 
     private static let numbers: [String: Int] = {
         let names = all.enumerated().flatMap { index, directive in
@@ -98,7 +100,7 @@ package struct RedisDirective: Sendable {
 
 extension RedisConf {
     /// The directives that the model uses.
-    package static let directives = RedisDirective.all.filter(\.isFollowed)
+    package static let directives = RedisDirective.all.filter(\.isSimulated)
 
     /// The name and value of each modelled directive.
     package var texts: [(name: String, value: String)] { RedisConf.directives.map { ($0.name, $0.text(self)) } }

@@ -1,6 +1,6 @@
 extension RedisDirective {
     /// Directives for the process itself, its log and included files.
-    static let ofServers: [RedisDirective] = [
+    static let serverDirectives: [RedisDirective] = [
         RedisDirective("always-show-logo", .flag),
         RedisDirective("bio-cpulist", formerly: "bio_cpulist", .text, renamed: .since74),
         RedisDirective("busy-reply-threshold", formerly: "lua-time-limit", .number(0, .max), renamed: .since70),

@@ -4,7 +4,7 @@ package struct ServerVersion: Sendable, Hashable {
         case redis, valkey
 
         /// The product's display name.
-        package var spoken: String { self == .redis ? "Redis" : "Valkey" }
+        package var displayName: String { self == .redis ? "Redis" : "Valkey" }
     }
 
     package let product: Product
@@ -18,7 +18,7 @@ package struct ServerVersion: Sendable, Hashable {
     }
 
     /// The early releases of minor versions whose rules changed later, the oldest first.
-    private static let parted = EngineVersion.all.map(\.version).filter { $0.lastRelease != nil }
+    private static let earlyReleases = EngineVersion.all.map(\.version).filter { $0.lastRelease != nil }
 
     /// Takes a product name as in INFO and images, and a version with at least two numbers: `redis` and `7.2.4`.
     package init?(product: String, version: String) {
@@ -29,7 +29,7 @@ package struct ServerVersion: Sendable, Hashable {
         let whole = ServerVersion(product, major, minor)
         let release = numbers.count == 3 ? numbers[2] : nil
         self =
-            Self.parted.first { early in
+            Self.earlyReleases.first { early in
                 early.isOlder(than: whole) && (early.product, early.major, early.minor) == (product, major, minor)
                     && release.map { $0 <= early.lastRelease ?? 0 } ?? false
             } ?? whole

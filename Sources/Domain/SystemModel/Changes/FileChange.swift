@@ -57,7 +57,7 @@ package struct FileChange: Sendable, Equatable {
 
 extension FileChange {
     /// New objects with more lines than this are only named.
-    private static let longestListing = 40
+    private static let maxListedLines = 40
 
     /// The change for applying by hand: each fragment follows a comment that says where it belongs.
     ///
@@ -66,7 +66,7 @@ extension FileChange {
         let workload = template.replacing(".template", with: "")
         var lines: [String] = []
         let objects = edits.compactMap { edit in if case .object(let object) = edit { object } else { nil } }
-        let isLong = objects.reduce(0) { $0 + $1.yaml().count } > Self.longestListing
+        let isLong = objects.reduce(0) { $0 + $1.yaml().count } > Self.maxListedLines
         for edit in edits {
             switch edit {
             case .object(let object) where isLong:

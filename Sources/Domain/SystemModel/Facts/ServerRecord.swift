@@ -33,14 +33,14 @@ package struct ServerRecord: Sendable, Equatable {
 package enum Health: Sendable, Equatable {
     /// It runs, and is in sync if it is a replica.
     case ready
-    case cannotTakeOver(Hindrance)
+    case cannotTakeOver(ReplicaProblem)
     /// It has been down since before the fault, and nothing starts it again.
     case down
 
     fileprivate var severity: Int {
         switch self {
         case .ready: 0
-        case .cannotTakeOver(let hindrance): hindrance.isOnlyStaleData ? 1 : 2
+        case .cannotTakeOver(let replicaProblem): replicaProblem.isOnlyStaleData ? 1 : 2
         case .down: 3
         }
     }
@@ -103,7 +103,7 @@ extension SystemModel {
 
     /// Why a server refuses writes as a master, now or after a promotion.
     package func writeRefusal(of server: Int) -> WriteRefusal? {
-        if standing.unownedSlots > 0, conf(of: server).requireFullCoverage { return .uncoveredSlots }
+        if initialState.unownedSlots > 0, conf(of: server).requireFullCoverage { return .uncoveredSlots }
         return servers[server].writeRefusal.value
     }
 
@@ -117,11 +117,11 @@ extension SystemModel {
     }
 
     /// Replicas that run but have a problem of their own that keeps them from taking over, by number.
-    package var hinderedReplicas: [Int: Hindrance] {
-        var found: [Int: Hindrance] = [:]
+    package var impairedReplicas: [Int: ReplicaProblem] {
+        var found: [Int: ReplicaProblem] = [:]
         for server in shape.masters..<shape.nodes {
             switch servers[server].health.value {
-            case .cannotTakeOver(let hindrance): found[server] = hindrance
+            case .cannotTakeOver(let replicaProblem): found[server] = replicaProblem
             case .ready where !conf.replicaNoFailover && conf(of: server).replicaNoFailover: found[server] = .noFailover
             case .ready, .down: break
             }

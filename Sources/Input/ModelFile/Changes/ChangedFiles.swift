@@ -27,7 +27,7 @@ package struct ChangedFiles: Sendable {
     package private(set) var objects: [Fragment] = []
     package private(set) var omissions: [Omission] = []
     /// The changes for which the chart has no key.
-    package private(set) var beyondChart: [String] = []
+    package private(set) var unsupportedByChart: [String] = []
     /// StatefulSets that must be deleted and created again, because their volumeClaimTemplates change.
     package private(set) var recreated: [String] = []
 
@@ -64,7 +64,7 @@ package struct ChangedFiles: Sendable {
         case .chart(let chart):
             guard let found = chartValues(for: part, chart, rereader) else {
                 try makeDirectly(part, rereader)
-                return beyondChart.append(part.displayName)
+                return unsupportedByChart.append(part.displayName)
             }
             values = values?.overlaid(with: found) ?? found
             indirect = (try? part.applied(to: indirect)) ?? indirect
@@ -100,7 +100,7 @@ package struct ChangedFiles: Sendable {
             values[at: chart.valuesPath] = own
             guard let renderer else { return values }
             guard let changed = renderer.read(ModelPatch(values: Fragment.file(of: [values]))),
-                part.hasArrived(in: changed)
+                part.isApplied(in: changed)
             else { continue }
             let keys = Set(changed.editable.listed.map(\.key))
             if loaded.editable.listed.allSatisfy({ keys.contains($0.key) }) { return values }
@@ -115,7 +115,7 @@ package struct ChangedFiles: Sendable {
         return resource.table?.ways[part.setting]?.lazy.compactMap { part.values($0, of: loaded, spec: spec) }.first {
             fields in
             guard let rereader, spec != nil, let patch = resourcePatch(fields) else { return true }
-            return rereader.read(ModelPatch(patches: [patch], at: place)).map(part.hasArrived) ?? false
+            return rereader.read(ModelPatch(patches: [patch], at: place)).map(part.isApplied) ?? false
         }
     }
 
@@ -136,7 +136,7 @@ package struct ChangedFiles: Sendable {
         var next = self
         next.direct = try part.applied(to: direct)
         try next.write()
-        if part.setting == .directives, let rereader, rereader.read(next.patch).map(part.hasArrived) != true {
+        if part.setting == .directives, let rereader, rereader.read(next.patch).map(part.isApplied) != true {
             throw UnsafeEdit("something that can't be edited here would override the new value")
         }
         next.directEdits.edits += part.edits
@@ -153,7 +153,7 @@ package struct ChangedFiles: Sendable {
     }
 
     /// The input is the user's own files, without a dump, a rendered chart or an earlier patch.
-    package var isOfOwnFiles: Bool {
+    package var isUserFilesOnly: Bool {
         guard !loaded.hasDump, !loaded.editable.isPatched else { return false }
         guard let workload = direct.workloads.first else { return loaded.editable.listed.isEmpty }
         return ownFile(of: workload.node) != nil
@@ -249,9 +249,9 @@ package struct ChangedFiles: Sendable {
         if let resourceSpec {
             lines += ["# in \(owner.displayName)"] + Fragment.map([.init("spec", resourceSpec)]).yaml()
         }
-        if !beyondChart.isEmpty {
+        if !unsupportedByChart.isEmpty {
             lines.append(
-                "# no key is known in \(owner.displayName) for \(beyondChart.joined(separator: ", ")): "
+                "# no key is known in \(owner.displayName) for \(unsupportedByChart.joined(separator: ", ")): "
                     + "use a kustomize patch"
             )
         }

@@ -29,7 +29,7 @@ struct DirectiveText {
     }
 
     /// It sets the buffer limit of other clients than replicas, which no advice changes.
-    var isOfOtherClients: Bool { classes?.contains("replica") == false }
+    var isNonReplicaLimit: Bool { classes?.contains("replica") == false }
 
     private var words: [String] { value.split(separator: " ").map(String.init) }
 

@@ -10,7 +10,7 @@ struct EditableObjects: Sendable {
         /// The name of the container that runs the server.
         let container: String
         /// Its preStop hook sends CLUSTER FAILOVER to its own server.
-        let takesRoleBack: Bool
+        let hookFailsOverToSelf: Bool
     }
 
     /// Empty if a workload is only inferred from its pods.
@@ -25,7 +25,7 @@ struct EditableObjects: Sendable {
     let isPatched: Bool
 
     init(_ directory: ModelDirectory) {
-        configuration = directory.redisConf.flatMap { $0.isAnswer ? nil : $0.path }
+        configuration = directory.redisConf.flatMap { $0.isConfigGet ? nil : $0.path }
         listed = ListedObject.all(in: directory.manifests)
         isPatched = !directory.patchFolders.isEmpty
     }
@@ -39,13 +39,13 @@ struct EditableObjects: Sendable {
                 workloads = []
                 return
             }
-            let takesRoleBack = deployment.stops[index].hook.contains {
+            let hookFailsOverToSelf = deployment.stops[index].hook.contains {
                 if case .failoverOfItself = $0 { true } else { false }
             }
             workloads.append(
                 Workload(
                     node: node, name: set.name, container: deployment.containers[index].name,
-                    takesRoleBack: takesRoleBack))
+                    hookFailsOverToSelf: hookFailsOverToSelf))
         }
         let volumes = workloads.flatMap { $0.node["spec"]?["template"]?["spec"]?["volumes"]?.elements ?? [] }
         let names = Set(volumes.flatMap(MountedMap.all(of:)).map(\.name))

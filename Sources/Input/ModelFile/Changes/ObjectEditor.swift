@@ -87,7 +87,7 @@ struct ObjectEditor {
         case .container(let entries): Self.set(entries, at: [], in: &containers[index])
         case .containerItem(let key, let item): Self.append(item, at: [key], in: &containers[index])
         case .preStop(let hook):
-            guard !originals.workloads[workload].takesRoleBack else {
+            guard !originals.workloads[workload].hookFailsOverToSelf else {
                 throw UnsafeEdit("the existing hook sends CLUSTER FAILOVER to its own server, and must be replaced")
             }
             let path = ["lifecycle", "preStop"]

@@ -44,7 +44,7 @@ struct SettingChange {
     }
 
     /// Whether a model that was loaded with new values or a patch contains the change.
-    func hasArrived(in changed: LoadedModel) -> Bool {
+    func isApplied(in changed: LoadedModel) -> Bool {
         if setting == .directives {
             return directives.allSatisfy { directive in
                 directive.names.contains { changed.writtenDirectives[$0]?.lowercased() == directive.value.lowercased() }
@@ -55,7 +55,7 @@ struct SettingChange {
         case .claims: return deployment.files.allSatisfy { $0.identity >= .volume }
         case .budget:
             let specs = changed.editable.listed.filter { $0.key.kind == "PodDisruptionBudget" }.map { $0.node["spec"] }
-            return deployment.isBudgeted
+            return deployment.hasPDB
                 && specs.contains { $0?["maxUnavailable"]?.text == "1" && $0?["minAvailable"] == nil }
         default:
             guard let editor = try? applied(to: ObjectEditor(changed)) else { return false }

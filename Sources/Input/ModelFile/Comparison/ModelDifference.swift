@@ -46,16 +46,16 @@ package struct ModelDifference: Sendable, Equatable {
     ]
 
     private static func deployment(_ first: SystemModel, _ second: SystemModel) -> [ModelDifference] {
-        let standing = properties(.deployment, first.standing, second.standing)
+        let initialState = properties(.deployment, first.initialState, second.initialState)
         switch (first.deployment, second.deployment) {
         case (.kubernetes(var one), .kubernetes(var other)):
             // The cluster's own pods are derived from their StatefulSets.
             one.objects.pods.removeAll(where: one.roster.owns)
             other.objects.pods.removeAll(where: other.roster.owns)
-            return properties(.deployment, one, other, passing: passed) + standing
-        case (.processes(let one), .processes(let other)): return properties(.deployment, one, other) + standing
+            return properties(.deployment, one, other, passing: passed) + initialState
+        case (.processes(let one), .processes(let other)): return properties(.deployment, one, other) + initialState
         // The topology section already reports which deployment is which.
-        default: return standing
+        default: return initialState
         }
     }
 

@@ -12,7 +12,7 @@ struct ValueComparison {
 
     /// The most differences that are listed.
     static let most = 200
-    private static let longestText = 160
+    private static let maxTextLength = 160
 
     private(set) var differences: [Difference] = []
     /// The paths of the properties that are skipped, such as `objects.configMaps`.
@@ -37,21 +37,21 @@ struct ValueComparison {
         func property(_ label: String) -> ValuePath {
             var place = self
             place.path += path.isEmpty ? label : ".\(label)"
-            guard !ValueComparison.unspoken.contains(label) else { return place }
+            guard !ValueComparison.hiddenLevels.contains(label) else { return place }
             place.own += own.isEmpty ? label : ".\(label)"
             return place
         }
 
         /// The path of an element of the list at this path.
         func element(_ name: String) -> ValuePath {
-            let spoken = ValueComparison.kinds[own] ?? own
-            let whole = spoken.isEmpty ? name : "\(spoken) \(name)"
+            let displayName = ValueComparison.kinds[own] ?? own
+            let whole = displayName.isEmpty ? name : "\(displayName) \(name)"
             return ValuePath(path: path, around: around.isEmpty ? whole : "\(around), \(whole)", own: "")
         }
     }
 
     /// Levels that are left out of readable paths.
-    private static let unspoken: Set<String> = ["objects", "roster", "template", "spec", "entries", "some"]
+    private static let hiddenLevels: Set<String> = ["objects", "roster", "template", "spec", "entries", "some"]
     private static let kinds = [
         "sets": "StatefulSet", "nodes": "Node", "pods": "Pod", "services": "Service",
         "persistentVolumes": "PersistentVolume", "persistentVolumeClaims": "PersistentVolumeClaim",
@@ -138,7 +138,7 @@ struct ValueComparison {
 
     /// Trims long texts to begin shortly before their first difference.
     private static func distinct(_ first: String?, _ second: String?) -> (String?, String?) {
-        guard let first, let second, max(first.count, second.count) > longestText else { return (first, second) }
+        guard let first, let second, max(first.count, second.count) > maxTextLength else { return (first, second) }
         let common = zip(first, second).prefix { $0 == $1 }.count
         guard common > 40 else { return (first, second) }
         return ("...\(first.dropFirst(common - 30))", "...\(second.dropFirst(common - 30))")
@@ -146,7 +146,7 @@ struct ValueComparison {
 
     private static func shortened(_ text: String) -> String {
         let line = PrintableText.line(of: text)
-        return line.count > longestText ? "\(line.prefix(longestText - 3))..." : line
+        return line.count > maxTextLength ? "\(line.prefix(maxTextLength - 3))..." : line
     }
 
     // MARK: Values as text

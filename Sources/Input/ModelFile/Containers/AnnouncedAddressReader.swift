@@ -163,7 +163,7 @@ private struct FieldVariables {
     func field(in text: String) -> String? { fields.first { text.contains($0.name) }?.path }
 }
 
-extension RedisChoice {
+extension RedisSetFinder {
     /// The template of a workload's pods, as written in its file.
     func template(of set: StatefulSet) -> YAMLNode? {
         manifests.source(set.controller.rawValue, set.namespace, set.name)?.node["spec"]?["template"]

@@ -26,7 +26,7 @@ struct ClientAccess {
 
 extension ClientAccess {
     /// Variables from which the scripts of common images set `requirepass`. With `_FILE` they name a file.
-    private static let ofImages = ["REDIS_PASSWORD", "VALKEY_PASSWORD"]
+    private static let imagePasswordVariables = ["REDIS_PASSWORD", "VALKEY_PASSWORD"]
     /// A master's password is assumed to be every server's, since replicas could not connect otherwise.
     private static let directives = ["requirepass", "masterauth", "primaryauth"]
 
@@ -96,10 +96,12 @@ extension ClientAccess {
     /// An image's script reads these variables. A visible script may have read the file too.
     private mutating func takeImageVariables(_ variables: ContainerVariables, isScriptUnseen: Bool) {
         guard isScriptUnseen || asksForPassword && login.password == nil else { return }
-        if let path = Self.ofImages.lazy.compactMap({ variables["\($0)_FILE"] }).first(where: { !$0.isEmpty }) {
+        if let path = Self.imagePasswordVariables.lazy.compactMap({ variables["\($0)_FILE"] }).first(where: {
+            !$0.isEmpty
+        }) {
             asksForPassword = true
             login.password = Self.isPlainPath(path) ? .file(path) : nil
-        } else if isScriptUnseen, let name = Self.ofImages.first(where: variables.isSet) {
+        } else if isScriptUnseen, let name = Self.imagePasswordVariables.first(where: variables.isSet) {
             (asksForPassword, login.password) = (true, .variable(name))
         }
     }

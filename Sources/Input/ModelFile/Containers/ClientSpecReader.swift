@@ -39,7 +39,7 @@ struct ClientSpecReader {
     }
 
     private mutating func copyMount(over path: String, _ server: Container) -> Bool {
-        guard let mount = RedisChoice.innermostMount(over: path, in: server),
+        guard let mount = RedisSetFinder.innermostMount(over: path, in: server),
             let volume = pod?["volumes"]?.elements?.first(where: { $0["name"]?.text == mount.volume }),
             !MountedMap.allWithSecrets(of: volume).isEmpty,
             let entry = container?["volumeMounts"]?.elements?.first(where: { $0["mountPath"]?.text == mount.path })

@@ -8,14 +8,16 @@ import SystemModel
 struct ConnectionFindings {
     private let pods: PodConfigurationReader
     /// Whether the configuration that was read is the one that the servers use.
-    private let isTold: Bool
+    private let isConfigKnown: Bool
 
-    init(_ pods: PodConfigurationReader, isTold: Bool) { (self.pods, self.isTold) = (pods, isTold) }
+    init(_ pods: PodConfigurationReader, isConfigKnown: Bool) {
+        (self.pods, self.isConfigKnown) = (pods, isConfigKnown)
+    }
 
     var all: [Finding] {
         guard pods.set.replicas > 0 else { return [] }
         if let denied = pods.start.denied { return [dead(denied)] }
-        return isTold ? [daemon ?? loopback ?? protected ?? refused].compactMap(\.self) : []
+        return isConfigKnown ? [daemon ?? loopback ?? protected ?? refused].compactMap(\.self) : []
     }
 
     private var access: ClientAccess { ClientAccess(pods) }
@@ -31,7 +33,7 @@ struct ConnectionFindings {
 
     /// The container ends with its first process.
     private var daemon: Finding? {
-        guard arguments(of: "daemonize")?.first?.lowercased() == "yes", pods.start.keeper == nil else { return nil }
+        guard arguments(of: "daemonize")?.first?.lowercased() == "yes", pods.start.pid1Shell == nil else { return nil }
         return Finding(
             .problem, object,
             "daemonize yes: the server forks into the background, so the container's first process exits and the "

@@ -8,7 +8,7 @@ struct ContainerServer {
     let image: ImageVersion
     let product: ServerVersion.Product
     /// The version and its source, such as `7.2.4` and `image redis:7.2.4-alpine`; nil if unknown.
-    let told: (version: String, source: String)?
+    let statedVersion: (version: String, source: String)?
     /// Where the image is named.
     let place: Place?
 
@@ -28,24 +28,24 @@ struct ContainerServer {
         if image.isStack { found.append(("7.4", "the Redis Stack image name (its last version is 7.4)")) }
         // The tag decides the major version; a source that adds the minor version is preferred.
         let major = image.written.map { $0.prefix { $0 != "." } }
-        told =
+        statedVersion =
             found.first { $0.version.contains(".") && (major == nil || $0.version.prefix { $0 != "." } == major) }
             ?? found.first
     }
 
     /// The engine with the nearest rules, and whether they are the server's own.
     var engine: (engine: Engine, isExact: Bool) {
-        if let origin = image.stranger?.origin { return (Engine.nearest(to: origin), false) }
-        guard let told else { return (Engine.newest(of: product) ?? .redis70, false) }
-        return ImageVersion.engine(product, told.version)
+        if let origin = image.otherProduct?.origin { return (Engine.nearest(to: origin), false) }
+        guard let statedVersion else { return (Engine.newest(of: product) ?? .redis70, false) }
+        return ImageVersion.engine(product, statedVersion.version)
     }
 
     /// The version whose directives the server's redis.conf may use under an engine's rules; nil if unknown.
     func release(under engine: Engine) -> ServerVersion? {
         let own = self.engine
         guard own.engine == engine, !own.isExact else { return engine.version }
-        return image.stranger == nil
-            ? told.flatMap { ServerVersion(product: product.rawValue, version: $0.version) } : nil
+        return image.otherProduct == nil
+            ? statedVersion.flatMap { ServerVersion(product: product.rawValue, version: $0.version) } : nil
     }
 
     /// Version variables, which official images set and manifests may set too.

@@ -16,11 +16,11 @@ struct ContainerStopReader {
             access: access
         ) { choice.script(at: $0, in: container, of: set) }
         let isDaemon = pods.conf.others.last { $0.name == "daemonize" }?.arguments.first?.lowercased() == "yes"
-        let isUnwatched = pods.start.isUnwatched || isDaemon && pods.start.keeper != nil
+        let runsInBackground = pods.start.runsInBackground || isDaemon && pods.start.pid1Shell != nil
         stop = ContainerStop(
-            hook: hook.actions, signalReachesServer: pods.start.keeper == nil, endsWithServer: !isUnwatched)
+            hook: hook.actions, signalReachesServer: pods.start.pid1Shell == nil, endsWithServer: !runsInBackground)
         let object = "statefulset/\(set.name)"
-        if isUnwatched {
+        if runsInBackground {
             notes.findings.append(
                 Finding(
                     .problem, object,

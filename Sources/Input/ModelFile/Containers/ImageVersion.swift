@@ -5,7 +5,7 @@ package import SystemModel
 /// `docker.io/bitnami/redis-cluster:7.0`, `valkey/valkey:8`.
 package struct ImageVersion {
     /// A server that is neither Redis nor Valkey.
-    struct Stranger: Equatable {
+    struct OtherProduct: Equatable {
         var name: String
         /// The version that it was forked from, whose cluster protocol it has kept. Nil if it has neither the cluster
         /// bus nor elections.
@@ -14,16 +14,16 @@ package struct ImageVersion {
 
     /// Nil if the name gives none.
     package private(set) var product: ServerVersion.Product?
-    private(set) var stranger: Stranger?
+    private(set) var otherProduct: OtherProduct?
     /// The server's version as written in the tag: `7.2.4`, or `7`. Nil if the tag gives none.
     package private(set) var written: String?
     /// Redis Stack ended with 7.4; Redis 8 includes its modules.
     private(set) var isStack = false
 
-    private static let strangers = [
-        "keydb": Stranger(name: "KeyDB", origin: ServerVersion(.redis, 6, 2)),
-        "dragonfly": Stranger(name: "Dragonfly"), "kvrocks": Stranger(name: "Kvrocks"),
-        "garnet": Stranger(name: "Garnet"),
+    private static let otherProducts = [
+        "keydb": OtherProduct(name: "KeyDB", origin: ServerVersion(.redis, 6, 2)),
+        "dragonfly": OtherProduct(name: "Dragonfly"), "kvrocks": OtherProduct(name: "Kvrocks"),
+        "garnet": OtherProduct(name: "Garnet"),
     ]
 
     /// Images of Redis with a module, whose tag is the module's version.
@@ -39,8 +39,8 @@ package struct ImageVersion {
         // Ignore the registry's host name, which does not identify the image.
         if let host = path.first, host.contains(where: { $0 == "." || $0 == ":" }) { path.removeFirst() }
         let names = [last.first ?? ""] + path.reversed()
-        stranger = Self.strangers.first { word, _ in names.contains { $0.contains(word) } }?.value
-        if stranger != nil { return }
+        otherProduct = Self.otherProducts.first { word, _ in names.contains { $0.contains(word) } }?.value
+        if otherProduct != nil { return }
         product = names.lazy.compactMap(Self.product).first
         isStack = names[0].hasPrefix("redis-stack")
         if Self.modules.contains(where: names[0].contains) {

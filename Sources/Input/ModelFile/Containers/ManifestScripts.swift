@@ -119,7 +119,7 @@ struct ManifestScripts {
     private func file(
         at path: String, in container: Container, _ spec: YAMLNode, _ namespace: String
     ) -> MountedScript? {
-        guard let mount = RedisChoice.innermostMount(over: path, in: container),
+        guard let mount = RedisSetFinder.innermostMount(over: path, in: container),
             let volume = spec["volumes"]?.elements?.first(where: { $0["name"]?.text == mount.volume })
         else { return nil }
         let below = path.dropFirst(mount.path.count).split(separator: "/").joined(separator: "/")

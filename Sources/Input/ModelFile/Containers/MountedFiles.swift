@@ -4,7 +4,7 @@ import SavedText
 import SystemModel
 
 /// The files that ConfigMaps and Secrets mount into the containers of a StatefulSet.
-extension RedisChoice {
+extension RedisSetFinder {
     /// A value of a ConfigMap, or of a Secret.
     struct MountedFile {
         var map: String
@@ -168,12 +168,12 @@ extension RedisChoice {
         for (maps, isMounted) in [(mounted, true), (present.filter { !mounted.contains($0) }, false)] {
             let candidates = maps.flatMap { map in
                 (data(of: map, set.namespace)?.entries ?? []).map { entry in
-                    let likeness = text(entry.value, ofConfigMap: map).likeness(to: names)
-                    return (map: map, key: entry.key, node: entry.value, likeness: likeness)
+                    let matchScore = text(entry.value, ofConfigMap: map).matchScore(to: names)
+                    return (map: map, key: entry.key, node: entry.value, matchScore: matchScore)
                 }
             }
-            let best = candidates.map(\.likeness).max() ?? 0
-            if best > 0, let found = candidates.first(where: { $0.likeness == best }) {
+            let best = candidates.map(\.matchScore).max() ?? 0
+            if best > 0, let found = candidates.first(where: { $0.matchScore == best }) {
                 return (found.map, found.key, found.node, isMounted)
             }
         }
@@ -213,7 +213,7 @@ extension RedisConfText {
     /// highest.
     ///
     /// - Parameter directives: the names of all known directives.
-    fileprivate func likeness(to directives: Set<String>) -> Int {
+    fileprivate func matchScore(to directives: Set<String>) -> Int {
         guard lines.count <= Self.longest else { return 0 }
         var (known, unknown, enabled) = (0, 0, 0)
         for line in lines {

@@ -46,7 +46,7 @@ extension PodConfigurationReader {
             ("appendonly", "yes"),
         ]
         for (name, value) in lines { conf.apply(name, value: value, at: place, origin: "Bitnami's image") }
-        let isCovered = RedisChoice.innermostMount(over: image.layout.configuration, in: container) != nil
+        let isCovered = RedisSetFinder.innermostMount(over: image.layout.configuration, in: container) != nil
         guard !image.isOriginal || isCovered || choice.directory.redisConf != nil else { return }
         _ = readFile(image.layout.configuration, in: container)
     }
@@ -72,18 +72,18 @@ extension PodConfigurationReader {
                 options: ShellText.split(flags), hasFile: true, at: entry?["value"]?.place ?? place,
                 origin: "variable \(name)", isHidden: image["EXTRA_FLAGS"] == nil)
             if !image.passesExtraFlags {
-                leaveUnknown(
+                markUnknown(
                     "whether the image passes \(name) to the server", "older builds ignore it; it is assumed to apply")
             }
         } else if image.isUnknown("EXTRA_FLAGS") {
-            leaveUnknown("the value of \(name)", "its options override the configuration")
+            markUnknown("the value of \(name)", "its options override the configuration")
         } else if !image.variables.isComplete {
-            leaveUnknown("all variables of the container", "a ConfigMap or Secret in envFrom may set \(name)")
+            markUnknown("all variables of the container", "a ConfigMap or Secret in envFrom may set \(name)")
         }
         read(options: image.arguments, hasFile: true, at: commandPlace, origin: "the container's command")
     }
 
-    private mutating func leaveUnknown(_ subject: String, _ why: String) {
+    private mutating func markUnknown(_ subject: String, _ why: String) {
         let clause = "the manifests don't show \(subject)"
         conf.markUnread(clause)
         guard !choice.directory.reports.contains(where: \.hasWholeConfig) else { return }

@@ -15,7 +15,7 @@ extension PodConfigurationReader {
         conf.isLiteral = false
         for place in mounted.conf.given where RedisDirective.named(place.name)?.isOfPlace == true {
             guard !conf.given.contains(where: { $0.name == place.name }) else { continue }
-            conf.takePlace(place.name, place.value, at: place.place, origin: place.origin)
+            conf.takePodPath(place.name, place.value, at: place.place, origin: place.origin)
         }
         assume("\(file.path) is used instead of the configuration in the manifests, because it is on the command line")
         return true
@@ -26,7 +26,7 @@ extension RedisConfReader {
     /// Reads a file that holds the servers' whole configuration.
     mutating func read(_ file: NamedConfiguration) {
         let before = source
-        source = file.isAnswer ? .server : .file
+        source = file.isConfigGet ? .server : .file
         markComplete(source)
         read(file.text)
         source = before

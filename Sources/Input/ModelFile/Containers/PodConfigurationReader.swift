@@ -7,7 +7,7 @@ import SystemModel
 /// Reads the configuration of a StatefulSet's servers: the file that their command names, or else a mounted file that
 /// looks like a redis.conf.
 struct PodConfigurationReader {
-    let choice: RedisChoice
+    let choice: RedisSetFinder
     let set: StatefulSet
     let container: Container
     let start: ServerStart
@@ -23,7 +23,7 @@ struct PodConfigurationReader {
     /// The number of pods in all StatefulSets of the cluster.
     let count: Int
 
-    init(_ choice: RedisChoice, _ set: StatefulSet, _ container: Container, _ engine: Engine, ofAll count: Int) {
+    init(_ choice: RedisSetFinder, _ set: StatefulSet, _ container: Container, _ engine: Engine, ofAll count: Int) {
         self.choice = choice
         self.set = set
         self.container = container
@@ -70,18 +70,18 @@ struct PodConfigurationReader {
         let isSeen = unknownCommand == nil
         if !isSeen { apply(ImageConventions.defaults(variables)) }
         conf.markComplete(.manifest)
-        let isTold = readConfiguration()
+        let isConfigKnown = readConfiguration()
         if !isSeen { apply(ImageConventions.overrides(variables)) }
         if let bitnami { readOptions(of: bitnami) } else { readOptions() }
         if !start.directory.isEmpty { conf.begin(in: start.directory) }
         conf.read(choice.directory.reports)
         for override in overrides { conf.apply(override) }
-        resolveClusterMode(isTold: isTold)
+        resolveClusterMode(isConfigKnown: isConfigKnown)
         if start.unseen != nil { compareSize(variables) }
         if isUnseen { warnOfDefaultTimeout() }
         // Serious findings need the servers' actual configuration, not an assumed one.
         let isOptionsAlone = start.unseen == nil && start.file == nil
-        notes.findings += ConnectionFindings(self, isTold: isTold || isOptionsAlone).all
+        notes.findings += ConnectionFindings(self, isConfigKnown: isConfigKnown || isOptionsAlone).all
         notes.findings += maxmemoryAboveLimit
     }
 
@@ -142,22 +142,23 @@ struct PodConfigurationReader {
         if written.isConditional {
             assume("lines that the start script writes conditionally are assumed to be written")
         }
-        if hasUnfollowedLines(written) { conf.markUnread("the start script changes the configuration at run time") }
-        var isTold = start.unseen == nil && written.unfollowed.isEmpty && written.lines.allSatisfy(\.isKnown)
+        if hasUnsupportedLines(written) { conf.markUnread("the start script changes the configuration at run time") }
+        var isConfigKnown =
+            start.unseen == nil && written.unsupportedEdits.isEmpty && written.lines.allSatisfy(\.isKnown)
         if let original = written.original {
-            isTold = readFile(original.path, in: original.container) && isTold
+            isConfigKnown = readFile(original.path, in: original.container) && isConfigKnown
         } else if let unseen = unknownCommand {
             admit("what \(unseen) does", "the lines that the start script writes")
         }
         let known = written.lines.filter(\.isKnown).map(\.text)
         read(RedisConfText(lines: known, at: commandPlace, origin: Self.scriptOrigin), at: start.file ?? "", from: "")
         for line in written.lines where !line.isKnown { leaveOut(line.text.trimmed) }
-        return isTold
+        return isConfigKnown
     }
 
     /// Whether a script may set a simulated directive in a way that can't be followed.
-    private func hasUnfollowedLines(_ written: WrittenFile) -> Bool {
-        !written.unfollowed.isEmpty || written.hasConditionalEdits
+    private func hasUnsupportedLines(_ written: WrittenFile) -> Bool {
+        !written.unsupportedEdits.isEmpty || written.hasConditionalEdits
             || written.conditionalLines.contains { line in
                 let name = line.split(whereSeparator: \.isWhitespace).first?.lowercased() ?? ""
                 return name == "include" || RedisDirectives.find(name, engine)?.isOfPlace == false
@@ -303,7 +304,7 @@ struct PodConfigurationReader {
         }
         guard let directive = RedisDirectives.find(name, engine) else { return }
         if ["dir", "cluster-config-file"].contains(directive.name), words.count > 1 {
-            return conf.takePlace(name, words[1], at: commandPlace, origin: Self.scriptOrigin)
+            return conf.takePodPath(name, words[1], at: commandPlace, origin: Self.scriptOrigin)
         }
         if let line = choice.hiddenVariables(of: container, set.namespace).reveal(words.joined(separator: " ")) {
             var text = RedisConfText(lines: [line], at: commandPlace, origin: "a Secret")

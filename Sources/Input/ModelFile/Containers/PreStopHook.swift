@@ -17,12 +17,12 @@ struct PreStopHook {
     private let access: ClientAccess
     private let variables: ContainerVariables
     /// Whether the hook has sent CLUSTER FAILOVER, or tried to.
-    private var hasAsked = false
+    private var hasSentFailover = false
     /// Why the server refused an earlier query.
     private var silence: ClientAccess.Refusal?
 
     /// Commands that take no time and change nothing.
-    static let harmless: Set<String> = [
+    static let ignorable: Set<String> = [
         "", "echo", "printf", "[", "[[", "test", "true", "false", ":", "export", "grep", "egrep", "fgrep", "awk",
         "gawk",
         "sed", "cut", "head", "tail", "tr", "cat", "wc", "sort", "uniq", "xargs", "date", "hostname", "getent", "dig",
@@ -30,7 +30,7 @@ struct PreStopHook {
         "pidof", "pgrep", "which", "type", "command", "id", "env", "paste", "umask", "mkdir", "rm", "is_boolean_yes",
     ]
     /// Programs that forward their input over the network.
-    static let wires: Set<String> = ["nc", "ncat", "netcat", "telnet"]
+    static let netcatPrograms: Set<String> = ["nc", "ncat", "netcat", "telnet"]
 
     init(
         _ hook: PreStopHandler?, image: String, variables: ContainerVariables, access: ClientAccess = ClientAccess(),
@@ -60,20 +60,20 @@ struct PreStopHook {
         let name = command.name
         if ClientCall.names.contains(name) {
             read(ClientCall(command.words[...], input: command.input), command)
-        } else if Self.wires.contains(name), let input = command.input {
+        } else if Self.netcatPrograms.contains(name), let input = command.input {
             let host = command.words.dropFirst().first { !$0.hasPrefix("-") }
             read(ClientCall(["redis-cli", "-h", host ?? "localhost"], input: input), command)
         } else if name == "sleep" {
             if command.loops > 0 { return awaitTakeover() }
             // A conditional sleep after the request runs on the master only.
-            sleep(for: ShellText.plain(command.words.last ?? ""), afterFailover: command.isDoubtful && hasAsked)
-        } else if !Self.harmless.contains(name) {
+            sleep(for: ShellText.plain(command.words.last ?? ""), afterFailover: command.mayNotRun && hasSentFailover)
+        } else if !Self.ignorable.contains(name) {
             leave(command)
         }
     }
 
     private mutating func leave(_ command: ShellRun.Command) {
-        unmodelled = unmodelled ?? SpokenCommand.text(command.words.prefix(20).map(ShellText.plain))
+        unmodelled = unmodelled ?? RedactedCommand.text(command.words.prefix(20).map(ShellText.plain))
     }
 
     private mutating func read(_ call: ClientCall, _ command: ShellRun.Command) {
@@ -84,11 +84,11 @@ struct PreStopHook {
             if call.isQuestion { silence = silence ?? refused } else { leave(command) }
             return
         }
-        if command.isOfReplica { return }
-        let isFirst = !hasAsked
-        hasAsked = true
+        if command.isReplicaOnly { return }
+        let isFirst = !hasSentFailover
+        hasSentFailover = true
         // A hook that depends on the role and can't query it does no handover.
-        if let why = refused ?? (command.isDoubtful ? silence : nil) {
+        if let why = refused ?? (command.mayNotRun ? silence : nil) {
             refusal = refusal ?? why
             return
         }
@@ -102,7 +102,7 @@ struct PreStopHook {
 
     /// A loop that sleeps is polling. After a failover request it is assumed to wait for the result.
     private mutating func awaitTakeover() {
-        if !hasAsked {
+        if !hasSentFailover {
             unmodelled = unmodelled ?? "a loop that sleeps"
         } else if !actions.isEmpty, actions.last != .awaitTakeover {
             actions.append(.awaitTakeover)
@@ -143,7 +143,7 @@ extension ContainerStop.HookStep {
     }
 
     /// The description that `check` prints.
-    var spoken: String {
+    var displayName: String {
         switch self {
         case .failover: "CLUSTER FAILOVER to a replica"
         case .failoverOfItself: "CLUSTER FAILOVER to itself"

@@ -14,13 +14,13 @@ struct ProbeCommand {
     private static let clients = ["redis-cli", "valkey-cli"]
     /// Words that show that a probe checks the reply. Without them redis-cli's exit status counts, which is 0 for any
     /// reply unless `-e` is given.
-    private static let judges = [
+    private static let replyCheckWords = [
         "PONG", "grep", "[", "test ", "case ", "awk", "==", " -e ", "link_status", "cluster_state",
     ]
 
     private static func asksServer(_ text: String) -> Bool { clients.contains(where: text.contains) }
 
-    private static func looksAtAnswer(_ text: String) -> Bool { judges.contains(where: text.contains) }
+    private static func checksReply(_ text: String) -> Bool { replyCheckWords.contains(where: text.contains) }
 
     private static func checksLink(_ text: String) -> Bool {
         text.contains("master_link_status") || text.contains("master_link_down_since_seconds")
@@ -48,12 +48,14 @@ struct ProbeCommand {
             demand = .state
         } else if Self.checksLink(text) {
             demand = .link
-        } else if Self.asksServer(text) || names.contains(where: PreStopHook.wires.contains) && text.contains("PING") {
+        } else if Self.asksServer(text)
+            || names.contains(where: PreStopHook.netcatPrograms.contains) && text.contains("PING")
+        {
             // A probe that mentions LOADING is assumed to accept it.
-            demand = Self.looksAtAnswer(text) && !text.contains("LOADING") ? .dataset : .answer
-        } else if names.contains(where: PreStopHook.wires.contains) || text.contains("/dev/tcp/") {
+            demand = Self.checksReply(text) && !text.contains("LOADING") ? .dataset : .answer
+        } else if names.contains(where: PreStopHook.netcatPrograms.contains) || text.contains("/dev/tcp/") {
             demand = .connection
-        } else if let other = names.first(where: { !PreStopHook.harmless.contains($0) && !Self.idle.contains($0) }) {
+        } else if let other = names.first(where: { !PreStopHook.ignorable.contains($0) && !Self.idle.contains($0) }) {
             unseen = other
         } else {
             demand = .nothing
@@ -65,7 +67,7 @@ struct ProbeCommand {
         probe.waitsForLink = Self.checksLink(text)
         probe.passesWithoutMaster = probe.waitsForLink && text.contains("myself") && text.contains("fail")
         probe.waitsForState = text.contains("cluster_state")
-        let ignoresAnswer = Self.asksServer(text) && !Self.looksAtAnswer(text)
+        let ignoresAnswer = Self.asksServer(text) && !Self.checksReply(text)
         probe.passesWhileLoading = ignoresAnswer || demand == .connection
     }
 

@@ -55,7 +55,7 @@ struct ProbeReader {
 
 extension LivenessProbe {
     /// The probe as `check` describes it: what it checks, and how long it tolerates failures.
-    var spoken: String {
+    var displayName: String {
         let asked =
             switch demand {
             case .nothing: "does not check the server"

@@ -16,7 +16,7 @@ extension WrittenFile {
         let unknown = lines.filter { !$0.isKnown }.map(\.text.trimmed)
         let nameless = unknown.first { line in !ShellText.isKnown(line.prefix { $0 != " " }) }
         let added = nameless.map { ["it adds \(YAMLNode.shortened($0))"] } ?? []
-        return (unfollowed + added).map { command in
+        return (unsupportedEdits + added).map { command in
             Finding(
                 .warning, object, "the start script changes \(path) in a way that is not modelled: \(command)",
                 advice: Finding.askingServers)

@@ -54,7 +54,7 @@ struct ByteSizesReader {
     private func arguments(of entry: YAMLNode.Entry) -> [Argument]? {
         guard let entries = entry.value.entries, !entries.isEmpty else {
             log.error(
-                at: entry.value.place, "\(entry.value.spoken) as \(entry.key)", "it needs named sizes",
+                at: entry.value.place, "\(entry.value.displayName) as \(entry.key)", "it needs named sizes",
                 instead: "write {p50: 100B, p99: 4KiB}")
             return nil
         }
@@ -92,12 +92,12 @@ struct ByteSizesReader {
         if let bytes = node.text.flatMap(UnitText.bytes), bytes <= Self.largest { return bytes }
         if let (thousands, decimals) = node.text.flatMap(UnitText.thousandsOrDecimals) {
             log.error(
-                at: node.place, "\(node.spoken) as \(noun)", "the point may be a thousands or a decimal separator",
+                at: node.place, "\(node.displayName) as \(noun)", "the point may be a thousands or a decimal separator",
                 instead: "write \(thousands) or \(decimals)")
             return nil
         }
         log.error(
-            at: node.place, "\(node.spoken) as \(noun)", "a size of at most 512 MiB is needed",
+            at: node.place, "\(node.displayName) as \(noun)", "a size of at most 512 MiB is needed",
             instead: "write a number of bytes, such as 100, 100B or 4KiB")
         return nil
     }

@@ -4,12 +4,12 @@ import SystemModel
 /// How long the dataset keeps a server busy at startup or during a full resync.
 extension LoadedModel {
     /// The source given for times derived from the workload, whose numbers are rarely measured.
-    static let datasetOfDemand = "guess (the dataset of demand.yaml)"
+    static let workloadDatasetSource = "guess (the dataset of demand.yaml)"
 
     private typealias Setting = (path: String, time: WritableKeyPath<Environment.Process, Distribution>)
 
     /// The settings that environment.yaml omits.
-    private var openSettings: [Setting] {
+    private var omittedSettings: [Setting] {
         let settings: [Setting] = [
             ("process.loading", \.loading), ("process.fullCopy", \.fullCopy), ("process.emptying", \.emptying),
         ]
@@ -24,26 +24,26 @@ extension LoadedModel {
     package func withDataset(
         loading: Distribution, fullCopy: Distribution, emptying: Distribution
     ) -> LoadedModel {
-        var told = Environment.Process()
-        (told.loading, told.fullCopy, told.emptying) = (loading, fullCopy, emptying)
+        var stated = Environment.Process()
+        (stated.loading, stated.fullCopy, stated.emptying) = (loading, fullCopy, emptying)
         var loaded = self
-        for (path, time) in openSettings {
-            let value = told[keyPath: time]
+        for (path, time) in omittedSettings {
+            let value = stated[keyPath: time]
             loaded.model.environment.process[keyPath: time] = value
-            loaded.model.environment.restate(
-                path, value.description, Self.datasetOfDemand, insteadOf: SettingsReader.noDataset)
+            loaded.model.environment.recordDefault(
+                path, value.description, Self.workloadDatasetSource, insteadOf: SettingsReader.noDataset)
         }
-        loaded.guessed = Understanding.guesses(of: loaded.model)
+        loaded.guessed = ModelInterpretation.guesses(of: loaded.model)
         return loaded
     }
 
     /// Without a workload the dataset is assumed to be empty, and this is reported. If the loading time is given, full
     /// resyncs take as long.
     var withoutDemand: LoadedModel {
-        let open = openSettings
+        let open = omittedSettings
         guard !open.isEmpty else { return self }
         guard open.contains(where: { $0.path == "process.loading" }) else {
-            return open.contains { $0.path == "process.fullCopy" } ? withCopies : self
+            return open.contains { $0.path == "process.fullCopy" } ? withResyncTimes : self
         }
         var loaded = self
         loaded.assumed.insert(
@@ -53,19 +53,19 @@ extension LoadedModel {
                     + "its loading time with environment.process.loading"
             ),
             // Insert after the reader's other assumptions and before the plain defaults.
-            at: max(0, assumed.count - Understanding.defaults(of: model).count))
+            at: max(0, assumed.count - ModelInterpretation.defaults(of: model).count))
         return loaded
     }
 
     /// A replica loads its copy as fast as a starting server loads its data; the transfer time is unknown.
-    private var withCopies: LoadedModel {
+    private var withResyncTimes: LoadedModel {
         var loaded = self
         let loading = model.environment.process.loading
         loaded.model.environment.process.fullCopy = loading
-        loaded.model.environment.restate(
+        loaded.model.environment.recordDefault(
             "process.fullCopy", loading.description, "guess (at least as long as process.loading)",
             insteadOf: SettingsReader.noDataset)
-        loaded.guessed = Understanding.guesses(of: loaded.model)
+        loaded.guessed = ModelInterpretation.guesses(of: loaded.model)
         return loaded
     }
 }

@@ -170,7 +170,7 @@ package enum DemandReader {
         }
         guard let elements = node.elements, !elements.isEmpty, elements.count <= 100 else {
             log.error(
-                at: node.place, "\(node.spoken) as values", "a list of 1 to 100 value types is needed",
+                at: node.place, "\(node.displayName) as values", "a list of 1 to 100 value types is needed",
                 instead: "write - {type: string, share: 100%, size: 100} under it")
             return
         }

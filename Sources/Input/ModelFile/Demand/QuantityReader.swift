@@ -51,7 +51,7 @@ struct QuantityReader {
         guard let growth = parts.growth else { return Demand.Amount(value) }
         guard let rate = growth.text.flatMap(UnitText.growth) else {
             log.error(
-                at: growth.place, "\(growth.spoken) as the growth of \(prefix)\(key)",
+                at: growth.place, "\(growth.displayName) as the growth of \(prefix)\(key)",
                 "it must be a percentage or a number per day, week, month or year",
                 instead: "write 5%/month, 40%/year or 2000/month")
             return Demand.Amount(value)
@@ -66,7 +66,7 @@ struct QuantityReader {
             return standard
         }
         guard let reading = ByteSizesReader(noun: prefix + key, log: log).read(node) else { return standard }
-        let source = isSet(node["value"] ?? node) ? "--set" : reading.source ?? Self.sourceless
+        let source = isSet(node["value"] ?? node) ? "--set" : reading.source ?? Self.missingSource
         provenance.append(.init(path: prefix + key, value: reading.sizes.text, source: source))
         return reading.sizes
     }
@@ -90,7 +90,7 @@ struct QuantityReader {
 
     // MARK: Parts
 
-    private static let sourceless = "guess (the file names no source)"
+    private static let missingSource = "guess (the file names no source)"
 
     private struct Parts {
         var value: YAMLNode
@@ -104,7 +104,7 @@ struct QuantityReader {
 
     private func parts(of node: YAMLNode, _ key: String, allowed: [String]) -> Parts? {
         guard node.entries != nil else {
-            return Parts(value: node, source: isSet(node) ? "--set" : Self.sourceless)
+            return Parts(value: node, source: isSet(node) ? "--set" : Self.missingSource)
         }
         guard let inner = Fields(node, prefix + key, log) else { return nil }
         let source = inner.text("source")
@@ -112,7 +112,7 @@ struct QuantityReader {
         let value = inner.require("value", "a value is required", instead: "add value: ...")
         inner.finish()
         return value.map {
-            Parts(value: $0, source: isSet($0) ? "--set" : source ?? Self.sourceless, growth: growth)
+            Parts(value: $0, source: isSet($0) ? "--set" : source ?? Self.missingSource, growth: growth)
         }
     }
 
@@ -122,7 +122,7 @@ struct QuantityReader {
         guard let text = parts.value.text, let value = parse(text) else {
             if let text = parts.value.text, let (thousands, decimals) = UnitText.thousandsOrDecimals(text) {
                 log.error(
-                    at: parts.value.place, "\(parts.value.spoken) as \(prefix)\(key)",
+                    at: parts.value.place, "\(parts.value.displayName) as \(prefix)\(key)",
                     "the point may be a thousands or a decimal separator",
                     instead: "write \(thousands) or \(decimals)")
                 return nil
@@ -131,12 +131,12 @@ struct QuantityReader {
                 expected.hasPrefix("a size")
             {
                 log.error(
-                    at: parts.value.place, "\(parts.value.spoken) as \(prefix)\(key)", "a size needs its unit",
+                    at: parts.value.place, "\(parts.value.displayName) as \(prefix)\(key)", "a size needs its unit",
                     instead: "write \(number)GiB, or use another unit")
                 return nil
             }
             log.error(
-                at: parts.value.place, "\(parts.value.spoken) as \(prefix)\(key)", "\(expected) is needed",
+                at: parts.value.place, "\(parts.value.displayName) as \(prefix)\(key)", "\(expected) is needed",
                 instead: "use that format")
             return nil
         }

@@ -9,8 +9,8 @@ package enum StarterDemand {
     package static func text(of demand: Demand, unlike base: Demand, name: String, heading: [String]) -> String {
         var lines = StarterEnvironment.header(heading, kind: "Demand", name: name)
         if let day = demand.asOf { lines.append("  asOf: \(day)") }
-        let told = demand.provenance.filter { !base.provenance.contains($0) }
-        for setting in told where !setting.path.contains(".") {
+        let stated = demand.provenance.filter { !base.provenance.contains($0) }
+        for setting in stated where !setting.path.contains(".") {
             let source = StarterEnvironment.quoted(setting.source)
             switch setting.path {
             case "keySize": lines.append("  keySize: \(sizes(demand.keySize, source))")
@@ -18,11 +18,11 @@ package enum StarterDemand {
             default: lines.append("  \(setting.path): {value: \(setting.value), source: \(source)}")
             }
         }
-        let ofServers = told.filter { $0.path.hasPrefix(servers) }.map { setting in
+        let serverSettings = stated.filter { $0.path.hasPrefix(servers) }.map { setting in
             "    \(setting.path.dropFirst(servers.count)): {value: \(setting.value), "
                 + "source: \(StarterEnvironment.quoted(setting.source))}"
         }
-        if !ofServers.isEmpty { lines += ["  server:"] + ofServers }
+        if !serverSettings.isEmpty { lines += ["  server:"] + serverSettings }
         return lines.joined(separator: "\n") + "\n"
     }
 

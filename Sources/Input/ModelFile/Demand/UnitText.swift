@@ -61,7 +61,7 @@ enum UnitText {
     }
 
     /// A host's memory or disk size: `64GiB`. A small number without a unit is rejected, since it can't mean bytes.
-    static func machineBytes(_ text: String) -> Double? {
+    static func hostBytes(_ text: String) -> Double? {
         // Files that Rehearse has written give bytes as `2147483648.0`.
         let written = text.hasSuffix(".0") ? String(text.dropLast(2)) : text
         let isPlain = (NumberText.whole(written) ?? 0) >= (written == text ? 1 << 32 : 1 << 20)

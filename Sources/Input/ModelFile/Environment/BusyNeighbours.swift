@@ -6,8 +6,8 @@ extension LoadedModel {
     static let neighbours = "process.busyNeighbours"
 
     /// Whether a duration was derived from the workload's dataset rather than measured.
-    package func isOfDemand(_ path: String) -> Bool {
-        model.environment.provenance.contains { $0.path == path && $0.source == Self.datasetOfDemand }
+    package func isFromWorkload(_ path: String) -> Bool {
+        model.environment.provenance.contains { $0.path == path && $0.source == Self.workloadDatasetSource }
     }
 
     /// Returns the model with servers slowed by busy neighbours. Call it once the dataset times are known.
@@ -15,7 +15,7 @@ extension LoadedModel {
     /// - Parameters:
     ///   - share: the fraction of a core that a server gets while it is busy.
     ///   - areListed: whether the files include the requests of other pods.
-    package func besideNeighbours(share: Double, areListed: Bool) -> LoadedModel {
+    package func withBusyNeighbours(share: Double, areListed: Bool) -> LoadedModel {
         guard case .kubernetes = model.deployment else { return self }
         guard model.environment.process.busyNeighbours > 0 else { return withIdleNeighbours }
         var loaded = self
@@ -34,14 +34,14 @@ extension LoadedModel {
     /// Reports the assumption of idle neighbours if the dataset loads long enough for it to matter.
     private var withIdleNeighbours: LoadedModel {
         let settings = model.environment.provenance
-        guard isOfDemand("process.loading"), model.environment.process.loading.quantile(0.5) > 1e9,
+        guard isFromWorkload("process.loading"), model.environment.process.loading.quantile(0.5) > 1e9,
             !settings.contains(where: { $0.path == Self.neighbours }),
             let last = settings.lastIndex(where: { $0.path.hasPrefix("process.") })
         else { return self }
         var loaded = self
         let value = "\(model.environment.process.busyNeighbours)"
         loaded.model.environment.provenance.insert(
-            .init(path: Self.neighbours, value: value, source: Environment.Provenance.unstated), at: last + 1)
+            .init(path: Self.neighbours, value: value, source: Environment.Provenance.defaultSource), at: last + 1)
         loaded.assumed.append(CheckReport.Line(Self.neighbours, value))
         return loaded
     }

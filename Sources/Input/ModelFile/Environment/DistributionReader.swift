@@ -29,7 +29,7 @@ struct DistributionReader {
     /// sums of such durations are far from overflowing Int64.
     static let longest: Int64 = 86_400_000_000_000
     /// The limit for all but one sample in a million, in ns: 30 days.
-    static let longestDraw = 30.0 * 86_400e9
+    static let maxSample = 30.0 * 86_400e9
 
     let noun: String
     let log: DiagnosticLog
@@ -157,7 +157,7 @@ struct DistributionReader {
         guard let duration = Scalars.duration(node, noun, log) else { return nil }
         if duration <= Self.longest { return Double(duration) }
         log.error(
-            at: node.place, "\(node.spoken) as \(noun)", "a duration in the environment can't exceed 1 day",
+            at: node.place, "\(node.displayName) as \(noun)", "a duration in the environment can't exceed 1 day",
             instead: "write 24h or less")
         return nil
     }
@@ -165,7 +165,7 @@ struct DistributionReader {
     private func make(_ form: Distribution.Form, at node: YAMLNode) -> Distribution? {
         do {
             let distribution = try Distribution(form)
-            if distribution.quantile(0.999999) <= Self.longestDraw { return distribution }
+            if distribution.quantile(0.999999) <= Self.maxSample { return distribution }
             log.error(
                 at: node.place, "\(noun): \(distribution)", "1 in a million samples would be longer than 30 days",
                 instead: "write a distribution with a lighter tail")
@@ -179,6 +179,6 @@ struct DistributionReader {
     }
 
     private func refuse(_ node: YAMLNode, _ why: String, _ instead: String = Self.example) {
-        log.error(at: node.place, "\(node.spoken) as \(noun)", why, instead: instead)
+        log.error(at: node.place, "\(node.displayName) as \(noun)", why, instead: instead)
     }
 }

@@ -54,7 +54,7 @@ struct EnvironmentFile {
     /// The master of each replica, by number; checked against the shape once that is known.
     var follows: (masters: [Int], place: Place)?
     /// The section `cluster.created`, which is checked against the shape once that is known.
-    var created: StandingClusterReader?
+    var created: InitialClusterStateReader?
     var addresses: (value: AddressKind, place: Place)?
     var hosts: [Host] = []
     /// The hosts' servers were matched with CLUSTER NODES by node ID.
@@ -99,7 +99,7 @@ struct EnvironmentFile {
             engineIsGiven = true
         }
         if let kubernetes = spec.section("kubernetes", "the kubernetes section") {
-            kubernetesVersion = kubernetes.placedChoice("version", KubernetesVersion.self)
+            kubernetesVersion = kubernetes.choiceWithLocation("version", KubernetesVersion.self)
             kubernetesRelease = kubernetes.take("version")?.text.flatMap { KubernetesRelease($0) }
             readPlacement(kubernetes)
             kubernetes.finish()
@@ -120,16 +120,16 @@ struct EnvironmentFile {
         if let cluster = spec.section("cluster", "the cluster section") {
             masters = count(cluster, "masters", in: 1...ModelLimits.masters)
             replicasPerMaster = count(cluster, "replicasPerMaster", in: 0...20)
-            zones = count(cluster, "zones", in: 1...HostLayout.mostZones)
+            zones = count(cluster, "zones", in: 1...HostLayout.maxZones)
             racksPerZone = count(cluster, "racksPerZone", in: 1...ModelLimits.processes)
             if let node = cluster.take("follows"), let masters = readIndices(node, log) {
                 follows = (masters, node.place)
             }
-            addresses = cluster.placedChoice("addresses", AddressKind.self)
-            created = cluster.section("created", "the created section").map { StandingClusterReader($0) }
+            addresses = cluster.choiceWithLocation("addresses", AddressKind.self)
+            created = cluster.section("created", "the created section").map { InitialClusterStateReader($0) }
             cluster.finish()
         }
-        storage = spec.placedChoice("storage", ProcessDeployment.Storage.self)
+        storage = spec.choiceWithLocation("storage", ProcessDeployment.Storage.self)
         readHosts(spec, log)
         readDirectives(spec)
     }
@@ -152,7 +152,7 @@ struct EnvironmentFile {
         guard let node = spec.take("hosts") else { return }
         guard let elements = node.elements, !elements.isEmpty else {
             log.error(
-                at: node.place, "\(node.spoken) as hosts", "a list of hosts is needed",
+                at: node.place, "\(node.displayName) as hosts", "a list of hosts is needed",
                 instead: "write - {name: a, processes: [0, 1, 2]} for each host")
             return
         }
@@ -179,15 +179,15 @@ struct EnvironmentFile {
     private func readResources(_ fields: Fields, _ log: DiagnosticLog) -> HostResources {
         var reader = QuantityReader(fields, prefix: "a host's ", log: log)
         return HostResources(
-            memoryBytes: reader.optional("memory", UnitText.machineBytes, "a size such as 64GiB"),
+            memoryBytes: reader.optional("memory", UnitText.hostBytes, "a size such as 64GiB"),
             cores: reader.optional("cores", UnitText.number, "a number of cores such as 16"),
-            diskBytes: reader.optional("disk", UnitText.machineBytes, "a size such as 500GB"))
+            diskBytes: reader.optional("disk", UnitText.hostBytes, "a size such as 500GB"))
     }
 
     private func readIndices(_ node: YAMLNode, _ log: DiagnosticLog) -> [Int]? {
         guard let elements = node.elements else {
             log.error(
-                at: node.place, "\(node.spoken) as processes", "a list of process numbers is needed",
+                at: node.place, "\(node.displayName) as processes", "a list of process numbers is needed",
                 instead: "write [0, 1, 2]")
             return nil
         }
@@ -224,7 +224,7 @@ enum FileHeader {
             node.text.map(Spelling.plain) != Spelling.plain(value)
         else { return }
         fields.log.error(
-            at: node.place, "\(node.spoken) as \(key)", "this file must be \(key) \(value)",
+            at: node.place, "\(node.displayName) as \(key)", "this file must be \(key) \(value)",
             instead: "write \(key): \(value)")
     }
 

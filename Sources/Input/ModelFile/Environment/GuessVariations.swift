@@ -4,7 +4,7 @@ import SavedText
 import SystemModel
 
 /// Alternative values for an estimated setting, in the syntax of `--set`.
-package struct GuessVariation: Sendable, Equatable {
+package struct EstimateVariation: Sendable, Equatable {
     /// The path below `environment.`
     package var path: String
     /// The estimate itself.
@@ -21,19 +21,19 @@ package struct GuessVariation: Sendable, Equatable {
 extension LoadedModel {
     /// Each estimate in the model, halved and doubled, in the environment's order. The load is left out: it is a
     /// requirement on the cluster, not a property of it.
-    package var guessVariations: [GuessVariation] {
+    package var estimateVariations: [EstimateVariation] {
         model.environment.provenance.compactMap { entry in
-            guard Assumption.Kind(source: entry.source) == .guess, Understanding.isRelevant(entry.path, model),
+            guard Assumption.Kind(source: entry.source) == .guess, ModelInterpretation.isRelevant(entry.path, model),
                 entry.path != "load"
             else { return nil }
             let (low, high) = Self.neighbours(of: entry)
             guard low != nil || high != nil else { return nil }
-            return GuessVariation(path: entry.path, value: entry.value, source: entry.source, low: low, high: high)
+            return EstimateVariation(path: entry.path, value: entry.value, source: entry.source, low: low, high: high)
         }
     }
 
     private static func neighbours(of entry: Environment.Provenance) -> (low: String?, high: String?) {
-        if let other = otherPosition(of: entry) { return (other, nil) }
+        if let other = oppositeValue(of: entry) { return (other, nil) }
         if let number = Double(entry.value) {
             guard number > 0 else { return (nil, nil) }
             return ("\(number / 2)", number * 2 <= 1 ? "\(number * 2)" : number < 1 ? "1" : nil)
@@ -50,7 +50,7 @@ extension LoadedModel {
     }
 
     /// The opposite value of a two-valued setting.
-    private static func otherPosition(of entry: Environment.Provenance) -> String? {
+    private static func oppositeValue(of entry: Environment.Provenance) -> String? {
         if entry.path == "network.linearSynTimeouts" { return entry.value == "0" ? "4" : "0" }
         let positions: [String] =
             switch entry.path {

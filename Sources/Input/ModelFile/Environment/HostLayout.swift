@@ -4,7 +4,7 @@ import SystemModel
 /// careful operator would.
 struct HostLayout {
     /// Zones are named by letters.
-    static let mostZones = 26
+    static let maxZones = 26
 
     let zones: Int
     /// Nil if no racks are specified.
@@ -13,19 +13,19 @@ struct HostLayout {
     private var racks: Int { racksPerZone ?? 1 }
 
     /// With at least this many servers, `usual` leaves no rack empty.
-    static let fewestServers = 6
+    static let minServers = 6
 
     /// The default layout for scenarios that lose a rack or a zone, if the files give none.
     static func usual(_ shape: ClusterShape) -> HostLayout {
-        let racks = shape.nodes / (3 * serversOfRack)
+        let racks = shape.nodes / (3 * minServersPerRack)
         return HostLayout(zones: 3, racksPerZone: min(4, max(2, racks)))
     }
 
     /// The minimum number of servers per rack in a zone with more than two racks.
-    private static let serversOfRack = 4
+    private static let minServersPerRack = 4
 
     /// For example, "3 zones with 4 racks each".
-    var spoken: String {
+    var displayName: String {
         func count(_ number: Int, _ noun: String) -> String { "\(number) \(noun)\(number == 1 ? "" : "s")" }
         return count(zones, "zone") + (racksPerZone.map { " with \(count($0, "rack")) each" } ?? "")
     }

@@ -24,7 +24,7 @@ enum HostPlacement {
                 guard process < shape.nodes else {
                     log.error(
                         at: host.place, "process \(process) on host \(host.name)",
-                        "\(shape.spoken) are processes 0 to "
+                        "\(shape.displayName) are processes 0 to "
                             + "\(shape.nodes - 1)",
                         instead: "list only these, or change the cluster section")
                     return nil

@@ -56,7 +56,7 @@ struct OperationsReader {
         }
         guard time <= limit else {
             log.error(
-                at: node.place, "\(node.spoken) as operations.\(key)", "the longest that can be simulated is 2h",
+                at: node.place, "\(node.displayName) as operations.\(key)", "the longest that can be simulated is 2h",
                 instead: "write 2h or less")
             return nil
         }
@@ -91,14 +91,14 @@ struct OperationsReader {
     private func perYear(_ node: YAMLNode, _ path: String) -> Double? {
         guard let rate = node.text.flatMap(Self.perYear) else {
             log.error(
-                at: node.place, "\(node.spoken) as \(path)",
+                at: node.place, "\(node.displayName) as \(path)",
                 "a rate is a number of events per year, month, week or day",
                 instead: "write 0.76/year, 1/month or 0")
             return nil
         }
         guard rate <= Self.highestRate else {
             log.error(
-                at: node.place, "\(node.spoken) as \(path)", "more than one event an hour can't be simulated",
+                at: node.place, "\(node.displayName) as \(path)", "more than one event an hour can't be simulated",
                 instead: "write 24/day or less")
             return nil
         }

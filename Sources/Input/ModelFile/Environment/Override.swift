@@ -4,7 +4,7 @@ import SystemModel
 /// One `--set KEY=VALUE`.
 package struct Override {
     /// The part of the model that a key refers to.
-    enum Reach: Equatable {
+    enum KeyScope: Equatable {
         /// A path below `spec` of environment.yaml.
         case environment([String])
         /// A directive of redis.conf.
@@ -15,7 +15,7 @@ package struct Override {
         case demand
     }
 
-    var reach: Reach
+    var reach: KeyScope
     var value: String
     /// The option as the user wrote it.
     var text: String
@@ -70,7 +70,7 @@ package struct Override {
         return shortcuts.map(\.key).first { $0.hasPrefix(whole) } ?? Suggestion.nearest(to: key, among: known)
     }
 
-    private static func reach(of key: String) -> Reach? {
+    private static func reach(of key: String) -> KeyScope? {
         if let shortcut = shortcuts.first(where: { Spelling.plain($0.key) == Spelling.plain(key) }) {
             return .environment(shortcut.path)
         }

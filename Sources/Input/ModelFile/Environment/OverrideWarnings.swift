@@ -38,7 +38,7 @@ struct OverrideWarnings {
             return nil
         case .environment(let path):
             let name = path.joined(separator: ".")
-            if Understanding.isRelevant(name, model) { return nil }
+            if ModelInterpretation.isRelevant(name, model) { return nil }
             switch path[0] {
             case "nfs": return "the data is on local disks"
             case "disk": return "the data is on NFS"

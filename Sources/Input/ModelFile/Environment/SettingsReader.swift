@@ -23,11 +23,11 @@ struct SettingsReader {
         readKubernetes(spec)
         readDisturbances(spec)
         number(spec, "load", "load", in: 0...1_000_000, "a number of writes per second per master", \.load)
-        refuseImperceptibleLoad(spec)
+        rejectNegligibleLoad(spec)
     }
 
     /// Below one write per 1000 s, a simulation of minutes can't be distinguished from one without load.
-    private func refuseImperceptibleLoad(_ spec: Fields) {
+    private func rejectNegligibleLoad(_ spec: Fields) {
         guard environment.load > 0, environment.load < 0.001, let node = spec.take("load") else { return }
         log.error(
             at: node.place, "a load of \(environment.load)", "that is less than one write in 1000 s",
@@ -65,9 +65,9 @@ struct SettingsReader {
         number(
             fields, "busyNeighbours", LoadedModel.neighbours, in: 0...1, "a fraction of a worker's CPUs",
             \.process.busyNeighbours)
-        // If it is omitted, it is reported only if it matters (`besideNeighbours`).
+        // If it is omitted, it is reported only if it matters (`withBusyNeighbours`).
         environment.provenance.removeAll {
-            $0.path == LoadedModel.neighbours && $0.source == Environment.Provenance.unstated
+            $0.path == LoadedModel.neighbours && $0.source == Environment.Provenance.defaultSource
         }
         fields?.finish()
     }
@@ -140,7 +140,7 @@ struct SettingsReader {
     private mutating func readMonitorGrace(_ fields: Fields?, _ section: String) {
         let path = "\(section).nodeMonitorGrace"
         guard let node = fields?.take("nodeMonitorGrace") else {
-            return note(path, "40s before 1.32, 50s since", Environment.Provenance.unstated)
+            return note(path, "40s before 1.32, 50s since", Environment.Provenance.defaultSource)
         }
         guard let reading = DistributionReader(noun: path, log: log).read(node) else { return }
         environment.kubernetes.nodeMonitorGrace = reading.distribution
@@ -168,7 +168,7 @@ struct SettingsReader {
     ) {
         let path = "\(section).\(key)"
         guard let node = fields?.take(key) else {
-            return note(path, "\(environment[keyPath: setting])", Environment.Provenance.unstated)
+            return note(path, "\(environment[keyPath: setting])", Environment.Provenance.defaultSource)
         }
         guard let (value, stated) = plain(node, path), let flag = Scalars.boolean(value, path, log) else { return }
         environment[keyPath: setting] = flag
@@ -181,7 +181,7 @@ struct SettingsReader {
     ) {
         let path = "\(section).\(key)"
         guard let node = fields?.take(key) else {
-            return note(path, "\(environment[keyPath: setting])", Environment.Provenance.unstated)
+            return note(path, "\(environment[keyPath: setting])", Environment.Provenance.defaultSource)
         }
         guard let (value, stated) = plain(node, path), let count = Scalars.count(value, path, in: range, log) else {
             return
@@ -195,7 +195,7 @@ struct SettingsReader {
     ) where Value.RawValue == String {
         let path = "\(section).\(key)"
         guard let node = fields?.take(key) else {
-            return note(path, environment[keyPath: setting].rawValue, Environment.Provenance.unstated)
+            return note(path, environment[keyPath: setting].rawValue, Environment.Provenance.defaultSource)
         }
         guard let (value, stated) = plain(node, path), let choice = Scalars.choice(value, path, Value.self, log) else {
             return
@@ -206,7 +206,7 @@ struct SettingsReader {
 
     private mutating func number(
         _ fields: Fields?, _ key: String, _ path: String, in range: ClosedRange<Double>, _ noun: String,
-        _ setting: WritableKeyPath<Environment, Double>, byDefault source: String = Environment.Provenance.unstated
+        _ setting: WritableKeyPath<Environment, Double>, byDefault source: String = Environment.Provenance.defaultSource
     ) {
         guard let node = fields?.take(key) else {
             return note(path, "\(environment[keyPath: setting])", source)
@@ -217,7 +217,7 @@ struct SettingsReader {
         guard let number = path == "load" ? rate : self.number(text, in: range) else {
             let unit = path == "load" ? "" : ", without a unit"
             log.error(
-                at: value.place, "\(value.spoken) as \(path)",
+                at: value.place, "\(value.displayName) as \(path)",
                 "\(noun) from \(Int(range.lowerBound)) to \(Int(range.upperBound)) is needed\(unit)",
                 instead: "write a number in that range")
             return

@@ -12,24 +12,24 @@ struct StartDefaults {
     let asksRegistry: Bool
 
     /// - Parameter open: the source of the durations that the file omits.
-    func settle(_ environment: inout Environment, insteadOf open: String) {
+    func fillIn(_ environment: inout Environment, insteadOf open: String) {
         let path = "kubernetesTimings."
-        environment.settle(path + "podStart", \.kubernetes.podStart, podStart, source, insteadOf: open)
+        environment.fillIn(path + "podStart", \.kubernetes.podStart, podStart, source, insteadOf: open)
         guard runtime != .cri else { return }
-        environment.settle(
+        environment.fillIn(
             path + "containerRestart", \.kubernetes.containerRestart, .uniform(0.5e9, 2e9), source, insteadOf: open)
-        environment.settle(
+        environment.fillIn(
             path + "sandboxStop", \.kubernetes.sandboxStop, .uniform(0.1e9, 1e9), source, insteadOf: open)
         guard runtime == .docker1 else { return }
-        settleRetries(&environment, path + "startRetryProbability", insteadOf: open)
+        fillRetryDefault(&environment, path + "startRetryProbability", insteadOf: open)
     }
 
     /// On CentOS 7 with Docker 1.13.1, containers were occasionally created 10 s after their volumes were mounted
     /// (kubernetes/kubernetes#68672).
-    private func settleRetries(_ environment: inout Environment, _ path: String, insteadOf open: String) {
+    private func fillRetryDefault(_ environment: inout Environment, _ path: String, insteadOf open: String) {
         guard environment.provenance.contains(where: { $0.path == path && $0.source == open }) else { return }
         environment.kubernetes.startRetryProbability = 0.1
-        environment.restate(path, "0.1", source, insteadOf: open)
+        environment.recordDefault(path, "0.1", source, insteadOf: open)
     }
 
     /// containerd 1.6 took 0.6 s on Kubernetes 1.20, with the image requested locally; public registries add about 0.4

@@ -5,7 +5,7 @@ import SystemModel
 /// its source. Reading it back gives the same model.
 package enum StarterEnvironment {
     package static func text(of loaded: LoadedModel) throws(ModelError) -> String {
-        guard loaded.misfits.isEmpty else { throw ModelError(loaded.misfits) }
+        guard loaded.sizeConflicts.isEmpty else { throw ModelError(loaded.sizeConflicts) }
         return text(of: loaded.model)
     }
 
@@ -30,7 +30,7 @@ package enum StarterEnvironment {
     static func settings(of model: SystemModel) -> [String] {
         var lines: [String] = []
         var section = ""
-        for setting in model.environment.provenance where Understanding.isRelevant(setting.path, model) {
+        for setting in model.environment.provenance where ModelInterpretation.isRelevant(setting.path, model) {
             guard let value = value(of: setting) else {
                 if setting.path == "process.loading" {
                     lines.append(
@@ -60,14 +60,14 @@ package enum StarterEnvironment {
     /// A setting's value in the file's syntax; nil if the release determines it.
     private static func value(of setting: Environment.Provenance) -> String? {
         // Omitted, so that it continues to be derived from the workload.
-        if [SettingsReader.noDataset, LoadedModel.datasetOfDemand].contains(setting.source) { return nil }
+        if [SettingsReader.noDataset, LoadedModel.workloadDatasetSource].contains(setting.source) { return nil }
         let isBuiltIn = setting.source.hasPrefix("guess (")
         let source = isBuiltIn ? "guess" : quoted(setting.source)
         if switches.contains(setting.path) || setting.path.hasSuffix("PerMonth") {
-            if setting.source == Environment.Provenance.unstated { return quoted(setting.value) }
+            if setting.source == Environment.Provenance.defaultSource { return quoted(setting.value) }
             return "{value: \(quoted(setting.value)), source: \(source)}"
         }
-        if setting.source == Environment.Provenance.unstated { return nil }
+        if setting.source == Environment.Provenance.defaultSource { return nil }
         return "{\(distribution(setting.value)), source: \(source)}"
     }
 

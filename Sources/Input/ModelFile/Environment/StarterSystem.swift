@@ -35,7 +35,7 @@ extension StarterEnvironment {
     }
 
     static func cluster(of model: SystemModel) -> [String] {
-        let (shape, standing) = (model.shape, model.standing)
+        let (shape, initialState) = (model.shape, model.initialState)
         var lines = ["  cluster:", "    masters: \(shape.masters)"]
         // If masters have different numbers of replicas, no single number is right.
         if shape.nodes == shape.masters * (1 + shape.replicasPerMaster) {
@@ -44,18 +44,18 @@ extension StarterEnvironment {
         lines.append("    # follows: the master of each replica, by number. See CLUSTER NODES.")
         lines.append("    follows: \(shape.pairing)")
         var created: [String] = []
-        if let names = standing.nodeIDs { created.append("nodeIds: \(list(names.map { quoted($0.text) }))") }
-        if let addresses = standing.addresses { created.append("addresses: \(list(addresses))") }
+        if let names = initialState.nodeIDs { created.append("nodeIds: \(list(names.map { quoted($0.text) }))") }
+        if let addresses = initialState.addresses { created.append("addresses: \(list(addresses))") }
         if case .processes(let deployment) = model.deployment, !deployment.names.isEmpty {
             created.append("addresses: \(list(deployment.names.map(quoted)))")
         }
-        if let epochs = standing.configEpochs { created.append("configEpochs: \(epochs)") }
-        if let slots = standing.slots {
+        if let epochs = initialState.configEpochs { created.append("configEpochs: \(epochs)") }
+        if let slots = initialState.slots {
             created.append("slots: \(list(slots.map { $0.map { "\($0.lowerBound)-\($0.upperBound)" } ?? "none" }))")
         }
-        if let epoch = standing.currentEpoch { created.append("currentEpoch: \(epoch)") }
-        if !standing.lastAddresses.isEmpty {
-            let last = standing.lastAddresses.map { "\(quoted($0.worker)): \($0.address)" }
+        if let epoch = initialState.currentEpoch { created.append("currentEpoch: \(epoch)") }
+        if !initialState.lastAddresses.isEmpty {
+            let last = initialState.lastAddresses.map { "\(quoted($0.worker)): \($0.address)" }
             created.append("lastAddresses: {\(last.joined(separator: ", "))}")
         }
         return lines + (created.isEmpty ? [] : ["    created:"]) + created.map { "      \($0)" }

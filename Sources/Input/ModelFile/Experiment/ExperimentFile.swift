@@ -95,7 +95,8 @@ package struct ExperimentFile: Sendable {
         guard let node = spec.require("vary", why, instead: "add vary: and \(instead)") else { return }
         guard let entries = node.entries, !entries.isEmpty else {
             log.error(
-                at: node.place, "\(node.spoken) as vary", "a mapping from keys to values is needed", instead: instead)
+                at: node.place, "\(node.displayName) as vary", "a mapping from keys to values is needed",
+                instead: instead)
             return
         }
         var places: [Place] = []
@@ -112,7 +113,8 @@ package struct ExperimentFile: Sendable {
         if let text = entry.value.text { return Factor.read(key: entry.key, values: text, at: place, log) }
         let values = entry.value.elements?.compactMap { Scalars.text($0, "a value of \(entry.key)", log) } ?? []
         guard !values.isEmpty else {
-            log.error(at: place, "\(entry.value.spoken) as values", "a list or a range is needed", instead: instead)
+            log.error(
+                at: place, "\(entry.value.displayName) as values", "a list or a range is needed", instead: instead)
             return nil
         }
         do { return try Factor.checked(entry.key, values) } catch {

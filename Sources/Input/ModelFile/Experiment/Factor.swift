@@ -2,9 +2,9 @@ package import SavedText
 
 /// A key that `--set` takes, and the values that it is swept over.
 package struct Factor: Sendable, Equatable {
-    /// The most values of one factor. `Factor.mostAlternatives` limits the combinations of all factors.
-    static let mostValues = 1000
-    package static let mostAlternatives = 1000
+    /// The most values of one factor. `Factor.maxAlternatives` limits the combinations of all factors.
+    static let maxValues = 1000
+    package static let maxAlternatives = 1000
 
     package let key: String
     package let values: [String]
@@ -48,8 +48,8 @@ package struct Factor: Sendable, Equatable {
     }
 
     static func checked(_ key: String, _ values: [String]) throws(Refusal) -> Factor {
-        guard values.count <= mostValues else {
-            throw Refusal("\(values.count) values", "the limit is \(mostValues)", "use a larger step")
+        guard values.count <= maxValues else {
+            throw Refusal("\(values.count) values", "the limit is \(maxValues)", "use a larger step")
         }
         for (index, value) in values.enumerated() where values[..<index].contains(value) {
             throw Refusal(
@@ -67,10 +67,10 @@ package struct Factor: Sendable, Equatable {
                 "it can have one value at a time", instead: "list all its values in one place")
         }
         // Each factor has at least one value, and none has more than a thousand: this can't overflow.
-        let product = factors.reduce(1) { min($0 * $1.values.count, mostAlternatives + 1) }
-        if product > mostAlternatives, let last = factors.indices.last {
+        let product = factors.reduce(1) { min($0 * $1.values.count, maxAlternatives + 1) }
+        if product > maxAlternatives, let last = factors.indices.last {
             log.error(
-                at: place(last), "more than \(mostAlternatives) alternatives",
+                at: place(last), "more than \(maxAlternatives) alternatives",
                 "every value of each factor is combined with every value of the others",
                 instead: "use fewer values, or vary fewer keys")
         }
@@ -127,11 +127,11 @@ package struct Factor: Sendable, Equatable {
     }
 
     private static func steps(
-        _ from: Double, _ to: Double, _ by: Double, _ isMultiple: Bool, _ spoken: (Double) -> String
+        _ from: Double, _ to: Double, _ by: Double, _ isMultiple: Bool, _ displayName: (Double) -> String
     ) throws(Refusal) -> [String] {
         guard from <= to else {
             throw Refusal(
-                "a range from \(spoken(from)) down to \(spoken(to))", "a range must be ascending",
+                "a range from \(displayName(from)) down to \(displayName(to))", "a range must be ascending",
                 "write the lower end first")
         }
         guard isMultiple ? by > 1 && from > 0 : by > 0 else {
@@ -142,11 +142,11 @@ package struct Factor: Sendable, Equatable {
         let end = to * (1 + 1e-9)
         var value = from
         while value <= end {
-            guard values.count < mostValues else {
+            guard values.count < maxValues else {
                 throw Refusal(
-                    "more than \(mostValues) values", "each value is simulated separately", "use a larger step")
+                    "more than \(maxValues) values", "each value is simulated separately", "use a larger step")
             }
-            values.append(spoken(value))
+            values.append(displayName(value))
             value = isMultiple ? value * by : from + Double(values.count) * by
         }
         return values

@@ -93,7 +93,7 @@ struct ExpressionParser {
         return statistic
     }
 
-    mutating func eventAlone() throws(Diagnostic) -> ReplicationEvent {
+    mutating func eventAlone() throws(Diagnostic) -> RunEvent {
         let event = try self.event()
         try finish()
         return event
@@ -134,7 +134,7 @@ struct ExpressionParser {
             if let following = peek(), ExpressionParser.aggregate(following) != nil {
                 throw noAggregate(tokens[next], quantity)
             }
-            return .probability(ReplicationEvent(quantity, .holds(true)))
+            return .probability(RunEvent(quantity, .holds(true)))
         }
         if let suffix { return suffix.statistic(of: quantity) }
         guard let following = peek(), let aggregate = ExpressionParser.aggregate(following) else {
@@ -148,7 +148,7 @@ struct ExpressionParser {
         return aggregate.statistic(of: quantity)
     }
 
-    private mutating func event() throws(Diagnostic) -> ReplicationEvent {
+    private mutating func event() throws(Diagnostic) -> RunEvent {
         guard var word = take() else {
             throw missing("an event", "a probability needs a condition", "outage.anySlot > 10s")
         }
@@ -160,14 +160,14 @@ struct ExpressionParser {
             word = following
         }
         let (quantity, suffix) = try quantity(of: word)
-        if quantity.kind == .event { return ReplicationEvent(quantity, .holds(!negated)) }
+        if quantity.kind == .event { return RunEvent(quantity, .holds(!negated)) }
         guard !negated, suffix == nil else {
             throw error(
                 at: word, "\"\(shown(word))\" as an event", "\(quantity.rawValue) is a value, not a condition",
                 instead: "write \(quantity.rawValue) > \(ExpressionParser.example(of: quantity.kind))")
         }
         let comparison = try self.comparison(after: quantity.rawValue, for: quantity.kind)
-        return ReplicationEvent(quantity, .compares(comparison, try limit(of: quantity.kind)))
+        return RunEvent(quantity, .compares(comparison, try limit(of: quantity.kind)))
     }
 
     private enum Aggregate {

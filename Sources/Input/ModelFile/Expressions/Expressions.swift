@@ -18,7 +18,7 @@ package enum Expressions {
         try all(text.map { [$0] } ?? [], option) { (parser) throws(Diagnostic) in try parser.precision() }.first
     }
 
-    package static func event(_ text: String, option: String) throws(ModelError) -> ReplicationEvent {
+    package static func event(_ text: String, option: String) throws(ModelError) -> RunEvent {
         let found = try all([text], option) { (parser) throws(Diagnostic) in try parser.eventAlone() }
         return found[0]
     }
@@ -72,7 +72,7 @@ enum ExpressionList {
         guard let node else { return [] }
         guard let elements = node.elements, elements.count <= limit else {
             log.error(
-                at: node.place, "\(node.spoken) as \(key)", "a list of at most \(limit) expressions is needed",
+                at: node.place, "\(node.displayName) as \(key)", "a list of at most \(limit) expressions is needed",
                 instead: "write - \(example) under it")
             return []
         }

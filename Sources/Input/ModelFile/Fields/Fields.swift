@@ -19,7 +19,7 @@ final class Fields {
     init?(_ node: YAMLNode, _ noun: String, _ log: DiagnosticLog) {
         guard let entries = node.entries else {
             log.error(
-                at: node.place, "\(node.spoken) as \(noun)", "a mapping of keys and values is needed",
+                at: node.place, "\(node.displayName) as \(noun)", "a mapping of keys and values is needed",
                 instead: "write key: value lines under it")
             return nil
         }
@@ -126,7 +126,7 @@ extension Fields {
     }
 
     /// A choice with its source location, for values that may later conflict with the rest of the model.
-    func placedChoice<Value: RawRepresentable & CaseIterable>(
+    func choiceWithLocation<Value: RawRepresentable & CaseIterable>(
         _ key: String, _ type: Value.Type
     ) -> (value: Value, place: Place)? where Value.RawValue == String {
         guard let node = take(key), let value = Scalars.choice(node, key, type, log) else { return nil }
@@ -137,7 +137,7 @@ extension Fields {
     func texts(_ key: String, _ why: String, instead: String) -> [(key: String, text: String, place: Place)] {
         guard let node = take(key) else { return [] }
         guard let entries = node.entries else {
-            log.error(at: node.place, "\(node.spoken) as \(key)", why, instead: instead)
+            log.error(at: node.place, "\(node.displayName) as \(key)", why, instead: instead)
             return []
         }
         return entries.compactMap { entry in

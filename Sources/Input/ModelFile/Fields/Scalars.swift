@@ -4,7 +4,8 @@ import SavedText
 enum Scalars {
     static func text(_ node: YAMLNode, _ noun: String, _ log: DiagnosticLog) -> String? {
         if let text = node.text { return text }
-        log.error(at: node.place, "\(node.spoken) as \(noun)", "a single value is needed", instead: "write one value")
+        log.error(
+            at: node.place, "\(node.displayName) as \(noun)", "a single value is needed", instead: "write one value")
         return nil
     }
 
@@ -14,7 +15,7 @@ enum Scalars {
         case "false", "no", "off": return false
         default:
             log.error(
-                at: node.place, "\(node.spoken) as \(noun)", "it must be true or false",
+                at: node.place, "\(node.displayName) as \(noun)", "it must be true or false",
                 instead: "write true or false")
             return nil
         }
@@ -23,7 +24,7 @@ enum Scalars {
     static func count(_ node: YAMLNode, _ noun: String, in range: ClosedRange<Int>, _ log: DiagnosticLog) -> Int? {
         if let text = node.text, let value = NumberText.whole(text), range.contains(value) { return value }
         log.error(
-            at: node.place, "\(node.spoken) as \(noun)",
+            at: node.place, "\(node.displayName) as \(noun)",
             "a whole number from \(range.lowerBound) to \(range.upperBound) is needed",
             instead: "write a number such as \(range.lowerBound)")
         return nil
@@ -40,7 +41,7 @@ enum Scalars {
             if alike.count == 1, let value = Value(rawValue: alike[0]) { return value }
         }
         log.error(
-            at: node.place, "\(node.spoken) as \(noun)", "it must be one of \(legal.joined(separator: ", "))",
+            at: node.place, "\(node.displayName) as \(noun)", "it must be one of \(legal.joined(separator: ", "))",
             instead: Suggestion.sentence(for: node.text ?? "", among: legal, noun: "value"))
         return nil
     }
@@ -49,14 +50,14 @@ enum Scalars {
     static func duration(_ node: YAMLNode, _ noun: String, _ log: DiagnosticLog) -> Int64? {
         guard let text = node.text else {
             log.error(
-                at: node.place, "\(node.spoken) as \(noun)", "a duration is needed",
+                at: node.place, "\(node.displayName) as \(noun)", "a duration is needed",
                 instead: "write a number with its unit, such as 4ms, 1.5s, 2min or 1h")
             return nil
         }
         do {
             return try DurationText.parse(text)
         } catch {
-            log.error(at: node.place, "\(node.spoken) as \(noun)", error.why, instead: error.instead)
+            log.error(at: node.place, "\(node.displayName) as \(noun)", error.why, instead: error.instead)
             return nil
         }
     }

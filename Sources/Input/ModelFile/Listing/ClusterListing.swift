@@ -9,7 +9,7 @@ struct ClusterListing {
     /// The masters, and the master of each replica by index.
     let shape: ClusterShape
     /// The current IDs, epochs and slots.
-    let standing: StandingCluster
+    let initialState: InitialClusterState
     /// The host of each member. By default there is one host per address, and one for all loopback addresses.
     var hosts: [String]
     let addresses: ListedAddresses
@@ -54,11 +54,11 @@ struct ClusterListing {
         }
         members = roles.masters + roles.replicas
         (leftOut, silentMasters) = (roles.leftOut, roles.silentMasters(in: view))
-        standing = Self.standing(members, slots, view, masters: roles.masters.count)
+        initialState = Self.initialState(members, slots, view, masters: roles.masters.count)
         addresses = ListedAddresses(members)
         hosts = addresses.hosts
         ownLines = text.ownLines.compactMap { try? ClusterView(parsing: $0).nodes.first }
-        if view.isLonely {
+        if view.isIsolated {
             doubt = "the node that printed CLUSTER NODES is connected to none of the others"
         } else {
             doubt = text.otherView?.isOfSameCluster == true ? "CLUSTER NODES has two views that differ" : nil
@@ -110,7 +110,7 @@ struct ClusterListing {
                     "for each node, the line with the latest epoch is used",
                     instead: "keep the lines of one view if they were taken at different times"))
         }
-        if view.isLonely {
+        if view.isIsolated {
             warnings.append(
                 Diagnostic(
                     at: place, "the node that printed this is connected to none of the others",
@@ -159,24 +159,26 @@ struct ClusterListing {
         return !node.isConnected && 2 * silentMasters.count < members.count { !$0.slots.isEmpty }
     }
 
-    private static func standing(
+    private static func initialState(
         _ members: [ClusterView.Node], _ slots: ListedSlots, _ view: ClusterView, masters: Int
-    ) -> StandingCluster {
-        var standing = StandingCluster()
-        standing.nodeIDs = members.map(\.id)
+    ) -> InitialClusterState {
+        var initialState = InitialClusterState()
+        initialState.nodeIDs = members.map(\.id)
         if members.allSatisfy({ !$0.address.ip.isEmpty }) {
-            standing.endpoints = members.map { StandingCluster.Endpoint(ip: $0.address.ip, port: $0.address.port) }
+            initialState.endpoints = members.map {
+                InitialClusterState.Endpoint(ip: $0.address.ip, port: $0.address.port)
+            }
         }
-        (standing.slots, standing.renumberedSlots) = (slots.ranges, slots.renumbered)
-        standing.unownedSlots = slots.unowned
+        (initialState.slots, initialState.renumberedSlots) = (slots.ranges, slots.renumbered)
+        initialState.unownedSlots = slots.unowned
         let epochs = members.prefix(masters).map(\.configEpoch)
         let highest = max(epochs.max() ?? 0, view.vars?.currentEpoch ?? 0)
         // Keep the epochs only if elections can still increment them.
         if highest < 1 << 48 {
-            standing.configEpochs = epochs
-            standing.currentEpoch = highest
+            initialState.configEpochs = epochs
+            initialState.currentEpoch = highest
         }
-        return standing
+        return initialState
     }
 
     /// The servers' addresses, such as `10.0.0.7:6379`. A server without an address is named by the start of its ID.
@@ -203,7 +205,7 @@ struct ClusterListing {
     }
 
     /// The start of a member's ID, and its address.
-    func spoken(_ member: Int) -> String { ListedRoles.spoken(members[member]) }
+    func displayName(_ member: Int) -> String { ListedRoles.displayName(members[member]) }
 
     /// A server's address and host name, which identify it.
     static func identity(of node: ClusterView.Node) -> String { "\(node.address.ip) \(node.address.hostname ?? "")" }

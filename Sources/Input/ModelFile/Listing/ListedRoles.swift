@@ -21,7 +21,7 @@ struct ListedRoles {
         var failedMasters: [ClusterView.Node] = []
         for node in view.nodes {
             let isGone = node.slots.isEmpty && node.flags.has([.fail, .noAddress, .handshake])
-            if isGone, !isInventory || Self.isGhost(node, in: view) {
+            if isGone, !isInventory || Self.isStaleEntry(node, in: view) {
                 leaveOut(node, "its flags are \(node.flags.text)")
             } else if node.flags.has(.replica) {
                 followers.append(node)
@@ -51,7 +51,7 @@ struct ListedRoles {
     }
 
     /// An entry that no server will ever answer for: it has no address, or another node has taken its address.
-    private static func isGhost(_ node: ClusterView.Node, in view: ClusterView) -> Bool {
+    private static func isStaleEntry(_ node: ClusterView.Node, in view: ClusterView) -> Bool {
         if node.flags.has([.noAddress, .handshake]) || node.address.ip.isEmpty { return true }
         let alike = view.nodes.filter { $0.address.ip == node.address.ip && $0.address.port == node.address.port }
         let holder = alike.first { !$0.flags.has(.fail) || !$0.slots.isEmpty } ?? alike[0]
@@ -59,7 +59,7 @@ struct ListedRoles {
     }
 
     private mutating func leaveOut(_ node: ClusterView.Node, _ reason: String) {
-        remarks.append("\(Self.spoken(node)) is left out: \(reason)")
+        remarks.append("\(Self.displayName(node)) is left out: \(reason)")
         leftOut.append(node)
     }
 
@@ -104,18 +104,18 @@ struct ListedRoles {
     /// A node that reaches no other node flags all of them as PFAIL, so its `fail?` is no evidence about a master.
     func silentMasters(in view: ClusterView) -> [Int] {
         let silent: NodeFlags =
-            view.isLonely ? [.fail, .noAddress, .handshake] : [.fail, .noAddress, .handshake, .pfail]
+            view.isIsolated ? [.fail, .noAddress, .handshake] : [.fail, .noAddress, .handshake, .pfail]
         return masters.indices.filter { !masters[$0].slots.isEmpty && masters[$0].flags.has(silent) }
     }
 
-    static func spoken(_ node: ClusterView.Node) -> String {
+    static func displayName(_ node: ClusterView.Node) -> String {
         PrintableText.line(of: "\(node.id.text.prefix(8)) (\(node.address.ip):\(node.address.port))")
     }
 }
 
 extension ClusterView {
     /// Whether the node that printed the listing is connected to no other node.
-    var isLonely: Bool {
+    var isIsolated: Bool {
         myself != nil && nodes.count > 1 && !nodes.contains { $0.isConnected && !$0.flags.has(.myself) }
     }
 }
@@ -125,7 +125,7 @@ struct ListedSlots {
     /// Indexed by master; nil if it owns no slots. Slots without an owner go to the master of the preceding slots.
     private(set) var ranges: [ClosedRange<Int>?] = []
     /// Empty if `ranges` are the real ones.
-    private(set) var renumbered: [StandingCluster.RenumberedSlots] = []
+    private(set) var renumbered: [InitialClusterState.RenumberedSlots] = []
     let unowned: Int
 
     /// Nil if a slot has several owners.
@@ -140,7 +140,7 @@ struct ListedSlots {
         var (first, next) = (0, all.first?.lowerBound ?? 0)
         for master in masters {
             for range in master.slots {
-                renumbered.append(StandingCluster.RenumberedSlots(real: range, start: next))
+                renumbered.append(InitialClusterState.RenumberedSlots(real: range, start: next))
                 next += widths[range.lowerBound] ?? range.count
             }
             ranges.append(master.slots.isEmpty ? nil : first...(next - 1))

@@ -9,10 +9,10 @@ struct NodeLines {
     private(set) var taken: Set<Int> = []
 
     /// The most lines that are unwrapped, enough for `CLUSTER NODES` of thousands of servers.
-    private static let mostLines = 100_000
+    private static let maxLines = 100_000
 
     init(_ lines: [Substring]) {
-        guard lines.count <= Self.mostLines else { return }
+        guard lines.count <= Self.maxLines else { return }
         for (number, line) in lines.enumerated() where line.utf8.count >= 48 {
             guard let start = Self.startOfID(in: line), let node = Self.node(line[start...]) else { continue }
             nodes[number] = node

@@ -32,9 +32,9 @@ struct PastedListing {
             if found.nodes[number] == nil, found.taken.contains(number) { continue }
             let plain = Self.unquoted(line)
             // In a wrapped listing the slots may be on the next line.
-            let goesOn =
+            let isContinued =
                 found.taken.contains(number + 1) && (number + 1 < lines.count) && found.nodes[number + 1] == nil
-            let line = NodeLines.isPlain(plain) && !goesOn ? plain : found.nodes[number]?[...] ?? plain
+            let line = NodeLines.isPlain(plain) && !isContinued ? plain : found.nodes[number]?[...] ?? plain
             let words = line.split(whereSeparator: \.isWhitespace)
             guard let first = words.first, Self.isID(first) && words.count > 1 || first == "vars" else { continue }
             let epoch = words.count > 6 ? UInt64(words[6]) ?? 0 : 0

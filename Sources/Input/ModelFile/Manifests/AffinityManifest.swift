@@ -28,7 +28,7 @@ enum AffinityManifest {
 
     private static func podAffinity(_ fields: ManifestFields) -> PodAffinity {
         let demanded = fields.children(required).map(podTerm)
-        let wished = fields.children(preferred).map { wish in
+        let preferredTerms = fields.children(preferred).map { wish in
             defer { wish.finish() }
             return WeightedPodAffinityTerm(
                 weight: wish.integer("weight", in: 1...100) ?? 1,
@@ -36,7 +36,7 @@ enum AffinityManifest {
             )
         }
         fields.finish()
-        return PodAffinity(required: demanded, preferred: wished)
+        return PodAffinity(required: demanded, preferred: preferredTerms)
     }
 
     private static func podTerm(_ fields: ManifestFields) -> PodAffinityTerm {

@@ -51,7 +51,7 @@ struct DeploymentStrategy {
 extension StatefulSet {
     /// Whether a pod belongs to a Deployment, ReplicaSet or ReplicationController: its name is NAME-HASH-RANDOM or
     /// NAME-RANDOM, and its owner is NAME-HASH or NAME.
-    func hasMade(_ pod: Pod) -> Bool {
+    func ownsPod(_ pod: Pod) -> Bool {
         guard controller == .deployment, pod.namespace == namespace else { return false }
         let made = pod.controller?.name ?? pod.name
         if made == name { return true }

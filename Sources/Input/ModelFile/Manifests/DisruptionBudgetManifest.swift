@@ -9,14 +9,14 @@ enum DisruptionBudgetManifest {
         let selector = spec?.selector("selector")
         let minimum = spec.flatMap { amount("minAvailable", $0) }
         let maximum = spec.flatMap { amount("maxUnavailable", $0) }
-        let letsUnhealthyGo = spec?.text("unhealthyPodEvictionPolicy") == "AlwaysAllow"
+        let alwaysAllowsUnhealthyEviction = spec?.text("unhealthyPodEvictionPolicy") == "AlwaysAllow"
         if minimum != nil, maximum != nil { object.notes.add(budgetWithBothFields(metadata.name)) }
         spec?.finish()
         object.skip("status")
         let rule: PodDisruptionBudget.Rule = maximum.map { .maxUnavailable($0) } ?? .minAvailable(minimum ?? .count(1))
         var budget = PodDisruptionBudget(
             namespace: metadata.namespace, name: metadata.name, selector: selector, rule: rule)
-        budget.letsUnhealthyGo = letsUnhealthyGo
+        budget.alwaysAllowsUnhealthyEviction = alwaysAllowsUnhealthyEviction
         return budget
     }
 

@@ -13,7 +13,7 @@ struct Kustomization {
     let needsRendering: Bool
 
     /// Fields that don't affect the model: all objects are in one namespace with or without them.
-    private static let harmless = [
+    private static let ignorable = [
         "apiVersion", "kind", "metadata", "namespace", "commonLabels", "labels", "commonAnnotations", "buildMetadata",
         "sortOptions", "generatorOptions", "openapi", "crds",
     ]
@@ -25,7 +25,7 @@ struct Kustomization {
         self.folder = folder
         var parts: [String] = []
         var needsRendering = false
-        for entry in node?.entries ?? [] where !Self.harmless.contains(entry.key) {
+        for entry in node?.entries ?? [] where !Self.ignorable.contains(entry.key) {
             let texts = Self.texts(in: entry.value)
             let found = texts.compactMap { Self.part($0, of: folder, tree) }
             parts += found
@@ -47,7 +47,7 @@ struct Kustomization {
     /// Whether the rendered objects differ from those in the adjacent files, or some objects are missing from them.
     static func needsRendering(_ node: YAMLNode, at path: String, beside files: [String], _ hasManifests: Bool) -> Bool
     {
-        let others = (node.entries ?? []).filter { !harmless.contains($0.key) && !texts(in: $0.value).isEmpty }
+        let others = (node.entries ?? []).filter { !ignorable.contains($0.key) && !texts(in: $0.value).isEmpty }
         guard others.allSatisfy({ objects.contains($0.key) }), hasManifests else { return true }
         // The directory of piped input is unknown.
         guard path != SourceFile.standardInput else { return false }

@@ -69,7 +69,7 @@ final class ManifestNotes {
         let kind = String(path.dropLast(" objects".count))
         guard
             let meant = Self.kinds.first(where: { Spelling.plain($0) == Spelling.plain(kind) })
-                ?? Suggestion.slip(kind, of: Self.kinds)
+                ?? Suggestion.typoCorrection(kind, of: Self.kinds)
         else { return }
         all.warnings.append(
             Diagnostic(
@@ -99,7 +99,7 @@ final class ManifestFields {
     init?(_ node: YAMLNode, _ path: String, _ notes: ManifestNotes) {
         guard let entries = node.entries else {
             notes.log.error(
-                at: node.place, "\(path) is \(node.spoken)", "Kubernetes expects a mapping here",
+                at: node.place, "\(path) is \(node.displayName)", "Kubernetes expects a mapping here",
                 instead: "write fields with their values under it")
             return nil
         }
@@ -129,7 +129,7 @@ final class ManifestFields {
             guard notes.ignore("\(path).\(entry.key)", at: entry.keyPlace) else { continue }
             let absent = asked.filter { name in !entries.contains { $0.key == name } }
             let alike = absent.filter { Spelling.plain($0) == Spelling.plain(entry.key) }
-            if let meant = alike.min() ?? Suggestion.slip(entry.key, of: absent.sorted()) {
+            if let meant = alike.min() ?? Suggestion.typoCorrection(entry.key, of: absent.sorted()) {
                 notes.suspect("\(path).\(entry.key)", of: meant, at: entry.keyPlace)
             }
         }
@@ -155,7 +155,7 @@ final class ManifestFields {
     }
 
     func refuse(_ node: YAMLNode, _ key: String, _ why: String, _ instead: String) {
-        notes.log.error(at: node.place, "\(path).\(key) is \(node.spoken)", why, instead: instead)
+        notes.log.error(at: node.place, "\(path).\(key) is \(node.displayName)", why, instead: instead)
     }
 }
 

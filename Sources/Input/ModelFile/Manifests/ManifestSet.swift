@@ -28,21 +28,21 @@ struct ManifestSet {
     /// Adds Deployments and similar workloads to the StatefulSets if their pods are the servers: those that
     /// environment.yaml names, else those that clearly run servers. A missing workload is inferred from its pods;
     /// returns the inferred ones.
-    mutating func takeInServers(named names: [String]) -> [String] {
+    mutating func adoptServerWorkloads(named names: [String]) -> [String] {
         let workloads = ServerWorkloads(manifests: self)
         for source in workloads.sources(named: names) {
             let workload = objects.otherWorkloads.first {
                 ($0.kind.rawValue, $0.namespace, $0.name) == (source.kind, source.namespace, source.name)
             }
             guard let workload else { continue }
-            takeIn(DeploymentManifest.servers(workload, source.node, notes), source.node)
+            adopt(DeploymentManifest.servers(workload, source.node, notes), source.node)
         }
         let implied = ServerWorkloads(manifests: self).implied(named: names)
-        for one in implied { takeIn(one.set, one.node) }
+        for one in implied { adopt(one.set, one.node) }
         return implied.map(\.owner)
     }
 
-    private mutating func takeIn(_ set: StatefulSet, _ node: YAMLNode) {
+    private mutating func adopt(_ set: StatefulSet, _ node: YAMLNode) {
         objects.statefulSets.append(set)
         sources.append(Source(kind: "StatefulSet", namespace: set.namespace, name: set.name, node: node))
         guard set.controller == .deployment else { return }
@@ -57,7 +57,7 @@ struct ManifestSet {
     /// A Deployment's pods get random names. This gives them stable names, in the order of their real ones.
     private mutating func namePods(of set: StatefulSet) {
         func isGone(_ pod: Pod) -> Bool { pod.isFinished || pod.isTerminating }
-        let own = objects.pods.indices.filter { set.hasMade(objects.pods[$0]) }.sorted { one, other in
+        let own = objects.pods.indices.filter { set.ownsPod(objects.pods[$0]) }.sorted { one, other in
             let (one, other) = (objects.pods[one], objects.pods[other])
             return isGone(one) == isGone(other) ? one.name < other.name : isGone(other)
         }
@@ -74,18 +74,18 @@ struct ManifestSet {
     /// put in the namespace of their workloads' pods, and the listing wins if it has the same object. Returns that
     /// namespace, if any.
     mutating func findNamespace() -> String? {
-        let homeless = sources.filter { source in
+        let withoutNamespace = sources.filter { source in
             source.namespace == "default" && source.node["metadata"]?["namespace"] == nil
                 && !["Node", "PersistentVolume", "StorageClass", "Namespace"].contains(source.kind)
         }
-        let workloads = homeless.filter { ["StatefulSet", "Deployment"].contains($0.kind) }.map(\.name)
+        let workloads = withoutNamespace.filter { ["StatefulSet", "Deployment"].contains($0.kind) }.map(\.name)
         let pods = objects.pods.filter { pod in
             pod.namespace != "default" && workloads.contains { pod.name.hasPrefix($0 + "-") }
         }
         guard let home = pods.first?.namespace, pods.allSatisfy({ $0.namespace == home }) else { return nil }
-        let moved = Set(homeless.map { "\($0.kind)/\($0.name)" })
+        let moved = Set(withoutNamespace.map { "\($0.kind)/\($0.name)" })
         let listed = Set(sources.filter { $0.namespace == home }.map { "\($0.kind)/\($0.name)" })
-        func settle<Object>(
+        func fillNamespace<Object>(
             _ list: inout [Object], _ namespace: WritableKeyPath<Object, String>, _ name: (Object) -> String
         ) {
             list.removeAll { object in
@@ -96,14 +96,14 @@ struct ManifestSet {
                 if moved.contains(name(list[index])) { list[index][keyPath: namespace] = home }
             }
         }
-        settle(&sources, \.namespace) { "\($0.kind)/\($0.name)" }
-        settle(&objects.pods, \.namespace) { "Pod/\($0.name)" }
-        settle(&objects.statefulSets, \.namespace) { "StatefulSet/\($0.name)" }
-        settle(&objects.services, \.namespace) { "Service/\($0.name)" }
-        settle(&objects.configMaps, \.namespace) { "ConfigMap/\($0.name)" }
-        settle(&objects.persistentVolumeClaims, \.namespace) { "PersistentVolumeClaim/\($0.name)" }
-        settle(&objects.podDisruptionBudgets, \.namespace) { "PodDisruptionBudget/\($0.name)" }
-        settle(&objects.otherWorkloads, \.namespace) { "\($0.kind.rawValue)/\($0.name)" }
+        fillNamespace(&sources, \.namespace) { "\($0.kind)/\($0.name)" }
+        fillNamespace(&objects.pods, \.namespace) { "Pod/\($0.name)" }
+        fillNamespace(&objects.statefulSets, \.namespace) { "StatefulSet/\($0.name)" }
+        fillNamespace(&objects.services, \.namespace) { "Service/\($0.name)" }
+        fillNamespace(&objects.configMaps, \.namespace) { "ConfigMap/\($0.name)" }
+        fillNamespace(&objects.persistentVolumeClaims, \.namespace) { "PersistentVolumeClaim/\($0.name)" }
+        fillNamespace(&objects.podDisruptionBudgets, \.namespace) { "PodDisruptionBudget/\($0.name)" }
+        fillNamespace(&objects.otherWorkloads, \.namespace) { "\($0.kind.rawValue)/\($0.name)" }
         return home
     }
 
@@ -123,7 +123,7 @@ struct ManifestSet {
         }
         guard document.entries != nil else {
             notes.log.error(
-                at: document.place, "\(document.spoken) where an object is expected",
+                at: document.place, "\(document.displayName) where an object is expected",
                 "kubernetes/ holds manifests only",
                 instead: "write a Kubernetes object, with apiVersion, kind and metadata")
             return
@@ -132,7 +132,7 @@ struct ManifestSet {
     }
 
     private mutating func addObject(_ written: YAMLNode, kind: String?) {
-        let (node, kind) = ReadAsOthers.object(written, kind: kind, notes)
+        let (node, kind) = ObjectConversions.object(written, kind: kind, notes)
         guard let kind, !kind.isEmpty else {
             if node["items"]?.elements != nil {
                 return notes.log.error(
@@ -169,14 +169,14 @@ struct ManifestSet {
     private func isKnown(_ node: YAMLNode, _ kind: String) -> Bool {
         guard let metadata = node["metadata"], let name = metadata["name"]?.text else { return false }
         let namespace = metadata["namespace"]?.text ?? "default"
-        return known["\(kind)/\(namespace)/\(name)"]?.saysTheSame(as: node) ?? false
+        return known["\(kind)/\(namespace)/\(name)"]?.hasSameContent(as: node) ?? false
     }
 
     private mutating func addItems(_ items: YAMLNode, kind: String) {
         if items.isNull { return }
         guard let elements = items.elements else {
             notes.log.error(
-                at: items.place, "items is \(items.spoken)", "a List holds its objects as a list",
+                at: items.place, "items is \(items.displayName)", "a List holds its objects as a list",
                 instead: "write each object after \"- \"")
             return
         }

@@ -4,7 +4,7 @@ package import SavedText
 /// A standalone file of Kubernetes objects, such as the output of `kubectl get nodes,pods -o yaml`.
 package enum ObjectsFile {
     /// The name of a file in messages. The path `-` is standard input.
-    package static func spoken(_ path: String) -> String { path == "-" ? SourceFile.standardInput : path }
+    package static func displayName(_ path: String) -> String { path == "-" ? SourceFile.standardInput : path }
 
     /// The objects of all documents and lists in the file, and any warnings. The path `-` is standard input.
     package static func read(
@@ -20,7 +20,7 @@ package enum ObjectsFile {
         }
         for node in manifests.objects.nodes where node.isUnmeasured {
             log.error(
-                at: manifests.source("Node", "default", node.name)?.node.place ?? .start(of: spoken(path)),
+                at: manifests.source("Node", "default", node.name)?.node.place ?? .start(of: displayName(path)),
                 "node \(node.name) has no status.allocatable", "without cpu and memory no pod fits on it",
                 instead: "add status: {allocatable: {cpu: \"2\", memory: 4Gi, pods: \"110\"}}")
         }

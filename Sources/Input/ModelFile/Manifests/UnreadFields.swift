@@ -21,30 +21,31 @@ enum UnreadFields {
     private static let shortest = 100_000
 
     /// Nil for a short text.
-    static func of(_ text: String) -> YAMLUnread? {
+    static func of(_ text: String) -> YAMLSkippedKeys? {
         guard text.utf8.count >= shortest else { return nil }
-        return YAMLUnread(
-            everywhere: ["metadata": ["managedFields"]], inItems: ofOtherPods, ofKind: "Pod", without: ofServers, text)
+        return YAMLSkippedKeys(
+            everywhere: ["metadata": ["managedFields"]], inItems: otherPodFields, ofKind: "Pod",
+            without: serverKeywords, text)
     }
 
     /// A pod that contains one of these words may be a server, or manage servers.
-    private static let ofServers = ["edis", "EDIS", "alkey", "ALKEY", "6379", "luster", "keydb"]
+    private static let serverKeywords = ["edis", "EDIS", "alkey", "ALKEY", "6379", "luster", "keydb"]
 
-    private static let ofOtherPods: [String: Set<String>] = [
+    private static let otherPodFields: [String: Set<String>] = [
         "metadata": ["annotations", "managedFields"],
         "spec": ["securityContext", "imagePullSecrets"],
-        "containers": ofContainers, "initContainers": ofContainers,
+        "containers": containerFields, "initContainers": containerFields,
         "volumes": ["projected", "configMap", "secret", "downwardAPI"],
         "status": ["podIPs", "hostIPs"],
-        "containerStatuses": ofStatuses, "initContainerStatuses": ofStatuses,
+        "containerStatuses": statusFields, "initContainerStatuses": statusFields,
         "conditions": ["lastProbeTime", "lastTransitionTime", "message", "observedGeneration"],
     ]
 
-    private static let ofContainers: Set<String> = [
+    private static let containerFields: Set<String> = [
         "command", "args", "env", "envFrom", "volumeMounts", "volumeDevices", "livenessProbe", "readinessProbe",
         "startupProbe", "lifecycle", "securityContext",
     ]
-    private static let ofStatuses: Set<String> = [
+    private static let statusFields: Set<String> = [
         "containerID", "image", "imageID", "lastState", "state", "volumeMounts", "user",
     ]
 }

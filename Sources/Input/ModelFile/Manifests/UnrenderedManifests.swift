@@ -31,7 +31,7 @@ struct UnrenderedManifests {
     /// - Parameter folders: the folders whose kustomizations no other one includes. The first is rendered.
     static func kustomization(_ file: String, in folders: [String], _ tree: FileTree) -> UnrenderedManifests {
         let name = folders[0].split(separator: "/").last.map(String.init) ?? "kustomized"
-        let target = ShellArgument.quoted(freeFile(releaseName(name), tree))
+        let target = ShellArgument.quoted(unusedFileName(releaseName(name), tree))
         let others = folders.dropFirst().map { ShellArgument.quoted(tree.path($0)) }
         return UnrenderedManifests(
             name: "kustomization \(tree.path(folders[0]))",
@@ -48,7 +48,7 @@ struct UnrenderedManifests {
             refusal: Diagnostic(
                 at: place, "a template that is not rendered", "only helm fills in {{ }}",
                 instead:
-                    "run helm template NAME CHART > \(ShellArgument.quoted(freeFile("rendered", tree))), with the "
+                    "run helm template NAME CHART > \(ShellArgument.quoted(unusedFileName("rendered", tree))), with the "
                     + "directory of its chart as CHART"
             ))
     }
@@ -77,10 +77,10 @@ struct UnrenderedManifests {
 
     /// The first action of a Helm template in a text; nil if there is none.
     static func templateAction(in file: SourceFile) -> Place? {
-        let signs = [".Values.", ".Release.", ".Chart.", "include \"", "template \""]
-        guard TextBytes.has("{{", in: file.text), signs.contains(where: file.text.contains) else { return nil }
+        let markers = [".Values.", ".Release.", ".Chart.", "include \"", "template \""]
+        guard TextBytes.has("{{", in: file.text), markers.contains(where: file.text.contains) else { return nil }
         for (index, line) in file.lines.enumerated() {
-            guard let start = line.range(of: "{{"), signs.contains(where: line[start.upperBound...].contains) else {
+            guard let start = line.range(of: "{{"), markers.contains(where: line[start.upperBound...].contains) else {
                 continue
             }
             let column = line[..<start.lowerBound].unicodeScalars.count + 1
@@ -97,7 +97,7 @@ struct UnrenderedManifests {
     }
 
     /// A manifest file name that is not in use yet.
-    private static func freeFile(_ name: String, _ tree: FileTree) -> String {
+    private static func unusedFileName(_ name: String, _ tree: FileTree) -> String {
         let candidates = [name, "\(name)-rendered"] + (2...9).map { "\(name)-rendered-\($0)" }
         return tree.path((candidates.first { !SourceFile.exists(tree.path($0 + ".yaml")) } ?? name) + ".yaml")
     }

@@ -136,7 +136,7 @@ struct ComposeCluster {
         var found: [(name: String, value: String)] = []
         for line in lines {
             guard let words = RedisConfText.words(of: line), words.count > 1,
-                let directive = RedisDirective.named(words[0].text.lowercased()), directive.isFollowed,
+                let directive = RedisDirective.named(words[0].text.lowercased()), directive.isSimulated,
                 !directive.isOfPlace
             else { continue }
             found.removeAll { $0.name == directive.name }

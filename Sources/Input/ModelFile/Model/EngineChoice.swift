@@ -24,11 +24,11 @@ struct EngineChoice {
         (engine, isExact) = server.engine
         let place = server.place ?? .start(of: "kubernetes")
         let image = "image \(YAMLNode.shortened(container.image))"
-        if let stranger = server.image.stranger {
-            guard stranger.origin != nil else {
+        if let otherProduct = server.image.otherProduct {
+            guard otherProduct.origin != nil else {
                 log.error(
                     at: place, image,
-                    "\(stranger.name) has neither the cluster bus nor the elections of Redis Cluster, so the forecasts "
+                    "\(otherProduct.name) has neither the cluster bus nor the elections of Redis Cluster, so the forecasts "
                         + "would not apply to it",
                     instead: "name the StatefulSet that runs Redis or Valkey: redis: {statefulSet: NAME} under spec in "
                         + "environment.yaml")
@@ -36,10 +36,10 @@ struct EngineChoice {
             }
             notes.warn(
                 at: place, image,
-                "\(stranger.name) is a different product: it is simulated as \(engine.rawValue), from which it "
+                "\(otherProduct.name) is a different product: it is simulated as \(engine.rawValue), from which it "
                     + "was forked",
                 instead: "validate the forecasts against your servers")
-        } else if let (version, source) = server.told {
+        } else if let (version, source) = server.statedVersion {
             guard !isExact else {
                 let releases = engine.version.lastRelease == nil ? "" : ", which covers releases up to that one"
                 notes.assume("engine", "\(engine.rawValue)\(releases), according to \(PrintableText.line(of: source))")
@@ -47,14 +47,14 @@ struct EngineChoice {
             }
             notes.warn(
                 at: place, image,
-                "\(server.product.spoken) \(version) is not modelled: it is simulated as "
+                "\(server.product.displayName) \(version) is not modelled: it is simulated as "
                     + "\(engine.rawValue), the closest to the image's \(version)",
                 instead: "write engine: under spec in environment.yaml if another engine is closer")
         } else {
             notes.warn(
                 at: place, image,
                 "it has no version tag: it is simulated as \(engine.rawValue), the newest "
-                    + "\(server.product.spoken) that is modelled",
+                    + "\(server.product.displayName) that is modelled",
                 instead: "put the running version in the tag, or write engine: under spec in environment.yaml")
         }
     }

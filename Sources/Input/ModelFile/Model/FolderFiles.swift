@@ -13,15 +13,15 @@ extension ModelDirectory {
         let tree = FileTree(
             hasManifests ? manifestRoot : path, limit: Self.fileLimit,
             except: hasManifests ? [] : Self.ownNames(in: path))
-        isLookedThrough = !hasManifests
+        isSearched = !hasManifests
         if let problem = tree.problem { return log.add(problem) }
         let changed = readKustomizations(tree, log)
         for folder in tree.charts {
             let chart = documents(at: tree.path(folder) + "/Chart.yaml", log).first
-            leaveUnrendered(.chart(in: folder, chart, tree))
+            skipUnrendered(.chart(in: folder, chart, tree))
         }
         for file in tree.files where !changed.contains(file) { readManifest(file, tree, log) }
-        for folder in tree.skipped { passOver(tree.path(folder), "folder") }
+        for folder in tree.skipped { recordSkipped(tree.path(folder), "folder") }
         guard !hasManifests else { return }
         hasManifests = !manifests.isEmpty || !unrendered.isEmpty
         if hasManifests { manifestRoot = path } else { unread = [] }
@@ -40,7 +40,7 @@ extension ModelDirectory {
     /// If the manifests have their own folder, or the environment lists the hosts, the other files may still be an
     /// environment, a workload, a scenario, a configuration or CLUSTER NODES.
     mutating func readBesideManifests(_ log: DiagnosticLog) {
-        guard !isLookedThrough else { return }
+        guard !isSearched else { return }
         let own = Self.ownNames(in: path)
         let there = (try? FileManager.default.contentsOfDirectory(atPath: path)) ?? []
         let names = there.filter { !$0.hasPrefix(".") && !own.contains($0) }.sorted()
@@ -68,7 +68,7 @@ extension ModelDirectory {
         var others: [Kustomization] = []
         for file in tree.files where Kustomization.names.contains(Self.name(of: file).lowercased()) {
             others.append(Kustomization(documents(at: tree.path(file), log).first, at: file, tree))
-            passOver(tree.path(file))
+            recordSkipped(tree.path(file))
         }
         var read = Set(others.map(\.file))
         var changing = others.filter(\.needsRendering)
@@ -79,7 +79,7 @@ extension ModelDirectory {
         }
         let outer = own.filter { one in !own.contains { $0.file != one.file && $0.includes(one.file) } }
         if let first = outer.first ?? own.first {
-            leaveUnrendered(.kustomization(first.file, in: outer.isEmpty ? [first.folder] : outer.map(\.folder), tree))
+            skipUnrendered(.kustomization(first.file, in: outer.isEmpty ? [first.folder] : outer.map(\.folder), tree))
         }
         read.formUnion(tree.files.filter { file in changing.contains { $0.includes(file) } })
         return read
@@ -88,34 +88,38 @@ extension ModelDirectory {
     private mutating func readManifest(_ file: String, _ tree: FileTree, _ log: DiagnosticLog) {
         let path = tree.path(file)
         if hasManifests, Self.name(of: file) == "redis.conf" { return addConfiguration(at: path, log) }
-        guard Self.isYAML(file) || Self.isPlainly(manifest: path) else {
+        guard Self.isYAML(file) || Self.isClearly(manifest: path) else {
             guard Self.mayHoldText(file), let text = try? SourceFile.read(path), takeText(text) else {
-                return hasManifests ? passOver(path) : ()
+                return hasManifests ? recordSkipped(path) : ()
             }
             return
         }
         guard let read = source(at: path, log), values <= YAMLReader.nodeLimit else { return }
         do {
             let documents = try YAMLReader.manifests(of: read, counting: &values)
-            if documents.contains(where: Self.isTemplate), leaveTemplate(file, read, tree) { return }
+            if documents.contains(where: Self.isTemplate), skipTemplate(file, read, tree) { return }
             // Other YAML may be next to manifests: chart values, pipelines, dashboards.
             let others = takeOwn(documents, of: read, .found)
             if documents.isEmpty || others.contains(where: Self.isObject) {
                 manifests += Self.apart(others)
             } else if others.count == documents.count {
-                passOver(path)
+                recordSkipped(path)
             }
         } catch {
-            if leaveTemplate(file, read, tree) { return }
-            if read.text.contains("kind") || values > YAMLReader.nodeLimit { log.add(error) } else { passOver(path) }
+            if skipTemplate(file, read, tree) { return }
+            if read.text.contains("kind") || values > YAMLReader.nodeLimit {
+                log.add(error)
+            } else {
+                recordSkipped(path)
+            }
         }
     }
 
     /// False if the file is not a Helm template.
-    private mutating func leaveTemplate(_ file: String, _ read: SourceFile, _ tree: FileTree) -> Bool {
+    private mutating func skipTemplate(_ file: String, _ read: SourceFile, _ tree: FileTree) -> Bool {
         guard let place = UnrenderedManifests.templateAction(in: read) else { return false }
         files[read.path] = nil
-        leaveUnrendered(.template(at: place, file, tree))
+        skipUnrendered(.template(at: place, file, tree))
         return true
     }
 
@@ -150,7 +154,7 @@ extension ModelDirectory {
     }
 
     /// Whether a file is clearly a manifest, although its name does not say so.
-    private static func isPlainly(manifest path: String) -> Bool {
+    private static func isClearly(manifest path: String) -> Bool {
         let name = name(of: path)
         guard !name.contains(".") || name.lowercased().hasSuffix(".txt"), let file = try? SourceFile.read(path) else {
             return false
@@ -159,7 +163,7 @@ extension ModelDirectory {
         return ["kind:", "apiVersion:"].allSatisfy { key in file.lines.contains { $0.hasPrefix(key) } }
     }
 
-    private mutating func leaveUnrendered(_ source: UnrenderedManifests) {
+    private mutating func skipUnrendered(_ source: UnrenderedManifests) {
         unrendered.append(source)
         if let file = source.refusal.place.file { files[file] = nil }
         let name = source.name.replacingOccurrences(of: path + "/", with: "")

@@ -8,12 +8,12 @@ extension KubernetesModelReader {
         var environment = environment
         if environment.kubernetes.nodeMonitorGrace == nil, let release {
             environment.kubernetes.nodeMonitorGrace = .constant(Double(release.nodeMonitorGraceSeconds) * 1e9)
-            environment.restate(
+            environment.recordDefault(
                 "kubernetesTimings.nodeMonitorGrace", "\(release.nodeMonitorGraceSeconds)s",
                 "the default of \(release)")
         }
-        if !deployment.rhythm.removesInRounds { environment.setPromptRemoval(insteadOf: SettingsReader.builtIn) }
-        settleStarts(&environment, deployment)
+        if !deployment.rhythm.removesAtStatusSync { environment.setPromptRemoval(insteadOf: SettingsReader.builtIn) }
+        resolveStartTimes(&environment, deployment)
         // The first worker that reports a kernel version decides for all.
         if let kernel = manifests.objects.nodes.lazy.compactMap(\.kernelVersion).first {
             environment.setLinearSynTimeouts(of: kernel)
@@ -24,7 +24,7 @@ extension KubernetesModelReader {
     }
 
     /// Fills in omitted start and stop times from the container runtime's defaults, or from the pods' own timestamps.
-    private func settleStarts(_ environment: inout Environment, _ deployment: KubernetesDeployment) {
+    private func resolveStartTimes(_ environment: inout Environment, _ deployment: KubernetesDeployment) {
         let asksRegistry = deployment.containers.contains { ImagePull(of: $0) == .always }
         // One worker's runtime decides for all.
         let workers = manifests.objects.nodes.filter { !$0.isControlPlane } + manifests.objects.nodes
@@ -32,9 +32,9 @@ extension KubernetesModelReader {
         let rules = KubernetesRelease(major: 1, minor: deployment.version == .v117 ? 17 : 35)
         let runtime = name.flatMap { ContainerRuntime($0) } ?? ContainerRuntime(usualIn: release ?? rules)
         StartDefaults(runtime: runtime, name: name, asksRegistry: asksRegistry)
-            .settle(&environment, insteadOf: SettingsReader.builtIn)
-        PodsOwnPast(manifests, deployment.roster, deployment.containers)
-            .settle(&environment, asksRegistry: asksRegistry) {
+            .fillIn(&environment, insteadOf: SettingsReader.builtIn)
+        ObservedPodTimings(manifests, deployment.roster, deployment.containers)
+            .fillIn(&environment, asksRegistry: asksRegistry) {
                 $0 == SettingsReader.builtIn || $0.hasPrefix("guess: usual for ")
             }
     }

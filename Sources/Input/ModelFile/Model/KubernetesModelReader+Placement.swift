@@ -15,7 +15,7 @@ extension KubernetesModelReader {
         let added = placeAddedPods(&nodes, of: deployment)
         let known = nodes.count { $0 != nil }
         guard known > 0 else { return }
-        var down = PodsThatAreDown(manifests, roster, deployment.containers)
+        var down = DownPods(manifests, roster, deployment.containers)
         let waiting = down.pods.filter { $0.why == "Pending" }.map(\.number)
         let missing = nodes.indices.filter { nodes[$0] == nil && !waiting.contains($0) }
         if !missing.isEmpty, file.isResized {
@@ -31,10 +31,10 @@ extension KubernetesModelReader {
         }
         deployment.placement = nodes
         let moved = moved(by: pins, roster)
-        let unwell = (down.pods.map(\.number) + down.notReady).filter(moved.contains)
-        if !unwell.isEmpty, file.placement.contains(where: { $0.place.file != nil }) {
-            structure.doubts.append(
-                .init(servers: unwell, clause: "kubernetes.placement moves pods that are not Ready"))
+        let unhealthy = (down.pods.map(\.number) + down.notReady).filter(moved.contains)
+        if !unhealthy.isEmpty, file.placement.contains(where: { $0.place.file != nil }) {
+            structure.uncertainties.append(
+                .init(servers: unhealthy, clause: "kubernetes.placement moves pods that are not Ready"))
         }
         down.forget(moved)
         // Rescheduling all pods because of the added ones could make a worker look safe although its loss is fatal
@@ -88,7 +88,7 @@ extension KubernetesModelReader {
         let isOfSet = roster.sets.contains { $0.ordinal(ofPod: pin.pod) != nil }
         if !isOfSet || roster.number(ofPod: pin.pod) == nil && !file.isResized {
             log.error(
-                at: pin.place, "\(YAMLNode.shortened(pin.pod)) is not a pod of \(roster.sets.spoken)",
+                at: pin.place, "\(YAMLNode.shortened(pin.pod)) is not a pod of \(roster.sets.displayName)",
                 "only \(roster.sets.count == 1 ? "its" : "their") pods are placed",
                 instead: "write \(roster.name(of: 0)) to \(roster.name(of: roster.count - 1))")
         }

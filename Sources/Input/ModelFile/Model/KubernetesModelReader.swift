@@ -18,7 +18,7 @@ struct KubernetesModelReader {
     private(set) var conf: RedisConfReader
     private(set) var manifests: ManifestSet
     /// The cluster's state from CLUSTER NODES, if it lists these pods.
-    private(set) var standing: StandingCluster?
+    private(set) var initialState: InitialClusterState?
     /// The workers, from Node objects or inferred.
     private(set) var nodes: [KubernetesNode] = []
     /// The source of the roles.
@@ -46,9 +46,9 @@ struct KubernetesModelReader {
         refuseProcessSettings()
         // An unreadable field now has its default, which would cause misleading errors.
         guard log.errors.isEmpty else { return nil }
-        settleObjects()
+        resolveObjects()
         guard log.errors.isEmpty else { return nil }
-        let choice = RedisChoice(manifests: manifests, directory: directory, log: log)
+        let choice = RedisSetFinder(manifests: manifests, directory: directory, log: log)
         let sets = choice.statefulSets(named: file.statefulSets)
         let place = Place.start(of: directory.manifestRoot)
         guard !sets.isEmpty, let containers = containers(of: sets),
@@ -57,23 +57,23 @@ struct KubernetesModelReader {
         if file.statefulSets.isEmpty {
             if manifests.objects.statefulSets.count > 1 { assumeChoice(sets, choice) }
         } else {
-            warnOfRelatives(sets, choice)
+            warnOfPartialCluster(sets, choice)
         }
-        let leading = sets.firstIndex { SetRole.told(by: $0)?.role == .master } ?? 0
-        settleEngine(containers[leading])
+        let leading = sets.firstIndex { SetRole.roleHint(by: $0)?.role == .master } ?? 0
+        resolveEngine(containers[leading])
         let count = sets.reduce(0) { $0 + $1.replicas }
         var pods = zip(sets, containers).map { PodConfigurationReader(choice, $0, $1, file.engine, ofAll: count) }
         for index in pods.indices { pods[index].read(overrides) }
-        settleConf(pods, leading: pods[leading])
-        notes += Caretakers(choice: choice, sets: sets).notes
-        forgetSameSize(sets)
+        resolveConf(pods, leading: pods[leading])
+        notes += ExternalControllers(choice: choice, sets: sets).notes
+        dropRedundantResize(sets)
         structure.podAddresses = manifests.podAddresses(in: sets[0].namespace)
         var reader = shapeReader(file, sets, log)
         let cluster = reader.read(sets, &notes)
         roles = reader.roles
         guard let (roster, shape) = cluster, log.errors.isEmpty else { return nil }
         let listed = file.isResized ? nil : reader.listed
-        standing = listed?.standing(roster, shape)
+        initialState = listed?.initialState(roster, shape)
         let objects = completedObjects(roster)
         let data = zip(roster.sets, pods).map { DataVolume(of: $0, objects, $1.conf.conf) }
         if !DataVolume.shared(by: Array(zip(roster.sets, data))).isEmpty { defects.append(.oneDirectory) }
@@ -97,7 +97,7 @@ struct KubernetesModelReader {
         let rollouts = DeploymentRollouts(deployment, manifests, &notes)
         notes.findings = notes.findings.naming(roster.sets)
         deployment.changeRoster(rollouts.apply(to:))
-        UpdateGate.settle(&deployment, release, &notes)
+        UpdateGate.resolve(&deployment, release, &notes)
         return (deployment, shape)
     }
 
@@ -123,7 +123,7 @@ struct KubernetesModelReader {
     }
 
     /// A `--set` that gives the cluster's current size changes nothing, so CLUSTER NODES still applies.
-    private mutating func forgetSameSize(_ sets: [StatefulSet]) {
+    private mutating func dropRedundantResize(_ sets: [StatefulSet]) {
         guard file.isResized, directory.listing != nil else { return }
         var (plain, unused) = (file, Notes())
         (plain.masters, plain.replicasPerMaster) = (nil, nil)
@@ -137,7 +137,7 @@ struct KubernetesModelReader {
     private func describe(_ deployment: inout KubernetesDeployment, _ pods: [PodConfigurationReader]) {
         deployment.release = release
         // Without a release the current rules apply, unless the model names 1.17.
-        if let release { deployment.rhythm = KubeletRhythm(of: release) }
+        if let release { deployment.rhythm = KubeletTiming(of: release) }
         deployment.refreshesPeers = pods.contains(where: \.refreshesPeers)
         deployment.peerLookup = pods.lazy.compactMap { [deployment] in $0.peerLookup(among: deployment.roster) }.first
         let access = pods.map { (pods: $0, access: ClientAccess($0)) }
@@ -168,23 +168,23 @@ struct KubernetesModelReader {
     }
 
     /// Determines the manifests' namespace and the workloads of the server pods.
-    private mutating func settleObjects() {
+    private mutating func resolveObjects() {
         if let namespace = manifests.findNamespace() {
             notes.assume("namespaces", "objects without a namespace are assumed to be in \(namespace), like their pods")
         }
-        for owner in manifests.takeInServers(named: file.statefulSets.map(\.name)) {
+        for owner in manifests.adoptServerWorkloads(named: file.statefulSets.map(\.name)) {
             notes.assume(
                 "pods", "\(owner), which creates them, is not among the manifests: it is inferred from the pods")
         }
     }
 
     /// Errors for a `--set` size that differs from the manifests, which no environment.yaml of that size would fit.
-    func misfits(of roster: PodRoster) -> [Diagnostic] {
+    func sizeConflicts(of roster: PodRoster) -> [Diagnostic] {
         roster.sets.compactMap { set in
             let written = manifests.objects.statefulSets.first { ($0.namespace, $0.name) == (set.namespace, set.name) }
             guard let written, written.replicas != set.replicas else { return nil }
             return Diagnostic(
-                at: place(of: set), "a starter file for \(set.replicas) pods of \([set].spoken)",
+                at: place(of: set), "a starter file for \(set.replicas) pods of \([set].displayName)",
                 "it has \(written.replicas) replicas, and the two would contradict each other",
                 instead: "write replicas: \(set.replicas) here first, or leave the size out of --set")
         }
@@ -277,16 +277,16 @@ struct KubernetesModelReader {
 
     /// The containers that run Redis; nil, with an error logged, if a StatefulSet has none.
     private func containers(of sets: [StatefulSet]) -> [Container]? {
-        let containers = sets.map(RedisChoice.container)
+        let containers = sets.map(RedisSetFinder.container)
         for (set, container) in zip(sets, containers) where container == nil {
             log.error(
-                at: place(of: set), "\([set].spoken) has no container", "nothing runs in its pods",
+                at: place(of: set), "\([set].displayName) has no container", "nothing runs in its pods",
                 instead: "write its template's containers")
         }
         return containers.contains(nil) ? nil : containers.compactMap(\.self)
     }
 
-    private mutating func assumeChoice(_ sets: [StatefulSet], _ choice: RedisChoice) {
+    private mutating func assumeChoice(_ sets: [StatefulSet], _ choice: RedisSetFinder) {
         guard sets.count > 1 else {
             notes.assume(
                 sets.reference,
@@ -301,17 +301,17 @@ struct KubernetesModelReader {
     }
 
     /// Warns if only part of a cluster is selected: masters would lack replicas, or replicas would count as masters.
-    private mutating func warnOfRelatives(_ sets: [StatefulSet], _ choice: RedisChoice) {
+    private mutating func warnOfPartialCluster(_ sets: [StatefulSet], _ choice: RedisSetFinder) {
         guard let family = choice.family(of: sets[0]), !family.sets.allSatisfy(sets.contains) else { return }
         let names = family.sets.map(\.name).joined(separator: ", ")
         notes.warn(
-            at: file.statefulSets[0].place, "only some of the \(family.sets.spoken)",
+            at: file.statefulSets[0].place, "only some of the \(family.sets.displayName)",
             "they look like one cluster: \(family.tie)",
             instead: "write statefulSet: [\(names)], or leave it out")
     }
 
     /// The common configuration is that of a StatefulSet whose pods are masters.
-    private mutating func settleConf(_ pods: [PodConfigurationReader], leading: PodConfigurationReader) {
+    private mutating func resolveConf(_ pods: [PodConfigurationReader], leading: PodConfigurationReader) {
         conf = leading.conf
         var leadingNotes = leading.notes
         leadingNotes.findings = pods.flatMap(\.notes.findings)
@@ -345,7 +345,7 @@ struct KubernetesModelReader {
         }
     }
 
-    private mutating func settleEngine(_ container: Container) {
+    private mutating func resolveEngine(_ container: Container) {
         guard !file.engineIsGiven else { return }
         file.engine = EngineChoice(of: container, in: manifests, otherwise: file.engine, log, &notes).engine
     }

@@ -5,32 +5,32 @@ import SystemModel
 extension LoadedModel {
     /// The model to use for a scenario. This is the model itself, unless the scenario loses a rack or a zone and all
     /// servers are on one host.
-    package func standing(toAsk scenario: String?) -> LoadedModel {
-        guard let spread, let scenario, needsPlaces(scenario) else { return self }
+    package func withLayout(forScenario scenario: String?) -> LoadedModel {
+        guard let spread, let scenario, needsLayout(scenario) else { return self }
         var loaded = self
         loaded.model = spread
         let layout = HostLayout.usual(model.shape)
         loaded.warnings.append(
             Diagnostic(
                 at: place, "the files don't say where the servers run",
-                "each is assumed to run on its own host, in \(layout.spoken)",
+                "each is assumed to run on its own host, in \(layout.displayName)",
                 instead: "write --set cluster.zones=\(layout.zones) "
                     + "--set cluster.racks-per-zone=\(layout.racksPerZone ?? 1), or the real numbers"))
         return loaded
     }
 
     /// The model against which a scenario is read.
-    func model(of file: ScenarioFile) -> SystemModel { file.isOfUsualPlaces ? spread ?? model : model }
+    func model(of file: ScenarioFile) -> SystemModel { file.usesDefaultLayout ? spread ?? model : model }
 
     /// Why a built-in scenario does not suit the cluster; nil for other names.
-    func unsuited(_ name: String) -> Diagnostic? {
+    func unsuitableReason(_ name: String) -> Diagnostic? {
         if name == BuiltInScenarios.nameOfMassFailure {
             let isOfProcesses = if case .processes = model.deployment { true } else { false }
             return Diagnostic(
                 at: place, "no scenario \"\(name)\"",
                 "there is one master",
                 instead: isOfProcesses
-                    ? "add --set cluster.masters=\(BuiltInScenarios.manyMasters), or run kill-master"
+                    ? "add --set cluster.masters=\(BuiltInScenarios.minMastersForMassFailure), or run kill-master"
                     : "run kill-master")
         }
         if case .processes(let bare) = model.deployment, bare.hosts.count > 1,
@@ -41,7 +41,7 @@ extension LoadedModel {
                 "without manifests, workers are called hosts",
                 instead: "run \(name.replacing("worker", with: "host"))")
         }
-        guard BuiltInScenarios.namesOfPlaces.contains(name) else { return nil }
+        guard BuiltInScenarios.topologyScenarioNames.contains(name) else { return nil }
         let kinds = name == "lose-rack" ? "racks" : "zones"
         guard case .processes(let deployment) = model.deployment else {
             return Diagnostic(
@@ -57,17 +57,17 @@ extension LoadedModel {
             }
         return Diagnostic(
             at: place, "no scenario \"\(name)\"", why,
-            instead: HostPlaces.advice(String(kinds.dropLast())))
+            instead: HostTopology.advice(String(kinds.dropLast())))
     }
 
-    private func needsPlaces(_ scenario: String) -> Bool {
-        scenarioFiles.first { $0.name == scenario }?.isOfUsualPlaces ?? false
+    private func needsLayout(_ scenario: String) -> Bool {
+        scenarioFiles.first { $0.name == scenario }?.usesDefaultLayout ?? false
     }
 
     /// Nil if the files give a layout, or there are too few servers to spread over racks.
     static func spread(_ model: SystemModel) -> SystemModel? {
         guard case .processes(let deployment) = model.deployment, deployment.hosts.count == 1,
-            deployment.places.isEmpty, model.shape.nodes >= HostLayout.fewestServers
+            deployment.places.isEmpty, model.shape.nodes >= HostLayout.minServers
         else { return nil }
         var (model, spread) = (model, HostLayout.usual(model.shape).deployment(model.shape, deployment.storage))
         (spread.names, spread.restartPolicy) = (deployment.names, deployment.restartPolicy)
@@ -76,11 +76,12 @@ extension LoadedModel {
     }
 
     /// The scenarios that lose a rack or a zone of the default layout.
-    static func ofUsualPlaces(_ spread: SystemModel?) -> [ScenarioFile] {
+    static func defaultLayoutScenarios(_ spread: SystemModel?) -> [ScenarioFile] {
         guard let spread else { return [] }
-        return BuiltInScenarios(spread).ofPlaces(taking: HostLayout.usual(spread.shape).spoken).map { file in
+        return BuiltInScenarios(spread).topologyScenarios(taking: HostLayout.usual(spread.shape).displayName).map {
+            file in
             var file = file
-            file.isOfUsualPlaces = true
+            file.usesDefaultLayout = true
             return file
         }
     }

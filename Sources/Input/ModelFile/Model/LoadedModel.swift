@@ -39,7 +39,7 @@ package struct LoadedModel: Sendable {
     let otherDirectives: [(name: String, arguments: [String], place: Place)]
 
     /// Why an environment.yaml written for this model would conflict with its manifests.
-    let misfits: [Diagnostic]
+    let sizeConflicts: [Diagnostic]
 
     /// Findings that need information which the model does not keep.
     package let readersFindings: [Finding]
@@ -52,18 +52,19 @@ package struct LoadedModel: Sendable {
     let editable: EditableObjects
 
     init(
-        model: SystemModel, directory: ModelDirectory, conf: RedisConfReader, notes: Notes, misfits: [Diagnostic] = [],
+        model: SystemModel, directory: ModelDirectory, conf: RedisConfReader, notes: Notes,
+        sizeConflicts: [Diagnostic] = [],
         editable: EditableObjects? = nil
     ) {
         var all = directory.notes
         all += notes
         all += conf.notes
-        self.misfits = misfits
+        self.sizeConflicts = sizeConflicts
         warnings = all.warnings
         self.model = model
         let own = directory.scenarios
         spread = Self.spread(model)
-        let others = BuiltInScenarios(model).files + Self.ofUsualPlaces(spread)
+        let others = BuiltInScenarios(model).files + Self.defaultLayoutScenarios(spread)
         scenarioFiles = own + others.filter { file in !own.contains { $0.name == file.name } }
         let given = own.filter(\.isGiven)
         isScenarioGiven = given.count == 1
@@ -83,9 +84,9 @@ package struct LoadedModel: Sendable {
         writtenDirectives = conf.writtenOthers.merging(written) { $1 }
         self.editable = editable ?? EditableObjects(directory)
         places = FindingPlaces(directory, conf)
-        understood = Understanding.lines(of: model, conf: conf)
-        assumed = all.assumed + Understanding.defaults(of: model)
-        guessed = Understanding.guesses(of: model)
+        understood = ModelInterpretation.lines(of: model, conf: conf)
+        assumed = all.assumed + ModelInterpretation.defaults(of: model)
+        guessed = ModelInterpretation.guesses(of: model)
         ignored = all.ignored + directory.unread
     }
 
@@ -102,7 +103,7 @@ package struct LoadedModel: Sendable {
         let overrides = texts.compactMap { Override($0, log: log) }
         guard let file = scenarioFiles.first(where: { $0.name == name }) else {
             throw ModelError([
-                unsuited(name)
+                unsuitableReason(name)
                     ?? Diagnostic(
                         at: place, "no scenario or file named \"\(YAMLNode.shortened(name))\"",
                         "the scenarios are \(scenarioNames.joined(separator: ", "))",

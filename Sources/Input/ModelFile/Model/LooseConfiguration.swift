@@ -5,7 +5,7 @@ import SystemModel
 /// A redis.conf next to the manifests that differs from the servers' own configuration.
 enum LooseConfiguration {
     static func warnings(_ directory: ModelDirectory, _ conf: RedisConfReader, _ engine: Engine) -> [Diagnostic] {
-        guard let loose = directory.redisConf, !loose.isNamed, !loose.isAnswer else { return [] }
+        guard let loose = directory.redisConf, !loose.isNamed, !loose.isConfigGet else { return [] }
         var own = RedisConfReader(engine: engine, log: DiagnosticLog())
         own.read(loose.text)
         for given in own.given {

@@ -34,12 +34,12 @@ struct ModelDirectory {
     var values = 0
 
     /// Candidates for the files of which a model has only one; `settle` chooses among them.
-    var environments = Contenders<YAMLNode>()
-    var configurations = Contenders<SourceFile>()
-    var demands = Contenders<SourceFile>()
-    var listings = Contenders<SourceFile>()
+    var environments = FileCandidates<YAMLNode>()
+    var configurations = FileCandidates<SourceFile>()
+    var demands = FileCandidates<SourceFile>()
+    var listings = FileCandidates<SourceFile>()
     /// Pasted output of CONFIG GET for all directives, converted to redis.conf.
-    var answers = Contenders<SourceFile>()
+    var answers = FileCandidates<SourceFile>()
     /// The servers' own INFO and CONFIG.
     var reports: [ServerReport] = []
     /// ServerReport documents that have yet to be read.
@@ -59,7 +59,7 @@ struct ModelDirectory {
     /// The choices made between several files of one kind.
     var notes = Notes()
     /// Whether the directory's own files have been searched for manifests.
-    var isLookedThrough = false
+    var isSearched = false
 
     /// The patch folders that are applied on top of the files, and the effects of their commands.
     var patchFolders: [String] = []
@@ -160,7 +160,7 @@ struct ModelDirectory {
     }
 
     /// Records a file that exists but is not read.
-    mutating func passOver(_ file: String, _ kind: String = "file") {
+    mutating func recordSkipped(_ file: String, _ kind: String = "file") {
         files[file] = nil
         unread.append(IgnoredField(path: "\(kind) \(relative(file))", count: 1, first: .start(of: file)))
     }
@@ -170,7 +170,7 @@ struct ModelDirectory {
         guard size <= Self.sizeLimit else { return nil }
         do {
             let read = try isNamed ? SourceFile.read(named: file) : SourceFile.read(file)
-            guard hasRoom(for: read.text.utf8.count, at: read.path, log) else { return nil }
+            guard fitsLimits(for: read.text.utf8.count, at: read.path, log) else { return nil }
             files[read.path] = read
             return read
         } catch {
@@ -179,7 +179,7 @@ struct ModelDirectory {
         }
     }
 
-    private mutating func hasRoom(for bytes: Int, at file: String, _ log: DiagnosticLog) -> Bool {
+    private mutating func fitsLimits(for bytes: Int, at file: String, _ log: DiagnosticLog) -> Bool {
         size += bytes
         if size <= Self.sizeLimit { return true }
         log.error(
@@ -196,7 +196,7 @@ struct ModelDirectory {
                     IgnoredField(path: "file scenarios/\(name)", count: 1, first: .start(of: "\(directory)/\(name)")))
                 continue
             }
-            guard hasRoom(for: SourceFile.size(of: "\(directory)/\(name)"), at: "\(directory)/\(name)", log) else {
+            guard fitsLimits(for: SourceFile.size(of: "\(directory)/\(name)"), at: "\(directory)/\(name)", log) else {
                 return
             }
             let scenario = String(name[..<dot])
@@ -252,7 +252,7 @@ struct ScenarioFile: Sendable {
     /// The user named this file, so it is the scenario to run.
     var isGiven = false
     /// It uses the default layout of zones and racks.
-    var isOfUsualPlaces = false
+    var usesDefaultLayout = false
 
     init(name: String, path: String, source: Result<SourceFile, Diagnostic>) {
         (self.name, self.path, load) = (name, path, { source })

@@ -16,7 +16,8 @@ extension LoadedModel {
 
     /// Every assumption behind a forecast, with estimates first.
     package var assumptions: [Assumption] {
-        let numbers = model.environment.provenance.filter { Understanding.isRelevant($0.path, model) }.map { entry in
+        let numbers = model.environment.provenance.filter { ModelInterpretation.isRelevant($0.path, model) }.map {
+            entry in
             Assumption(
                 subject: "environment.\(entry.path)", value: entry.value, source: entry.source,
                 kind: Assumption.Kind(source: entry.source))

@@ -17,7 +17,7 @@ enum ModelLimits {
     static func admit(_ shape: ClusterShape, at place: Place, _ log: DiagnosticLog) -> Bool {
         if shape.nodes <= processes { return true }
         log.error(
-            at: place, "\(shape.spoken), \(shape.nodes) nodes",
+            at: place, "\(shape.displayName), \(shape.nodes) nodes",
             "at most \(processes) are simulated; these would take \(gigabytes(shape.nodes)) GB for each of --jobs",
             instead: "write fewer masters or replicas")
         return false

@@ -28,7 +28,7 @@ package enum ModelReader {
     ///
     /// - Parameter observed: further overrides from a live cluster. The user's overrides win, and only those cause
     ///   warnings.
-    package static func readToSize(
+    package static func readForSizing(
         _ paths: [String], observed: [String] = [], overrides texts: [String]
     ) throws(ModelError) -> LoadedModel {
         try read(paths, observed: observed, texts, isForSizing: true)
@@ -134,8 +134,9 @@ package enum ModelReader {
         var model = SystemModel(
             name: file.name ?? "", engine: reader.file.engine, conf: reader.conf.conf, shape: shape,
             deployment: .kubernetes(deployment), environment: reader.completed(reader.file.environment, deployment),
-            standing: file.standing(
-                shape, nodes: deployment.objects.nodes.map(\.name), observed: reader.standing), defect: reader.defect)
+            initialState: file.initialState(
+                shape, nodes: deployment.objects.nodes.map(\.name), observed: reader.initialState),
+            defect: reader.defect)
         model.evidence.roles = reader.roles
         model.evidence.hasStaleAddresses = reader.hasStaleAddresses
         model.evidence.placement = file.placement.isEmpty ? .manifest : .file
@@ -150,8 +151,10 @@ package enum ModelReader {
         notes += reader.notes
         model.servers = reader.servers
         // Even if it matches no pod, CLUSTER NODES shows that the cluster exists.
-        if let epoch = directory.listing?.standing.currentEpoch, model.standing.currentEpoch == nil, !file.isResized {
-            model.standing.currentEpoch = max(epoch, model.standing.currentEpoch(shape))
+        if let epoch = directory.listing?.initialState.currentEpoch, model.initialState.currentEpoch == nil,
+            !file.isResized
+        {
+            model.initialState.currentEpoch = max(epoch, model.initialState.currentEpoch(shape))
         }
         let facts = ServerFactsReader(model, directory, reader.structure, conf: reader.conf) { server in
             reader.setConfigurations[deployment.roster.seats[server].set]
@@ -170,7 +173,7 @@ package enum ModelReader {
         notes.warnings += LooseConfiguration.warnings(directory, reader.conf, reader.file.engine)
         return LoadedModel(
             model: model, directory: directory, conf: reader.conf, notes: notes,
-            misfits: reader.misfits(of: deployment.roster), editable: editable)
+            sizeConflicts: reader.sizeConflicts(of: deployment.roster), editable: editable)
     }
 
     private static func readProcesses(
@@ -188,7 +191,7 @@ package enum ModelReader {
         var model = SystemModel(
             name: file.name ?? "", engine: file.engine, conf: reader.conf.conf, shape: shape,
             deployment: .processes(deployment), environment: environment,
-            standing: file.standing(shape, nodes: nil, observed: reader.listing?.standing))
+            initialState: file.initialState(shape, nodes: nil, observed: reader.listing?.initialState))
         var notes = reader.notes
         model.servers = reader.servers
         model.evidence = reader.evidence

@@ -25,8 +25,8 @@ extension ModelDirectory {
         var model = directories.first.map { ModelDirectory($0, log: log) } ?? ModelDirectory(of: paths)
         for (path, kind) in zip(paths, kinds) where kind == .file { model.add(path, log) }
         model.context = context
-        model.settle(log)
-        model.layPatches(in: patches, log)
+        model.resolve(log)
+        model.applyPatches(in: patches, log)
         return model
     }
 
@@ -126,10 +126,10 @@ extension ModelDirectory {
             return log.add(UnrenderedManifests.chart(named: file.path, at: chart.place))
         }
         let others = takeOwn(documents, of: file, .named)
-        if let stranger = others.first(where: { $0["apiVersion"]?.text?.hasPrefix("rehearse/") ?? false }) {
-            let kind = stranger["kind"] ?? stranger
+        if let unknownDocument = others.first(where: { $0["apiVersion"]?.text?.hasPrefix("rehearse/") ?? false }) {
+            let kind = unknownDocument["kind"] ?? unknownDocument
             return log.error(
-                at: kind.place, "\(kind.spoken) as kind",
+                at: kind.place, "\(kind.displayName) as kind",
                 "a model has an Environment, a Demand, Scenarios and ServerReports",
                 instead: "write one of these; pass an Experiment to rehearse sweep")
         }
@@ -182,21 +182,21 @@ extension ModelDirectory {
     private static func commands(in file: SourceFile) -> String {
         guard !file.text.hasPrefix("#!"), !file.path.hasSuffix(".sh") else { return file.text }
         var lines: [Substring] = []
-        var goesOn = false
+        var isContinued = false
         for line in file.lines {
             let begins = line.contains("--cluster create") || line.contains("redis-trib.rb create")
-            guard begins || goesOn else { continue }
+            guard begins || isContinued else { continue }
             let start = ["redis-cli", "valkey-cli", "redis-trib.rb"].compactMap { line.firstRange(of: $0)?.lowerBound }
                 .min()
             lines.append(begins ? start.map { line[$0...] } ?? line : line)
-            goesOn = line.trimmed.hasSuffix("\\")
+            isContinued = line.trimmed.hasSuffix("\\")
         }
         return lines.joined(separator: "\n")
     }
 
     /// Whether the file holds a client's error message, which is then logged.
     private func refuse(_ file: SourceFile, _ log: DiagnosticLog) -> Bool {
-        guard let refusal = ClientRefusal(file.text) else { return false }
+        guard let refusal = CapturedClientError(file.text) else { return false }
         log.error(at: .start(of: file.path), refusal.what, refusal.why, instead: refusal.instead)
         return true
     }

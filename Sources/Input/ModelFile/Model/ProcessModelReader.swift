@@ -40,13 +40,13 @@ struct ProcessModelReader {
                 masters: file.masters?.value ?? directory.listing?.shape.masters ?? 3,
                 replicasPerMaster: file.replicasPerMaster?.value ?? directory.listing?.shape.replicasPerMaster ?? 1)
         if file.masters == nil || file.replicasPerMaster == nil && file.follows == nil {
-            notes.assume("cluster", shape.spoken)
+            notes.assume("cluster", shape.displayName)
         }
         let size = file.masters ?? file.replicasPerMaster
         guard ModelLimits.admit(shape, at: size?.place ?? file.place, log) else { return nil }
         if !file.engineIsGiven { notes.assume("engine", file.engine.rawValue) }
         if file.storage == nil { notes.assume("storage", "each server has a local disk") }
-        if file.saysPlaces {
+        if file.hasTopology {
             guard let laidOut = laidOut(shape) else { return nil }
             return file.paired(shape, log).map { (laidOut, $0) }
         }
@@ -57,14 +57,14 @@ struct ProcessModelReader {
         var deployment = ProcessDeployment(
             hosts: hosts, placement: placement,
             storage: file.storage?.value ?? .local)
-        deployment.places = HostPlaces.all(of: file.hosts, log)
+        deployment.places = HostTopology.all(of: file.hosts, log)
         for host in file.hosts { deployment.resources[host.name] = host.resources }
         return file.paired(shape, log).map { (deployment, $0) }
     }
 
     private mutating func read(_ listing: ClusterListing) -> (deployment: ProcessDeployment, shape: ClusterShape)? {
         var deployment = listing.deployment
-        notes.assume("cluster", "\(listing.shape.spoken), according to CLUSTER NODES", at: listing.place)
+        notes.assume("cluster", "\(listing.shape.displayName), according to CLUSTER NODES", at: listing.place)
         notes += listing.notes
         for member in listing.members.indices {
             listing.describe(member, in: &servers[member])
@@ -72,7 +72,7 @@ struct ProcessModelReader {
         }
         (structure.listing, evidence.roles) = (listing, listing.roles)
         (evidence.placement, evidence.workers) = (.file, .file)
-        warnOfWhatIsOpen(listing)
+        warnOfUnknowns(listing)
         if file.hosts.isEmpty {
             resolvePlacement(byAddressesOf: listing)
             notes.assume("hosts", "each address is a separate host: \(Self.few(deployment.hosts))")
@@ -87,9 +87,9 @@ struct ProcessModelReader {
             deployment.hosts = file.hosts.map(\.name)
             guard let placement = placement(of: listing) else { return nil }
             deployment.placement = placement
-            deployment.places = HostPlaces.all(of: file.hosts, log)
+            deployment.places = HostTopology.all(of: file.hosts, log)
         }
-        if file.saysPlaces {
+        if file.hasTopology {
             guard let laidOut = laidOut(listing.shape) else { return nil }
             deployment.hosts = laidOut.hosts
             (deployment.placement, deployment.places) = (laidOut.placement, laidOut.places)
@@ -124,7 +124,7 @@ struct ProcessModelReader {
         let statesShape = file.masters != nil && (file.replicasPerMaster != nil || file.follows != nil)
         let isStated = file.isResized || (directory.compose?.statesReplicas ?? statesShape)
         evidence.roles = RoleKnowledge(isStated ? .stated : .assumed)
-        let statesHosts = !file.hosts.isEmpty || file.saysPlaces || directory.compose != nil
+        let statesHosts = !file.hosts.isEmpty || file.hasTopology || directory.compose != nil
         (evidence.placement, evidence.workers) = (statesHosts ? .file : .assumed, .file)
         structure.isHypothetical = file.isResized
         guard let listing = directory.listing else { return }
@@ -140,14 +140,14 @@ struct ProcessModelReader {
             instead: "to simulate the cluster as it is, delete the cluster section and the processes under hosts")
         guard !structure.isHypothetical else { return }
         structure.listing = listing
-        structure.doubts.append(.init(clause: "environment.yaml contradicts CLUSTER NODES"))
+        structure.uncertainties.append(.init(clause: "environment.yaml contradicts CLUSTER NODES"))
         for master in 0..<min(listing.silentMasters.count, file.masters?.value ?? listing.shape.masters) {
             servers[master].report(.down, from: .server)
         }
     }
 
     /// Warns about important facts that CLUSTER NODES does not show.
-    private mutating func warnOfWhatIsOpen(_ listing: ClusterListing) {
+    private mutating func warnOfUnknowns(_ listing: ClusterListing) {
         if !file.engineIsGiven {
             notes.warn(
                 at: listing.place, "the servers are assumed to be \(file.engine.rawValue)",
@@ -238,7 +238,7 @@ struct ProcessModelReader {
         }
         if known.count == listed.placement.count, file.hosts.allSatisfy({ $0.processes == nil }) { return known }
         guard let placement = placement(listing.shape) else { return nil }
-        guard !file.saysPlaces else { return placement }
+        guard !file.hasTopology else { return placement }
         let pairs = Set(zip(listed.placement, placement).map { [$0, $1] })
         let splitsAddress = pairs.count != listed.hosts.count
         if file.hosts.count > 1, file.hosts.allSatisfy({ $0.processes == nil }) {

@@ -10,7 +10,7 @@ struct NamedConfiguration {
     /// The user named it, so it overrides the manifests.
     var isNamed: Bool
     /// It is a server's answer to CONFIG GET.
-    var isAnswer: Bool
+    var isConfigGet: Bool
 }
 
 /// Chooses the servers' redis.conf.
@@ -50,10 +50,10 @@ extension ModelDirectory {
     }
 
     /// Chooses the configuration with the highest priority. A file that another includes is part of that file.
-    mutating func settleConfiguration(_ log: DiagnosticLog) {
+    mutating func chooseConfiguration(_ log: DiagnosticLog) {
         // A server's reply overrides any file, but serves as the configuration file only if there is no other.
-        let isAnswer = configurations.all.isEmpty
-        if isAnswer { configurations = answers }
+        let isConfigGet = configurations.all.isEmpty
+        if isConfigGet { configurations = answers }
         let all = configurations.all
         configurations.keep { one in
             !all.contains { $0.path != one.path && $0.claim >= one.claim && $0.value.includes(one.path) }
@@ -62,7 +62,7 @@ extension ModelDirectory {
         let others = configurations.all.filter { $0.claim == winner.claim && $0.path != winner.path }
         for other in others where winner.claim != .usual {
             guard let line = winner.value.difference(other.value) else { continue }
-            refuseSecond(
+            rejectDuplicate(
                 "redis.conf", other.path, winner.path, log, at: .file(other.path, line: line, column: 1),
                 isNeeded: winner.claim == .named || !hasManifests)
         }
@@ -71,7 +71,7 @@ extension ModelDirectory {
         let text = RedisConfText(file: winner.value, origin: relative(winner.path))
             .withIncludes(at: winner.path, log) { pattern in included(pattern, beside: folder, log) }
         redisConf = NamedConfiguration(
-            path: winner.path, text: text, isNamed: winner.claim == .named, isAnswer: isAnswer)
+            path: winner.path, text: text, isNamed: winner.claim == .named, isConfigGet: isConfigGet)
     }
 
     /// The files that an include refers to. An absolute path is matched by its end, since a copy of /etc/redis/conf.d

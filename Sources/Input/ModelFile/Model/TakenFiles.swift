@@ -20,7 +20,7 @@ extension ModelDirectory {
             reports += infos
         } else if Self.isRedisConf(file) {
             configurations.add(file, file.path, claim)
-        } else if let answer = ConfigurationAnswer.configuration(file) {
+        } else if let answer = ConfigGetOutput.configuration(file) {
             let report = ServerReport(pastedConfig: answer)
             reports.append(report)
             if report.hasWholeConfig { answers.add(answer, file.path, claim) }
@@ -94,20 +94,20 @@ extension ModelDirectory {
     }
 
     /// Once all files are known, chooses among the candidates for each file of which a model has only one.
-    mutating func settle(_ log: DiagnosticLog) {
-        if !hasManifests, environments.all.isEmpty, listings.all.isEmpty { settleComposed(log) }
+    mutating func resolve(_ log: DiagnosticLog) {
+        if !hasManifests, environments.all.isEmpty, listings.all.isEmpty { resolveCompose(log) }
         reports += reportDocuments.compactMap { ServerReport($0, log) }
         choose("environment", environments, log)
         choose("demand", demands, log)
-        settleConfiguration(log)
-        settleListing(log)
+        chooseConfiguration(log)
+        resolveListing(log)
         applyOverlay(log)
         refuseLoneInfo(log)
         refuseKustomizations(log)
     }
 
     /// Uses the services of a compose file if nothing else describes the servers.
-    private mutating func settleComposed(_ log: DiagnosticLog) {
+    private mutating func resolveCompose(_ log: DiagnosticLog) {
         guard let composed = composed.first, case .file(let path, _, _) = composed.environment.place else { return }
         if let difference = composed.difference { log.add(difference) }
         environments.add(composed.environment, path, .found)
@@ -122,11 +122,11 @@ extension ModelDirectory {
         compose = composed
     }
 
-    private mutating func choose<Value>(_ what: String, _ files: Contenders<Value>, _ log: DiagnosticLog) {
+    private mutating func choose<Value>(_ what: String, _ files: FileCandidates<Value>, _ log: DiagnosticLog) {
         guard let winner = files.winner else { return }
-        if let other = files.rival { refuseSecond(what, other.path, winner.path, log) }
+        if let other = files.runnerUp { rejectDuplicate(what, other.path, winner.path, log) }
         for other in files.losers {
-            passOver(other.path)
+            recordSkipped(other.path)
             guard winner.claim != .named else {
                 notes.assume(
                     what,
@@ -144,7 +144,7 @@ extension ModelDirectory {
     }
 
     /// - Parameter isNeeded: false if neither file would have been read.
-    func refuseSecond(
+    func rejectDuplicate(
         _ what: String, _ second: String, _ first: String, _ log: DiagnosticLog, at place: Place? = nil,
         isNeeded: Bool = true
     ) {
@@ -156,10 +156,10 @@ extension ModelDirectory {
                 ? "pass the one to use after the directory, or move the other away" : "pass only one of the two files")
     }
 
-    private mutating func settleListing(_ log: DiagnosticLog) {
+    private mutating func resolveListing(_ log: DiagnosticLog) {
         guard let winner = listings.winner else { return }
-        if let other = listings.rival, Set(other.value.lines) != Set(winner.value.lines) {
-            refuseSecond("CLUSTER NODES", other.path, winner.path, log)
+        if let other = listings.runnerUp, Set(other.value.lines) != Set(winner.value.lines) {
+            rejectDuplicate("CLUSTER NODES", other.path, winner.path, log)
         }
         files[winner.path] = files[winner.path] ?? winner.value
         listing = ClusterListing(PastedListing(winner.value), isInventory: !hasManifests, log)
@@ -169,7 +169,7 @@ extension ModelDirectory {
     private func refuseLoneInfo(_ log: DiagnosticLog) {
         guard let report = reports.first(where: { !$0.isForAllServers }), listing == nil, !hasManifests,
             environment == nil, log.errors.isEmpty,
-            let refusal = ClientRefusal("redis_version:")
+            let refusal = CapturedClientError("redis_version:")
         else { return }
         log.error(at: report.place, refusal.what, refusal.why, instead: refusal.instead)
     }

@@ -39,7 +39,7 @@ struct OperatorExpansion {
         let first = resources[index]
         if first.isApplied {
             resources[index] = resource
-        } else if !resource.isApplied, !first.node.saysTheSame(as: resource.node) {
+        } else if !resource.isApplied, !first.node.hasSameContent(as: resource.node) {
             notes.log.error(
                 at: resource.node.place, "\(resource.kind.rawValue) \(resource.name) is defined twice",
                 "a cluster can have only one, and \(first.node.place.fileAndLine) also defines it",

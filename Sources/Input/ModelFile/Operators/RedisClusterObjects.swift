@@ -35,7 +35,7 @@ struct RedisClusterObjects {
         }
         let objects =
             objects(of: "leader", leader, count: leaders) + objects(of: "follower", follower, count: followers)
-        warnOfIdleFields()
+        warnOfIgnoredFields()
         spec.skip("podSecurityContext", "serviceAccountName")
         kubernetes?.skip("imagePullSecrets", "persistentVolumeClaimRetentionPolicy", "ignoreAnnotations")
         for fields in [kubernetes, leader, follower] { fields?.finishResource() }
@@ -88,7 +88,7 @@ struct RedisClusterObjects {
         return [budget]
     }
 
-    private func warnOfIdleFields() {
+    private func warnOfIgnoredFields() {
         spec.warn(
             of: "resources", "the operator does not read it", instead: "move it to spec.kubernetesConfig.resources")
         spec.warn(

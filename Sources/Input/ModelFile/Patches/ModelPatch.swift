@@ -64,12 +64,12 @@ extension ModelReader {
 
 extension ModelDirectory {
     /// Applies the patch folders to the files, and then the patch under evaluation.
-    mutating func layPatches(in folders: [String], _ log: DiagnosticLog) {
-        for folder in folders where log.errors.isEmpty { layFolder(folder, log) }
-        if let tried = ModelPatch.tried, log.errors.isEmpty { lay(tried, log) }
+    mutating func applyPatches(in folders: [String], _ log: DiagnosticLog) {
+        for folder in folders where log.errors.isEmpty { applyPatchFolder(folder, log) }
+        if let tried = ModelPatch.tried, log.errors.isEmpty { applyPatch(tried, log) }
     }
 
-    mutating func lay(_ patch: ModelPatch, _ log: DiagnosticLog) {
+    mutating func applyPatch(_ patch: ModelPatch, _ log: DiagnosticLog) {
         let isRendered = patch.areEquivalentsOfValues && files.keys.contains { GeneratedText.at(path: $0) != nil }
         for object in (isRendered ? [] : patch.equivalentObjects) + patch.objects {
             guard let key = ObjectKey(object) else { continue }
@@ -80,25 +80,25 @@ extension ModelDirectory {
                 manifests = ListedObject.editing(manifests, [old.position: placed])
             } else if key.isWorkload || key.kind == "ConfigMap" {
                 // A patch only changes such objects, and never adds one.
-                refuseStranger(object, log)
+                rejectUnknownTarget(object, log)
             } else {
                 manifests.append(object)
             }
         }
-        for change in (isRendered ? [] : patch.equivalentPatches) + patch.patches { lay(change, log) }
+        for change in (isRendered ? [] : patch.equivalentPatches) + patch.patches { applyPatch(change, log) }
         outcomes += [patch.outcome].compactMap(\.self)
     }
 
-    private func refuseStranger(_ patch: YAMLNode, _ log: DiagnosticLog) {
+    private func rejectUnknownTarget(_ patch: YAMLNode, _ log: DiagnosticLog) {
         log.error(
             at: patch.place, "a patch of \(ObjectKey(patch)?.reference ?? "an object without kind and name")",
             "the input has no such object", instead: "pass the files that the patch was made for")
     }
 
-    private mutating func lay(_ patch: YAMLNode, _ log: DiagnosticLog) {
+    private mutating func applyPatch(_ patch: YAMLNode, _ log: DiagnosticLog) {
         let key = ObjectKey(patch)
         guard let old = ListedObject.all(in: manifests).last(where: { key?.matches($0.key) == true }) else {
-            return refuseStranger(patch, log)
+            return rejectUnknownTarget(patch, log)
         }
         var changed = MergePatch.apply(patch, to: old.node)
         if OperatorResource(changed) != nil {

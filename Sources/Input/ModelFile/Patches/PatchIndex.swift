@@ -63,7 +63,7 @@ package struct PatchIndex {
     static func list(_ key: String, in fields: Fields, _ log: DiagnosticLog) -> [YAMLNode] {
         guard let node = fields.take(key) else { return [] }
         if node.elements == nil {
-            log.error(at: node.place, "\(node.spoken) as \(key)", "a list is needed", instead: "make a new patch")
+            log.error(at: node.place, "\(node.displayName) as \(key)", "a list is needed", instead: "make a new patch")
         }
         return node.elements ?? []
     }
@@ -75,7 +75,7 @@ package struct PatchIndex {
 }
 
 extension ModelDirectory {
-    mutating func layFolder(_ folder: String, _ log: DiagnosticLog) {
+    mutating func applyPatchFolder(_ folder: String, _ log: DiagnosticLog) {
         let folder = folder.count > 1 && folder.hasSuffix("/") ? String(folder.dropLast()) : folder
         let path = "\(folder)/\(PatchIndex.fileName)"
         let root = documents(at: path, log).first ?? Fragment.null.node(at: .start(of: path))
@@ -101,7 +101,7 @@ extension ModelDirectory {
         }
         fields.finish()
         guard log.errors.isEmpty else { return }
-        lay(patch, log)
+        applyPatch(patch, log)
         patchFolders.append(folder)
         notes.warn(
             at: .start(of: path), "this is a forecast for the cluster after the patch",

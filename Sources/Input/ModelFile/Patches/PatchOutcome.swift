@@ -138,7 +138,7 @@ package struct PatchOutcome: Sendable {
         let byName = Dictionary(servers.map { ($0.name, $0) }) { first, _ in first }
         let machines = names.map { byName[$0]?.worker }
         for (number, name) in names.enumerated() where byName[name]?.isRepaired == true { model.repair(number) }
-        model.settle(names: names, on: machines)
+        model.setPlacement(names: names, on: machines)
         model.shape = ClusterShape(masters: masters.count, attachments: attachments)
         let shards = masters.map { master in
             ([master] + servers.filter { $0.master == master }.map(\.name)).compactMap(names.firstIndex)
@@ -192,7 +192,7 @@ extension SystemModel {
     fileprivate func needsRepair(_ server: Int) -> Bool {
         let record = servers[server]
         return record.health.value != .ready || record.writeRefusal.value != nil || !record.importsFrom.value.isEmpty
-            || hinderedReplicas[server] != nil
+            || impairedReplicas[server] != nil
     }
 
     fileprivate mutating func repair(_ server: Int) {
@@ -204,10 +204,10 @@ extension SystemModel {
     }
 
     /// Makes room for servers that the input does not have.
-    fileprivate mutating func settle(names: [String], on machines: [String?]) {
-        if standing.nodeIDs?.count != names.count { standing.nodeIDs = nil }
-        if standing.addresses?.count != names.count { standing.addresses = nil }
-        if standing.endpoints?.count != names.count { standing.endpoints = nil }
+    fileprivate mutating func setPlacement(names: [String], on machines: [String?]) {
+        if initialState.nodeIDs?.count != names.count { initialState.nodeIDs = nil }
+        if initialState.addresses?.count != names.count { initialState.addresses = nil }
+        if initialState.endpoints?.count != names.count { initialState.endpoints = nil }
         switch deployment {
         case .processes(var processes):
             processes.names = names
@@ -217,7 +217,7 @@ extension SystemModel {
             let existing = Set(kubernetes.objects.pods.map(\.name))
             let new = names.indices.filter { !existing.isEmpty && !existing.contains(names[$0]) }
             if !new.isEmpty { kubernetes.addVolumes(new.count) }
-            for pod in new { kubernetes.tieVolumes(of: pod..<pod + 1, to: machines) }
+            for pod in new { kubernetes.pinVolumes(of: pod..<pod + 1, to: machines) }
             kubernetes.placement = machines
             deployment = .kubernetes(kubernetes)
         }

@@ -36,11 +36,11 @@ extension RedisConfText {
             }
             for file in files where inclusions <= Self.inclusionLimit {
                 inclusions += 1
-                let isCircle = chain.contains(file.path)
-                guard !isCircle, inclusions <= Self.inclusionLimit else {
+                let isCycle = chain.contains(file.path)
+                guard !isCycle, inclusions <= Self.inclusionLimit else {
                     log.error(
                         at: line.place(column: pattern.column), "include \(YAMLNode.shortened(pattern.text))",
-                        isCircle
+                        isCycle
                             ? "the file includes itself, so redis-server would never finish reading it"
                             : "more than \(Self.inclusionLimit) files are included",
                         instead: "delete the line")

@@ -47,7 +47,7 @@ struct RedisConfReader {
     /// Warnings about skipped input that may matter.
     private var remarks: [Diagnostic] = []
     /// Directives that Rehearse doesn't know but the servers may.
-    private var strange: [(name: String, place: Place)] = []
+    private var unknownDirectives: [(name: String, place: Place)] = []
     let engine: Engine
     /// The version whose directives are valid; nil if unknown, which allows those of any version.
     private let release: ServerVersion?
@@ -93,9 +93,9 @@ struct RedisConfReader {
 
     mutating func read(_ text: RedisConfText) {
         defer { isHidden = false }
-        var signs = LookalikeSigns()
+        var lookalikes = LookalikeCharacters()
         for written in text.lines {
-            let line = plain(written, &signs)
+            let line = plain(written, &lookalikes)
             isHidden = line.isHidden
             let content = line.text.trimmed
             if content.isEmpty || content.first == "#" { continue }
@@ -115,13 +115,15 @@ struct RedisConfReader {
     }
 
     /// Replaces lookalike characters in a line, and reports each kind once.
-    private mutating func plain(_ line: RedisConfText.Line, _ signs: inout LookalikeSigns) -> RedisConfText.Line {
-        let known = signs.replacements.count
+    private mutating func plain(_ line: RedisConfText.Line, _ lookalikes: inout LookalikeCharacters)
+        -> RedisConfText.Line
+    {
+        let known = lookalikes.replacements.count
         var plain = line
-        plain.text = signs.plain(line.text)
-        for replacement in signs.replacements[known...] {
+        plain.text = lookalikes.plain(line.text)
+        for replacement in lookalikes.replacements[known...] {
             remark(
-                at: line.place(column: replacement.column - 1), replacement.what, LookalikeSigns.Replacement.why,
+                at: line.place(column: replacement.column - 1), replacement.what, LookalikeCharacters.Replacement.why,
                 instead: replacement.instead)
         }
         return plain
@@ -151,7 +153,7 @@ struct RedisConfReader {
     }
 
     /// Takes a file path that is fully known only in the pod: `/data/$(POD_NAME)`.
-    mutating func takePlace(_ name: String, _ value: String, at place: Place, origin: String) {
+    mutating func takePodPath(_ name: String, _ value: String, at place: Place, origin: String) {
         guard let directive = known(name), directive.isOfPlace, directive.take(&conf, value) else { return }
         given.removeAll { $0.name == directive.name }
         given.append(
@@ -177,9 +179,9 @@ struct RedisConfReader {
     ) {
         let name = written.lowercased()
         guard let directive = known(name) else {
-            return passOver(written, name, at: directivePlace)
+            return reportUnknown(written, name, at: directivePlace)
         }
-        guard directive.isFollowed else {
+        guard directive.isSimulated else {
             return note(directive, name, arguments, directivePlace: directivePlace, valuePlace: valuePlace)
         }
         guard let arguments = isAnother && name == "save" ? savePoints(arguments, at: valuePlace) : arguments else {
@@ -192,7 +194,7 @@ struct RedisConfReader {
                 "redis-server does not expand variables, and exits if there is no such directory",
                 instead: "pass it on the command line: --dir /data/$(POD_NAME)")
         }
-        do throws(ValueRefusal) {
+        do throws(InvalidValue) {
             // A name with a dollar is the same for all pods.
             let arguments = isLiteral ? arguments.map(ShellText.literal) : arguments
             let text = try directive.value(of: arguments, for: release ?? engine.version)
@@ -293,7 +295,7 @@ struct RedisConfReader {
         unknown.remove(directive.name)
         others.append((name, arguments, valuePlace))
         let written = DirectiveText(name: name, value: arguments.joined(separator: " "))
-        if source == .manifest || source == .file, !written.isOfOtherClients { writtenOthers[name] = written.value }
+        if source == .manifest || source == .file, !written.isNonReplicaLimit { writtenOthers[name] = written.value }
         // Values that scripts fill in, or that newer versions may accept, are not errors.
         let isWritten = arguments.allSatisfy { ShellText.isKnown($0) && !$0.contains("{{") }
         guard isWritten, let release, RedisDirective.isCovered(release) else { return }
@@ -309,7 +311,7 @@ struct RedisConfReader {
 
     /// A directive that the servers don't know is an error, unless they may be newer than Rehearse knows. Text after
     /// `=` or `:` is a value and may be a password.
-    private mutating func passOver(_ written: String, _ name: String, at place: Place) {
+    private mutating func reportUnknown(_ written: String, _ name: String, at place: Place) {
         let joint = written.first { "=:".contains($0) }
         let written = String(written.prefix { !"=:".contains($0) })
         if let joint, !isHidden, RedisDirective.named(written.lowercased()) != nil {
@@ -328,8 +330,10 @@ struct RedisConfReader {
             return ignored.append(IgnoredField(path: "redis.conf: \(name)", count: 1, first: place))
         }
         guard let release, RedisDirective.isCovered(release) else {
-            if !isHidden, !strange.contains(where: { $0.name == name }), strange.count < Self.remarkLimit {
-                strange.append((String(name.prefix { !"=:".contains($0) }), place))
+            if !isHidden, !unknownDirectives.contains(where: { $0.name == name }),
+                unknownDirectives.count < Self.remarkLimit
+            {
+                unknownDirectives.append((String(name.prefix { !"=:".contains($0) }), place))
             }
             return
         }
@@ -353,7 +357,7 @@ struct RedisConfReader {
             return (why, "write \(former), its name in that version")
         }
         return (
-            "\(why): \(directive.lifetime.spoken(to: release))",
+            "\(why): \(directive.lifetime.displayName(to: release))",
             "delete the line, or run a version that supports it and set that as engine in environment.yaml"
         )
     }
@@ -384,8 +388,8 @@ struct RedisConfReader {
     /// Warnings about missing include files and values that servers reject, and one warning for all directives that may
     /// be newer than Rehearse knows.
     var warnings: [Diagnostic] {
-        guard let first = strange.first else { return remarks }
-        let names = strange.map { YAMLNode.shortened($0.name) }
+        guard let first = unknownDirectives.first else { return remarks }
+        let names = unknownDirectives.map { YAMLNode.shortened($0.name) }
         let isOne = names.count == 1
         let server = release?.server ?? "the image's server"
         let known = RedisDirectives.allNames(of: release ?? engine.version)

@@ -5,7 +5,7 @@ import SystemModel
 enum RedisDirectives {
     /// A directive that the model uses; nil for other directives, or if the engine's servers don't know it.
     static func find(_ name: String, _ engine: Engine) -> RedisDirective? {
-        guard let directive = RedisDirective.named(name), directive.isFollowed, isKnown(name, engine) else {
+        guard let directive = RedisDirective.named(name), directive.isSimulated, isKnown(name, engine) else {
             return nil
         }
         return directive

@@ -3,10 +3,10 @@ import SystemModel
 
 /// Scenarios for large clusters: losing a rack, half a zone or a zone, and a rolling restart of the servers.
 extension BuiltInScenarios {
-    static let namesOfPlaces = ["lose-rack", "lose-half-zone", "lose-zone"]
+    static let topologyScenarioNames = ["lose-rack", "lose-half-zone", "lose-zone"]
 
     /// - Parameter layout: a description of the assumed layout, if the files give none.
-    func ofPlaces(taking layout: String? = nil) -> [ScenarioFile] {
+    func topologyScenarios(taking layout: String? = nil) -> [ScenarioFile] {
         let taken = layout.map { " Assumed: \($0)." } ?? ""
         let (zones, racks) = (names.places("zone"), names.places("rack"))
         var files: [ScenarioFile] = []

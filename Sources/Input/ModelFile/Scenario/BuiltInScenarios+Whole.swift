@@ -2,7 +2,7 @@ import SystemModel
 
 /// Faults that hit all servers, or one server permanently.
 extension BuiltInScenarios {
-    var ofTheWhole: [ScenarioFile] {
+    var clusterWideScenarios: [ScenarioFile] {
         let ending = "When are all slots served again?"
         var files = [
             names.isKubernetes

@@ -8,8 +8,9 @@ import SystemModel
 struct BuiltInScenarios {
     /// The built-in scenarios that apply to the model.
     var files: [ScenarioFile] {
-        (names.isKubernetes ? ofPods + ofWorkerTurnover : []) + ofServers + ofMachines + ofPlaces() + ofTheWhole
-            + ofStorage
+        (names.isKubernetes ? podScenarios + workerTurnoverScenarios : []) + serverScenarios + workerScenarios
+            + topologyScenarios() + clusterWideScenarios
+            + storageScenarios
     }
 
     /// The default scenario, in which a master dies.
@@ -32,9 +33,9 @@ struct BuiltInScenarios {
     private static func machine(of model: SystemModel) -> String? {
         switch model.deployment {
         case .processes(let deployment):
-            machineToLose(Situations(model)) ?? deployment.placement.first.map { deployment.hosts[$0] }
+            workerToLose(Situations(model)) ?? deployment.placement.first.map { deployment.hosts[$0] }
         case .kubernetes(let deployment):
-            deployment.placement.flatMap { machineToLose(Situations(model)) ?? $0.compactMap(\.self).first }
+            deployment.placement.flatMap { workerToLose(Situations(model)) ?? $0.compactMap(\.self).first }
                 ?? worker(of: deployment)
         }
     }
@@ -45,7 +46,7 @@ struct BuiltInScenarios {
     }
 
     /// A worker or host whose loss may be fatal, or else the first that runs a server. Masters come first.
-    private static func machineToLose(_ situations: Situations) -> String? {
+    private static func workerToLose(_ situations: Situations) -> String? {
         let machines = situations.likeliest.machines.compactMap(\.self)
         return machines.first { name in situations.all.contains { !$0.situation.losing(machine: name).recovers } }
             ?? machines.first
@@ -53,7 +54,7 @@ struct BuiltInScenarios {
 
     /// If the scheduler places the pods, a worker that is named beforehand may hold none. So it is named only if its
     /// loss is more likely fatal than not.
-    private static func machineToFail(of model: SystemModel, otherwise machine: String) -> String {
+    private static func workerToFail(of model: SystemModel, otherwise machine: String) -> String {
         guard case .kubernetes(let deployment) = model.deployment, deployment.placement == nil else { return machine }
         let situations = Situations(model)
         let used = Set(situations.likeliest.machines.compactMap(\.self))
@@ -65,7 +66,7 @@ struct BuiltInScenarios {
 
     // MARK: Scenarios
 
-    private var ofPods: [ScenarioFile] {
+    private var podScenarios: [ScenarioFile] {
         [
             file(
                 "delete-master", "Someone deletes the pod of a master. Is its replica promoted before the pod is back?",
@@ -75,13 +76,13 @@ struct BuiltInScenarios {
                 "kubectl rollout restart replaces all pods. How long are slots without a master?",
                 steps: ["rollout: restart"]),
         ]
-            + machineFile(
+            + workerScenarioFile(
                 "drain",
                 "kubectl drain empties a worker. How long are slots without a master, and where do the pods go?",
                 "drain", lasts: false, then: uncordon)
     }
 
-    private var ofWorkerTurnover: [ScenarioFile] {
+    private var workerTurnoverScenarios: [ScenarioFile] {
         guard let machine else { return [] }
         let strategy =
             "strategy: {type: choice, choices: [inPlace, surge], default: \(model.upgradeStrategy.rawValue), "
@@ -105,7 +106,7 @@ struct BuiltInScenarios {
         ]
     }
 
-    private var ofServers: [ScenarioFile] {
+    private var serverScenarios: [ScenarioFile] {
         var files = [
             file(
                 "kill-master",
@@ -117,7 +118,7 @@ struct BuiltInScenarios {
                 steps: ["freeze: {role: master, for: $for}"]),
         ]
         files.append(outOfMemory)
-        if model.shape.masters >= Self.manyMasters { files.append(massFailure) }
+        if model.shape.masters >= Self.minMastersForMassFailure { files.append(massFailure) }
         if model.shape.isReplicated {
             files.append(
                 file(
@@ -133,7 +134,7 @@ struct BuiltInScenarios {
     }
 
     /// The fewest masters for which the scenario that kills several is offered.
-    static let manyMasters = 2
+    static let minMastersForMassFailure = 2
     static let nameOfMassFailure = "kill-masters"
 
     private var massFailure: ScenarioFile {
@@ -160,13 +161,13 @@ struct BuiltInScenarios {
             steps: ["outOfMemory: {role: master, when: $when\(names.isKubernetes ? "" : ", restartAfter: $restart")}"])
     }
 
-    private var ofMachines: [ScenarioFile] {
+    private var workerScenarios: [ScenarioFile] {
         guard names.nodes.count > 1 else { return [] }
         let noun = names.isKubernetes ? "worker" : "host"
         let then = names.isKubernetes ? Self.force : nil
-        return machineFile(
+        return workerScenarioFile(
             "lose-\(noun)", "A \(noun) loses power. Which slots survive, and what comes back?", "crash", then: then)
-            + machineFile(
+            + workerScenarioFile(
                 "cut-\(noun)", "A \(noun) is cut off from the network. What keeps working?", "cut", then: then)
     }
 
@@ -186,7 +187,7 @@ struct BuiltInScenarios {
         name: "force", description: "when its pods are deleted by force (kubectl delete pod --force)",
         verb: "delete: {node: $node, gracePeriod: 0s}")
 
-    private var ofStorage: [ScenarioFile] {
+    private var storageScenarios: [ScenarioFile] {
         let isOnNFS =
             switch model.deployment {
             case .processes(let deployment): deployment.storage == .nfs
@@ -207,7 +208,7 @@ struct BuiltInScenarios {
     // MARK: Scenario files
 
     /// - Parameter lasts: whether the worker or host is down for a while.
-    private func machineFile(
+    private func workerScenarioFile(
         _ name: String, _ question: String, _ verb: String, lasts: Bool = true, then intervention: Intervention? = nil
     ) -> [ScenarioFile] {
         guard let machine else { return [] }
@@ -219,7 +220,7 @@ struct BuiltInScenarios {
         }
         let steps = ["\(verb): {node: $node\(lasts ? ", for: $for" : "")}"]
         let scenario = ScenarioFile(builtIn: name) { [model, parameters] in
-            let node = lasts ? Self.machineToFail(of: model, otherwise: machine) : machine
+            let node = lasts ? Self.workerToFail(of: model, otherwise: machine) : machine
             let which =
                 "node: {type: node, default: \(StarterEnvironment.quoted(node)), description: the worker or host}"
             return Self.text(name, question, parameters: [which] + parameters, steps: steps, later: intervention)

@@ -15,5 +15,5 @@ struct EarlierSteps {
     }
 
     /// The workers or hosts that these steps drain.
-    var drained: [String] { actions.flatMap { $0?.drainedMachines ?? [] } }
+    var drained: [String] { actions.flatMap { $0?.drainedWorkers ?? [] } }
 }

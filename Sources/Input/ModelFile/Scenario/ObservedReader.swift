@@ -10,7 +10,7 @@ struct ObservedReader {
     let log: DiagnosticLog
 
     /// Nil if there is none, or if it is invalid, in which case errors are logged.
-    func read(_ node: YAMLNode?) -> ObservedCase? {
+    func read(_ node: YAMLNode?) -> IncidentObservation? {
         guard let node, let fields = Fields(node, "observed", log) else { return nil }
         let source = fields.require(
             "source", "readers must be able to verify the observations", instead: "add source: with a URL or a name"
@@ -21,13 +21,13 @@ struct ObservedReader {
         guard let values, let source else { return nil }
         guard let elements = values.elements, !elements.isEmpty, elements.count <= Self.observationLimit else {
             log.error(
-                at: values.place, "\(values.spoken) as values",
+                at: values.place, "\(values.displayName) as values",
                 "a list of 1 to \(Self.observationLimit) observations is needed",
                 instead: "write - {quantity: milestones.failed, seen: 7.1s, range: 7s..7.2s, note: ...} under it")
             return nil
         }
         let facts = elements.compactMap(fact)
-        return ObservedCase(source: Self.onOneLine(source), facts: facts)
+        return IncidentObservation(source: Self.onOneLine(source), facts: facts)
     }
 
     private func fact(_ node: YAMLNode) -> ObservedFact? {
@@ -79,7 +79,7 @@ struct ObservedReader {
         }
         guard ends.low <= value, value <= ends.high else {
             log.error(
-                at: range.place, "\(range.spoken) as range", "\(seen.text ?? "the observed value") is not in it",
+                at: range.place, "\(range.displayName) as range", "\(seen.text ?? "the observed value") is not in it",
                 instead: "write a range that contains the observed value")
             return nil
         }
@@ -90,7 +90,7 @@ struct ObservedReader {
         let parts = (node.text ?? "").split(separator: "..", omittingEmptySubsequences: false)
         guard parts.count == 2 else {
             log.error(
-                at: node.place, "\(node.spoken) as range", "a low and a high end are needed",
+                at: node.place, "\(node.displayName) as range", "a low and a high end are needed",
                 instead: quantity.kind == .duration ? "write 7s..7.2s" : "write 2..3")
             return nil
         }
@@ -107,7 +107,7 @@ struct ObservedReader {
         if quantity.kind == .duration { return Scalars.duration(node, noun, log).map(Double.init) }
         if let text = node.text, text.first?.isNumber == true, let value = try? NumberText.value(text) { return value }
         log.error(
-            at: node.place, "\(node.spoken) as \(noun)", "\(quantity.rawValue) is a count, without a unit",
+            at: node.place, "\(node.displayName) as \(noun)", "\(quantity.rawValue) is a count, without a unit",
             instead: "write a number such as 2")
         return nil
     }
@@ -115,7 +115,7 @@ struct ObservedReader {
     // MARK: Events
 
     private func counted(
-        _ event: ReplicationEvent, _ seen: YAMLNode, _ range: YAMLNode?, _ trials: YAMLNode?
+        _ event: RunEvent, _ seen: YAMLNode, _ range: YAMLNode?, _ trials: YAMLNode?
     ) -> ObservedFact.Value? {
         if let range {
             log.error(
@@ -126,7 +126,8 @@ struct ObservedReader {
         if let (times, count) = Self.share(seen.text ?? "") {
             guard trials == nil, count > 0, times <= count, count <= Self.trialLimit else {
                 log.error(
-                    at: trials?.place ?? seen.place, "\((trials ?? seen).spoken) together with \(seen.spoken)",
+                    at: trials?.place ?? seen.place,
+                    "\((trials ?? seen).displayName) together with \(seen.displayName)",
                     "give the number of trials once, and no more occurrences than trials",
                     instead: "write seen: 2 of 9, without trials")
                 return nil
@@ -137,7 +138,7 @@ struct ObservedReader {
         guard let count else { return nil }
         guard let isSeen = Self.yesOrNo(seen.text) else {
             log.error(
-                at: seen.place, "\(seen.spoken) as seen", "\(event) either happened or did not",
+                at: seen.place, "\(seen.displayName) as seen", "\(event) either happened or did not",
                 instead: "write yes, no, or 2 of 9")
             return nil
         }

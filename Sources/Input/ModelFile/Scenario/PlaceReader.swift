@@ -21,7 +21,7 @@ struct PlaceReader {
         let places = names.places(label.text ?? "")
         if places.isEmpty, names.isKubernetes {
             log.error(
-                at: label.place, "no node has the label \(label.spoken)", "the step would affect no server",
+                at: label.place, "no node has the label \(label.displayName)", "the step would affect no server",
                 instead: Suggestion.sentence(for: label.text ?? "", among: names.labels, noun: "label"))
             return nil
         }
@@ -32,7 +32,7 @@ struct PlaceReader {
     func part(of target: Target, _ share: YAMLNode) -> Target? {
         guard let value = share.text.flatMap(UnitText.share), value > 0 else {
             log.error(
-                at: share.place, "\(share.spoken) as share", "a percentage of the failure domain is needed",
+                at: share.place, "\(share.displayName) as share", "a percentage of the failure domain is needed",
                 instead: "write 50%")
             return nil
         }
@@ -57,7 +57,7 @@ struct PlaceReader {
         let parts = (node.text ?? "").split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
         guard parts.count == 2 else {
             log.error(
-                at: node.place, "\(node.spoken) as topology", "a node label and its value are needed",
+                at: node.place, "\(node.displayName) as topology", "a node label and its value are needed",
                 instead: "write topology.kubernetes.io/rack=NAME")
             return nil
         }
@@ -77,7 +77,7 @@ struct PlaceReader {
                 at: node.place, "no \(kind) \(shown)",
                 names.isKubernetes ? "no node has a label \(label)" : "the files don't say which \(kind) a host is in",
                 instead: names.isKubernetes
-                    ? "add it to the Nodes in kubernetes/, or write a step for each node" : HostPlaces.advice(kind))
+                    ? "add it to the Nodes in kubernetes/, or write a step for each node" : HostTopology.advice(kind))
             return nil
         }
         // Users write "a" for a zone that the cloud calls "eu-central-1a".

@@ -43,7 +43,7 @@ struct ScenarioParameters {
     private mutating func declare(_ node: YAMLNode) {
         guard let entries = node.entries else {
             log.error(
-                at: node.place, "\(node.spoken) as parameters", "a mapping from names to declarations is needed",
+                at: node.place, "\(node.displayName) as parameters", "a mapping from names to declarations is needed",
                 instead: "write for: {type: duration, default: 10s, description: ...}")
             return
         }
@@ -130,7 +130,8 @@ struct ScenarioParameters {
             let choices = legal[name] ?? []
             guard let text = Scalars.text(value, name, log), !choices.contains(text), !choices.isEmpty else { return }
             log.error(
-                at: value.place, "\(value.spoken) as \(name)", "it must be one of \(choices.joined(separator: ", "))",
+                at: value.place, "\(value.displayName) as \(name)",
+                "it must be one of \(choices.joined(separator: ", "))",
                 instead: Suggestion.sentence(for: text, among: choices, noun: "value"))
         }
     }

@@ -88,7 +88,7 @@ struct ScenarioReader {
     private func steps(_ timeline: YAMLNode, _ names: SystemNames) -> [Scenario.Step]? {
         guard let elements = timeline.elements, !elements.isEmpty, elements.count <= Self.stepLimit else {
             log.error(
-                at: timeline.place, "\(timeline.spoken) as timeline",
+                at: timeline.place, "\(timeline.displayName) as timeline",
                 "a list of 1 to \(Self.stepLimit) steps is needed",
                 instead: "write - at: 0s, and a verb under it")
             return nil
@@ -143,14 +143,14 @@ struct ScenarioReader {
             guard let node, let limit = Scalars.duration(node, "atMost", log) else { return nil }
             guard limit > span else {
                 log.error(
-                    at: node.place, "\(node.spoken) as atMost",
+                    at: node.place, "\(node.displayName) as atMost",
                     "the run would end before the last step has happened",
                     instead: "write more than \(DurationText.text(ofNanoseconds: Double(span)))")
                 return nil
             }
             if let late = steps.last?.at, late >= limit {
                 log.error(
-                    at: node.place, "\(node.spoken) as atMost",
+                    at: node.place, "\(node.displayName) as atMost",
                     "the last step is at \(DurationText.text(ofNanoseconds: Double(late)))",
                     instead: "write a longer time, or put the first step at 0s")
                 return nil
@@ -186,5 +186,5 @@ struct ScenarioReader {
         return isEndless ? day : min(time, day)
     }
 
-    private var defaultHorizon: Int64 { model.usualHorizon }
+    private var defaultHorizon: Int64 { model.standardHorizon }
 }

@@ -19,7 +19,7 @@ struct StepReader {
     let log: DiagnosticLog
 
     private var names: SystemNames { targets.names }
-    private var orders: OrderReader { OrderReader(extent: extent, targets: targets, log: log) }
+    private var orders: AdminCommandReader { AdminCommandReader(extent: extent, targets: targets, log: log) }
 
     /// The step and its label; nil, with errors logged, if it is invalid.
     func read(_ node: YAMLNode) -> (step: Scenario.Step, label: String?)? {
@@ -63,8 +63,8 @@ struct StepReader {
         case .outOfMemory: return mapping(entry, outOfMemory)
         case .freeze: return lasting(entry, targets.read) { .freeze($0, duration: $1) }
         case .fillDisk: return lasting(entry, targets.read) { .fillDisk($0, duration: $1) }
-        case .crash: return lasting(entry, targets.failingMachines) { .crashNode($0, duration: $1) }
-        case .cut: return lasting(entry, targets.failingMachines) { .cutNode($0, duration: $1) }
+        case .crash: return lasting(entry, targets.failingWorkers) { .crashNode($0, duration: $1) }
+        case .cut: return lasting(entry, targets.failingWorkers) { .cutNode($0, duration: $1) }
         case .partition:
             if entry.value.elements != nil { return partition(entry.value, duration: nil) }
             return mapping(entry, partition)
@@ -177,7 +177,7 @@ struct StepReader {
         let (seconds, rest) = duration.quotientAndRemainder(dividingBy: 1_000_000_000)
         if rest == 0 { return seconds }
         log.error(
-            at: node.place, "\(node.spoken) as gracePeriod", "Kubernetes takes whole seconds",
+            at: node.place, "\(node.displayName) as gracePeriod", "Kubernetes takes whole seconds",
             instead: "write \(seconds)s or \(seconds + 1)s")
         return nil
     }
@@ -214,7 +214,7 @@ struct StepReader {
         if verb.value.text == "restart" { return .rollingRestart() }
         if verb.value.text == "restartInTurn" { return .rollingRestart(inTurn: true) }
         log.error(
-            at: verb.value.place, "\(verb.value.spoken) as rollout", "only a restart can be rolled out",
+            at: verb.value.place, "\(verb.value.displayName) as rollout", "only a restart can be rolled out",
             instead: "write rollout: restart, or restartInTurn for one StatefulSet after another")
         return nil
     }
@@ -223,7 +223,7 @@ struct StepReader {
         requireKubernetes(verb.keyPlace, "preStop", "only pods have hooks")
         if verb.value.text == "failover" { return .handOverBeforeStop }
         log.error(
-            at: verb.value.place, "\(verb.value.spoken) as preStop", "a hook can only hand the master's role over",
+            at: verb.value.place, "\(verb.value.displayName) as preStop", "a hook can only hand the master's role over",
             instead: "write preStop: failover")
         return nil
     }
@@ -238,7 +238,7 @@ struct StepReader {
     private func create(_ verb: YAMLNode.Entry) -> Action? {
         if verb.value.text == "cluster" { return .create }
         log.error(
-            at: verb.value.place, "\(verb.value.spoken) as create", "only the cluster can be created",
+            at: verb.value.place, "\(verb.value.displayName) as create", "only the cluster can be created",
             instead: "write create: cluster")
         return nil
     }
@@ -291,7 +291,7 @@ struct StepReader {
     private func partition(_ node: YAMLNode, duration: Int64?) -> Action? {
         guard let elements = node.elements, elements.count >= 2 else {
             log.error(
-                at: node.place, "\(node.spoken) as groups", "a partition needs at least two groups",
+                at: node.place, "\(node.displayName) as groups", "a partition needs at least two groups",
                 instead: "write groups: [node/a, [process/3, process/4]]")
             return nil
         }
@@ -312,12 +312,12 @@ struct StepReader {
 
     /// Roles change over time, so a server's number implies a role only in the first step.
     private func failover(_ target: Target, _ mode: FailoverMode, _ place: Place) -> Action? {
-        var isOfMasters = targets.earlier.isEmpty && extent.isMastersOnly(target)
+        var selectsMasters = targets.earlier.isEmpty && extent.isMastersOnly(target)
         switch target {
-        case .masters, .successorOf: isOfMasters = true
+        case .masters, .successorOf: selectsMasters = true
         default: break
         }
-        guard isOfMasters else { return .failover(target, mode) }
+        guard selectsMasters else { return .failover(target, mode) }
         log.error(
             at: place, "failover of a master", "CLUSTER FAILOVER is sent to the replica that should take over",
             instead: !model.shape.isReplicated
@@ -375,7 +375,8 @@ struct StepReader {
         }
         guard let ends = node.elements, ends.count == 2 else {
             log.error(
-                at: node.place, "\(node.spoken) as between", "a link has two ends", instead: "write [node/a, node/b]")
+                at: node.place, "\(node.displayName) as between", "a link has two ends",
+                instead: "write [node/a, node/b]")
             return nil
         }
         guard let first = targets.alone(ends[0]), let second = targets.alone(ends[1]) else { return nil }

@@ -64,7 +64,7 @@ struct TargetReader {
     }
 
     /// Like `machines`, and also accepts `node: with-master`.
-    func failingMachines(_ fields: Fields) -> Target? {
+    func failingWorkers(_ fields: Fields) -> Target? {
         guard fields.take("node").map(names.isNodeOfMaster) == true,
             !fields.keys.contains(where: PlaceReader.keys.contains)
         else { return machines(fields) }
@@ -133,7 +133,7 @@ struct TargetReader {
             }
         }
         log.error(
-            at: node.place, "\(node.spoken) as a target", "it names nothing in the model",
+            at: node.place, "\(node.displayName) as a target", "it names nothing in the model",
             instead: "write one, all, master, replica, shard, pod/NAME, node/NAME, zone/NAME or process/N")
         return nil
     }
@@ -178,7 +178,7 @@ struct TargetReader {
             return nil
         }
         guard let target = alone(node) else { return nil }
-        guard !isOfReplicas(target, isFirst: earlier.isEmpty) else {
+        guard !selectsReplicas(target, isFirst: earlier.isEmpty) else {
             log.error(
                 at: node.place, "replicasOf a replica", "a replica has no replicas, so the step would affect no server",
                 instead: "name a master")
@@ -188,7 +188,7 @@ struct TargetReader {
     }
 
     /// Whether the target selects replicas, by role or, in the first step, by number.
-    func isOfReplicas(_ target: Target, isFirst: Bool) -> Bool {
+    func selectsReplicas(_ target: Target, isFirst: Bool) -> Bool {
         switch target {
         case .replicas: true
         case .process(let index): isFirst && index >= shape.masters
@@ -200,7 +200,7 @@ struct TargetReader {
     private func shard(_ node: YAMLNode) -> Target? {
         if node.text == "any" { return .shard }
         log.error(
-            at: node.place, "\(node.spoken) as shard", "the shard is always chosen at random",
+            at: node.place, "\(node.displayName) as shard", "the shard is always chosen at random",
             instead: "write shard: any, or name a process and replicasOf it")
         return nil
     }
@@ -217,9 +217,9 @@ struct TargetReader {
         // That step's error is already reported.
         guard let action = earlier.actions[step] else { return nil }
         let victims = action.victims
-        var isOfReplicas = victims.map { self.isOfReplicas($0, isFirst: step == 0) } ?? false
-        if case .replicasOf = victims { isOfReplicas = true }
-        guard victims == nil || isOfReplicas else { return .successorOf(step: step) }
+        var selectsReplicas = victims.map { self.selectsReplicas($0, isFirst: step == 0) } ?? false
+        if case .replicasOf = victims { selectsReplicas = true }
+        guard victims == nil || selectsReplicas else { return .successorOf(step: step) }
         log.error(
             at: node.place, "successorOf a step that targets \(victims == nil ? "no server" : "replicas")",
             "only masters have slots to take over", instead: "name a step that targets a master")

@@ -25,7 +25,7 @@ extension RedisConfReader {
             else { continue }
             if directive.accepted(value, by: engine) != nil {
                 apply(known, value: value, at: reports[index].place, origin: name)
-            } else if reports[index].isForAllServers, directive.isFollowed {
+            } else if reports[index].isForAllServers, directive.isSimulated {
                 markUnread("\(known) \(YAMLNode.shortened(value)) can't be simulated")
             }
         }
@@ -38,7 +38,7 @@ extension RedisDirective {
         let words = value.split(separator: " ").map(String.init)
         var conf = engine.defaults
         guard let text = try? self.value(of: words.isEmpty ? [""] : words, for: engine.version) else { return nil }
-        return !isFollowed || take(&conf, text) ? text : nil
+        return !isSimulated || take(&conf, text) ? text : nil
     }
 
     /// Whether the configurations differ for the simulation, which only checks whether there are any save points.

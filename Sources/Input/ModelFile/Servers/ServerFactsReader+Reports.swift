@@ -4,7 +4,7 @@ import SystemModel
 
 /// Matches reports with servers, and copies their facts into the records.
 extension ServerFactsReader {
-    private static let askAgain = "save CLUSTER NODES and INFO at the same time, or use rehearse import"
+    private static let recaptureAdvice = "save CLUSTER NODES and INFO at the same time, or use rehearse import"
 
     mutating func readReports(isHypothetical: Bool) {
         let reports = directory.reports.filter { !$0.isForAllServers }
@@ -23,7 +23,7 @@ extension ServerFactsReader {
             } else if report.error == nil, !isLeftOut(report) {
                 warn(
                     at: report.place, "a report of a server that is not in the cluster", "it is not used",
-                    instead: Self.askAgain)
+                    instead: Self.recaptureAdvice)
             }
         }
         match(unnamed, into: &matched)
@@ -34,7 +34,7 @@ extension ServerFactsReader {
                 takeReplicas(report, of: server, except: matched)
             }
         }
-        if reports.contains(where: \.isDocument), directory.usesReportedSettings { markUnasked(matched) }
+        if reports.contains(where: \.isDocument), directory.usesReportedSettings { markUnqueried(matched) }
     }
 
     private func isLeftOut(_ report: ServerReport) -> Bool { listing?.leftOut.contains { $0.id == report.id } ?? false }
@@ -42,7 +42,7 @@ extension ServerFactsReader {
     /// Pasted answers to CONFIG GET don't say which server has which value.
     private mutating func readConflictingAnswers() {
         let answers = directory.reports.filter(\.isForAllServers)
-        for directive in ServerReport.directives where directive.isFollowed {
+        for directive in ServerReport.directives where directive.isSimulated {
             guard Set(answers.compactMap { $0.config?[directive.name] }).count > 1,
                 !conf.given.contains(where: { $0.name == directive.name && $0.source == .option })
             else { continue }
@@ -63,7 +63,7 @@ extension ServerFactsReader {
             let candidates = lookup.candidates(for: report)
             if candidates.count == 1 {
                 matched[candidates[0], default: []].append(report)
-            } else if showsTrouble(report) {
+            } else if showsProblem(report) {
                 ambiguous.append((report, candidates))
             }
         }
@@ -77,11 +77,11 @@ extension ServerFactsReader {
             let subject = master.map { "a replica of \(YAMLNode.shortened($0))" } ?? "a server"
             doubt(
                 doubted, "INFO shows that \(subject) is not healthy, but not which one", at: report.place,
-                instead: Self.askAgain)
+                instead: Self.recaptureAdvice)
         }
     }
 
-    private func showsTrouble(_ report: ServerReport) -> Bool {
+    private func showsProblem(_ report: ServerReport) -> Bool {
         if report.replicaHealth ?? .ready != .ready || refusal(report, model.conf)?.value != nil { return true }
         guard let replicas = report.connectedReplicas else { return false }
         return replicas.count(where: \.isOnline) < model.shape.replicasPerMaster
@@ -107,7 +107,7 @@ extension ServerFactsReader {
         } else if unrecognized.count(where: \.self) < missing.count {
             doubt(
                 missing, "INFO of \(model.name(ofProcess: master)) lists fewer replicas online than it has",
-                at: report.place, instead: Self.askAgain)
+                at: report.place, instead: Self.recaptureAdvice)
         }
     }
 
@@ -128,7 +128,7 @@ extension ServerFactsReader {
         }
         let ofInfo = report.config == nil ? report.directivesOfInfo : [:]
         for (name, value) in (report.config ?? ofInfo).sorted(by: { $0.key < $1.key }) {
-            guard let directive = RedisDirective.named(name), directive.isFollowed else { continue }
+            guard let directive = RedisDirective.named(name), directive.isSimulated else { continue }
             if let text = directive.accepted(value, by: model.engine) {
                 update(server) { $0.set(name, to: Fact(text, .server)) }
             } else if !conf.given.contains(where: { $0.name == name && $0.source == .option }) {
@@ -143,7 +143,7 @@ extension ServerFactsReader {
             guard model.servers[server].health.value == .ready else { return }
             return doubt(
                 [server], "\(model.name(ofProcess: server)) reports that it is a \(says ? "master" : "replica")",
-                at: report.place, instead: Self.askAgain)
+                at: report.place, instead: Self.recaptureAdvice)
         }
         if isMaster, report.isMaster != false, report.isLoading {
             update(server) { $0.report(.down, from: .server) }
@@ -187,7 +187,7 @@ extension ServerFactsReader {
 
     /// If servers were queried, a running server that gave no configuration is marked as unknown, unless the user names
     /// a file.
-    private mutating func markUnasked(_ matched: [Int: [ServerReport]]) {
+    private mutating func markUnqueried(_ matched: [Int: [ServerReport]]) {
         let isNamed = directory.redisConf?.isNamed == true || conf.origin == .server
         var (silent, refusing): ([Int], [Int]) = ([], [])
         for server in servers {

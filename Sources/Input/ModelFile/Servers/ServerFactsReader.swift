@@ -16,9 +16,9 @@ struct ServerFactsReader {
     /// By server: why its configuration is unknown.
     var unread: [Int: [String]] = [:]
     /// Servers whose health the input may show, but that could not be matched with that input.
-    private var doubts: [Doubt]
+    private var uncertainties: [Uncertainty]
 
-    struct Doubt {
+    struct Uncertainty {
         /// Nil means all servers.
         var servers: [Int]?
         var clause: String
@@ -30,7 +30,7 @@ struct ServerFactsReader {
         var listed: [Int: ClusterView.Node] = [:]
         var listing: ClusterListing?
         var podAddresses: [String: [String]] = [:]
-        var doubts: [Doubt] = []
+        var uncertainties: [Uncertainty] = []
         /// The model is not the cluster that the reports describe.
         var isHypothetical = false
     }
@@ -41,13 +41,13 @@ struct ServerFactsReader {
         own: (Int) -> RedisConfReader
     ) {
         (self.model, self.directory, self.conf) = (model, directory, conf)
-        (listing, doubts) = (structure.listing, structure.doubts)
+        (listing, uncertainties) = (structure.listing, structure.uncertainties)
         lookup = ServerLookup(model, listed: structure.listed, podAddresses: structure.podAddresses)
         for server in servers { take(own(server), for: server) }
         readReports(isHypothetical: structure.isHypothetical)
         readMigrations()
         dropRedundantDirectives()
-        readListingDoubts()
+        readListingUncertainties()
         readBrokenLinks(structure.listed)
         readOutdatedPods()
         recordUnknowns()
@@ -59,7 +59,7 @@ struct ServerFactsReader {
 
     mutating func doubt(_ servers: [Int], _ clause: String, at place: Place, instead: String) {
         guard !servers.isEmpty else { return }
-        doubts.append(Doubt(servers: servers, clause: clause))
+        uncertainties.append(Uncertainty(servers: servers, clause: clause))
         notes.warn(at: place, clause, "the state of \(model.names(of: servers)) is unknown", instead: instead)
     }
 
@@ -111,9 +111,9 @@ struct ServerFactsReader {
         }
     }
 
-    private mutating func readListingDoubts() {
+    private mutating func readListingUncertainties() {
         guard let listing else { return }
-        if let clause = listing.doubt { doubts.append(Doubt(clause: clause)) }
+        if let clause = listing.doubt { uncertainties.append(Uncertainty(clause: clause)) }
         if let service = listing.addresses.managedService {
             markUnread("\(service) manages these servers with its own failover logic")
             notes.warn(
@@ -121,12 +121,12 @@ struct ServerFactsReader {
                 "the service replaces masters and hosts with its own logic, which is not simulated",
                 instead: "don't rely on these results; use the service's own failover test")
         }
-        model.standing.unownedSlots = listing.standing.unownedSlots
+        model.initialState.unownedSlots = listing.initialState.unownedSlots
         let coverage = "cluster-require-full-coverage"
         let isKnown =
             conf.given.contains { $0.name == coverage } || conf.origin.isKnown
             || servers.contains { model.servers[$0].configuration == .server }
-        guard model.standing.unownedSlots > 0, !isKnown else { return }
+        guard model.initialState.unownedSlots > 0, !isKnown else { return }
         model.conf.requireFullCoverage = false
         markUnread("some slots have no master, and the input does not show \(coverage)")
     }
@@ -166,7 +166,7 @@ struct ServerFactsReader {
 
     /// A server whose health is in doubt also counts as not queried, so that no gate passes.
     private mutating func recordUnknowns() {
-        for doubt in doubts {
+        for doubt in uncertainties {
             for server in doubt.servers ?? Array(servers) where model.servers[server].health.value == .ready {
                 model.servers[server].health.origin = .unknown
                 unread[server, default: []].append(doubt.clause)

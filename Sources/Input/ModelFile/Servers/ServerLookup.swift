@@ -24,9 +24,9 @@ struct ServerLookup {
         shape = model.shape
         observer = listed.filter { $0.value.flags.has(.myself) }.keys.min()
         servers = (0..<shape.nodes).map { number in
-            var server = Identity(id: listed[number]?.id ?? model.standing.nodeIDs?[number])
+            var server = Identity(id: listed[number]?.id ?? model.initialState.nodeIDs?[number])
             let name = model.name(ofProcess: number)
-            var hosts = [model.standing.addresses?[number], listed[number]?.address.hostname].compactMap(\.self)
+            var hosts = [model.initialState.addresses?[number], listed[number]?.address.hostname].compactMap(\.self)
             if case .kubernetes = model.deployment {
                 server.pod = name
                 hosts += podAddresses[name] ?? []

@@ -100,7 +100,7 @@ extension ServerReport {
             node = (try? ClusterView(parsing: written.text ?? ""))?.nodes.first
             if node == nil {
                 log.error(
-                    at: written.place, "\(written.spoken) as node", "one line of CLUSTER NODES is needed",
+                    at: written.place, "\(written.displayName) as node", "one line of CLUSTER NODES is needed",
                     instead: "copy the line that is flagged myself, in quotes")
             }
         }
@@ -125,7 +125,7 @@ extension ServerReport {
         guard let written = fields.take("id") else { return nil }
         if let id = written.text.flatMap({ NodeName($0) }) { return id }
         fields.log.error(
-            at: written.place, "\(written.spoken) as id", "a node ID has 40 hex digits",
+            at: written.place, "\(written.displayName) as id", "a node ID has 40 hex digits",
             instead: "copy it from CLUSTER MYID, in quotes")
         return nil
     }
@@ -134,7 +134,7 @@ extension ServerReport {
         guard let node = fields.take(key) else { return nil }
         guard let entries = node.entries, entries.allSatisfy({ $0.value.text != nil || $0.value.isNull }) else {
             fields.log.error(
-                at: node.place, "\(node.spoken) as \(key)", "a mapping of names to single values is needed",
+                at: node.place, "\(node.displayName) as \(key)", "a mapping of names to single values is needed",
                 instead: "write name: \"value\" lines under it")
             return nil
         }

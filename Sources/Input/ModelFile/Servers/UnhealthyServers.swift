@@ -5,15 +5,17 @@ import SystemModel
 /// A finding for `check`, and a warning for the other commands, for each kind of trouble in the servers' records.
 struct UnhealthyServers {
     private let model: SystemModel
-    private let hindrances: [Int: Hindrance]
+    private let replicaProblems: [Int: ReplicaProblem]
     private let place: Place
     private(set) var notes = Notes()
 
     /// - Parameter isExplained: whether another finding explains why servers don't respond.
     init(of model: SystemModel, at place: Place, isExplained: Bool) {
-        (self.model, self.place, hindrances) = (model, place, model.hinderedReplicas)
+        (self.model, self.place, replicaProblems) = (model, place, model.impairedReplicas)
         if !isExplained { describeServersThatAreDown() }
-        for hindrance in Hindrance.allCases where !isExplained || hindrance != .outOfSync { describe(hindrance) }
+        for replicaProblem in ReplicaProblem.allCases where !isExplained || replicaProblem != .outOfSync {
+            describe(replicaProblem)
+        }
         for refusal in WriteRefusal.allCases { describe(refusal) }
         describeUnownedSlots()
         describeMigrations()
@@ -38,7 +40,7 @@ struct UnhealthyServers {
     private func severity(ofLosing replicas: [Int]) -> Finding.Severity {
         let leavesMasterAlone = replicas.contains { replica in
             shape.replicas(of: shape.master(of: replica) ?? 0).allSatisfy {
-                hindrances[$0] != nil || model.servers[$0].health.value == .down
+                replicaProblems[$0] != nil || model.servers[$0].health.value == .down
             }
         }
         return leavesMasterAlone ? .problem : .warning
@@ -64,11 +66,11 @@ struct UnhealthyServers {
         "\(replicas.count == 1 ? "it" : "they") can't replace a master"
     }
 
-    private mutating func describe(_ hindrance: Hindrance) {
-        let servers = hindrances.filter { $0.value == hindrance }.keys.sorted()
+    private mutating func describe(_ replicaProblem: ReplicaProblem) {
+        let servers = replicaProblems.filter { $0.value == replicaProblem }.keys.sorted()
         add(
-            severity(ofLosing: servers), servers, hindrance.cause, Self.cannotReplace(servers),
-            remedy: hindrance.remedy, rule: "replicaCannotTakeOver")
+            severity(ofLosing: servers), servers, replicaProblem.cause, Self.cannotReplace(servers),
+            remedy: replicaProblem.remedy, rule: "replicaCannotTakeOver")
     }
 
     private mutating func describe(_ refusal: WriteRefusal) {
@@ -88,7 +90,7 @@ struct UnhealthyServers {
     }
 
     private mutating func describeUnownedSlots() {
-        let count = model.standing.unownedSlots
+        let count = model.initialState.unownedSlots
         guard count > 0 else { return }
         let what = count == 1 ? "1 slot has no master" : "\(count) slots have no master"
         let consequence =
@@ -132,7 +134,7 @@ struct UnhealthyServers {
                 let live = alike.filter { $0.fact.origin == .server }.map(\.server)
                 add(
                     .warning,
-                    live.filter { directive.name != "cluster-replica-no-failover" || hindrances[$0] == nil },
+                    live.filter { directive.name != "cluster-replica-no-failover" || replicaProblems[$0] == nil },
                     "\(setting), not \(common)", "each server is simulated with its own value",
                     remedy: "make them equal with CONFIG SET; --set \(directive.name)=VALUE tries one value for all",
                     rule: "serversDiffer")
@@ -141,7 +143,7 @@ struct UnhealthyServers {
     }
 }
 
-extension Hindrance {
+extension ReplicaProblem {
     fileprivate var cause: String {
         switch self {
         case .outOfSync: "failed, not Ready, or without a link to its master"

@@ -14,7 +14,7 @@ final class ApplicationRun: Sendable {
 
     /// How long the program may take to send its first request, and how long it is observed before the fault to measure
     /// its usual pauses.
-    private static let patience = Duration.seconds(60)
+    private static let waitLimit = Duration.seconds(60)
     private static let lead = Duration.seconds(3)
     /// The time it gets to exit after SIGTERM.
     private static let grace = Duration.seconds(5)
@@ -28,15 +28,15 @@ final class ApplicationRun: Sendable {
         let program = try application.program()
         let (tap, masters) = try await cluster.tap()
         do {
-            let place = await cluster.placeForApplications
+            let place = await cluster.applicationEndpoint
             var setting = ChildProcess.Setting(output: output)
             setting.environment = place.environment(application.environment) + [cluster.directory.mark]
             let arguments = application.command.dropFirst().map(place.filled)
             let process = try ChildProcess(program, arguments, setting)
-            cluster.directory.endAtLast(process)
+            cluster.directory.killOnCleanup(process)
             let run = ApplicationRun(tap, process, masters, output)
             do {
-                try await run.awaitWork()
+                try await run.awaitFirstRequest()
                 return run
             } catch {
                 await run.close()
@@ -52,11 +52,11 @@ final class ApplicationRun: Sendable {
         (self.tap, self.process, self.masters, self.output) = (tap, process, masters, output)
     }
 
-    private func awaitWork() async throws {
-        var patience = Patience(ApplicationRun.patience)
+    private func awaitFirstRequest() async throws {
+        var waitLimit = RetryLimit(ApplicationRun.waitLimit)
         while try await tap.ledger.parts.allSatisfy({ $0.answered == 0 }) {
             if process.reap() { throw failure("it exited before the cluster answered it") }
-            if patience.isOver() { throw failure("it did not request any key within 60 s") }
+            if waitLimit.isOver() { throw failure("it did not request any key within 60 s") }
             try await Task.sleep(for: .milliseconds(50))
         }
         try await Task.sleep(for: ApplicationRun.lead)
@@ -71,7 +71,7 @@ final class ApplicationRun: Sendable {
     }
 
     /// Records the time of the fault.
-    func strike(at time: UInt64) async throws { try await tap.strike(at: time) }
+    func markFault(at time: UInt64) async throws { try await tap.markFault(at: time) }
 
     /// Updates the servers' addresses, which may have changed.
     func follow(_ cluster: LabCluster) async throws {
@@ -80,10 +80,10 @@ final class ApplicationRun: Sendable {
 
     /// Waits up to `limit` until every shard answers again, and returns the outcome.
     func outcome(within limit: Duration) async throws -> ApplicationOutcome {
-        var patience = Patience(limit)
+        var waitLimit = RetryLimit(limit)
         let asked = Moment.now.monotonic
         var hasEnded = process.reap()
-        while !hasEnded, try await !tap.ledger.isServed(since: asked), !patience.isOver() {
+        while !hasEnded, try await !tap.ledger.isServed(since: asked), !waitLimit.isOver() {
             try await Task.sleep(for: .milliseconds(50))
             hasEnded = process.reap()
         }
@@ -96,9 +96,9 @@ final class ApplicationRun: Sendable {
         // The keeper cleans up children of a program that has exited: its pid may have been reused.
         if !process.reap() {
             kill(-process.pid, SIGTERM)
-            var patience = Patience(ApplicationRun.grace)
+            var waitLimit = RetryLimit(ApplicationRun.grace)
             while !process.reap() {
-                if patience.isOver() { kill(-process.pid, SIGKILL) }
+                if waitLimit.isOver() { kill(-process.pid, SIGKILL) }
                 // The wait is not cancelled if the lab is interrupted.
                 await Task { await pause(.milliseconds(10)) }.value
             }
@@ -123,7 +123,7 @@ extension LabCluster {
         return (tap, masters)
     }
 
-    fileprivate var placeForApplications: LabApplication.Endpoint {
+    fileprivate var applicationEndpoint: LabApplication.Endpoint {
         let prefix = tapPrefix ?? ("", "")
         let hosts = addresses.map { RequestTap.standIn(for: $0.host, prefix) }
         return LabApplication.Endpoint(hosts: hosts, port: port)

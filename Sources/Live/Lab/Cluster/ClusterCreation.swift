@@ -19,7 +19,7 @@ extension LabCluster {
             _ = try await ask(index, ["CLUSTER", "MEET", servers[0].address, String(port)])
         }
         try await awaitCondition("the servers did not discover each other", .seconds(60)) {
-            try await self.whoHasNotMetAll()
+            try await self.handshakeProblem()
         }
         for replica in shape.masters..<shape.nodes {
             guard let master = shape.master(of: replica), let name = servers[master].name else { continue }
@@ -49,7 +49,7 @@ extension LabCluster {
         }
     }
 
-    private func whoHasNotMetAll() async throws -> String? {
+    private func handshakeProblem() async throws -> String? {
         // A lone server never learns its own address.
         if servers.count == 1 { return nil }
         for index in servers.indices {
@@ -67,13 +67,13 @@ extension LabCluster {
     func awaitCondition(
         _ what: String, _ time: Duration, obstacle: () async throws -> String?
     ) async throws {
-        var patience = Patience(time)
+        var retries = RetryLimit(time)
         while true {
             let why: String?
             do { why = try await obstacle() } catch { why = "\(error)" }
             guard let why else { return }
             try Task.checkCancellation()
-            if patience.isOver() {
+            if retries.isOver() {
                 throw LabError(what, why, instead: "try again with fewer --jobs, if this host is busy")
             }
             try await Task.sleep(for: .milliseconds(100))

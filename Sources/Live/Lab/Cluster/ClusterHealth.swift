@@ -3,13 +3,13 @@ import SystemModel
 
 /// The health checks that a cluster must pass before a fault.
 extension LabCluster {
-    package func awaitHealth(within patience: Duration) async throws {
-        try await awaitCondition("the cluster did not become healthy", patience) { try await self.illness() }
+    package func awaitHealth(within timeout: Duration) async throws {
+        try await awaitCondition("the cluster did not become healthy", timeout) { try await self.healthProblem() }
     }
 
     /// The first health problem, or nil. Healthy means: every node ok, none flagged PFAIL, all links up, agreement on
     /// roles, every replica in sync, and no server loading or rewriting.
-    private func illness() async throws -> String? {
+    private func healthProblem() async throws -> String? {
         var opinion: [Role]?
         for index in servers.indices {
             let address = servers[index].address
@@ -17,17 +17,17 @@ extension LabCluster {
                 return "cluster_state of \(address) is fail"
             }
             let view = try await view(of: index)
-            if let why = illness(of: view) { return "\(address): \(why)" }
+            if let why = healthProblem(of: view) { return "\(address): \(why)" }
             let roles = roles(in: view)
             if let opinion, opinion != roles { return "\(address) disagrees about roles with \(servers[0].address)" }
             opinion = roles
-            if let why = try await business(of: index) { return "\(address): \(why)" }
+            if let why = try await pendingWork(of: index) { return "\(address): \(why)" }
         }
         return opinion?.contains { $0.isMaster && !$0.hasReplicas && shape.isReplicated } == true
             ? "a master has no replica" : nil
     }
 
-    private func illness(of view: ClusterView) -> String? {
+    private func healthProblem(of view: ClusterView) -> String? {
         guard view.nodes.count == shape.nodes else { return "\(view.nodes.count) nodes of \(shape.nodes)" }
         for node in view.nodes {
             let flags: [NodeFlags] = [.pfail, .fail, .handshake, .noAddress]
@@ -38,7 +38,7 @@ extension LabCluster {
     }
 
     /// The work that a server has not finished yet.
-    private func business(of index: Int) async throws -> String? {
+    private func pendingWork(of index: Int) async throws -> String? {
         let replication = try await text(index, "INFO", "replication")
         if replication.contains("role:slave"), !replication.contains("master_link_status:up") { return "not in sync" }
         let persistence = try await text(index, "INFO", "persistence")

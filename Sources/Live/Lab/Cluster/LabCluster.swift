@@ -25,11 +25,11 @@ package actor LabCluster {
     /// Prepares directories and addresses; nothing runs yet.
     package init(
         _ binary: ServerBinary, _ model: SystemModel, hosts: Int = 1, _ storage: SlowStorageSettings? = nil,
-        dice: inout RandomStream
+        rng: inout RandomStream
     ) async throws(LabError) {
         let directory = try LabDirectory(for: binary)
         do {
-            (site, servers) = try LabCluster.prepare(model, hosts: hosts, directory, &dice)
+            (site, servers) = try LabCluster.prepare(model, hosts: hosts, directory, &rng)
         } catch {
             await directory.close()
             throw error
@@ -41,13 +41,13 @@ package actor LabCluster {
         shape = model.shape
         directives = ServerDirectives(model.conf) { _ in false }
         connections = Array(repeating: nil, count: model.shape.nodes)
-        startDelays = (0..<model.shape.nodes).map { _ in Int64(dice.uniform() * LabCluster.pingCycle) }
+        startDelays = (0..<model.shape.nodes).map { _ in Int64(rng.uniform() * LabCluster.pingCycle) }
     }
 
     private static func prepare(
-        _ model: SystemModel, hosts: Int, _ directory: LabDirectory, _ dice: inout RandomStream
+        _ model: SystemModel, hosts: Int, _ directory: LabDirectory, _ rng: inout RandomStream
     ) throws(LabError) -> (LabSite, [LabServer]) {
-        var site = try LabSite(model, hosts: hosts, directory, &dice)
+        var site = try LabSite(model, hosts: hosts, directory, &rng)
         var servers: [LabServer] = []
         for index in 0..<model.shape.nodes {
             let home = try directory.make("\(index)")
@@ -123,7 +123,7 @@ package actor LabCluster {
         var setting = ChildProcess.Setting(directory: server.directory, output: server.logPath)
         if let storage { setting.environment += storage.environment(root: server.directory, seed: UInt64(index)) }
         let process = try ChildProcess(command[0], Array(command.dropFirst()), setting)
-        process.takeOnPriority()
+        process.inheritPriority()
         return process
     }
 
@@ -175,7 +175,7 @@ package actor LabCluster {
     }
 
     /// Pipelines commands to one server. Error replies do not throw.
-    func tell(_ index: Int, _ commands: [[String]]) async throws {
+    func sendCommands(_ index: Int, _ commands: [[String]]) async throws {
         if let known = connections[index] {
             do {
                 _ = try await known.pipeline(commands)
@@ -211,11 +211,11 @@ package actor LabCluster {
     }
 
     private func awaitAnswer(_ index: Int) async throws {
-        var patience = Patience(.seconds(30))
+        var retries = RetryLimit(.seconds(30))
         while true {
             if (try? await text(index, "PING")) == "PONG" { return }
             if servers[index].process?.reap() != false { throw startFailure(index, "exited immediately") }
-            if patience.isOver() { throw startFailure(index, "did not answer within 30 s") }
+            if retries.isOver() { throw startFailure(index, "did not answer within 30 s") }
             try await Task.sleep(for: .milliseconds(20))
         }
     }
@@ -224,7 +224,8 @@ package actor LabCluster {
         servers[index].process = nil
         let last = LogTail.lastLines(of: servers[index].logPath, 3)
         return LabError(
-            "\(binary.spoken) on \(servers[index].address):\(site.port) \(what)", "its last output was \"\(last)\"",
+            "\(binary.displayName) on \(servers[index].address):\(site.port) \(what)",
+            "its last output was \"\(last)\"",
             instead: "try it by hand: \(binary.path) --port \(site.port)")
     }
 }

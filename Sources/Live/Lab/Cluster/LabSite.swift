@@ -22,12 +22,12 @@ enum LabSite: Sendable {
     }
 
     init(
-        _ model: SystemModel, hosts: Int, _ directory: LabDirectory, _ dice: inout RandomStream
+        _ model: SystemModel, hosts: Int, _ directory: LabDirectory, _ rng: inout RandomStream
     ) throws(LabError) {
         if hosts == 2, case .processes(let deployment) = model.deployment {
-            self = .hosts(try TwoHosts(deployment, directory, &dice))
+            self = .hosts(try TwoHosts(deployment, directory, &rng))
         } else {
-            self = .loopback(try LoopbackRange(count: model.shape.nodes, &dice))
+            self = .loopback(try LoopbackRange(count: model.shape.nodes, &rng))
         }
     }
 

@@ -17,13 +17,13 @@ struct TwoHosts: Sendable {
     private var given = 9
 
     init(
-        _ deployment: ProcessDeployment, _ directory: LabDirectory, _ dice: inout RandomStream
+        _ deployment: ProcessDeployment, _ directory: LabDirectory, _ rng: inout RandomStream
     ) throws(LabError) {
         program = try TwoHosts.program(for: deployment)
         names = deployment.hosts
         placement = deployment.placement
-        tag = String(dice.next() & 0xFF_FFFF, radix: 36)
-        network = "10.\(64 + dice.below(64)).\(dice.below(256))"
+        tag = String(rng.next() & 0xFF_FFFF, radix: 36)
+        network = "10.\(64 + rng.below(64)).\(rng.below(256))"
         try build(directory)
     }
 
@@ -39,7 +39,7 @@ struct TwoHosts: Sendable {
             throw LabError(
                 "--hosts 2", "only root can create network namespaces", instead: "run as root, or remove --hosts")
         }
-        guard let program = ServerBinary.alongPath("ip") else {
+        guard let program = ServerBinary.findInPath("ip") else {
             throw LabError(
                 "--hosts 2", "the ip command was not found", instead: "install it (Debian: apt install iproute2)")
         }
@@ -51,8 +51,8 @@ struct TwoHosts: Sendable {
     private func bridgePort(_ host: Int) -> String { "rlab\(tag)p\(host)" }
 
     private func build(_ directory: LabDirectory) throws(LabError) {
-        for host in 0...1 { directory.atTheEnd("\(program) netns delete \(space(host))") }
-        directory.atTheEnd("\(program) link delete \(bridge)")
+        for host in 0...1 { directory.runOnCleanup("\(program) netns delete \(space(host))") }
+        directory.runOnCleanup("\(program) link delete \(bridge)")
         try ip("link", "add", bridge, "type", "bridge", "forward_delay", "0")
         try ip("address", "add", "\(network).1/24", "dev", bridge)
         try ip("link", "set", bridge, "up")

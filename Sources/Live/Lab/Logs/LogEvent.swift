@@ -13,7 +13,7 @@ package struct LogEvent: Sendable, Equatable {
         /// FAIL by this node's own count of reports.
         case failed(NodeName)
         /// FAIL learnt from another node's message.
-        case toldFailed(NodeName)
+        case failReceived(NodeName)
         case cleared(NodeName)
         case stateOk, stateFail
         case electionScheduled, electionStarted, electionWon
@@ -76,19 +76,19 @@ extension LogEvent.Kind {
     /// Parses a log message of any server version.
     init?(message: Substring) {
         let text = message.hasPrefix("*** ") ? message.dropFirst(4) : message
-        if let kind = Self.aboutANode(text) ?? Self.aboutTheServer(text) { self = kind } else { return nil }
+        if let kind = Self.nodeEvent(text) ?? Self.serverEvent(text) { self = kind } else { return nil }
     }
 
-    private static func aboutANode(_ text: Substring) -> Self? {
+    private static func nodeEvent(_ text: Substring) -> Self? {
         if text.hasPrefix("NODE "), text.contains(" possibly failing") { return name(in: text).map { .suspected($0) } }
         if text.hasPrefix("Marking node "), text.contains(" as failing") { return name(in: text).map { .failed($0) } }
-        if text.hasPrefix("FAIL message received from ") { return name(in: text, last: true).map { .toldFailed($0) } }
+        if text.hasPrefix("FAIL message received from ") { return name(in: text, last: true).map { .failReceived($0) } }
         if text.hasPrefix("Clear FAIL state for node ") { return name(in: text).map { .cleared($0) } }
         if text.contains("econfiguring myself as a replica of ") { return name(in: text).map { .follows($0) } }
         return nil
     }
 
-    private static func aboutTheServer(_ text: Substring) -> Self? {
+    private static func serverEvent(_ text: Substring) -> Self? {
         switch true {
         case text.hasPrefix("Cluster state changed: ok"): .stateOk
         case text.hasPrefix("Cluster state changed: fail"): .stateFail

@@ -29,7 +29,7 @@ struct LogTail {
         }
         guard let end = rest.lastIndex(of: UInt8(ascii: "\n")) else { return [] }
         var events: [LogEvent] = []
-        for line in rest[..<end].split(separator: UInt8(ascii: "\n")) where LogTail.mayTell(line) {
+        for line in rest[..<end].split(separator: UInt8(ascii: "\n")) where LogTail.mayBeRelevant(line) {
             if let event = LogEvent(line: Substring(decoding: line, as: UTF8.self)) { events.append(event) }
         }
         rest.removeSubrange(...end)
@@ -38,7 +38,7 @@ struct LogTail {
 
     /// A quick filter for debug-level logs, which have a line for every packet and every gossip entry. At that level
     /// only lines with asterisks matter. The level is the sixth word.
-    private static func mayTell(_ line: ArraySlice<UInt8>) -> Bool {
+    private static func mayBeRelevant(_ line: ArraySlice<UInt8>) -> Bool {
         var blanks = 0
         for position in line.indices.dropLast(2) where line[position] == UInt8(ascii: " ") {
             blanks += 1

@@ -34,7 +34,7 @@ struct ChildProcess: Sendable {
     /// Gives the child and its session this process's nice value. A child inherits the value of the thread that started
     /// it, and Swift's threads have their own. If Linux groups processes by session (sched_autogroup), a process's
     /// value counts only within its group. Has no effect if this is unsupported or not permitted.
-    func takeOnPriority() {
+    func inheritPriority() {
         let which = __priority_which_t(PRIO_PROCESS.rawValue)
         // The main thread's value, which `nice` has set.
         let own = getpriority(which, id_t(getpid()))

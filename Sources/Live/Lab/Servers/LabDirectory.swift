@@ -10,7 +10,7 @@ import Glibc
 /// runs.
 package final class LabDirectory: Sendable {
     package let path: String
-    private let keeper: ChildProcess
+    private let cleanupProcess: ChildProcess
     private let pipe: Int32
 
     package init(for binary: ServerBinary) throws(LabError) {
@@ -29,7 +29,7 @@ package final class LabDirectory: Sendable {
         }
         defer { Glibc.close(ends[0]) }
         do {
-            keeper = try ChildProcess(
+            cleanupProcess = try ChildProcess(
                 "/bin/sh", ["-c", LabDirectory.script, "keeper", path, ServerBinary.withoutLinks(binary.path)],
                 ChildProcess.Setting(directory: "/", input: ends[0]))
         } catch {
@@ -71,14 +71,14 @@ package final class LabDirectory: Sendable {
 
     /// Registers the process's session for cleanup: a program that overwrites its environment with its title loses the
     /// mark. The session is only killed if its leader is still the same process.
-    func endAtLast(_ process: ChildProcess) {
+    func killOnCleanup(_ process: ChildProcess) {
         guard let start = process.startTime else { return }
         let now = "sed 's/.*) //' /proc/\(process.pid)/stat | cut -d' ' -f20"
-        atTheEnd("[ \"$(\(now))\" = \(start) ] && kill -9 -- -\(process.pid)")
+        runOnCleanup("[ \"$(\(now))\" = \(start) ] && kill -9 -- -\(process.pid)")
     }
 
     /// A shell command to run at the end, after the servers are gone.
-    func atTheEnd(_ command: String) {
+    func runOnCleanup(_ command: String) {
         let line = Array((command + "\n").utf8)
         _ = line.withUnsafeBytes { write(pipe, $0.baseAddress, $0.count) }
     }
@@ -95,6 +95,6 @@ package final class LabDirectory: Sendable {
     /// Removes everything. The lab's servers should be reaped first. Must be called once.
     package func close() async {
         Glibc.close(pipe)
-        await keeper.awaitEnd()
+        await cleanupProcess.awaitEnd()
     }
 }

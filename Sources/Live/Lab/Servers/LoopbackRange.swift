@@ -14,10 +14,10 @@ struct LoopbackRange: Sendable {
     private static let ports = 10_000..<22_000
 
     /// Draws ranges until one is free for `count` addresses.
-    init(count: Int, _ dice: inout RandomStream) throws(LabError) {
+    init(count: Int, _ rng: inout RandomStream) throws(LabError) {
         for _ in 0..<100 {
-            let prefix = "127.\(16 + dice.below(224)).\(1 + dice.below(254))"
-            let port = LoopbackRange.ports.lowerBound + dice.below(LoopbackRange.ports.count)
+            let prefix = "127.\(16 + rng.below(224)).\(1 + rng.below(254))"
+            let port = LoopbackRange.ports.lowerBound + rng.below(LoopbackRange.ports.count)
             let addresses = (1...count).map { "\(prefix).\($0)" }
             if addresses.allSatisfy({ LoopbackRange.isFree($0, port) && LoopbackRange.isFree($0, port + 10_000) }) {
                 self.prefix = prefix

@@ -25,7 +25,7 @@ package struct ServerBinary: Sendable, Equatable {
     private var rules: EngineRules { engine.rules }
 
     /// If masters do not log PFAIL, the logs can't give the first and last PFAIL. Recordings still show them.
-    package var logsEverySuspicion: Bool { rules.mastersLogSuspicions }
+    package var logsEveryPFail: Bool { rules.mastersLogPFail }
 
     /// Finds a binary by path, or by name in PATH, and queries its version.
     package init(finding name: String) throws(LabError) {
@@ -54,10 +54,10 @@ package struct ServerBinary: Sendable, Equatable {
 
     static func resolve(_ name: String) -> String? {
         if name.contains("/") { return isProgram(name) ? absolute(name) : nil }
-        return alongPath(name)
+        return findInPath(name)
     }
 
-    static func alongPath(_ name: String) -> String? {
+    static func findInPath(_ name: String) -> String? {
         let directories = getenv("PATH").map { String(cString: $0) } ?? "/usr/local/bin:/usr/bin:/bin"
         // `ip` lives in sbin, which may not be on the user's PATH.
         let everywhere = directories + ":/usr/sbin:/sbin"
@@ -84,8 +84,8 @@ package struct ServerBinary: Sendable, Equatable {
     }
 
     /// The log level at which PFAIL is logged.
-    var logLevel: String { rules.tellsSuspicions ? "notice" : "debug" }
+    var logLevel: String { rules.logsPFail ? "notice" : "debug" }
 
     /// `redis 7.0.15`
-    package var spoken: String { "\(product) \(version)" }
+    package var displayName: String { "\(product) \(version)" }
 }

@@ -27,7 +27,7 @@ package struct TrialProgress: Sendable {
     package private(set) var victims: [Int] = []
     private var victimNames: Set<NodeName> = []
     /// The nodes that the stages refer to. If a master is among the victims, replica failures are ignored.
-    private var accused: Set<NodeName> = []
+    private var trackedNodes: Set<NodeName> = []
     private var victimMasters: Set<Int> = []
     private var returned: Set<Int> = []
     private var synchronised: Set<Int> = []
@@ -52,11 +52,11 @@ package struct TrialProgress: Sendable {
     package mutating func hit(_ process: Int, _ name: NodeName?, isMaster: Bool) {
         guard !victims.contains(process) else { return }
         victims.append(process)
-        if isMaster, victimMasters.isEmpty { accused = [] }
+        if isMaster, victimMasters.isEmpty { trackedNodes = [] }
         if isMaster { victimMasters.insert(process) }
         guard let name else { return }
         victimNames.insert(name)
-        if isMaster || victimMasters.isEmpty { accused.insert(name) }
+        if isMaster || victimMasters.isEmpty { trackedNodes.insert(name) }
     }
 
     /// A victim has restarted or resumed.
@@ -99,10 +99,10 @@ package struct TrialProgress: Sendable {
 
     private mutating func readSurvivor(_ kind: LogEvent.Kind, _ process: Int, _ time: Int64) {
         switch kind {
-        case .suspected(let name) where accused.contains(name):
+        case .suspected(let name) where trackedNodes.contains(name):
             reach(.firstSuspected, time)
             reachLast(.lastSuspected, time)
-        case .failed(let name) where accused.contains(name) || !victimNames.contains(name): reach(.failed, time)
+        case .failed(let name) where trackedNodes.contains(name) || !victimNames.contains(name): reach(.failed, time)
         case .stateFail:
             reach(.stateDown, time)
             downNodes.insert(process)
@@ -131,7 +131,7 @@ package struct TrialProgress: Sendable {
     /// The required quiet time, µs: by then gossip has reached every node.
     private static let quiet: Int64 = 2_000_000
     /// The wait beyond two node timeouts before concluding that nothing more will happen, µs.
-    private static let patience: Int64 = 10_000_000
+    private static let quietPeriod: Int64 = 10_000_000
 
     /// True if no more events are expected at `now`, given the time of the last step. Both are in µs after the fault.
     ///
@@ -143,8 +143,8 @@ package struct TrialProgress: Sendable {
         let isReplaced = milestones.promotions > 0 && milestones.promotions >= victimMasters.count
         if isReplaced, downNodes.isEmpty, returned.isSubset(of: synchronised) { return true }
         if let lastElection, milestones.elections > milestones.promotions || milestones.elections == 0 {
-            if now - lastElection < 4 * nodeTimeout + TrialProgress.patience / 2 { return false }
+            if now - lastElection < 4 * nodeTimeout + TrialProgress.quietPeriod / 2 { return false }
         }
-        return now - lastStep >= 2 * nodeTimeout + TrialProgress.patience
+        return now - lastStep >= 2 * nodeTimeout + TrialProgress.quietPeriod
     }
 }

@@ -8,18 +8,18 @@ package import SystemModel
 package actor Trial {
     private let cluster: LabCluster
     private let scenario: Scenario
-    private var dice: RandomStream
+    private var rng: RandomStream
     /// Called right after each action on the cluster.
     private let onAction: @Sendable (TrialEvent) async throws -> Void
-    private var agenda: Agenda
+    private var schedule: StepSchedule
     private var progress: TrialProgress
     private var tails: [LogTail] = []
     private var roles: [LabCluster.Role] = []
-    private var struck: [[Int]] = []
+    private var pastTargets: [[Int]] = []
     /// The other servers involved in the latest step and in steps that have not ended yet.
     private var partners: [Int: [Int]] = [:]
     /// The slots that earlier targets had when they were hit.
-    private var struckSlots: [[ClosedRange<Int>]] = []
+    private var pastTargetSlots: [[ClosedRange<Int>]] = []
     /// Servers that were asked to shut down, and that restart this many ns after they have exited.
     private var returning: [(process: Int, delay: Int64, newAddress: Bool)] = []
     private var actions: [TrialEvent] = []
@@ -32,21 +32,21 @@ package actor Trial {
     private static let tolerance: Int64 = 100_000_000
 
     package init(
-        _ scenario: Scenario, on cluster: LabCluster, dice: RandomStream,
+        _ scenario: Scenario, on cluster: LabCluster, rng: RandomStream,
         onAction: @escaping @Sendable (TrialEvent) async throws -> Void = { _ in }
     ) {
         self.cluster = cluster
         self.scenario = scenario
-        self.dice = dice
+        self.rng = rng
         self.onAction = onAction
-        agenda = Agenda(scenario)
+        schedule = StepSchedule(scenario)
         progress = TrialProgress(fault: 0, nodeTimeout: 0)
     }
 
     /// Injects the steps and observes until no more events are expected, or until the scenario's horizon.
     package func run() async throws -> TrialOutcome {
         let before = try await cluster.currentRoles()
-        let standing = await cluster.standing()
+        let serverDescriptions = await cluster.serverDescriptions()
         for server in await cluster.servers {
             var tail = LogTail(path: server.logPath)
             tail.skipToEnd()
@@ -55,19 +55,19 @@ package actor Trial {
         var lastDone: Int64 = 0
         while true {
             try Task.checkCancellation()
-            while let (entry, due) = agenda.take(dueAt: elapsed) {
+            while let (entry, due) = schedule.take(dueAt: elapsed) {
                 let done = actions.count
-                try await carryOut(entry)
-                try checkPunctuality(of: actions[done...], due)
+                try await execute(entry)
+                try checkTiming(of: actions[done...], due)
                 lastDone = elapsed
             }
-            await startThoseThatEnded()
+            await restartExited()
             readLogs()
             let now = elapsed
-            let isDone = agenda.isEmpty && returning.isEmpty
+            let isDone = schedule.isEmpty && returning.isEmpty
             if isDone, progress.isSettled(at: now / 1000, lastStep: lastDone / 1000) { break }
             if fault != 0, now >= scenario.horizon { break }
-            let wake = min(now + Trial.look.nanoseconds, agenda.next ?? .max, scenario.horizon)
+            let wake = min(now + Trial.look.nanoseconds, schedule.next ?? .max, scenario.horizon)
             try await Task.sleep(until: start + .nanoseconds(wake), tolerance: .zero)
         }
         readLogs()
@@ -75,18 +75,18 @@ package actor Trial {
         return TrialOutcome(
             fault: fault, end: elapsed / 1000, milestones: progress.milestones, victims: progress.victims,
             victimNames: victims, roles: before.map(\.isMaster).map { $0 ? "master" : "replica" }, actions: actions,
-            before: standing, after: await cluster.standing())
+            before: serverDescriptions, after: await cluster.serverDescriptions())
     }
 
     /// ns after the fault; 0 before it.
     private var elapsed: Int64 { fault == 0 ? 0 : (ContinuousClock.now - start).nanoseconds }
 
-    private func checkPunctuality(of actions: ArraySlice<TrialEvent>, _ due: Int64) throws(LabError) {
+    private func checkTiming(of actions: ArraySlice<TrialEvent>, _ due: Int64) throws(LabError) {
         guard let action = actions.first, let first = self.actions.first else { return }
         let late = Int64(clamping: action.moment.monotonic - first.moment.monotonic) - due
         guard late > Trial.tolerance else { return }
         throw LabError(
-            "\(action.spoken) came \(late / 1_000_000) ms late", "this host is too busy",
+            "\(action.displayName) came \(late / 1_000_000) ms late", "this host is too busy",
             instead: "raise the lab's priority (nice -n -10) or use fewer --jobs")
     }
 
@@ -98,13 +98,13 @@ package actor Trial {
 
     // MARK: Steps
 
-    private func carryOut(_ entry: Agenda.Entry) async throws {
+    private func execute(_ entry: StepSchedule.Entry) async throws {
         switch entry {
-        case .step(let index): try await inflict(index)
+        case .step(let index): try await inject(index)
         case .thaw(let processes):
             let time = await cluster.signal(processes, SIGCONT)
             for process in processes { progress.comeBack(process) }
-            try await tell(.thaw, processes, time)
+            try await noteAction(.thaw, processes, time)
         case .start(let process, let newAddress):
             guard await cluster.hasEnded(process) else {
                 returning.append((process, 0, newAddress))
@@ -113,67 +113,71 @@ package actor Trial {
             let time = Moment.now
             try await cluster.restart(process, newAddress: newAddress)
             progress.comeBack(process)
-            try await tell(.start, [process], time)
+            try await noteAction(.start, [process], time)
         case .heal:
             try await cluster.setLink(isCut: false)
             let time = Moment.now
             for process in progress.victims { progress.comeBack(process) }
-            try await tell(.heal, progress.victims, time)
+            try await noteAction(.heal, progress.victims, time)
         case .moveSlots(let step):
             guard case .moveSlots(_, _, let count, _) = scenario.timeline[step].action else { return }
             let roles = try await cluster.currentRoles()
-            _ = await cluster.moveSlots(count, from: struck[step], to: partners[step]?.first, roles)
+            _ = await cluster.moveSlots(count, from: pastTargets[step], to: partners[step]?.first, roles)
         case .watch: break
         }
     }
 
-    private func inflict(_ index: Int) async throws {
+    private func inject(_ index: Int) async throws {
         let step = scenario.timeline[index]
-        let present = try await cluster.targets(struck: struck, slots: struckSlots)
+        let present = try await cluster.targets(pastTargets: pastTargets, slots: pastTargetSlots)
         roles = present.roles
-        let struckNow = step.action.targets.flatMap { present.resolve($0, &dice) }
-        let targets = struckNow.indices.filter { !struckNow[..<$0].contains(struckNow[$0]) }.map { struckNow[$0] }
-        partners[index] = step.action.partner.map { present.resolve($0, &dice) } ?? []
-        while struck.count <= index {
-            struck.append([])
-            struckSlots.append([])
+        let currentTargets = step.action.targets.flatMap { present.resolve($0, &rng) }
+        let targets = currentTargets.indices.filter { !currentTargets[..<$0].contains(currentTargets[$0]) }.map {
+            currentTargets[$0]
         }
-        struck[index] = targets
-        struckSlots[index] = targets.flatMap { present.roles[$0].slots }
+        partners[index] = step.action.partner.map { present.resolve($0, &rng) } ?? []
+        while pastTargets.count <= index {
+            pastTargets.append([])
+            pastTargetSlots.append([])
+        }
+        pastTargets[index] = targets
+        pastTargetSlots[index] = targets.flatMap { present.roles[$0].slots }
         if fault == 0 { begin() }
         switch step.action {
         case .kill(_, let restart, let newAddress):
             await hit(targets)
-            try await strike(.kill, targets, SIGKILL)
-            if let restart { for p in targets { agenda.add(.start(p, newAddress: newAddress), at: step.at + restart) } }
+            try await sendSignal(.kill, targets, SIGKILL)
+            if let restart {
+                for p in targets { schedule.add(.start(p, newAddress: newAddress), at: step.at + restart) }
+            }
         case .outOfMemory(_, _, _, let restart):
             await hit(targets)
-            try await strike(.kill, targets, SIGKILL)
-            if let restart { for p in targets { agenda.add(.start(p, newAddress: false), at: step.at + restart) } }
+            try await sendSignal(.kill, targets, SIGKILL)
+            if let restart { for p in targets { schedule.add(.start(p, newAddress: false), at: step.at + restart) } }
         case .terminate(_, let restart, let newAddress):
             await hit(targets)
-            try await strike(.terminate, targets, SIGTERM)
+            try await sendSignal(.terminate, targets, SIGTERM)
             if let restart { returning += targets.map { ($0, restart, newAddress) } }
         case .freeze(_, let duration):
             await hit(targets)
-            try await strike(.freeze, targets, SIGSTOP)
-            if let duration { agenda.add(.thaw(targets), at: step.at + duration) }
+            try await sendSignal(.freeze, targets, SIGSTOP)
+            if let duration { schedule.add(.thaw(targets), at: step.at + duration) }
         case .loseVolume(_, let restart):
             await hit(targets)
-            try await strike(.loseVolume, targets, SIGKILL)
+            try await sendSignal(.loseVolume, targets, SIGKILL)
             for process in targets { await loseFiles(process) }
-            for p in targets { agenda.add(.start(p, newAddress: false), at: step.at + (restart ?? 0)) }
+            for p in targets { schedule.add(.start(p, newAddress: false), at: step.at + (restart ?? 0)) }
         case .failover(_, let mode):
             let time = await cluster.failOver(targets, mode)
             align(time)
-            try await tell(.failover, targets, time, mode: mode)
+            try await noteAction(.failover, targets, time, mode: mode)
         case .cutNode(_, let duration), .partition(_, let duration):
             if case .cutNode = step.action { await hit(targets) }
             try await cluster.setLink(isCut: true)
             let time = Moment.now
             align(time)
-            try await tell(.cut, targets, time)
-            if let duration { agenda.add(.heal, at: step.at + duration) }
+            try await noteAction(.cut, targets, time)
+            if let duration { schedule.add(.heal, at: step.at + duration) }
         case .replicate, .forget, .reset, .meet, .moveSlots:
             try await order(step, index, targets, partners[index] ?? [])
         // `Feasibility` has rejected all other actions.
@@ -188,7 +192,7 @@ package actor Trial {
         case .forget:
             (name, time) = (.forget, await cluster.forget(targets, by: partners))
             // Gossip may re-add forgotten nodes once the ban expires.
-            agenda.add(.watch, at: step.at + (cluster.conf.forgettingSeconds + 5) * 1_000_000_000)
+            schedule.add(.watch, at: step.at + (cluster.conf.forgettingSeconds + 5) * 1_000_000_000)
         case .reset(_, let isHard): (name, time) = (.reset, await cluster.reset(targets, isHard: isHard, roles))
         case .meet: (name, time) = (.meet, await cluster.meet(targets, with: partners.first))
         case .moveSlots(_, _, let count, let duration):
@@ -197,19 +201,19 @@ package actor Trial {
                 time = await cluster.moveSlots(count, from: targets, to: partners.first, roles)
             } else {
                 time = .now
-                agenda.add(.moveSlots(index), at: step.at + duration)
+                schedule.add(.moveSlots(index), at: step.at + duration)
             }
         default: return
         }
         align(time)
-        guard name == .forget else { return try await tell(name, targets, time, with: partners) }
-        for gone in targets { try await tell(name, [gone], time, with: partners.filter { $0 != gone }) }
+        guard name == .forget else { return try await noteAction(name, targets, time, with: partners) }
+        for gone in targets { try await noteAction(name, [gone], time, with: partners.filter { $0 != gone }) }
     }
 
-    private func strike(_ action: RecordedAction, _ targets: [Int], _ number: Int32) async throws {
+    private func sendSignal(_ action: RecordedAction, _ targets: [Int], _ number: Int32) async throws {
         let time = await cluster.signal(targets, number)
         align(time)
-        try await tell(action, targets, time)
+        try await noteAction(action, targets, time)
     }
 
     private func hit(_ targets: [Int]) async {
@@ -239,15 +243,15 @@ package actor Trial {
         await cluster.loseFiles(of: process)
     }
 
-    private func startThoseThatEnded() async {
+    private func restartExited() async {
         for entry in returning where await cluster.hasEnded(entry.process) {
-            agenda.add(.start(entry.process, newAddress: entry.newAddress), at: elapsed + entry.delay)
+            schedule.add(.start(entry.process, newAddress: entry.newAddress), at: elapsed + entry.delay)
             returning.removeAll { $0.process == entry.process }
         }
         await cluster.reap()
     }
 
-    private func tell(
+    private func noteAction(
         _ action: RecordedAction, _ processes: [Int], _ time: Moment, with partners: [Int] = [],
         mode: FailoverMode = .plain
     ) async throws {

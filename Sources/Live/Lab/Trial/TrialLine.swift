@@ -38,7 +38,7 @@ package struct TrialLine: Sendable {
         line.put("promotions", Int64(outcome.milestones.promotions))
         line.put("elections", Int64(outcome.milestones.elections))
         for milestone in Milestone.allCases
-        where binary.logsEverySuspicion || !TrialLine.suspicions.contains(milestone) {
+        where binary.logsEveryPFail || !TrialLine.suspicions.contains(milestone) {
             if let time = outcome.milestones[milestone] { line.put(milestone.name, thousandths: time) }
         }
         line.put("end", thousandths: outcome.end)

@@ -16,7 +16,7 @@ package struct TrialEvent: Sendable, Equatable {
     package var mode = FailoverMode.plain
 
     /// `kill process 2`
-    package var spoken: String {
+    package var displayName: String {
         guard !processes.isEmpty else { return action.rawValue }
         return "\(action.rawValue) process\(processes.count == 1 ? "" : "es") "
             + processes.map(String.init).joined(separator: ", ") + (mode == .plain ? "" : " (\(mode.rawValue))")

@@ -4,7 +4,7 @@ extension Chart {
     private static let columns = 60
 
     /// A text version of a chart of rows in seconds: bars from low to high, and points beside them.
-    var inLetters: [String] {
+    var asText: [String] {
         let names = (y.ticks ?? []).map(\.text)
         var (bars, points): ([Bar], [Point]) = ([], [])
         for mark in marks {

@@ -26,24 +26,24 @@ package struct Chart: Sendable, Equatable {
     static func rows(_ names: [String], x: Axis, marks: [Mark], rightMargin: Double = 0.02) -> Chart {
         let y = Axis("", low: 0.4, ticks: names.enumerated().map { Tick(Double($0 + 1), $1) })
         var chart = Chart(x: x, y: y, marks: marks, rightMargin: rightMargin)
-        chart.isOfRows = true
-        chart.layRows(longestBeside: 34)
+        chart.hasRows = true
+        chart.layOutRows(longestBeside: 34)
         return chart
     }
 
-    private var isOfRows = false
+    private var hasRows = false
 
-    private mutating func layRows(longestBeside: Int) {
+    private mutating func layOutRows(longestBeside: Int) {
         let names = y.ticks ?? []
-        y.ticksStandAbove = names.contains { $0.text.count > longestBeside }
-        y.high = Double(names.count) + (y.ticksStandAbove ? 0.8 : 0.6)
-        height = 90 + (y.ticksStandAbove ? 58 : 34) * names.count
+        y.hasLabelsAboveTicks = names.contains { $0.text.count > longestBeside }
+        y.high = Double(names.count) + (y.hasLabelsAboveTicks ? 0.8 : 0.6)
+        height = 90 + (y.hasLabelsAboveTicks ? 58 : 34) * names.count
     }
 
     /// The chart for a phone: labels move from beside the plot into it.
     var forNarrowScreens: Chart {
         var chart = self
-        if isOfRows { chart.layRows(longestBeside: 9) }
+        if hasRows { chart.layOutRows(longestBeside: 9) }
         // The font size stays the same.
         chart.rightMargin *= Double(ChartScript.width) / Double(ChartScript.narrowWidth)
         chart.x.ticks = x.ticks(apartOn: Double(ChartScript.narrowWidth) - 80)
@@ -84,7 +84,7 @@ package struct Chart: Sendable, Equatable {
         /// Positions with their texts; by default round numbers.
         package var ticks: [Tick]?
         /// For a vertical axis: draw each tick's label above its position inside the plot, not beside the axis.
-        package var ticksStandAbove = false
+        package var hasLabelsAboveTicks = false
 
         package init(
             _ label: String, low: Double? = nil, high: Double? = nil, isLogarithmic: Bool = false, ticks: [Tick]? = nil

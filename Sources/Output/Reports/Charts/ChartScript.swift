@@ -48,7 +48,7 @@ struct ChartScript {
         let high = axis.high.map(number) ?? ""
         lines.append("set \(name)range [\(low):\(high)]")
         if axis.isLogarithmic { lines.append("set logscale \(name)") }
-        if axis.ticksStandAbove {
+        if axis.hasLabelsAboveTicks {
             lines.append("unset \(name)tics")
             for tick in axis.ticks ?? [] {
                 let place = "graph 0.005,first \(number(tick.at + 0.47))"

@@ -32,7 +32,7 @@ extension HTMLPage {
     }
 
     /// More decisions than these are folded.
-    private static let mostDecisions = 3
+    private static let maxDecisions = 3
 
     private func assumptions(_ assumptions: [Report.Assumption]) -> [String] {
         guard !assumptions.isEmpty else { return [] }
@@ -40,7 +40,7 @@ extension HTMLPage {
         let guesses = assumptions.filter { $0.isGuess && !$0.isDecision }
         let others = assumptions.filter { !$0.isGuess && !$0.isDecision }
         var parts: [String] = []
-        if decisions.count <= HTMLPage.mostDecisions {
+        if decisions.count <= HTMLPage.maxDecisions {
             parts += decisions.map { "<p>Left open by the files, and so assumed: \(Markup.escaped($0.value)).</p>" }
         } else {
             parts += folded(decisions, "\(decisions.count) things that the files leave open")

@@ -62,7 +62,7 @@ package struct HTMLPage {
         var parts = ["<article id=\"report-\(index + 1)\">"]
         for block in report.notice { parts.append(try markup(block, &figures)) }
         switch report.drawing {
-        case .story(let reel, let headline): parts += story(reel, headline, of: report, number: index + 1)
+        case .story(let playback, let headline): parts += story(playback, headline, of: report, number: index + 1)
         case .pictures(let pictures): parts += answer(of: report) + [ScenePicture.markup(pictures)]
         case nil: parts += answer(of: report)
         }
@@ -87,12 +87,12 @@ package struct HTMLPage {
         return parts
     }
 
-    private func story(_ reel: StoryReel, _ headline: String, of report: Report, number: Int) -> [String] {
+    private func story(_ playback: StoryPlayback, _ headline: String, of report: Report, number: Int) -> [String] {
         [
             "<p class=\"overline\">\(Markup.escaped(report.title))</p>",
             "<h1 class=\"headline\">\(Markup.escaped(headline))</h1>",
         ] + report.answer.prefix(1).map { "<p class=\"lead\">\(Markup.escaped($0))</p>" }
-            + [StoryDrawing(reel: reel, number: number).markup]
+            + [StoryDrawing(playback: playback, number: number).markup]
     }
 
     func list(_ statements: [String]) -> String {
@@ -147,11 +147,11 @@ package struct HTMLPage {
     }
 
     /// More rows than these would push the next chart out of sight.
-    private static let mostRows = 12
+    private static let maxRows = 12
 
     /// A long table is folded until the reader opens it.
     private func folded(_ table: Report.Table) -> String {
-        guard table.rows.count > HTMLPage.mostRows else { return markup(table) }
+        guard table.rows.count > HTMLPage.maxRows else { return markup(table) }
         return "<details><summary>All \(table.rows.count) rows</summary>\n\(markup(table))\n</details>"
     }
 

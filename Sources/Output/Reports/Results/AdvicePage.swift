@@ -206,7 +206,7 @@ struct AdvicePage {
         let changed = proposal.measures.filter { $0.effect != .none }
         let rows = (changed.isEmpty ? proposal.measures : changed).map { measure in
             [
-                MeasureWords.of(measure.name), figure(measure.before, measure.unit),
+                MeasureNames.of(measure.name), figure(measure.before, measure.unit),
                 figure(measure.after, measure.unit),
                 measure.effect == .none ? "" : measure.effect.rawValue,
             ]
@@ -233,7 +233,7 @@ struct AdvicePage {
     private func dismissed(_ proposals: [ChangeTrial]) -> Report.Section {
         let rows = proposals.map { proposal in
             let worse = proposal.measures.filter { $0.effect == .worse }.map { measure in
-                "\(MeasureWords.of(measure.name)): \(figure(measure.before, measure.unit)) before, "
+                "\(MeasureNames.of(measure.name)): \(figure(measure.before, measure.unit)) before, "
                     + "\(figure(measure.after, measure.unit)) after"
             }
             let problems = proposal.problems ?? []

@@ -55,9 +55,9 @@ enum Amounts {
     /// Describes what a cluster still lacks although it serves all its slots again.
     static func stillMissing(_ aftermath: AftermathShares) -> String {
         let shares = [
-            (AftermathWords.withoutKeys, aftermath.withoutKeys?.value ?? 0),
-            (AftermathWords.withoutReplica, aftermath.withoutReplica.value ?? 0),
-            (AftermathWords.withoutPod, aftermath.withoutPod.value ?? 0),
+            (ResidualRiskText.withoutKeys, aftermath.withoutKeys?.value ?? 0),
+            (ResidualRiskText.withoutReplica, aftermath.withoutReplica.value ?? 0),
+            (ResidualRiskText.withoutPod, aftermath.withoutPod.value ?? 0),
         ]
         return shares.filter { $0.1 > 0 }.map { "\($0.0): \(Phrase.percent($0.1))" }.joined(separator: ", ")
     }

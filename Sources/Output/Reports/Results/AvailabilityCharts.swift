@@ -23,17 +23,18 @@ struct AvailabilityCharts {
         ]
         marks += (causes.map(\.minutes) + [total]).enumerated().map { row, minutes in
             .text(
-                YearWords.time(minutes: minutes), at: Chart.Point(minutes + 0.015 * total, Double(row + 1)), .left,
+                YearFormat.time(minutes: minutes), at: Chart.Point(minutes + 0.015 * total, Double(row + 1)), .left,
                 .text)
         }
         let budget = result.slo?.budgetMinutes
         if let budget { marks.append(.verticalRule(budget, "budget", .text)) }
         let axis = Chart.Axis("write downtime, minutes per year", low: 0, high: 1.35 * max(total, budget ?? 0))
-        let comparison = budget.map { " The dashed line is the error budget of \(YearWords.time(minutes: $0))." } ?? ""
+        let comparison = budget.map { " The dashed line is the error budget of \(YearFormat.time(minutes: $0))." } ?? ""
         return .figure(
             Report.Picture(
                 title: "Write downtime in a year, by cause",
-                description: "The mean at the expected rates: \(YearWords.time(minutes: total)) in total.\(comparison)",
+                description:
+                    "The mean at the expected rates: \(YearFormat.time(minutes: total)) in total.\(comparison)",
                 chart: .rows(causes.map(\.words) + ["all causes"], x: axis, marks: marks), numbers: table,
                 standIn: [.table(table)]))
     }
@@ -61,7 +62,7 @@ struct AvailabilityCharts {
         }
         let numbers = Report.Table(
             header: ["longest outages", "day", "downtime"],
-            rows: longest.map { [$0.words, Digits.fixed($0.day, 0), YearWords.time(minutes: $0.seconds / 60)] })
+            rows: longest.map { [$0.words, Digits.fixed($0.day, 0), YearFormat.time(minutes: $0.seconds / 60)] })
         return .figure(
             Report.Picture(
                 title: "A typical year",

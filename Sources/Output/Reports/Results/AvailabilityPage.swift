@@ -37,20 +37,20 @@ struct AvailabilityPage {
     private var details: [String] {
         let outages = result.outages
         let availability = [result.availability.value, result.availability.low, result.availability.high]
-            .map(YearWords.availability)
+            .map(YearFormat.availability)
         var sentences = [
-            "Outages per year: \(ranged(outages.perYear, YearWords.count)). Of these, "
-                + "\(ranged(outages.lastingPerYear, YearWords.count)) don't end by themselves; "
-                + "\(ranged(outages.yearsWithLasting, YearWords.percent)) of years have such an outage.",
-            "Write downtime per year: \(ranged(result.downtimeMinutes, YearWords.time)). "
+            "Outages per year: \(ranged(outages.perYear, YearFormat.count)). Of these, "
+                + "\(ranged(outages.lastingPerYear, YearFormat.count)) don't end by themselves; "
+                + "\(ranged(outages.yearsWithLasting, YearFormat.percent)) of years have such an outage.",
+            "Write downtime per year: \(ranged(result.downtimeMinutes, YearFormat.time)). "
                 + "Availability: \(availability[0]) (\(availability[1]) to \(availability[2])).",
         ]
         if let slo = result.slo {
             sentences.append(
-                "The SLO of \(YearWords.target(slo.target)) allows "
-                    + "\(YearWords.time(minutes: slo.budgetMinutes)) a year. It is met in "
-                    + "\(ranged(slo.year, YearWords.percent)) of years and in "
-                    + "\(ranged(slo.month, YearWords.percent)) of months. The mean year uses "
+                "The SLO of \(YearFormat.target(slo.target)) allows "
+                    + "\(YearFormat.time(minutes: slo.budgetMinutes)) a year. It is met in "
+                    + "\(ranged(slo.year, YearFormat.percent)) of years and in "
+                    + "\(ranged(slo.month, YearFormat.percent)) of months. The mean year uses "
                     + "\(Phrase.use(slo.budgetUsed)) of the error budget.")
         }
         return sentences
@@ -59,10 +59,10 @@ struct AvailabilityPage {
     private var causes: Report.Table {
         let (hasBudget, hasFixes) = (result.slo != nil, result.withFixes != nil)
         let rows = result.causes.map { cause in
-            let each = cause.perYear > 0 ? YearWords.time(minutes: cause.minutes / cause.perYear) : "-"
-            return [cause.words, YearWords.count(cause.perYear), each, YearWords.time(minutes: cause.minutes)]
+            let each = cause.perYear > 0 ? YearFormat.time(minutes: cause.minutes / cause.perYear) : "-"
+            return [cause.words, YearFormat.count(cause.perYear), each, YearFormat.time(minutes: cause.minutes)]
                 + (hasBudget ? [Phrase.use(cause.budgetUsed ?? 0)] : [])
-                + (hasFixes ? [YearWords.time(minutes: cause.minutesWithFixes ?? 0)] : [])
+                + (hasFixes ? [YearFormat.time(minutes: cause.minutesWithFixes ?? 0)] : [])
         }
         let header =
             ["cause", "per year", "each", "total"] + (hasBudget ? ["of budget"] : []) + (hasFixes ? ["with fixes"] : [])
@@ -74,12 +74,12 @@ struct AvailabilityPage {
             [Report.Block.paragraph("[\(fix.id)] \(fix.sentences)")] + (room == .narrow ? [] : [.code(fix.apply)])
         }
         if let after = result.withFixes {
-            let zone = after.zoneExposure.map { " and a zone for \(YearWords.percent($0))" } ?? ""
-            let slo = after.sloYear.map { " The SLO is met in \(YearWords.percent($0)) of years." } ?? ""
+            let zone = after.zoneExposure.map { " and a zone for \(YearFormat.percent($0))" } ?? ""
+            let slo = after.sloYear.map { " The SLO is met in \(YearFormat.percent($0)) of years." } ?? ""
             blocks.append(
                 .paragraph(
-                    "With the fixes, losing a \(place) is fatal for \(YearWords.percent(after.workerExposure)) of the "
-                        + "year\(zone), and the downtime is \(YearWords.time(minutes: after.downtimeMinutes))."
+                    "With the fixes, losing a \(place) is fatal for \(YearFormat.percent(after.workerExposure)) of the "
+                        + "year\(zone), and the downtime is \(YearFormat.time(minutes: after.downtimeMinutes))."
                         + "\(slo) \(OverviewScreen.whereFilesAre(result.patch))"))
         }
         blocks += [safeLayout].compactMap(\.self).map(Report.Block.paragraph)
@@ -106,7 +106,7 @@ struct AvailabilityPage {
     private var rates: Report.Section {
         let isDetailed = room != .narrow
         let rows = result.rates.map { rate in
-            [rate.id, ranged(rate.perYear, YearWords.count), rate.per, rate.basis] + (isDetailed ? [rate.source] : [])
+            [rate.id, ranged(rate.perYear, YearFormat.count), rate.per, rate.basis] + (isDetailed ? [rate.source] : [])
         }
         let header = ["environment.rates", "a year", "per", "basis"] + (isDetailed ? ["source"] : [])
         return Report.Section("Rates", [.table(header, rows, left: [0, 1, 2, 3, 4])], isPlain: true)

@@ -6,9 +6,9 @@ struct CapacityFigures {
     let result: CapacityResult
 
     /// More rows would be too many to read.
-    private static let mostRows = 16
+    private static let maxRows = 16
 
-    private var servers: [ServerUsage] { Array(result.servers.prefix(CapacityFigures.mostRows)) }
+    private var servers: [ServerUsage] { Array(result.servers.prefix(CapacityFigures.maxRows)) }
 
     /// A chart of how much more workload each limit allows.
     func headroom(numbers: Report.Table) -> Report.Picture? {

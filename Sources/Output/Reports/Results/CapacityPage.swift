@@ -36,7 +36,7 @@ package struct CapacityPage {
         let answer = [sizes.table, unsolved] + (room == .file ? [sizes.trends] : []) + sizes.losses
         let details = [reached, memory, largest, workers, files, answers, network, fit, checks]
         report.sections = (answer + details).filter { !$0.isEmpty }
-        report.isBasisTold = true
+        report.showsAssumptions = true
         return report
     }
 

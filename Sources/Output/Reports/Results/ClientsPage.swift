@@ -10,13 +10,13 @@ struct ClientsPage {
     struct Row {
         var client: String
         var access: ClientsResult.Access?
-        var accessWords: String
+        var accessText: String
         var back: DurationSummary
 
         init(_ client: String, _ access: ClientsResult.Access?, _ words: String?, back: DurationSummary) {
             self.client = client
             self.access = access
-            accessWords = words ?? access?.rawValue ?? "?"
+            accessText = words ?? access?.rawValue ?? "?"
             self.back = back
         }
     }
@@ -87,10 +87,10 @@ struct ClientsPage {
         var rows = fault.servers.map { [["(the servers)", ""] + cells($0, fault)] } ?? []
         // No client recovers unless the servers do.
         let listed = fault.servers.map { $0.unended != $0.count } ?? true ? clients : []
-        rows += listed.map { [name($0), $0.accessWords] + cells($0.back, fault) }
+        rows += listed.map { [name($0), $0.accessText] + cells($0.back, fault) }
         var header = ["client", "entry", "p50", "p90", "p99", "not back within \(fault.horizon)"]
         // All clients connect the same way: omit that column to leave room for the times.
-        if room == .narrow, Set(clients.map(\.accessWords)).count == 1 {
+        if room == .narrow, Set(clients.map(\.accessText)).count == 1 {
             header.remove(at: 1)
             for index in rows.indices { rows[index].remove(at: 1) }
         }
@@ -100,10 +100,10 @@ struct ClientsPage {
         return Report.Section(
             "Application downtime after \(isOnly ? "the fault" : fault.name): until writes succeed on every slot",
             [figure.figure(table).map(Report.Block.figure) ?? .table(table)]
-                + (listed.contains { untried.contains($0.client) } ? [.paragraph(ClientsPage.untriedWords)] : []))
+                + (listed.contains { untried.contains($0.client) } ? [.paragraph(ClientsPage.untestedNote)] : []))
     }
 
-    private static let untriedWords = "* Modelled from the library's source code, and not measured."
+    private static let untestedNote = "* Modelled from the library's source code, and not measured."
 
     /// Presets that were not validated with the real library; older results lack this field.
     private var untried: Set<String> {

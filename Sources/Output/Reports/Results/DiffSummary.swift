@@ -5,12 +5,12 @@ import Wording
 extension DiffResult.Cluster {
     /// Regressions first, in one line.
     package func summary(restartsPods: Bool) -> String {
-        let others = Self.counts(newFindings, of: [.problem, .warning], "new") + yearWords(.worse, "rises")
-        let regressions = others + eventWords(.worse, "WORSE")
+        let others = Self.counts(newFindings, of: [.problem, .warning], "new") + yearPhrases(.worse, "rises")
+        let regressions = others + eventPhrases(.worse, "WORSE")
         let doubts = (unknown ?? []).isEmpty ? [] : ["\(Phrase.count(unknown?.count ?? 0, "point")) undecided"]
         let gains =
-            eventWords(.better, "better") + Self.counts(resolvedFindings, of: [.problem, .warning], "resolved")
-            + yearWords(.better, "falls")
+            eventPhrases(.better, "better") + Self.counts(resolvedFindings, of: [.problem, .warning], "resolved")
+            + yearPhrases(.better, "falls")
         guard !(regressions + gains).isEmpty else {
             let isSame = !restartsPods && (newFindings ?? []).isEmpty && (resolvedFindings ?? []).isEmpty
             let verdict = isSame ? "nothing changes" : "nothing gets worse or better"
@@ -28,12 +28,12 @@ extension DiffResult.Cluster {
         }
     }
 
-    private func eventWords(_ direction: DiffResult.Change.Direction, _ word: String) -> [String] {
+    private func eventPhrases(_ direction: DiffResult.Change.Direction, _ word: String) -> [String] {
         let count = changes.count { $0.verdict == direction }
         return count == 0 ? [] : ["\(Phrase.count(count, "event")) \(count == 1 ? "gets" : "get") \(word)"]
     }
 
-    private func yearWords(_ direction: DiffResult.Change.Direction, _ verb: String) -> [String] {
+    private func yearPhrases(_ direction: DiffResult.Change.Direction, _ verb: String) -> [String] {
         (year ?? []).filter { $0.verdict == direction }.map { "\($0.shortName) \(verb)" }
     }
 
@@ -90,6 +90,6 @@ extension DiffResult.YearFigure {
     }
 
     func text(_ value: Double) -> String {
-        id == .downtimeMinutes ? YearWords.time(minutes: value) : YearWords.percent(value)
+        id == .downtimeMinutes ? YearFormat.time(minutes: value) : YearFormat.percent(value)
     }
 }

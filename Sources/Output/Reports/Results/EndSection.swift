@@ -31,8 +31,8 @@ struct EndSection {
             equals == 0
             ? "less dangerous" : equals == others ? "as dangerous" : "\(equals) of them as dangerous, the rest less"
         let nextLoss =
-            AftermathWords.nextLoss(machines.filter { isFatal($0) == 1 }.map(\.name))
-            ?? AftermathWords.someLoss(end.anyFatal.value ?? 0)
+            ResidualRiskText.nextLoss(machines.filter { isFatal($0) == 1 }.map(\.name))
+            ?? ResidualRiskText.someLoss(end.anyFatal.value ?? 0)
         let rows = shown.map { machine in
             [
                 machine.name, Phrase.amount(machine.masters), Phrase.amount(machine.replicas),

@@ -14,7 +14,7 @@ struct Envelope {
     /// The `--set` options.
     var settings: [String] = []
     /// The number of estimated settings, if the result states it.
-    var guessCount: Int?
+    var estimateCount: Int?
     var change: AdvisedChange?
     var provenance: ResultProvenance?
 
@@ -25,7 +25,7 @@ struct Envelope {
         report.assumptions = assumptions
         report.notModelled = provenance?.notModelled ?? []
         report.validation = validation
-        if let change = change.map(BestChangeWords.init) {
+        if let change = change.map(BestChangeText.init) {
             report.answer.append(change.sentence)
             report.change = change.blocks
         }
@@ -50,7 +50,7 @@ struct Envelope {
 
     /// The number of estimated values, and where they are listed; nil if there are none.
     var guesses: String? {
-        let count = guessCount ?? assumptions.count(where: \.isGuess)
+        let count = estimateCount ?? assumptions.count(where: \.isGuess)
         guard count > 0 else { return nil }
         // Scenario parameters don't change the model.
         let settings = settings.filter { !$0.hasPrefix("scenario.") }
@@ -98,7 +98,7 @@ struct Envelope {
         if !settings.isEmpty {
             facts.append(Report.Fact("Settings", settings.map { "--set \($0)" }.joined(separator: " "), isCode: true))
         }
-        if !inputPaths.isEmpty { facts.append(Report.Fact("Inputs", FileList(paths: inputPaths).spoken)) }
+        if !inputPaths.isEmpty { facts.append(Report.Fact("Inputs", FileList(paths: inputPaths).displayName)) }
         return facts
     }
 

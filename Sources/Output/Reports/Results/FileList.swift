@@ -2,12 +2,12 @@
 /// kill-072.jsonl`.
 struct FileList {
     /// Up to this many files of one directory are named individually.
-    static let mostNamed = 5
+    static let maxNamed = 5
 
     let paths: [String]
 
     /// The entries, in the order in which each directory first appears among the paths.
-    var spoken: String {
+    var displayName: String {
         var directories: [Substring] = []
         var names: [Substring: [Substring]] = [:]
         for path in paths {
@@ -18,7 +18,7 @@ struct FileList {
         }
         return directories.map { directory in
             let files = names[directory] ?? []
-            guard files.count > FileList.mostNamed, let first = files.min(), let last = files.max() else {
+            guard files.count > FileList.maxNamed, let first = files.min(), let last = files.max() else {
                 return files.map { directory + $0 }.joined(separator: ", ")
             }
             return "\(directory.isEmpty ? "" : "\(directory): ")\(files.count) files, \(first) to \(last)"

@@ -8,7 +8,7 @@ struct MaintenancePage {
     let result: MaintenanceResult
 
     private var works: [Operation] { result.works }
-    private var doneWorks: [Operation] { works.filter { $0.end == .done } }
+    private var finishedOperations: [Operation] { works.filter { $0.end == .done } }
 
     var report: Report {
         StudyFrame(result.header, result.study, result.advice, result.provenance).report(
@@ -43,7 +43,7 @@ struct MaintenancePage {
     }
 
     private func figure(_ numbers: Report.Table) -> Report.Block {
-        let longest = doneWorks.compactMap { Amounts.medianBar($0.anySlot)?.high }.max() ?? 0
+        let longest = finishedOperations.compactMap { Amounts.medianBar($0.anySlot)?.high }.max() ?? 0
         let bars = works.compactMap { work -> (String, Chart.Bar)? in
             // Shorten the names for phone screens.
             let name = work.name.replacing("PodDisruptionBudget", with: "PDB")
@@ -75,7 +75,7 @@ struct MaintenancePage {
 
     private var pods: Report.Section {
         let names = works.first?.pods.map(\.pod) ?? []
-        let rows = doneWorks.compactMap { work -> [String]? in
+        let rows = finishedOperations.compactMap { work -> [String]? in
             let means = work.pods.compactMap(\.caused.value)
             return means.isEmpty ? nil : [work.name] + means.map(Amounts.duration)
         }

@@ -42,7 +42,7 @@ struct ModelComparisonPage {
     }
 
     /// A terminal shows the statistics' names as options take them; a report shows their titles.
-    private func label(of statistic: String) -> String { room == .file ? StatisticWords(statistic).title : statistic }
+    private func label(of statistic: String) -> String { room == .file ? StatisticText(statistic).title : statistic }
 
     private func differences(_ differences: [ModelComparisonResult.Difference]) -> [Report.Block] {
         let rows = differences.map { [$0.section, $0.name] + [$0.first, $0.second].map(ModelComparisonPage.shown) }

@@ -46,7 +46,7 @@ extension ClusterOverview.Event {
             return "\(Phrase.percent(Double(downtime.unended) / Double(downtime.count))) of runs never recover"
         }
         if let title = then?.title { return title.prefix(1).lowercased() + title.dropFirst() }
-        return withoutKeys?.value ?? 0 > 0 ? AftermathWords.withoutKeys : ""
+        return withoutKeys?.value ?? 0 > 0 ? ResidualRiskText.withoutKeys : ""
     }
 }
 
@@ -62,6 +62,6 @@ extension ClusterOverview.Fix {
         guard let saves, saves.minutesPerYear >= 0.1 else { return nil }
         let others = saves.steps.filter { $0 != id }.map { "[\($0)]" }
         let lead = others.isEmpty ? "Saves" : "With \(Phrase.list(others)), this saves"
-        return "\(lead) \(YearWords.time(minutes: saves.minutesPerYear)) of downtime a year."
+        return "\(lead) \(YearFormat.time(minutes: saves.minutesPerYear)) of downtime a year."
     }
 }

@@ -21,9 +21,9 @@ extension ClusterOverview {
         guard let year else { return nil }
         let worker = platform == .processes ? "host" : "worker"
         let hasZones = (zones?.count ?? 0) > 1
-        let zone = year.zoneExposure.flatMap { hasZones ? ", a zone for \(YearWords.percent($0))" : nil } ?? ""
-        return "a \(worker) is fatal for \(YearWords.percent(year.workerExposure)) of the year\(zone); about "
-            + "\(YearWords.time(minutes: year.downtimeMinutes)) of downtime. Rates and ranges: rehearse availability"
+        let zone = year.zoneExposure.flatMap { hasZones ? ", a zone for \(YearFormat.percent($0))" : nil } ?? ""
+        return "a \(worker) is fatal for \(YearFormat.percent(year.workerExposure)) of the year\(zone); about "
+            + "\(YearFormat.time(minutes: year.downtimeMinutes)) of downtime. Rates and ranges: rehearse availability"
     }
 
     /// The recovery time of each client library.

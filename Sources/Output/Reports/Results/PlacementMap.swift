@@ -9,8 +9,8 @@ struct PlacementMap {
     private let probability: Double?
 
     /// More workers would be too many to read.
-    private static let mostWorkers = 12
-    private static let mostServers = 40
+    private static let maxWorkers = 12
+    private static let maxServers = 40
 
     private struct Server {
         var name: String
@@ -46,7 +46,7 @@ struct PlacementMap {
 
     var figure: Report.Picture? {
         let tallest = workers.map(\.servers.count).max() ?? 0
-        guard !workers.isEmpty, workers.count <= PlacementMap.mostWorkers, (1...PlacementMap.mostServers) ~= tallest
+        guard !workers.isEmpty, workers.count <= PlacementMap.maxWorkers, (1...PlacementMap.maxServers) ~= tallest
         else { return nil }
         var boxes: [Int: [Chart.Box]] = [:]
         var marks: [Chart.Mark] = []

@@ -80,10 +80,10 @@ struct PlacementPage {
     private static let listed = 20
     /// The fewest trials that must have produced a placement for it to be listed. Fewer give no useful estimate of its
     /// probability.
-    private static let fewestTrials = 10
+    private static let minTrials = 10
 
     private var listing: [Report.Block] {
-        let least = result.trials.map { Double(PlacementPage.fewestTrials) / Double($0) - 1e-9 } ?? 0
+        let least = result.trials.map { Double(PlacementPage.minTrials) / Double($0) - 1e-9 } ?? 0
         let shown = placements.prefix(room == .narrow ? PlacementPage.listed : placements.count).prefix {
             $0.probability.value >= least
         }

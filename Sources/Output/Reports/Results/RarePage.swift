@@ -42,12 +42,12 @@ struct RarePage {
     }
 
     private var effort: String {
-        let isVague = !result.trusted && hits > 0
+        let isUnreliable = !result.trusted && hits > 0
         return "\(Phrase.count(result.replications, "run")) with biased delays, "
             + "\(Digits.grouped(hits)) of them with the event (effective sample size "
             + "\(Amounts.grouped(result.effectiveHits ?? 0))); "
             + "\(Digits.grouped(result.searched)) in total, seed \(result.seed)."
-            + (isVague
+            + (isUnreliable
                 ? " Too few events for a reliable interval: try --max-runs or --round." : "")
     }
 

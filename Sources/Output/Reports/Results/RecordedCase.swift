@@ -109,7 +109,7 @@ struct RecordedCase {
                 Report.Picture(
                     title: "Observed and predicted time of each stage",
                     description: "By chance alone, 1 observation in 10 falls outside its bar.",
-                    chart: chart, numbers: numbers, standIn: [.table(numbers), .code(chart.inLetters)]))
+                    chart: chart, numbers: numbers, standIn: [.table(numbers), .code(chart.asText)]))
         ]
     }
 }

@@ -9,7 +9,7 @@ struct ReplayPage {
     private var recordings: [ReplayedRecording] { result.recordings }
 
     /// Up to this many recordings are shown individually.
-    private static let mostShown = 3
+    private static let maxShown = 3
 
     private var isFile: Bool { room == .file }
 
@@ -24,7 +24,7 @@ struct ReplayPage {
         report.reproduction.append(Report.Fact("Latencies", latencies))
         report.validation = [statement]
         report.opening = [Report.Section("", [.answer(statement)] + (remarks.isEmpty ? [] : [.list(remarks)]))]
-        let (isFew, isOne) = (recordings.count <= ReplayPage.mostShown, recordings.count == 1)
+        let (isFew, isOne) = (recordings.count <= ReplayPage.maxShown, recordings.count == 1)
         report.sections =
             ((isFew ? recordings.flatMap { RecordedCase(recording: $0).sections } : [])
             + (isFew && !isFile ? [] : [Report.Section("Failover stages", stageBlocks)])
@@ -44,13 +44,13 @@ struct ReplayPage {
     /// Draws the recording for playback. The forecast is shown beside each stage below.
     private func draw(_ report: inout Report) {
         guard let timeline = result.scene else { return }
-        var builder = StoryReelBuilder(
+        var builder = StoryPlaybackBuilder(
             timeline.scene, before: timeline.before, story: timeline.story, horizon: timeline.horizon)
-        let reel = builder.reel(end: "The recording ends.")
+        let playback = builder.playback(end: "The recording ends.")
         let headline = StoryHeadline(
-            reel: reel, isRecovered: timeline.recovered, downtime: timeline.anySlotUnserved,
+            playback: playback, isRecovered: timeline.recovered, downtime: timeline.anySlotUnserved,
             promotions: timeline.promotions)
-        report.drawing = .story(reel, headline: headline.text)
+        report.drawing = .story(playback, headline: headline.text)
         // The story's page has room for the first sentence of an answer.
         report.sections.insert(
             Report.Section(
@@ -85,8 +85,9 @@ struct ReplayPage {
             let gain = result.pointsTo?.gain.map { ": the error shrinks by \(Phrase.percent($0))" }
             return others + ["It would fit better if \(change)\(gain ?? "")."]
         }
-        let isVain = result.verdict == .disagrees && result.complete
-        return others + (isVain ? ["None of the single changes to the model that were tested fits much better."] : [])
+        let isUnexplained = result.verdict == .disagrees && result.complete
+        return others
+            + (isUnexplained ? ["None of the single changes to the model that were tested fits much better."] : [])
     }
 
     /// States the verdict's criterion, so that it is not confused with the coverage.
@@ -237,18 +238,18 @@ struct ReplayPage {
     }
 
     /// With many recordings, only this many outliers are named.
-    private static let mostStrange = 10
+    private static let maxOutliers = 10
 
     private var strange: Report.Section {
         let strange = recordings.compactMap { recording in
             ReplayPage.strange(recording).map { [recording.path, $0] }
         }
-        let others = strange.count - ReplayPage.mostStrange
+        let others = strange.count - ReplayPage.maxOutliers
         return Report.Section(
             "Recordings with events that were never simulated",
-            recordings.count <= ReplayPage.mostShown
+            recordings.count <= ReplayPage.maxShown
                 ? []
-                : [.table([], Array(strange.prefix(ReplayPage.mostStrange)), left: [0, 1])]
+                : [.table([], Array(strange.prefix(ReplayPage.maxOutliers)), left: [0, 1])]
                     + (others > 0 ? [.line("  and \(others) more")] : []))
     }
 

@@ -43,7 +43,7 @@ struct RunFigures {
             title: "Distribution of write downtime",
             description:
                 "A cumulative distribution: at each time, the percentage of runs in which all slots accept writes "
-                + "again. \(quantilesInWords)",
+                + "again. \(quantilesText)",
             chart: Chart(
                 x: Chart.Axis("write downtime, s"),
                 y: Chart.Axis("% of runs", low: 0, high: 100), marks: marks),
@@ -63,7 +63,7 @@ struct RunFigures {
         return Report.Picture(
             title: "Tail of the write downtime, by percentile",
             description: "The downtime at each percentile. On this axis, p90, p99 and p99.9 are evenly spaced. "
-                + quantilesInWords,
+                + quantilesText,
             chart: Chart(
                 x: Chart.Axis("percentile of runs", low: 1, high: last.x * 1.2, isLogarithmic: true, ticks: ticks),
                 y: Chart.Axis("write downtime, s", low: 0),
@@ -81,7 +81,7 @@ struct RunFigures {
         }
     }
 
-    private var quantilesInWords: String {
+    private var quantilesText: String {
         let quantiles = [(anySlot.p50, "50 % of runs recover"), (anySlot.p90, "90 %"), (anySlot.p99, "99 %")]
         let known = quantiles.compactMap { time, words in time.map { "\(words) within \(Amounts.duration($0))" } }
         return known.isEmpty ? "" : known.joined(separator: ", ").capitalizedFirst + "."

@@ -65,12 +65,12 @@ struct RunPage {
 
     /// The problems that remain at the end. They come first, whatever went well before.
     private var remains: [Report.Section] {
-        [remainsInWords, driftInWords].compactMap(\.self).map { Report.Section("", [.answer($0)]) }
+        [remainingProblemsText, driftText].compactMap(\.self).map { Report.Section("", [.answer($0)]) }
     }
 
-    private var driftInWords: String? { result.drift.map { "The cluster is less safe than before: \($0.words)." } }
+    private var driftText: String? { result.drift.map { "The cluster is less safe than before: \($0.words)." } }
 
-    private var remainsInWords: String? {
+    private var remainingProblemsText: String? {
         guard let remains = result.remains else { return nil }
         let wrong = remains.wrong ?? replications
         let often =
@@ -91,9 +91,9 @@ struct RunPage {
 
     private var answer: [String] {
         let reservations = occurring([
-            ("\(AftermathWords.withoutKeys.capitalizedFirst) in", probabilities.withoutKeys),
-            ("But then \(AftermathWords.withoutReplica) in", probabilities.withoutReplica),
-            ("But then \(AftermathWords.withoutPod) in", probabilities.withoutPod),
+            ("\(ResidualRiskText.withoutKeys.capitalizedFirst) in", probabilities.withoutKeys),
+            ("But then \(ResidualRiskText.withoutReplica) in", probabilities.withoutReplica),
+            ("But then \(ResidualRiskText.withoutPod) in", probabilities.withoutPod),
             ("But the drain hangs, because a PodDisruptionBudget blocks an eviction, in", probabilities.undrained),
         ])
         let recovery = reservations.isEmpty ? "The cluster has recovered within" : "Every slot is served again within"
@@ -101,7 +101,7 @@ struct RunPage {
             ("A replica is promoted in", probabilities.promoted),
             ("\(recovery) \(horizon) in", probabilities.recovered),
         ]
-        var statements = [remainsInWords].compactMap(\.self) + [outageInWords] + [driftInWords].compactMap(\.self)
+        var statements = [remainingProblemsText].compactMap(\.self) + [downtimeText] + [driftText].compactMap(\.self)
         for (text, share) in outcomes + reservations {
             guard let value = share.value else { continue }
             let interval = share.interval.map { " (95 %: \(Amounts.percents($0)))" } ?? ""
@@ -113,7 +113,7 @@ struct RunPage {
         return statements + result.related.map { "\($0.question) Run \($0.command)" }
     }
 
-    private var outageInWords: String {
+    private var downtimeText: String {
         let outage = result.outage.anySlot
         if outage.unended == 0, outage.p99 == 0, outage.mean == 0 {
             return "No write downtime: every slot always has a master that accepts writes."
@@ -134,9 +134,9 @@ struct RunPage {
 
     private var ends: Report.Section {
         let reservations = occurring([
-            (AftermathWords.withoutKeys.capitalizedFirst, probabilities.withoutKeys),
-            ("  but then \(AftermathWords.withoutReplica)", probabilities.withoutReplica),
-            ("  but then \(AftermathWords.withoutPod)", probabilities.withoutPod),
+            (ResidualRiskText.withoutKeys.capitalizedFirst, probabilities.withoutKeys),
+            ("  but then \(ResidualRiskText.withoutReplica)", probabilities.withoutReplica),
+            ("  but then \(ResidualRiskText.withoutPod)", probabilities.withoutPod),
             ("  but the drain hangs: a PodDisruptionBudget blocks it", probabilities.undrained),
         ])
         // Don't say "recovered" if something is still missing.

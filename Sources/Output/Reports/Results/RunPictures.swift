@@ -10,8 +10,8 @@ struct RunPictures {
 
     /// Empty if the fault has no visible effect.
     var all: [ScenePicture] {
-        guard let course = result.picture.map(SceneCourse.init) else { return [] }
-        let moment = isLeftWrong ? horizon : course.worst(until: horizon) ?? horizon
+        guard let course = result.picture.map(SceneHistory.init) else { return [] }
+        let moment = endsWithProblem ? horizon : course.worst(until: horizon) ?? horizon
         let (before, after) = (course.before, course.scene(at: moment))
         guard after != before else { return [] }
         let title =
@@ -19,27 +19,27 @@ struct RunPictures {
             ? "\(Amounts.duration(moment)) after the fault" : "Final state, \(Amounts.setting(horizon)) after the fault"
         return [
             ScenePicture(title: "Before the fault", text: "Server placement and slot ownership.", scene: before),
-            ScenePicture(title: title, text: "The median run: \(RunPictures.toll(after)).", scene: after),
+            ScenePicture(title: title, text: "The median run: \(RunPictures.damageText(after)).", scene: after),
         ] + [changed(at: moment, without: after)].compactMap(\.self)
     }
 
     /// Whether most runs end with a problem. The end state then matters more than the downtime.
-    private var isLeftWrong: Bool {
+    private var endsWithProblem: Bool {
         guard let remains = result.remains else { return false }
         return (remains.wrong ?? result.replications) * 2 >= result.replications
     }
 
-    private static func toll(_ scene: ClusterScene) -> String {
+    private static func damageText(_ scene: ClusterScene) -> String {
         let lost = scene.unserved.map { scene.slots[$0] }
         guard !lost.isEmpty else { return "every slot accepts writes" }
         return lost.count == scene.slots.count
-            ? "no slot accepts writes" : "\(ClusterScene.spoken(lost).lowercasedFirst) no writes"
+            ? "no slot accepts writes" : "\(ClusterScene.displayName(lost).lowercasedFirst) no writes"
     }
 
     // MARK: With a change
 
     private func changed(at moment: Double, without: ClusterScene) -> ScenePicture? {
-        guard let change = result.advice.change, let scene = change.picture.map(SceneCourse.init)?.scene(at: moment),
+        guard let change = result.advice.change, let scene = change.picture.map(SceneHistory.init)?.scene(at: moment),
             scene.unserved.count <= without.unserved.count
         else { return nil }
         let how = change.command.map { "How: \($0)" } ?? "See the notes below."
@@ -57,7 +57,7 @@ struct RunPictures {
                 : "No write downtime, instead of \(usual)"
         }
         func share(_ side: EstimateValue) -> String { side.value.map(Phrase.percent) ?? "?" }
-        let measure = MeasureWords.of(change.measure).capitalizedFirst
+        let measure = MeasureNames.of(change.measure).capitalizedFirst
         return "\(measure): \(share(change.after)) instead of \(share(change.before))"
     }
 }

@@ -29,16 +29,16 @@ struct ScenariosPage {
         return report
     }
 
-    private static let mostChoices = 6
+    private static let maxChoices = 6
 
     /// The values allowed for a parameter, or their type if the list does not fit a line.
     private func legal(_ parameter: ScenariosResult.Parameter) -> String {
         let choices = parameter.choices
-        let shown = choices.prefix(ScenariosPage.mostChoices).joined(separator: ", ")
+        let shown = choices.prefix(ScenariosPage.maxChoices).joined(separator: ", ")
         switch parameter.type {
         case .duration: return "duration, such as 500ms, 10s or 2min"
         case .count: return "whole number"
-        case let type: return choices.count > ScenariosPage.mostChoices ? "\(type.rawValue): \(shown), ..." : shown
+        case let type: return choices.count > ScenariosPage.maxChoices ? "\(type.rawValue): \(shown), ..." : shown
         }
     }
 }

@@ -31,7 +31,7 @@ struct ShardsSection {
     private static let many = 5
 
     /// The most rows of the table of moments on a terminal.
-    private static let mostRows = 10
+    private static let maxRows = 10
 
     private var moments: [ShardDowntime.Moment] { shards.moments }
 
@@ -64,7 +64,7 @@ struct ShardsSection {
         let counts = moments.map { [Self.range($0.withoutWrites), Self.range($0.withoutMaster)] }
         let changes = counts.indices.filter { $0 == 0 || counts[$0] != counts[$0 - 1] }
         // The last moment always gets a row.
-        let stride = (changes.count + Self.mostRows - 2) / (Self.mostRows - 1)
+        let stride = (changes.count + Self.maxRows - 2) / (Self.maxRows - 1)
         return changes.enumerated().filter { $0.offset % stride == 0 || $0.offset == changes.count - 1 }.map {
             [Amounts.setting(moments[$0.element].time)] + counts[$0.element]
         }

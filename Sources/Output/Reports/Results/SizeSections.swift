@@ -139,11 +139,11 @@ struct SizeSections {
     }
 
     /// More rows would be too many to read.
-    private static let mostRows = 12
+    private static let maxRows = 12
 
     private func picture(of loss: LoadAfterLoss, title: String) -> Report.Picture {
-        func fullness(_ worker: LoadAfterLoss.Worker) -> Double { worker.largestWithAll / (worker.room ?? 1) }
-        let workers = Array(loss.workers.sorted { fullness($0) > fullness($1) }.prefix(Self.mostRows))
+        func utilisation(_ worker: LoadAfterLoss.Worker) -> Double { worker.largestWithAll / (worker.room ?? 1) }
+        let workers = Array(loss.workers.sorted { utilisation($0) > utilisation($1) }.prefix(Self.maxRows))
         let top = workers.map { max($0.largestWithAll, $0.room ?? 0) }.max() ?? 0
         let (unit, scale): (String, Double) = top >= 0x1p31 ? ("Gi", 0x1p30) : ("Mi", 0x1p20)
         func mark(_ name: String, _ ink: Chart.Ink, _ span: (LoadAfterLoss.Worker) -> (Double, Double)?) -> Chart.Mark?

@@ -36,7 +36,7 @@ extension StudyFrame {
             header, provenance, seed: study.seed, replications: study.replications, engine: study.engine,
             settings: study.set, advice: advice)
         envelope.answer = study.answer
-        envelope.guessCount = study.guesses
+        envelope.estimateCount = study.guesses
         self.init(study: study, envelope: envelope)
     }
 }

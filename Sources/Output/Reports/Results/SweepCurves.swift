@@ -6,7 +6,7 @@ struct SweepCurves {
     private var curves: [(name: String, bars: [Chart.Bar])] = []
 
     /// More curves could not be distinguished.
-    private static let mostCurves = 6
+    private static let maxCurves = 6
 
     /// Nil if no factor has three numeric values, or the other factors give too many curves.
     ///
@@ -48,7 +48,7 @@ struct SweepCurves {
                 curves.append((name, [bar]))
             }
         }
-        guard curves.count <= SweepCurves.mostCurves else { return nil }
+        guard curves.count <= SweepCurves.maxCurves else { return nil }
     }
 
     func chart(_ measure: Chart.Axis) -> Chart {

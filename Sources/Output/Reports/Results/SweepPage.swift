@@ -80,7 +80,7 @@ struct SweepPage {
     private func section(_ name: String) -> Report.Section {
         let isGrid = factors.count == 2 && result.complete
         let standIn = isGrid ? grid(name) : [.table(table(name))]
-        let heading = room == .file ? StatisticWords(name).title : name
+        let heading = room == .file ? StatisticText(name).title : name
         return Report.Section(heading, [figure(name, standIn: standIn).map(Report.Block.figure) ?? .table(table(name))])
     }
 
@@ -128,7 +128,7 @@ struct SweepPage {
 
     /// The largest value and the settings that produce it, and the settings for which the value is 0.
     private func answer(_ name: String) -> String {
-        let words = StatisticWords(name)
+        let words = StatisticText(name)
         let values = alternatives.map { statistic(name, of: $0) }
         let numbers = values.map(\.number)
         guard let most = numbers.indices.max(by: { numbers[$0] < numbers[$1] }) else { return "\(name) is unknown." }
@@ -144,13 +144,13 @@ struct SweepPage {
             return "\(words.some(value + (interval.map { " (\($0))" } ?? "")).capitalizedFirst) in every case."
         }
         let place = [self.name(settings(alternatives[most])), interval].compactMap(\.self).joined(separator: "; ")
-        let without = whereNothing(numbers)
+        let without = zeroSettings(numbers)
         return "\(words.some("up to \(value)").capitalizedFirst) (\(place))"
             + (without.isEmpty ? "" : ", and not at all with \(without.joined(separator: " or with "))") + "."
     }
 
     /// Settings for which the value is 0 regardless of the other settings: `load=0`, `for=2s, 5s`.
-    private func whereNothing(_ values: [Double]) -> [String] {
+    private func zeroSettings(_ values: [Double]) -> [String] {
         guard values.contains(0) else { return [] }
         return result.vary.entries.compactMap { factor, list in
             let nothing = list.filter { value in
@@ -223,7 +223,7 @@ struct SweepPage {
             return bar.map { Row(settings: settings(alternative), bar: $0) }
         }
         guard places.count > 1 else { return nil }
-        let words = StatisticWords(name)
+        let words = StatisticText(name)
         let measure = Chart.Axis(label, low: 0)
         return Report.Picture(
             title: words.title, description: "With 95 % intervals. \(answer(name))",

@@ -39,12 +39,13 @@ struct TimelinePage {
     /// Nil for older results, which have no picture.
     private var drawing: Report.Drawing? {
         guard let scene = result.scene else { return nil }
-        var builder = StoryReelBuilder(scene, before: result.before, story: result.story, horizon: result.horizon ?? 0)
-        let reel = builder.reel(end: ending)
+        var builder = StoryPlaybackBuilder(
+            scene, before: result.before, story: result.story, horizon: result.horizon ?? 0)
+        let playback = builder.playback(end: ending)
         let headline = StoryHeadline(
-            reel: reel, isRecovered: result.recovered, downtime: result.anySlotUnserved ?? 0,
+            playback: playback, isRecovered: result.recovered, downtime: result.anySlotUnserved ?? 0,
             promotions: result.promotions ?? 0)
-        return .story(reel, headline: headline.text)
+        return .story(playback, headline: headline.text)
     }
 
     private func column(_ text: String?) -> String {
@@ -56,12 +57,12 @@ struct TimelinePage {
     }
 
     /// Above this many servers, identical observations are merged into one line.
-    private static let mostHeard = 12
+    private static let maxUnmergedServers = 12
 
     private var story: [String] {
         let told = result.story
-        let areMany = result.before.count > Self.mostHeard
-        let lines = areMany ? StoryWords.gathered(told) : told.map(StoryWords.line)
+        let areMany = result.before.count > Self.maxUnmergedServers
+        let lines = areMany ? StoryLines.gathered(told) : told.map(StoryLines.line)
         let times = lines.map { Digits.fixed($0.time / 1e3, 3) }
         let widest = times.map(\.count).max() ?? 0
         return zip(times, lines).flatMap { time, line in
@@ -76,7 +77,7 @@ struct TimelinePage {
         }
     }
 
-    private static let mostMissing = 4
+    private static let maxMissing = 4
 
     private var ending: String {
         let end = result.horizon.map { "After \(Amounts.setting($0))" } ?? "At the end"
@@ -85,19 +86,19 @@ struct TimelinePage {
         }
         let state = "every slot accepts writes and every running server reports cluster_state:ok"
         let missing = result.missing
-        guard missing.count > Self.mostMissing else {
+        guard missing.count > Self.maxMissing else {
             return missing.isEmpty
                 ? "\(end) the cluster has recovered: \(state)."
                 : "\(end) \(state), but "
                     + "\(missing.joined(separator: "; "))."
         }
-        let named = missing.prefix(Self.mostMissing - 1).joined(separator: "; ")
-        return "\(end) \(state), but \(named); and \(missing.count - Self.mostMissing + 1) more like these."
+        let named = missing.prefix(Self.maxMissing - 1).joined(separator: "; ")
+        return "\(end) \(state), but \(named); and \(missing.count - Self.maxMissing + 1) more like these."
     }
 
     /// Nil if there is only one worker or host.
     private var nextLoss: String? {
-        result.scene?.machines.count ?? 0 > 1 ? AftermathWords.nextLoss(result.fatalMachines ?? []) : nil
+        result.scene?.machines.count ?? 0 > 1 ? ResidualRiskText.nextLoss(result.fatalMachines ?? []) : nil
     }
 
     private var served: String {

@@ -55,7 +55,7 @@ struct Tornado {
         }
         return Report.Picture(
             title: "Effect of each estimate on the mean downtime",
-            description: "The largest effect is first. \(inWords(settings))",
+            description: "The largest effect is first. \(describe(settings))",
             chart: .rows(
                 drawn.reversed().map { Tornado.short($0.name) }, x: Chart.Axis("change in mean downtime, s"),
                 marks: [
@@ -94,7 +94,7 @@ struct Tornado {
         name.hasPrefix("environment.") ? String(name.dropFirst("environment.".count)) : name
     }
 
-    private func inWords(_ settings: [Setting]) -> String {
+    private func describe(_ settings: [Setting]) -> String {
         guard let first = settings.first else { return "" }
         let ends = [first.low, first.high].compactMap(\.self)
         guard let most = ends.max(by: { $0.value.magnitude < $1.value.magnitude }) else { return "" }

@@ -21,7 +21,7 @@ package struct ClusterScene: Sendable, Equatable {
         var machine: Int?
         var state = State.running
         /// Its own cluster_state.
-        var saysOk = true
+        var isStateOk = true
         /// The servers that flag it as PFAIL, and as FAIL.
         var suspectedBy: Set<Int> = []
         var failedFor: Set<Int> = []

@@ -27,7 +27,7 @@ struct SceneReader {
         return ClusterScene.Server(
             name: server.name, shard: server.shard, isMaster: server.role == .master,
             machine: server.machine.flatMap { machines[$0] }, state: server.state,
-            saysOk: server.clusterState == .ok,
+            isStateOk: server.clusterState == .ok,
             suspectedBy: observers(server.suspectedBy), failedFor: observers(server.failedFor))
     }
 
@@ -55,7 +55,7 @@ struct SceneReader {
                 server.shard = shard
             }
         case .clusterState(let name, let state):
-            return update(name) { $0.saysOk = state == .ok }
+            return update(name) { $0.isStateOk = state == .ok }
         case .move(let name, let machine):
             let index = machine.flatMap { machines[$0] }
             return update(name) { $0.machine = index }

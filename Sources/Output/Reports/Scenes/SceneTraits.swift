@@ -82,7 +82,7 @@ extension ClusterScene {
         guard server.state == .running else {
             return [server.state.rawValue, opinion].compactMap(\.self).joined(separator: ", ")
         }
-        return opinion ?? suspicion(of: index) ?? (server.saysOk ? "" : "cluster_state:fail")
+        return opinion ?? suspicion(of: index) ?? (server.isStateOk ? "" : "cluster_state:fail")
     }
 
     private static func suspected(by count: Int) -> String {
@@ -108,13 +108,13 @@ extension ClusterScene {
         let missing = unserved
         guard !missing.isEmpty else { return "Every slot accepts writes" }
         return missing.count == slots.count
-            ? "No slot accepts writes" : "\(ClusterScene.spoken(missing.map { slots[$0] }, most: 1)) no writes"
+            ? "No slot accepts writes" : "\(ClusterScene.displayName(missing.map { slots[$0] }, most: 1)) no writes"
     }
 
     /// "Slots 0-5460 take", "10,923 slots take".
     ///
     /// - Parameter most: the most ranges that are named.
-    static func spoken(_ slots: [Slots], most: Int = 2) -> String {
+    static func displayName(_ slots: [Slots], most: Int = 2) -> String {
         slots.count <= most
             ? "Slots \(slots.map(\.range).joined(separator: " and ")) accept"
             : "\(Phrase.count(slots.reduce(0) { $0 + $1.count }, "slot")) accept"

@@ -1,6 +1,6 @@
 /// A story as HTML: a picture with playback controls, and the whole story as a list, which needs no script.
 struct StoryDrawing {
-    let reel: StoryReel
+    let playback: StoryPlayback
     /// The story's number within its page.
     let number: Int
 
@@ -9,7 +9,7 @@ struct StoryDrawing {
         <section class="story" aria-label="Replay">
         <div class="stage">
         <div class="now">
-        <p class="clock">\(Markup.escaped(reel.moments[0].clock))</p>
+        <p class="clock">\(Markup.escaped(playback.moments[0].clock))</p>
         <p class="summary"\(drawing.attributes(.summary))>\(drawing.text("summary", of: .summary))</p>
         <div class="caption" aria-live="polite"></div>
         </div>
@@ -21,15 +21,15 @@ struct StoryDrawing {
         </div>
         <div class="telling">
         <ol class="moments" tabindex="0" aria-label="All events">
-        \(reel.moments.indices.map(moment).joined(separator: "\n"))
+        \(playback.moments.indices.map(moment).joined(separator: "\n"))
         </ol>
         </div>
-        <script type="application/json">\(ScriptText.reel(reel))</script>
+        <script type="application/json">\(ScriptText.playback(playback))</script>
         </section>
         """
     }
 
-    private var drawing: SceneDrawing { SceneDrawing(scene: reel.beginning) }
+    private var drawing: SceneDrawing { SceneDrawing(scene: playback.beginning) }
 
     private func id(_ moment: Int) -> String { "moment-\(number)-\(moment)" }
 
@@ -37,7 +37,7 @@ struct StoryDrawing {
     private var controls: String {
         """
         <div class="controls" hidden="">
-        <input type="range" min="0" max="\(reel.moments.count - 1)" value="0" aria-label="Moment"/>
+        <input type="range" min="0" max="\(playback.moments.count - 1)" value="0" aria-label="Moment"/>
         <button type="button" class="play">Play</button>
         <button type="button" class="back">Back</button>
         <button type="button" class="next">Next</button>
@@ -53,7 +53,7 @@ struct StoryDrawing {
     }
 
     private var chapters: String {
-        let links = reel.moments.enumerated().compactMap { index, moment -> String? in
+        let links = playback.moments.enumerated().compactMap { index, moment -> String? in
             guard let chapter = moment.chapter else { return nil }
             return "<li><a href=\"#\(id(index))\"><time>\(Markup.escaped(chapter.clock))</time> "
                 + "\(Markup.escaped(chapter.title))</a></li>"
@@ -64,7 +64,7 @@ struct StoryDrawing {
     // MARK: The list
 
     private func moment(_ index: Int) -> String {
-        let moment = reel.moments[index]
+        let moment = playback.moments[index]
         let nodes = moment.lines.flatMap(\.nodes)
         return """
             <li id="\(id(index))"\(moment.chapter == nil ? "" : " class=\"key\"")>
@@ -74,12 +74,12 @@ struct StoryDrawing {
             """
     }
 
-    private func line(_ line: StoryReel.Line) -> String {
+    private func line(_ line: StoryPlayback.Line) -> String {
         let who = line.who.map { "<b>\(Markup.escaped($0))</b> " } ?? ""
         return "<p\(line.isFault ? " class=\"fault\"" : "")>\(who)\(Markup.escaped(line.text))</p>"
     }
 
-    private func folded(_ nodes: [StoryReel.Change]) -> String {
+    private func folded(_ nodes: [StoryPlayback.Change]) -> String {
         let lines = nodes.flatMap { change in
             [("del", change.before), ("ins", change.after)].filter { !$0.1.isEmpty }.map { element, line in
                 "<\(element)>\(Markup.escaped(line))</\(element)>"
@@ -92,14 +92,14 @@ struct StoryDrawing {
 /// The data for a story's script, as JSON that contains no markup.
 enum ScriptText {
     /// `cues` has each moment's changes as part, trait and value. `weights` has each moment's display time.
-    static func reel(_ reel: StoryReel) -> String {
-        let cues = reel.moments.map { moment in
+    static func playback(_ playback: StoryPlayback) -> String {
+        let cues = playback.moments.map { moment in
             let cues = moment.cues.map { cue in
                 "[\([cue.part.id, cue.trait.name, cue.trait.value].map(quoted).joined(separator: ","))]"
             }
             return "[\(cues.joined(separator: ","))]"
         }
-        let weights = reel.moments.map { "\($0.weight)" }
+        let weights = playback.moments.map { "\($0.weight)" }
         return "{\"weights\":[\(weights.joined(separator: ","))],\"cues\":[\(cues.joined(separator: ",\n"))]}"
     }
 

@@ -10,33 +10,33 @@ struct Creation {
     fileprivate var phase = Phase.slots
     /// The process whose turn it is in this phase.
     fileprivate var process = 0
-    fileprivate var dice = RandomStream(key: 0)
+    fileprivate var rng = RandomStream(key: 0)
 
     enum Phase { case slots, epochs, meetings, agreement, replicas, done }
 
     /// redis-cli sleeps for a second between the MEETs and its first check, and between checks.
-    static let lookPeriod: Int64 = 1_000_000_000
+    static let checkPeriod: Int64 = 1_000_000_000
 }
 
 extension ClusterSimulation {
     /// The scenario starts with servers that have no peers.
-    var beginsUncreated: Bool { scenario?.timeline.first?.action == .create || neverForms }
+    var startsUnclustered: Bool { scenario?.timeline.first?.action == .create || neverForms }
 
     /// No MEET ever arrives.
     var neverForms: Bool { model.defect?.separatesServers ?? false }
 
     /// Sets up a server that has never been in a cluster.
-    func leaveAlone(_ p: Int) {
+    func setUpUnjoined(_ p: Int) {
         nodes[p].conf = traits[p].conf
-        nodes[p].startFresh(id: processes[p].nodeID, &dice[p].node, &bus)
-        nodes[p].ticksUntilRandomPing = 1 + dice[p].node.gossip.below(10)
+        nodes[p].startFresh(id: processes[p].nodeID, &rng[p].node, &bus)
+        nodes[p].ticksUntilRandomPing = 1 + rng[p].node.gossip.below(10)
         nodes[p].save(into: &storage.nodesConf[p], &bus)
         beginAlone(p)
     }
 
     func beginCreation() {
         faults.creation = Creation()
-        faults.creation.dice = stream(.creation, 0)
+        faults.creation.rng = stream(.creation, 0)
         // The masters act as observers; the replicas count as victims, since their synchronisation is what is measured.
         for p in shape.masters..<count { faults.setVictim(p) }
         events.schedule(.creation, at: events.now + roundTrip())
@@ -45,7 +45,7 @@ extension ClusterSimulation {
     /// The round-trip time of a command.
     private func roundTrip() -> Int64 {
         let network = model.environment.network
-        return network.betweenHosts.sample(&faults.creation.dice) + network.betweenHosts.sample(&faults.creation.dice)
+        return network.betweenHosts.sample(&faults.creation.rng) + network.betweenHosts.sample(&faults.creation.rng)
     }
 
     /// Runs one command or check and schedules the next.
@@ -61,7 +61,7 @@ extension ClusterSimulation {
         case .meetings:
             meet(faults.creation.process)
             pause = advance()
-        case .agreement: pause = lookForAgreement()
+        case .agreement: pause = checkConsistency()
         case .replicas:
             attach(faults.creation.process)
             pause = advance()
@@ -85,14 +85,14 @@ extension ClusterSimulation {
             faults.creation.process = 1
         case .epochs, .meetings:
             faults.creation.phase = .agreement
-            return Creation.lookPeriod
+            return Creation.checkPeriod
         case .agreement, .replicas, .done: faults.creation.phase = .done
         }
         return nil
     }
 
     private func assignSlots(_ master: Int) {
-        guard let part = model.standing.part(ofMaster: master) else { return }
+        guard let part = model.initialState.part(ofMaster: master) else { return }
         command(.addSlots(bus.slots.single(part)), master)
     }
 
@@ -107,8 +107,8 @@ extension ClusterSimulation {
     }
 
     /// Checks once; returns the time until the next check, if one is needed.
-    private func lookForAgreement() -> Int64? {
-        guard everybodyAgrees else { return Creation.lookPeriod }
+    private func checkConsistency() -> Int64? {
+        guard isConfigConsistent else { return Creation.checkPeriod }
         note(-1, "all nodes agree about the slots")
         faults.creation.process = shape.masters
         faults.creation.phase = faults.creation.process < count ? .replicas : .done
@@ -116,7 +116,7 @@ extension ClusterSimulation {
     }
 
     /// clusterManagerIsConfigConsistent: every server that answers names the same owner for each slot.
-    private var everybodyAgrees: Bool {
+    private var isConfigConsistent: Bool {
         for part in bus.slots.layout.parts.indices {
             var owner = noNode
             for p in 0..<count where processes[p].state == .running {

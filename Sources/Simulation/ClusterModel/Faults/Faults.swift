@@ -5,9 +5,9 @@ import SystemModel
 
 /// The faults injected so far and their targets.
 struct Faults {
-    var dice = RandomStream(key: 0)
+    var rng = RandomStream(key: 0)
     var creation = Creation()
-    var orders = Orders()
+    var orders = AdminCommands()
     var shortages = MemoryShortages()
     var restarts: ServerRestarts
     /// The processes that each timeline step hit, and its partners.
@@ -34,7 +34,7 @@ struct Faults {
     }
 
     mutating func reset(_ stream: RandomStream, orders: RandomStream) {
-        dice = stream
+        rng = stream
         self.orders.reset(orders)
         creation = Creation()
         shortages.reset()
@@ -49,7 +49,7 @@ struct Faults {
     /// The timeline's first step has run.
     var haveBegun: Bool { !targets.isEmpty }
 
-    mutating func strike(_ step: Int, _ hit: [Int], with partners: [Int], having parts: [Int]) {
+    mutating func recordTargets(_ step: Int, _ hit: [Int], with partners: [Int], having parts: [Int]) {
         while targets.count <= step {
             targets.append([])
             self.partners.append([])
@@ -67,9 +67,9 @@ struct Faults {
 
     mutating func refuseWrites(of p: Int, during time: Range<Int64>) { refusing[p] = time }
 
-    mutating func endWithEachWrite(of p: Int, until end: Int64) { fatalUntil[p] = end }
+    mutating func exitOnEachWrite(of p: Int, until end: Int64) { fatalUntil[p] = end }
 
-    func endsWithNextWrite(_ p: Int, at time: Int64) -> Bool { fatalUntil[p] > time }
+    func exitsOnNextWrite(_ p: Int, at time: Int64) -> Bool { fatalUntil[p] > time }
 
     /// Whether it refuses writes because it could not persist the last ones.
     func hasFullDisk(_ p: Int, at time: Int64) -> Bool { refusing[p].contains(time) }
@@ -87,7 +87,7 @@ struct Faults {
 
     /// Whether the failover milestones track this process. If a master is among the victims, replica failures don't
     /// count.
-    func isAccused(_ p: Int) -> Bool { victims[p] && (wereMasters[p] || !hasMaster) }
+    func isTrackedVictim(_ p: Int) -> Bool { victims[p] && (wereMasters[p] || !hasMaster) }
 
     /// A server that was hit, or any server if none was, as in a network partition.
     func isReturning(_ p: Int) -> Bool { victims[p] || !victims.contains(true) }
@@ -102,18 +102,18 @@ extension ClusterSimulation {
         }
     }
 
-    func inflict(_ index: Int) {
+    func inject(_ index: Int) {
         guard let scenario else { return }
         if !faults.haveBegun {
             availability.begin(at: events.now)
-            availability.course.begin(at: faultTime)
+            availability.shardHistory.begin(at: faultTime)
             countShards(at: events.now)
         }
         let action = scenario.timeline[index].action
         let groups = targetGroups(of: action)
         let targets = ClusterSimulation.distinct(groups)
         let partners = action.partner.map { resolve($0) } ?? []
-        faults.strike(index, targets, with: partners, having: partsOwned(by: targets))
+        faults.recordTargets(index, targets, with: partners, having: partsOwned(by: targets))
         apply(index, action, to: targets, groups)
     }
 
@@ -122,7 +122,7 @@ extension ClusterSimulation {
         case .kill(_, let restart, let newAddress):
             for p in targets {
                 hit(p) {
-                    die(p, goodbye: true)
+                    die(p, closesSockets: true)
                     restartLater(p, restart ?? model.restartPolicy.delayAfterCrash, newAddress)
                 }
             }
@@ -142,7 +142,7 @@ extension ClusterSimulation {
             for p in targets {
                 hit(p) {
                     storage.lose(.all, of: p)
-                    die(p, goodbye: true)
+                    die(p, closesSockets: true)
                     // In a pod, the kubelet restarts the server.
                     if pods == nil { restartLater(p, restart ?? 0, false) }
                 }
@@ -150,7 +150,7 @@ extension ClusterSimulation {
         case .cutNode(let target, let duration):
             for p in targets { faults.setVictim(p, wasMaster: nodes[p].isMaster) }
             pods?.isolate(self, nodes: workers(of: target, targets), duration)
-            cut(targets, from: complement(targets), duration, isOfHost: true)
+            cut(targets, from: complement(targets), duration, isHostWide: true)
             cutStorage(targets, until: duration.map { events.now + $0 } ?? ClusterSimulation.never)
         case .partition(_, let duration): partition(groups, duration)
         case .link(_, _, let delay, let duration):
@@ -178,7 +178,7 @@ extension ClusterSimulation {
     /// Power loss: no connection is closed, and the addresses stop answering.
     private func crash(_ target: Target, _ targets: [Int], _ duration: Int64?) {
         for p in targets {
-            hit(p) { die(p, goodbye: false) }
+            hit(p) { die(p, closesSockets: false) }
             network.addresses.vanish(p)
         }
         pods?.crash(self, nodes: workers(of: target, targets), duration)
@@ -198,8 +198,8 @@ extension ClusterSimulation {
 
     private func complement(_ targets: [Int]) -> [Int] { (0..<count).filter { !targets.contains($0) } }
 
-    private func cut(_ a: [Int], from b: [Int], _ duration: Int64?, isOfHost: Bool = false) {
-        addNetworkFault(a, b, delay: nil, duration, isOfHost: isOfHost)
+    private func cut(_ a: [Int], from b: [Int], _ duration: Int64?, isHostWide: Bool = false) {
+        addNetworkFault(a, b, delay: nil, duration, isHostWide: isHostWide)
     }
 
     private func partition(_ groups: [[Int]], _ duration: Int64?) {
@@ -208,13 +208,13 @@ extension ClusterSimulation {
         }
     }
 
-    private func addNetworkFault(_ a: [Int], _ b: [Int], delay: Int64?, _ duration: Int64?, isOfHost: Bool = false) {
-        for p in 0..<count { settleReplicas(of: p, at: events.now) }
+    private func addNetworkFault(_ a: [Int], _ b: [Int], delay: Int64?, _ duration: Int64?, isHostWide: Bool = false) {
+        for p in 0..<count { updateReplicaOffsets(of: p, at: events.now) }
         let end = duration.map { events.now + $0 } ?? ClusterSimulation.never
         var fault = Reachability.Fault(
-            from: events.now, until: end, left: mask(a), right: mask(b), delay: delay, isOfHost: isOfHost)
+            from: events.now, until: end, left: mask(a), right: mask(b), delay: delay, isHostWide: isHostWide)
         if delay == nil, areOnOneLink {
-            fault.forgottenAt = events.now + model.environment.network.staleNeighbour.sample(&faults.dice)
+            fault.forgottenAt = events.now + model.environment.network.staleNeighbour.sample(&faults.rng)
         }
         network.add(fault)
         if delay == nil {

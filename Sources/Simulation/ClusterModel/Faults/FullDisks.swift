@@ -15,8 +15,8 @@ extension ClusterSimulation {
         let end = duration.map { events.now + $0 } ?? ClusterSimulation.never
         note(p, "has no disk space for its files")
         if conf.appendOnly, conf.appendFsync == .always {
-            faults.endWithEachWrite(of: p, until: end)
-            endForWantOfRoom(p)
+            faults.exitOnEachWrite(of: p, until: end)
+            exitOnFullDisk(p)
             if pods == nil, let duration { scheduleStart(p, after: duration, newAddress: false) }
             return
         }
@@ -26,20 +26,20 @@ extension ClusterSimulation {
         }
         let start = events.now + untilNextSnapshot()
         // It notices the free space at its next retry.
-        let tries = end == ClusterSimulation.never ? 0 : Int64(faults.dice.uniform() * Double(Self.retry))
+        let tries = end == ClusterSimulation.never ? 0 : Int64(faults.rng.uniform() * Double(Self.retry))
         guard start < end else { return note(p, "has disk space again before its next snapshot") }
         refuseWrites(of: p, from: start, until: end + tries)
     }
 
-    private func endForWantOfRoom(_ p: Int) {
+    private func exitOnFullDisk(_ p: Int) {
         note(p, "can't write its AOF, and exits")
-        die(p, goodbye: true)
+        die(p, closesSockets: true)
     }
 
     /// A restarted server exits on its first write for as long as the disk is full.
-    func endsForWantOfRoom(_ p: Int) -> Bool {
-        guard faults.endsWithNextWrite(p, at: events.now), nodes[p].isMaster else { return false }
-        endForWantOfRoom(p)
+    func exitsOnFullDisk(_ p: Int) -> Bool {
+        guard faults.exitsOnNextWrite(p, at: events.now), nodes[p].isMaster else { return false }
+        exitOnFullDisk(p)
         return true
     }
 
@@ -47,7 +47,7 @@ extension ClusterSimulation {
     private func untilNextSnapshot() -> Int64 {
         let writes = model.environment.load
         guard let period = model.conf.snapshotRules.compactMap({ $0.period(writes: writes) }).min() else { return 0 }
-        return Int64(faults.dice.uniform() * period * 1e9)
+        return Int64(faults.rng.uniform() * period * 1e9)
     }
 
     private func refuseWrites(of p: Int, from start: Int64, until end: Int64) {

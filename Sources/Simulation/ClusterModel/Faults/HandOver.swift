@@ -10,13 +10,13 @@ extension ClusterSimulation {
         guard rules.handsOverAtShutdown, nodes[p].conf.failoverAtShutdown, nodes[p].isMaster,
             time < ClusterSimulation.never
         else { return }
-        guard let heir = heir(of: p, at: time) else {
+        guard let successor = successor(of: p, at: time) else {
             note(p, at: time, "has no replica in sync to hand over to")
             return
         }
         events.schedule(
-            .handOver(Int16(heir), generation: processes[heir].generation),
-            at: max(time + network.delay(p, heir), events.now))
+            .handOver(Int16(successor), generation: processes[successor].generation),
+            at: max(time + network.delay(p, successor), events.now))
         note(p, at: time, "hands over to a replica as it exits")
     }
 

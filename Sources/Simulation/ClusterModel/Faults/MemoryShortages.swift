@@ -21,7 +21,7 @@ struct MemoryShortages {
         all.append(Shortage(process: p, need: need, end: end, restartAfter: restartAfter))
     }
 
-    func strikes(_ p: Int, _ need: MemoryShortage, at time: Int64) -> Bool {
+    func isTriggered(_ p: Int, _ need: MemoryShortage, at time: Int64) -> Bool {
         all.contains { $0.process == p && $0.need == need && time < $0.end }
     }
 
@@ -43,30 +43,32 @@ extension ClusterSimulation {
         faults.setVictim(p, wasMaster: nodes[p].isMaster)
         note(p, "runs out of memory and is killed (OOMKilled)")
         let delay = faults.shortages.restartDelay(of: p) ?? model.restartPolicy.delayAfterCrash
-        die(p, goodbye: true)
+        die(p, closesSockets: true)
         if pods == nil, let delay { scheduleStart(p, after: delay, newAddress: false) }
     }
 
     /// Returns true if loading the dataset gets the process OOM-killed. A server without files starts empty and has
     /// enough memory.
     func isKilledByLoading(_ p: Int) -> Bool {
-        guard loadsFiles(p), faults.shortages.strikes(p, .loaded, at: events.now) else { return false }
+        guard loadsFiles(p), faults.shortages.isTriggered(p, .loaded, at: events.now) else { return false }
         killForMemory(p)
         return true
     }
 
     /// Whether, at the horizon, its next start will be OOM-killed too.
-    package func isKilledWhenLoaded(_ p: Int) -> Bool { faults.shortages.strikes(p, .loaded, at: events.now) }
+    package func isKilledWhenLoaded(_ p: Int) -> Bool { faults.shortages.isTriggered(p, .loaded, at: events.now) }
 
     /// While a child copies the data its parent needs memory for each page that is written, and for the stream that the
     /// replicas get after the copy. The headroom is unknown, so the kill time is uniform over the copy.
-    func riskMemory(_ p: Int, copyingUntil childEnds: Int64) {
-        guard faults.shortages.strikes(p, .copying, at: events.now), childEnds < ClusterSimulation.never else { return }
+    func checkForkMemory(_ p: Int, copyingUntil childEnds: Int64) {
+        guard faults.shortages.isTriggered(p, .copying, at: events.now), childEnds < ClusterSimulation.never else {
+            return
+        }
         // If the child writes a file first, that takes as long as sending it.
         let process = model.environment.process
         let writing = process.fullCopy.quantile(0.5) - process.loading.quantile(0.5)
         let end = max(childEnds, events.now + Int64(max(0, writing)))
-        let time = events.now + Int64(faults.dice.uniform() * Double(max(0, end - events.now)))
+        let time = events.now + Int64(faults.rng.uniform() * Double(max(0, end - events.now)))
         events.schedule(.starved(Int16(p), generation: processes[p].generation), at: time)
     }
 }

@@ -13,11 +13,11 @@ extension ClusterSimulation {
             !sources.isEmpty
         else { return note(-1, "no slots move: the source and target masters must be running") }
         let (key, id) = (shardKey(of: target), processes[target].nodeID)
-        var orders: [Orders.Order] = []
+        var orders: [AdminCommands.AdminCommand] = []
         let sizes = sources.map { bus.slots.slotCount(of: nodes[$0].table.peers[0].slots) }
         let total = sizes.reduce(0, +)
         if let wanted, wanted > total { note(-1, "only \(total) slots move: their masters have no more") }
-        for (index, amount) in SlotShares.amounts(wanted, of: sizes) where amount > 0 {
+        for (index, amount) in ReshardTable.amounts(wanted, of: sizes) where amount > 0 {
             let source = sources[index]
             let others = (0..<count).filter { $0 != target && $0 != source && ownsSlotsNow($0) }
             // If the last slot moved with all the others, a server that must not migrate would follow their new owner
@@ -50,7 +50,7 @@ extension ClusterSimulation {
     }
 
     /// If the command is replicated, replicas apply it before their master.
-    private func command(_ input: Input, to master: Int) -> [Orders.Order] {
+    private func command(_ input: Input, to master: Int) -> [AdminCommands.AdminCommand] {
         (rules.replicatesSlotMoves ? replicas(of: master) : []).map { .command(input, to: $0) }
             + [.command(input, to: master)]
     }

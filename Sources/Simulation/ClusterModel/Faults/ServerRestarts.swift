@@ -41,10 +41,10 @@ struct ServerRestarts {
         step = nil
         ended = nil
         later = []
-        beginAnew()
+        resetState()
     }
 
-    fileprivate mutating func beginAnew() {
+    fileprivate mutating func resetState() {
         for p in turns.indices { turns[p] = .waiting }
     }
 
@@ -54,9 +54,9 @@ struct ServerRestarts {
     fileprivate func isUnderWay(_ p: Int) -> Bool { turns[p] == .handingOver || turns[p] == .restarting }
 
     /// The polling interval, ns.
-    static let glance: Int64 = 1_000_000_000
+    static let pollInterval: Int64 = 1_000_000_000
     /// Twice the time after which a manual failover is given up (CLUSTER_MF_TIMEOUT), ns.
-    fileprivate static let patience: Int64 = 10_000_000_000
+    fileprivate static let waitLimit: Int64 = 10_000_000_000
 }
 
 /// Follows a careful operator's script, which polls all servers once a second, or ten times a second during a
@@ -71,7 +71,7 @@ extension ClusterSimulation {
             faults.restarts.later.append(step)
             return
         }
-        faults.restarts.beginAnew()
+        faults.restarts.resetState()
         faults.restarts.step = step
         continueRestarts()
     }
@@ -80,7 +80,7 @@ extension ClusterSimulation {
         guard let step = faults.restarts.step,
             case .restartServers(let atOnce, let downtime, let handsOver) = scenario?.timeline[step].action
         else { return }
-        for p in 0..<count where faults.restarts.isUnderWay(p) { goOn(p, downtime) }
+        for p in 0..<count where faults.restarts.isUnderWay(p) { advanceRestart(p, downtime) }
         // Fail over one master at a time. Replicas that request votes together use the same epoch, in which each master
         // has one vote (clusterSendFailoverAuthIfNeeded), so most of them would fail.
         let isFree = !faults.restarts.turns.contains(.handingOver)
@@ -104,21 +104,21 @@ extension ClusterSimulation {
         }
         if isOver { return endRestarts() }
         let isHandingOver = faults.restarts.turns.contains(.handingOver)
-        send([.lookAtRestarts], after: isHandingOver ? PodWorld.handoverPoll : ServerRestarts.glance)
+        send([.checkRestarts], after: isHandingOver ? PodWorld.handoverPoll : ServerRestarts.pollInterval)
     }
 
-    private func goOn(_ p: Int, _ downtime: Int64) {
+    private func advanceRestart(_ p: Int, _ downtime: Int64) {
         if processes[p].isAlive {
             faults.restarts.seen[p] = events.now
         } else if faults.restarts.turns[p] == .handingOver
-            || events.now - faults.restarts.seen[p] > downtime + 2 * ServerRestarts.glance
+            || events.now - faults.restarts.seen[p] > downtime + 2 * ServerRestarts.pollInterval
         {
             // Something else has stopped the server permanently.
             faults.restarts.turns[p] = .done
         }
         switch faults.restarts.turns[p] {
         case .handingOver:
-            let isLate = events.now - faults.restarts.since[p] >= ServerRestarts.patience
+            let isLate = events.now - faults.restarts.since[p] >= ServerRestarts.waitLimit
             if isLate, nodes[p].isMaster { note(p, "no replica has taken over: it is stopped anyway") }
             if isLate || nodes[p].isReplica { stop(p, downtime) }
         case .restarting:

@@ -60,7 +60,7 @@ extension ClusterSimulation {
         (0..<count).filter { processes[$0].isAlive && condition($0) }
     }
 
-    private func draw(_ wanted: Int, from candidates: [Int]) -> [Int] { faults.dice.draw(wanted, from: candidates) }
+    private func draw(_ wanted: Int, from candidates: [Int]) -> [Int] { faults.rng.draw(wanted, from: candidates) }
 
     /// The processes that believe themselves replicas of `master`.
     func replicas(of master: Int) -> [Int] {

@@ -8,7 +8,7 @@ struct Addresses: ~Copyable {
     private let own: UnsafeMutablePointer<Address>
     private let count: Int
     /// The process at each address, or -1; indexed by Address.
-    private var residents = FlatArray<Int16>()
+    private var processAtAddress = FlatArray<Int16>()
     /// Addresses of hosts that lost power, until a process uses them again.
     private var vanished: [Address] = []
 
@@ -22,9 +22,9 @@ struct Addresses: ~Copyable {
 
     mutating func reset() {
         own.update(repeating: noAddress, count: count)
-        residents.removeAll()
+        processAtAddress.removeAll()
         // No process is at `noAddress`.
-        residents.append(-1)
+        processAtAddress.append(-1)
         vanished.removeAll(keepingCapacity: true)
     }
 
@@ -33,7 +33,7 @@ struct Addresses: ~Copyable {
 
     /// The process at an address, even if it is currently dead; -1 if there is none.
     @inline(__always)
-    func resident(at address: Address) -> Int { Int(residents[Int(address)]) }
+    func resident(at address: Address) -> Int { Int(processAtAddress[Int(address)]) }
 
     /// The host at the address has no power, so connects are not even refused.
     func isSilent(_ address: Address) -> Bool { vanished.contains(address) }
@@ -41,41 +41,41 @@ struct Addresses: ~Copyable {
     /// - Parameter address: the next unused address, or a known one.
     mutating func give(_ address: Address, to p: Int) {
         own[p] = address
-        if Int(address) == residents.count {
-            residents.append(Int16(p))
+        if Int(address) == processAtAddress.count {
+            processAtAddress.append(Int16(p))
         } else {
-            residents[Int(address)] = Int16(p)
+            processAtAddress[Int(address)] = Int16(p)
         }
     }
 
     /// Starts a server at its address, displacing any process that used it meanwhile.
     mutating func occupy(_ p: Int) {
         let address = own[p]
-        residents[Int(address)] = Int16(p)
+        processAtAddress[Int(address)] = Int16(p)
         vanished.removeAll { $0 == address }
     }
 
     /// Frees the process's address.
     mutating func vacate(_ p: Int) {
-        residents[Int(own[p])] = -1
+        processAtAddress[Int(own[p])] = -1
         own[p] = noAddress
     }
 
     /// The process has no address from now on; its old one may already be reassigned.
     mutating func leave(_ p: Int) {
-        moveOut(p)
+        releaseAddress(p)
         own[p] = noAddress
     }
 
     /// Its host loses power: the process keeps the address, which stops answering.
     mutating func vanish(_ p: Int) {
-        moveOut(p)
+        releaseAddress(p)
         vanished.append(own[p])
     }
 
-    private mutating func moveOut(_ p: Int) {
+    private mutating func releaseAddress(_ p: Int) {
         let address = Int(own[p])
-        if residents[address] == Int16(p) { residents[address] = -1 }
+        if processAtAddress[address] == Int16(p) { processAtAddress[address] = -1 }
     }
 }
 
@@ -84,7 +84,7 @@ extension ClusterSimulation {
     func giveAddress(to p: Int) {
         if let known = pods?.knownHostAddress(of: p), !isTaken(known) { return network.addresses.give(known, to: p) }
         let text = addressText(for: p)
-        network.addresses.give(bus.mint(ip: text.ip, port: text.port), to: p)
+        network.addresses.give(bus.register(ip: text.ip, port: text.port), to: p)
     }
 
     private func isTaken(_ address: Address) -> Bool {
@@ -95,7 +95,7 @@ extension ClusterSimulation {
     private func addressText(for p: Int) -> (ip: String, port: Int) {
         switch model.deployment {
         case .processes:
-            if events.now == 0, let known = model.standing.endpoints?[p] { return (known.ip, known.port) }
+            if events.now == 0, let known = model.initialState.endpoints?[p] { return (known.ip, known.port) }
             // One loopback address for each incarnation of each process.
             let number = bus.addresses.count
             return ("127.0.\(number / 250).\(number % 250 + 1)", model.conf.port)

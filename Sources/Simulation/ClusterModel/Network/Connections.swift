@@ -82,7 +82,9 @@ extension Network {
 
     /// Whether the connection's slot still has this generation.
     @inline(__always)
-    func stands(_ id: ConnectionID, _ generation: UInt32) -> Bool { connections.generation(of: id) == generation }
+    func isCurrentConnection(_ id: ConnectionID, _ generation: UInt32) -> Bool {
+        connections.generation(of: id) == generation
+    }
 
     /// The process whose kernel an item reaches.
     @inline(__always)
@@ -263,7 +265,7 @@ extension Network {
     }
 
     /// A connect that is refused before it is observed needs no connection record.
-    mutating func forgo(_ p: Int, _ peer: PeerIndex) { connections.setOutbound(p, peer, -1) }
+    mutating func skipConnection(_ p: Int, _ peer: PeerIndex) { connections.setOutbound(p, peer, -1) }
 
     /// The acceptor's kernel has the connection; a process that died meanwhile will not take it.
     mutating func establish(_ id: ConnectionID, isTaken: Bool) {
@@ -283,7 +285,7 @@ extension Network {
         let id = connections.outbound(p, peer)
         guard id >= 0 else { return }
         connections.setOutbound(p, peer, -1)
-        close(id, by: p, goodbye: true, at: time, &events, &bus)
+        close(id, by: p, closesSockets: true, at: time, &events, &bus)
     }
 
     /// The acceptor closes: a newer connection of the same peer replaces this one.
@@ -307,7 +309,7 @@ extension Network {
         var sent = time
         if let end = cutUntil(from, to, at: time) {
             guard end < ClusterSimulation.never else { return }
-            sent = passage(from: from, to: to, at: time)
+            sent = sendTime(from: from, to: to, at: time)
         }
         let last = toAcceptor ? connection.pointee.lastToAcceptor : connection.pointee.lastToOpener
         events.schedule(
@@ -361,20 +363,20 @@ extension Network {
         while let message = connections.nextHeld(on: id) { bus.release(message) }
     }
 
-    /// A process is gone. With `goodbye` its kernel closes every socket; without (power loss) no peer is notified.
+    /// A process is gone. With `closesSockets` its kernel closes every socket; without (power loss) no peer is notified.
     mutating func closeAll(
-        of p: Int, goodbye: Bool, at time: Int64, _ events: inout EventList<Event>, _ bus: inout ClusterBus
+        of p: Int, closesSockets: Bool, at time: Int64, _ events: inout EventList<Event>, _ bus: inout ClusterBus
     ) {
         for id in connections.ids {
             let connection = connections[id]
             guard connection.state != .free else { continue }
             if Int(connection.opener) == p, connection.openerOpen {
-                close(id, by: p, goodbye: goodbye, at: time, &events, &bus)
+                close(id, by: p, closesSockets: closesSockets, at: time, &events, &bus)
             } else if Int(connection.acceptor) == p, connection.acceptorOpen {
                 connections.pool[id].acceptorOpen = false
                 if !connection.openerOpen {
                     connections.pool.release(id)
-                } else if goodbye {
+                } else if closesSockets {
                     sendEnd(id, from: p, toAcceptor: false, at: time, &events)
                 }
             }
@@ -384,14 +386,14 @@ extension Network {
 
     /// Its opener closes a connection.
     private mutating func close(
-        _ id: ConnectionID, by p: Int, goodbye: Bool, at time: Int64, _ events: inout EventList<Event>,
+        _ id: ConnectionID, by p: Int, closesSockets: Bool, at time: Int64, _ events: inout EventList<Event>,
         _ bus: inout ClusterBus
     ) {
         dropHeld(id, &bus)
         connections.pool[id].openerOpen = false
         if connections.pool[id].state != .established || !connections.pool[id].acceptorOpen {
             connections.pool.release(id)
-        } else if goodbye {
+        } else if closesSockets {
             sendEnd(id, from: p, toAcceptor: true, at: time, &events)
         }
     }

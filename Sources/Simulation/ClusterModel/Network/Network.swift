@@ -18,7 +18,7 @@ struct Network: ~Copyable {
     /// By process: the index of its host or worker, -1 if it has none.
     private let hosts: UnsafeMutablePointer<Int16>
     /// By sender.
-    private let dice: UnsafeMutablePointer<RandomStream>
+    private let rng: UnsafeMutablePointer<RandomStream>
     /// How long the first host had been up at time 0, ns, which determines the phase of its kernel timers.
     private var bootAge: Int64 = 0
     private let withinHost: Distribution
@@ -34,19 +34,19 @@ struct Network: ~Copyable {
         connections = Connections(processes: count, writesEachMessage: model.engine.rules.writesEachMessage)
         hosts = .allocate(capacity: count)
         hosts.initialize(repeating: -1, count: count)
-        dice = .allocate(capacity: count)
-        dice.initialize(repeating: RandomStream(key: 0), count: count)
+        rng = .allocate(capacity: count)
+        rng.initialize(repeating: RandomStream(key: 0), count: count)
         let settings = model.environment.network
         withinHost = settings.withinHost
         betweenHosts = settings.betweenHosts
         unreachableAfter = settings.unreachableAfter
-        connects = .ofConnects(linear: settings.linearSynTimeouts)
+        connects = .forConnects(linear: settings.linearSynTimeouts)
         delaysAcknowledgements = settings.delayedAcknowledgements
     }
 
     deinit {
         hosts.deallocate()
-        dice.deallocate()
+        rng.deallocate()
     }
 
     /// For the next run, in which every process has yet to be placed.
@@ -61,7 +61,7 @@ struct Network: ~Copyable {
 
     mutating func place(_ p: Int, on host: Int, _ stream: RandomStream) {
         hosts[p] = Int16(host)
-        dice[p] = stream
+        rng[p] = stream
     }
 
     /// The process's next incarnation runs on this host.
@@ -84,7 +84,7 @@ struct Network: ~Copyable {
     mutating func leaveCutsOfHost(_ p: Int) { reachability.leaveCutsOfHost(p) }
 
     /// No packet is lost or late.
-    var isWhole: Bool { @inline(__always) get { reachability.faults.isEmpty } }
+    var isFaultFree: Bool { @inline(__always) get { reachability.faults.isEmpty } }
 
     /// Until when packets that `p` sends to `q` at `time` are dropped; nil if they get through.
     @inline(__always)
@@ -96,18 +96,18 @@ struct Network: ~Copyable {
 
     /// The one-way delay between two processes without faults, ns.
     @inline(__always)
-    func delay(_ from: Int, _ to: Int, _ dice: inout RandomStream) -> Int64 {
-        (areOnOneHost(from, to) ? withinHost : betweenHosts).sample(&dice)
+    func delay(_ from: Int, _ to: Int, _ rng: inout RandomStream) -> Int64 {
+        (areOnOneHost(from, to) ? withinHost : betweenHosts).sample(&rng)
     }
 
     @inline(__always)
-    func delay(_ from: Int, _ to: Int) -> Int64 { delay(from, to, &dice[from]) }
+    func delay(_ from: Int, _ to: Int) -> Int64 { delay(from, to, &rng[from]) }
 
     /// The one-way delay between two processes for data sent at `time`, ns.
     @inline(__always)
     func latency(_ from: Int, _ to: Int, at time: Int64) -> Int64 {
         var total = delay(from, to)
-        if !isWhole { total += reachability.extraDelay(from, to, at: time) }
+        if !isFaultFree { total += reachability.extraDelay(from, to, at: time) }
         return total
     }
 
@@ -120,14 +120,14 @@ struct Network: ~Copyable {
         }
         guard end < ClusterSimulation.never else { return nil }
         if stalled == 0 { stalled = time }
-        return nextAttempt(.ofData, of: from, after: end, since: stalled)
+        return nextAttempt(.forData, of: from, after: end, since: stalled)
     }
 
     /// When bytes that are ready at `time` are sent successfully; `never` if a partition is permanent.
-    mutating func passage(from: Int, to: Int, at time: Int64) -> Int64 {
+    mutating func sendTime(from: Int, to: Int, at time: Int64) -> Int64 {
         guard let end = cutUntil(from, to, at: time) else { return time }
         return end < ClusterSimulation.never
-            ? nextAttempt(.ofData, of: from, after: end, since: time) : ClusterSimulation.never
+            ? nextAttempt(.forData, of: from, after: end, since: time) : ClusterSimulation.never
     }
 
     /// Whether bytes of an established stream get through at `time`. The first lost bytes start a series of
@@ -135,7 +135,7 @@ struct Network: ~Copyable {
     /// A partition of 20 s stalls it for up to 27 s.
     mutating func passes(_ heldUntil: inout Int64, from: Int, to: Int, at time: Int64) -> Bool {
         guard time >= heldUntil else { return false }
-        let passed = passage(from: from, to: to, at: time)
+        let passed = sendTime(from: from, to: to, at: time)
         if passed > time { heldUntil = passed }
         return passed == time
     }
@@ -158,7 +158,7 @@ struct Network: ~Copyable {
     /// does each later one. The first request after the partition is answered, and the SYN follows at once. (Measured
     /// between two bridged namespaces on Linux 6.18: entries expired 28 and 35 s into the partition, and from then on
     /// connects failed every 3.07 s.)
-    mutating func synFate(from p: Int, to q: Int, at time: Int64) -> SynFate {
+    mutating func synOutcome(from p: Int, to q: Int, at time: Int64) -> SynOutcome {
         guard let end = cutUntil(p, q, at: time) else { return .arrives(time) }
         let isEndless = end >= ClusterSimulation.never
         let next = isEndless ? end : nextAttempt(connects, of: p, after: end, since: time)
@@ -166,18 +166,18 @@ struct Network: ~Copyable {
         // The first SYN that finds no ARP entry.
         let asked = nextAttempt(connects, of: p, after: forgotten, since: time)
         guard asked < next else { return isEndless ? .lost : .arrives(next) }
-        let failed = asked + unreachableAfter.sample(&dice[p])
-        let interval = Network.askingInterval
+        let failed = asked + unreachableAfter.sample(&rng[p])
+        let interval = Network.arpInterval
         let answered = isEndless ? end : asked + (max(0, end - asked) + interval - 1) / interval * interval
         return answered < failed ? .arrives(answered) : .unreachable(failed)
     }
 
     /// The interval between ARP requests (net.ipv4.neigh.default.retrans_time_ms).
-    private static let askingInterval: Int64 = 1_000_000_000
+    private static let arpInterval: Int64 = 1_000_000_000
 }
 
 /// The outcome of a connection attempt between hosts.
-enum SynFate {
+enum SynOutcome {
     /// A SYN gets through at this time.
     case arrives(Int64)
     /// The connect fails at this time.

@@ -11,7 +11,7 @@ struct Reachability {
         /// The extra one-way delay in ns; nil if packets are dropped.
         var delay: Int64?
         /// The left side's host is cut off: a process that restarts elsewhere moves to the right side.
-        var isOfHost = false
+        var isHostWide = false
         /// When hosts on one link expire their ARP entries for the other side; `never` if they have none.
         var forgottenAt = ClusterSimulation.never
 
@@ -29,7 +29,7 @@ struct Reachability {
 
     /// The process's next incarnation runs on a host that can be reached.
     mutating func leaveCutsOfHost(_ p: Int) {
-        for index in faults.indices where faults[index].isOfHost && faults[index].left[p] {
+        for index in faults.indices where faults[index].isHostWide && faults[index].left[p] {
             faults[index].left[p] = false
             faults[index].right[p] = true
         }
@@ -47,7 +47,7 @@ struct Reachability {
     /// Whether the host of `p` is one that is cut off at `time`; nil while no host is.
     func isHostCutOff(_ p: Int, at time: Int64) -> Bool? {
         var answer: Bool?
-        for fault in faults where fault.isOfHost && fault.delay == nil && fault.from <= time && time < fault.until {
+        for fault in faults where fault.isHostWide && fault.delay == nil && fault.from <= time && time < fault.until {
             answer = answer ?? false || fault.left[p]
         }
         return answer

@@ -32,10 +32,10 @@ struct Retransmission {
 
     /// Linux: the first retransmission timeout is 200 ms (tcp_rto_min) plus the path's own time, in jiffies. Measured
     /// between two namespaces, on average: 0.208, 0.634, 1.467, 3.131, 6.53, 13.2 and 26.5 s after the first packet.
-    static let ofData = Retransmission(first: 204_000_000)
+    static let forData = Retransmission(first: 204_000_000)
 
     /// For an NFS server the round-trip time includes its commits. Measured: 1.6, 3.4, 6.9, 14, 28 and 56 s.
-    static let ofRequests = Retransmission(first: 214_000_000)
+    static let forNFSRequests = Retransmission(first: 214_000_000)
 
     /// When an NFS client's requests next get through, at or after `time`, if none has since `start`.
     ///
@@ -43,12 +43,12 @@ struct Retransmission {
     /// of 60 s × (`retrans` of 2 + 1)), and reconnects; each try lasts as long as Linux repeats SYNs.
     static func requests(after time: Int64, since start: Int64) -> Int64 {
         let givenUp = start + 180_000_000_000
-        let sentAgain = ofRequests.attempt(after: time, since: start)
+        let sentAgain = forNFSRequests.attempt(after: time, since: start)
         guard sentAgain > givenUp else { return sentAgain }
         guard time > givenUp else { return givenUp }
         let tries = (time - givenUp) / connecting
         let begun = givenUp + tries * connecting
-        return min(ofConnects(linear: 0).attempt(after: time, since: begun), begun + connecting)
+        return min(forConnects(linear: 0).attempt(after: time, since: begun), begun + connecting)
     }
 
     /// Six repetitions of a SYN (tcp_syn_retries), ns.
@@ -56,7 +56,7 @@ struct Retransmission {
 
     /// A lost SYN is resent after one second (TCP_TIMEOUT_INIT), and a few more times at that interval
     /// (tcp_retransmit_timer).
-    static func ofConnects(linear: Int) -> Retransmission { Retransmission(first: 1_000_000_000, linear: linear) }
+    static func forConnects(linear: Int) -> Retransmission { Retransmission(first: 1_000_000_000, linear: linear) }
 
     /// The first attempt at or after `time` of a series that began at `start`.
     func attempt(after time: Int64, since start: Int64) -> Int64 {

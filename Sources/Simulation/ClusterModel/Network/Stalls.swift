@@ -13,7 +13,7 @@ extension Network {
     mutating func arrival(
         of id: ConnectionID, toAcceptor: Bool, _ from: Int, _ to: Int, at time: Int64
     ) -> Int64? {
-        if isWhole { return time + latency(from, to, at: time) }
+        if isFaultFree { return time + latency(from, to, at: time) }
         return arrivalDespiteFaults(of: id, toAcceptor: toAcceptor, from, to, at: time)
     }
 

@@ -6,12 +6,12 @@ import SystemModel
 extension ClusterSimulation {
     /// A non-blocking connect. It fails at once if there is no address to connect to.
     func beginConnect(_ p: Int, _ peer: PeerIndex, _ time: inout Int64) {
-        time += costs.connect.sample(&dice[p].loop)
+        time += costs.connect.sample(&rng[p].loop)
         let address = nodes[p].address(of: peer)
-        guard address != noAddress else { return tell(.connectFailedSynchronously(peer), p, at: time) }
+        guard address != noAddress else { return deliver(.connectFailedSynchronously(peer), p, at: time) }
         let answer = connectAnswer(p, address, at: time)
-        if let answer, answer.acceptor < 0, answer.at < time + rhythm.period {
-            expectRefusal(p, of: peer, at: answer.at)
+        if let answer, answer.acceptor < 0, answer.at < time + cronPeriods.period {
+            scheduleRefusal(p, of: peer, at: answer.at)
             return
         }
         processes[p].awaitsConnect = true
@@ -23,8 +23,8 @@ extension ClusterSimulation {
         let q = network.addresses.resident(at: address)
         guard q >= 0 else { return silence(p, address, at: time) }
         var sent = time
-        if !network.isWhole {
-            switch network.synFate(from: p, to: q, at: time) {
+        if !network.isFaultFree {
+            switch network.synOutcome(from: p, to: q, at: time) {
             case .arrives(let arrival): sent = arrival
             case .unreachable(let end): return (-1, end)
             case .lost: return nil
@@ -47,7 +47,7 @@ extension ClusterSimulation {
     }
 
     func connectDone(_ id: ConnectionID, _ generation: UInt32, succeeded: Bool) {
-        guard network.stands(id, generation) else { return }
+        guard network.isCurrentConnection(id, generation) else { return }
         let p = Int(network.connections[id].opener)
         guard succeeded else {
             refuse(p, id)
@@ -70,7 +70,7 @@ extension ClusterSimulation {
     private func refuse(_ p: Int, _ id: ConnectionID) {
         guard let peer = network.endOutbound(id, &bus), processes[p].isAlive, var time = nextTurn(p)
         else { return }
-        time += costs.packet.sample(&dice[p].loop)
+        time += costs.packet.sample(&rng[p].loop)
         perform(.connectFailed(peer), p, &time)
         finishSideIteration(p, time)
     }

@@ -14,7 +14,7 @@ extension ClusterSimulation {
     /// A message or the end of a stream reaches a kernel. The process reads it in its next loop iteration.
     @inline(__always)
     func arrive(_ item: InboxItem) {
-        guard network.stands(item.connection, item.generation) else {
+        guard network.isCurrentConnection(item.connection, item.generation) else {
             if item.message >= 0 { bus.release(item.message) }
             return
         }
@@ -96,11 +96,11 @@ extension ClusterSimulation {
         guard process.pointee.state == .running else { return }
         // Up to 7.0 epoll's timeout is computed before beforeSleep runs: a save in there postpones the tick by its
         // length.
-        var reckoned: Int64
+        var computed: Int64
         while true {
-            reckoned = time
+            computed = time
             // The stored word is read in place: a computed property would copy the node.
-            if nodes[p].todo.rawValue != 0, !loadsCopy(p) { perform(.beforeSleep, p, &time) }
+            if nodes[p].todo.rawValue != 0, !isLoadingRDB(p) { perform(.beforeSleep, p, &time) }
             if storage.appends { flushAppendOnly(p, &time) }
             if queues.outgoing.isEmpty { break }
             flush(p, at: time)
@@ -108,19 +108,19 @@ extension ClusterSimulation {
         process.pointee.busyUntil = time
         if watch.isOn { look(p, at: time) }
         let planned = process.pointee.tickAt
-        setTick(process, reckonedAt: reckoned, time)
+        setTick(process, computedAt: computed, time)
         if process.pointee.inboxCount > 0 { scheduleWake(p) }
-        if ticks || process.pointee.tickAt < planned || !isTickForeseen(p) { ensureTick(p) }
+        if ticks || process.pointee.tickAt < planned || !isAlarmValid(p) { ensureTick(p) }
     }
 
     /// When the timer ends a wait that begins at `time`: every round of the loop recomputes its timeout.
     ///
     /// - Parameter before: when the round's work before the wait began, which is when versions up to 7.0 compute it.
     @inline(__always)
-    func setTick(_ process: UnsafeMutablePointer<RedisProcess>, reckonedAt before: Int64, _ time: Int64) {
+    func setTick(_ process: UnsafeMutablePointer<RedisProcess>, computedAt before: Int64, _ time: Int64) {
         let due = process.pointee.timerDue
-        let reckoned = rules.reckonsTimeoutLast ? time : before
-        process.pointee.tickAt = due <= reckoned ? time : roundedUp(due - reckoned) + time + process.pointee.wakeUp
+        let computed = rules.computesTimeoutLast ? time : before
+        process.pointee.tickAt = due <= computed ? time : roundedUp(due - computed) + time + process.pointee.wakeUp
     }
 
     /// epoll_wait takes whole milliseconds, rounded up.
@@ -159,9 +159,9 @@ extension ClusterSimulation {
             }
             processes[p].inboxCount -= 1
             network.connections.pool.setWaits(item, false)
-            if servers.areMany { prefetchNextMessage(to: p) }
+            if servers.exceedsCache { prefetchNextMessage(to: p) }
             // Unread data is lost if the server itself has closed the socket.
-            if network.stands(connection, item.generation), network.isOpen(for: item) {
+            if network.isCurrentConnection(connection, item.generation), network.isOpen(for: item) {
                 read(p, item, &time)
             } else if item.message >= 0 {
                 bus.release(item.message)
@@ -187,12 +187,12 @@ extension ClusterSimulation {
             endOfStream(p, item)
             return
         }
-        time += costs.packet.sample(&dice[p].loop)
+        time += costs.packet.sample(&rng[p].loop)
         processes[p].lastRead = item.connection
         let (link, from, local) = network.view(of: item)
         if underLoad { nodes[p].replication.offset = offset(of: p, at: time) }
         nodes[p].receive(
-            item.message, link, from: from, local: local, at: wall(time), dice: &dice[p].node, bus: &bus,
+            item.message, link, from: from, local: local, at: wall(time), rng: &rng[p].node, bus: &bus,
             effects: &queues.effects)
         if !queues.effects.isEmpty {
             // Most packets are pings, which have one effect.
@@ -207,13 +207,13 @@ extension ClusterSimulation {
     }
 
     /// serverCron, in order: shutdown, the postponed AOF write, replicationCron once a second and clusterCron ten times
-    /// a second, as `rhythm` schedules them.
+    /// a second, as `cronPeriods` schedules them.
     @inline(__always)
     private func serverCron(_ p: Int, _ time: inout Int64) {
         if processes[p].shutdownRequested, shutdownStep(p, &time) { return }
         if storage.appends, storage.isWritePostponed(p) { flushAppendOnly(p, &time) }
         if processes[p].untilReplicationCron == 0 {
-            processes[p].untilReplicationCron = rhythm.replication
+            processes[p].untilReplicationCron = cronPeriods.replication
             replicationCron(p, at: time)
             processes[p].secondsRun += 1
         }
@@ -225,23 +225,23 @@ extension ClusterSimulation {
         servers.ticks.pass(p, 1)
         time += tick.cost
         if isQuiet { connectWhereMissing(p, &time) } else if isClusterTick { clusterCron(p, &time) }
-        processes[p].timerDue = time + rhythm.period
+        processes[p].timerDue = time + cronPeriods.period
         processes[p].wakeUp = tick.wakeUp
     }
 
     /// Whether this tick runs clusterCron. Advances the counter.
     @inline(__always)
     private func isClusterTick(_ p: Int) -> Bool {
-        if rhythm.cluster == 1 { return true }
+        if cronPeriods.cluster == 1 { return true }
         let isDue = processes[p].untilClusterCron == 0
-        processes[p].untilClusterCron = isDue ? rhythm.cluster - 1 : processes[p].untilClusterCron - 1
+        processes[p].untilClusterCron = isDue ? cronPeriods.cluster - 1 : processes[p].untilClusterCron - 1
         return isDue
     }
 
     @inline(__always)
     private func clusterCron(_ p: Int, _ time: inout Int64) {
         if underLoad { nodes[p].replication.offset = offset(of: p, at: time) }
-        nodes[p].cron(wall(time), &dice[p].node, &bus, &queues.effects)
+        nodes[p].cron(wall(time), &rng[p].node, &bus, &queues.effects)
         if !queues.effects.isEmpty { interpret(p, &time) }
     }
 
@@ -264,29 +264,29 @@ extension ClusterSimulation {
     /// Ends an iteration that an event other than a packet or a tick began.
     func finishSideIteration(_ p: Int, _ start: Int64) {
         var time = start
-        var reckoned: Int64
+        var computed: Int64
         repeat {
             flush(p, at: time)
-            reckoned = time
+            computed = time
             if underLoad || nodes[p].todo.rawValue != 0 { perform(.beforeSleep, p, &time) }
         } while !queues.outgoing.isEmpty
         processes[p].busyUntil = max(processes[p].busyUntil, time)
         if watch.isOn { look(p, at: time) }
         guard processes[p].state == .running else { return }
-        setTick(processes + p, reckonedAt: reckoned, time)
+        setTick(processes + p, computedAt: computed, time)
         ensureTick(p)
     }
 
     /// Lets the node handle one input, and performs its effects in order. Blocking effects advance `time`.
     func perform(_ input: Input, _ p: Int, _ time: inout Int64) {
         if underLoad { nodes[p].replication.offset = offset(of: p, at: time) }
-        tell(input, p, at: time)
+        deliver(input, p, at: time)
         if !queues.effects.isEmpty { interpret(p, &time) }
     }
 
     /// Lets the node handle one input; the caller executes the effects.
-    func tell(_ input: Input, _ p: Int, at time: Int64) {
-        nodes[p].handle(input, at: wall(time), dice: &dice[p].node, bus: &bus, effects: &queues.effects)
+    func deliver(_ input: Input, _ p: Int, at time: Int64) {
+        nodes[p].handle(input, at: wall(time), rng: &rng[p].node, bus: &bus, effects: &queues.effects)
     }
 
     private func interpret(_ p: Int, _ time: inout Int64) {

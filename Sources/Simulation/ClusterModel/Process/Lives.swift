@@ -5,32 +5,33 @@ import SystemModel
 
 /// The process lifecycle: death, exit, start, freeze.
 extension ClusterSimulation {
-    /// Ends the process now. With `goodbye` its kernel closes its sockets; otherwise its host is gone too. With
-    /// `isOrderly` it has completed its shutdown saves.
-    func die(_ p: Int, goodbye: Bool, isOrderly: Bool = false) {
+    /// Ends the process now. With `closesSockets` its kernel closes its sockets; otherwise its host is gone too. With
+    /// `isCleanShutdown` it has completed its shutdown saves.
+    func die(_ p: Int, closesSockets: Bool, isCleanShutdown: Bool = false) {
         guard processes[p].isAlive else { return }
         passQuietTicks(p, until: events.now)
         let time = events.now
-        settleReplicas(of: p, at: time)
-        settleOffset(p, at: time)
-        leaveUnwritten(p, machineIsLost: !goodbye, isOrderly: isOrderly, at: time)
-        if isOrderly, processes[p].state == .running, nodes[p].conf.savePoints { saveSnapshot(p) }
-        let closing = goodbye ? flushAtDeath(p) : time
+        updateReplicaOffsets(of: p, at: time)
+        updateOffset(p, at: time)
+        leaveUnwritten(p, workerIsLost: !closesSockets, isCleanShutdown: isCleanShutdown, at: time)
+        if isCleanShutdown, processes[p].state == .running, nodes[p].conf.savePoints { saveSnapshot(p) }
+        let closing = closesSockets ? flushAtDeath(p) : time
         processes[p].state = .absent
         processes[p].generation &+= 1
         processes[p].shutdownRequested = false
         processes[p].shutdownWaitSince = 0
         dropDeferred(of: p)
         dropInbox(of: p)
-        network.closeAll(of: p, goodbye: goodbye && closing < ClusterSimulation.never, at: closing, &events, &bus)
-        replicationLost(p, goodbye: goodbye && closing - time < ClusterSimulation.longWait, at: closing)
-        if goodbye {
+        network.closeAll(
+            of: p, closesSockets: closesSockets && closing < ClusterSimulation.never, at: closing, &events, &bus)
+        replicationLost(p, closesSockets: closesSockets && closing - time < ClusterSimulation.longWait, at: closing)
+        if closesSockets {
             if !lingerOnStorage(p, at: closing) { pods?.processEnded(self, p) }
         } else {
-            storage.leaveBehind(p, stillRuns: false, at: events.now)
+            storage.abandonVolume(p, stillRuns: false, at: events.now)
         }
-        note(p, goodbye ? "process exits" : "process is lost with its host")
-        watch.note(goodbye ? .refuses : .silent, p, time - faultTime)
+        note(p, closesSockets ? "process exits" : "process is lost with its host")
+        watch.note(closesSockets ? .refuses : .silent, p, time - faultTime)
         servingChanged(at: time)
     }
 
@@ -38,7 +39,7 @@ extension ClusterSimulation {
     func freeze(_ p: Int, for duration: Int64?, _ words: String = "process frozen") {
         guard processes[p].state == .running else { return }
         passQuietTicks(p, until: events.now)
-        settleOffset(p, at: events.now)
+        updateOffset(p, at: events.now)
         processes[p].state = .frozen
         note(p, words)
         watch.note(.silent, p, events.now - faultTime)
@@ -76,7 +77,7 @@ extension ClusterSimulation {
     /// exec: nodes.conf is locked and read, the ports open, the dataset loads.
     func startProcess(_ p: Int) {
         guard processes[p].state == .absent, pods?.mayRun(p) ?? !traits[p].isDown else { return }
-        pods?.missFiles(self, p)
+        pods?.dropLostFiles(self, p)
         guard openVolume(p) else { return }
         processes[p].generation &+= 1
         if network.addresses[p] == noAddress { giveAddress(to: p) }
@@ -89,20 +90,20 @@ extension ClusterSimulation {
         processes[p].returnDelay = -1
         processes[p].writesPausedUntil = 0
         processes[p].stalledUntil = 0
-        storage.beginLog(p)
+        storage.resetAOF(p)
         note(p, "process starts at \(bus.addresses[Int(network.addresses[p])].ip)")
         watch.note(.loading, p, events.now - faultTime)
         let dataset =
-            storage.lost(of: p).contains(.dataset) ? 0 : model.environment.process.loading.sample(&dice[p].dataset)
+            storage.lost(of: p).contains(.dataset) ? 0 : model.environment.process.loading.sample(&rng[p].dataset)
         loadConfig(p)
         let opened = storage.openEnd(p, at: events.now, now: events.now)
-        let loading = model.environment.process.startUp.sample(&dice[p].loop) + clockCalibration(p) + dataset
+        let loading = model.environment.process.startUp.sample(&rng[p].loop) + clockCalibration(p) + dataset
         events.schedule(.loaded(Int16(p), generation: processes[p].generation), at: opened + loading)
     }
 
     /// Sleeps of 10 ms, each of which ends late.
     private func clockCalibration(_ p: Int) -> Int64 {
-        (0..<rules.clockCalibrations).reduce(0) { sum, _ in sum + 10_000_000 + costs.wakeUp.sample(&dice[p].loop) }
+        (0..<rules.clockCalibrations).reduce(0) { sum, _ in sum + 10_000_000 + costs.wakeUp.sample(&rng[p].loop) }
     }
 
     private func loadConfig(_ p: Int) {
@@ -110,20 +111,20 @@ extension ClusterSimulation {
         pods?.keepFiles(p)
         if lost.contains(.identity) {
             // It claims the slots of the keys that it finds (verifyClusterConfigWithData), but its peers ignore it.
-            processes[p].isRenamed = !processes[p].isStranger
+            processes[p].isRenamed = !processes[p].isNonMember
             let name = NodeName(
-                high: dice[p].node.table.next(), middle: dice[p].node.table.next(),
-                low: UInt32(truncatingIfNeeded: dice[p].node.table.next()))
-            processes[p].nodeID = bus.mint(name)
+                high: rng[p].node.table.next(), middle: rng[p].node.table.next(),
+                low: UInt32(truncatingIfNeeded: rng[p].node.table.next()))
+            processes[p].nodeID = bus.register(name)
             recorder.rename(processes[p].nodeID, to: p)
-            nodes[p].startFresh(id: processes[p].nodeID, &dice[p].node, &bus)
+            nodes[p].startFresh(id: processes[p].nodeID, &rng[p].node, &bus)
             nodes[p].save(into: &storage.nodesConf[p], &bus)
         } else {
             if pods?.deployment.refreshesPeers ?? false {
                 let known = (0..<count).filter { network.addresses[$0] != noAddress }
                 storage.nodesConf[p].take(known.map { (processes[$0].nodeID, network.addresses[$0]) }, &bus)
             }
-            nodes[p].start(from: storage.nodesConf[p], at: wall(events.now), &dice[p].node, &bus)
+            nodes[p].start(from: storage.nodesConf[p], at: wall(events.now), &rng[p].node, &bus)
         }
         restartReplication(p, isDatasetLost: lost.contains(.dataset))
         if processes[p].isRenamed, lost.contains(.identity) {
@@ -133,7 +134,7 @@ extension ClusterSimulation {
 
     /// "Ready to accept connections": the first tick follows within a millisecond.
     func beginLoop(_ p: Int) {
-        guard processes[p].state == .loading, !isKilledByLoading(p), !endsForWantOfRoom(p) else { return }
+        guard processes[p].state == .loading, !isKilledByLoading(p), !exitsOnFullDisk(p) else { return }
         processes[p].state = .running
         watch.note(.answers, p, events.now - faultTime)
         processes[p].timerDue = events.now
@@ -154,7 +155,7 @@ extension ClusterSimulation {
         passQuietTicks(p, until: events.now)
         processes[p].shutdownRequested = true
         note(p, "SIGTERM")
-        if processes[p].state == .loading || processes[p].state == .running && loadsCopy(p) {
+        if processes[p].state == .loading || processes[p].state == .running && isLoadingRDB(p) {
             // Redis checks for a shutdown every 2 MB of loading, and saves nothing (whileBlockedCron,
             // sigShutdownHandler).
             events.schedule(.exit(Int16(p), generation: processes[p].generation), at: events.now)
@@ -174,7 +175,7 @@ extension ClusterSimulation {
     func exit(_ p: Int) {
         let delay = processes[p].returnDelay
         processes[p].returnDelay = -1
-        die(p, goodbye: true, isOrderly: true)
+        die(p, closesSockets: true, isCleanShutdown: true)
         if delay >= 0 { scheduleStart(p, after: delay, newAddress: processes[p].returnsElsewhere) }
     }
 

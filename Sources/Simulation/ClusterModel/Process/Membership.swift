@@ -4,15 +4,15 @@ import RedisCluster
 extension ClusterSimulation {
     /// Marks it as a member after it was told to meet one.
     func join(_ p: Int) {
-        processes[p].isStranger = false
+        processes[p].isNonMember = false
         processes[p].isRenamed = false
     }
 
     /// The cluster counts as healthy without it.
-    func leave(_ p: Int) { processes[p].isStranger = true }
+    func leave(_ p: Int) { processes[p].isNonMember = true }
 
     /// After CLUSTER RESET it is alone, empty, and after a hard one has a new ID.
-    func beginAnew(_ p: Int) {
+    func resetState(_ p: Int) {
         leave(p)
         processes[p].isRenamed = false
         dropData(of: p)

@@ -31,8 +31,8 @@ extension ClusterSimulation {
     }
 
     private func prefetchGossip(of message: MessageRef) {
-        guard let gossip = bus.gossipPlace(message) else { return }
-        prefetch(gossip, byteCount: bus.usualGossipBytes)
+        guard let gossip = bus.gossipPointer(message) else { return }
+        prefetch(gossip, byteCount: bus.typicalGossipBytes)
     }
 }
 

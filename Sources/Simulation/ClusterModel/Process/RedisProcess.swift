@@ -22,8 +22,8 @@ struct RedisProcess: BitwiseCopyable {
     /// The delay from the timeout to the handler, drawn once per tick.
     var wakeUp: Int64 = 0
     /// The node's `quietUntil` and `linksLost` when its alarm was set; see `Ticks`.
-    var foreseenQuiet: Int64 = 0
-    var foreseenLosses: UInt32 = 0
+    var alarmQuietUntil: Int64 = 0
+    var alarmLinksLost: UInt32 = 0
     /// The number of items in its socket buffers, and the items themselves.
     var inboxCount: Int32 = 0
     var inbox = Queues<InboxItem>.Queue()
@@ -45,7 +45,7 @@ struct RedisProcess: BitwiseCopyable {
     /// When the wait for replicas at shutdown began; 0 if not waiting.
     var shutdownWaitSince: Int64 = 0
     /// It was not running when the simulation began: no node has met it, and the cluster counts as healthy without it.
-    var isStranger = false
+    var isNonMember = false
     /// It came back without its nodes.conf: the others wait for an ID that no longer exists.
     var isRenamed = false
     /// Writes are blocked by a manual failover or a shutdown until this instant.

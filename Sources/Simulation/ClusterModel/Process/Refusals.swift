@@ -15,8 +15,8 @@ struct Refusal: BitwiseCopyable {
 /// event and no connection record: like a quiet tick, it is processed lazily when the process is next accessed. The
 /// tick that reconnects has no event either, as long as the connect is certain to be refused.
 extension ClusterSimulation {
-    func expectRefusal(_ p: Int, of peer: PeerIndex, at time: Int64) {
-        network.forgo(p, peer)
+    func scheduleRefusal(_ p: Int, of peer: PeerIndex, at time: Int64) {
+        network.skipConnection(p, peer)
         let refusal = Refusal(peer: peer, generation: processes[p].generation, time: time)
         queues.refusals.append(refusal, to: &processes[p].refusals)
         processes[p].refusedAt = min(processes[p].refusedAt, time)
@@ -26,11 +26,11 @@ extension ClusterSimulation {
     /// is.
     @inline(__always)
     func passRefusals(_ p: Int, until time: Int64) {
-        if processes[p].refusedAt <= time { makeUpRefusals(p, until: time) }
+        if processes[p].refusedAt <= time { catchUpRefusals(p, until: time) }
     }
 
     @inline(never)
-    private func makeUpRefusals(_ p: Int, until time: Int64) {
+    private func catchUpRefusals(_ p: Int, until time: Int64) {
         var pending = processes[p].refusals
         processes[p].refusals = Queues<Refusal>.Queue()
         processes[p].refusedAt = .max
@@ -53,9 +53,9 @@ extension ClusterSimulation {
     private func readRefusal(_ p: Int, at time: Int64) {
         let process = processes + p
         guard process.pointee.state == .running, process.pointee.busyUntil < ClusterSimulation.never else { return }
-        let end = max(time, process.pointee.busyUntil) + costs.packet.sample(&dice[p].loop)
+        let end = max(time, process.pointee.busyUntil) + costs.packet.sample(&rng[p].loop)
         process.pointee.busyUntil = end
-        setTick(process, reckonedAt: end, end)
+        setTick(process, computedAt: end, end)
     }
 
     /// Reconnects missing links in a tick that has nothing else to do.
@@ -75,9 +75,9 @@ extension ClusterSimulation {
     }
 
     /// True if the address of every peer without a link quickly refuses connects. This holds until a process or the
-    /// network changes, which `settleRetries` handles.
+    /// network changes, which `catchUpRetries` handles.
     func retriesAreFutile(_ p: Int) -> Bool {
-        guard network.isWhole else { return false }
+        guard network.isFaultFree else { return false }
         return nodes[p].missingPeers { refusesAtOnce(p, $0, at: events.now) }
     }
 
@@ -90,7 +90,7 @@ extension ClusterSimulation {
 
     /// Called before a change after which connects may succeed. Catches up on past ticks with refused connects; later
     /// ticks are simulated individually.
-    func settleRetries() {
+    func catchUpRetries() {
         for p in 0..<count where processes[p].state == .running {
             guard nodes[p].lacksLinks || processes[p].refusedAt < .max else { continue }
             passQuietTicks(p, until: events.now)

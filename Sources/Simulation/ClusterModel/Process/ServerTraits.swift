@@ -19,9 +19,11 @@ struct ServerTraits {
         isDown = record.health.value == .down
         refusesWrites = model.writeRefusal(of: server) != nil
         importsFrom = model.blockingImports(of: server)
-        guard case .cannotTakeOver(let hindrance) = record.health.value, server >= model.shape.masters else { return }
+        guard case .cannotTakeOver(let replicaProblem) = record.health.value, server >= model.shape.masters else {
+            return
+        }
         hasNoLink = true
-        hasNoData = hindrance == .neverSynced
-        if !hindrance.isOnlyStaleData { conf.replicaNoFailover = true }
+        hasNoData = replicaProblem == .neverSynced
+        if !replicaProblem.isOnlyStaleData { conf.replicaNoFailover = true }
     }
 }

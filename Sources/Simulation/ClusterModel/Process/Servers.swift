@@ -7,7 +7,7 @@ import SystemModel
 struct Servers: ~Copyable {
     let nodes: UnsafeMutablePointer<ClusterNode>
     let processes: UnsafeMutablePointer<RedisProcess>
-    let dice: UnsafeMutablePointer<ProcessDice>
+    let rng: UnsafeMutablePointer<ProcessRNGs>
     /// The durations of each process's next ticks.
     let ticks: TickDurations
     private let count: Int
@@ -18,7 +18,7 @@ struct Servers: ~Copyable {
     private let pingSize: Int
 
     /// Up to this size everything fits in the CPU cache, and prefetching would cost more than it saves.
-    private static let nearBytes = 6 << 20
+    private static let cpuCacheBytes = 6 << 20
 
     init(model: SystemModel, ticks: consuming TickDurations) {
         count = model.shape.nodes
@@ -32,18 +32,18 @@ struct Servers: ~Copyable {
         pingSize = NodeTable.pingByteCount(room)
         let size = count * tableSize
         tables = LargePages.allocateIfWorthwhile(size)
-        areMany = size >= Self.nearBytes
+        exceedsCache = size >= Self.cpuCacheBytes
         var slab = Slab(tables, byteCount: size)
         for p in 0..<count { nodes[p].table.reserve(room, in: &slab) }
         processes = .allocate(capacity: count)
         processes.initialize(repeating: RedisProcess(), count: count)
-        dice = .allocate(capacity: count)
-        dice.initialize(repeating: ProcessDice(), count: count)
+        rng = .allocate(capacity: count)
+        rng.initialize(repeating: ProcessRNGs(), count: count)
         self.ticks = ticks
     }
 
     /// Whether the tables are too large for the CPU cache.
-    let areMany: Bool
+    let exceedsCache: Bool
 
     /// Prefetches what the next ping or pong to `p` will read and write.
     func prefetchTable(of p: Int) {
@@ -57,13 +57,13 @@ struct Servers: ~Copyable {
         nodes.deallocate()
         tables.deallocate()
         processes.deallocate()
-        dice.deallocate()
+        rng.deallocate()
     }
 }
 
 /// The streams of one server.
-struct ProcessDice {
-    var node = NodeDice(gossip: RandomStream(key: 0), election: RandomStream(key: 0), table: RandomStream(key: 0))
+struct ProcessRNGs {
+    var node = NodeRNGs(gossip: RandomStream(key: 0), election: RandomStream(key: 0), table: RandomStream(key: 0))
     var loop = RandomStream(key: 0)
     var replication = RandomStream(key: 0)
     /// Draws the time to load the dataset.
@@ -120,53 +120,56 @@ struct Costs {
 extension ClusterSimulation {
     /// Resets every process for the next run; events of the previous one are ignored.
     func resetProcesses() {
-        alarms.silenceAll()
+        alarms.unsetAll()
         queues.removeAll()
         for p in 0..<count {
             let generation = processes[p].generation &+ 1
             processes[p] = RedisProcess()
             processes[p].generation = generation
-            dice[p] = ProcessDice(
-                node: NodeDice(
+            rng[p] = ProcessRNGs(
+                node: NodeRNGs(
                     gossip: stream(.gossip, p), election: stream(.election, p), table: stream(.nodeTable, p)),
                 loop: stream(.loop, p), replication: stream(.replication, p), dataset: stream(.workload, count + p))
             servers.ticks.begin(p, stream(.ticks, p))
             var names = stream(.identity, p)
             let drawn = NodeName(
                 high: names.next(), middle: names.next(), low: UInt32(truncatingIfNeeded: names.next()))
-            processes[p].nodeID = bus.mint(model.standing.nodeIDs?[p] ?? drawn)
+            processes[p].nodeID = bus.register(model.initialState.nodeIDs?[p] ?? drawn)
         }
     }
 
     /// A server that has never run: no node has met it, and it has no address.
-    func standAside(_ p: Int) {
-        processes[p].isStranger = true
+    func setUpNeverStarted(_ p: Int) {
+        processes[p].isNonMember = true
         network.addresses.vacate(p)
     }
 
     /// A server that has been running for long, at a random moment of its life.
-    func beginMidLife(_ p: Int) {
+    func setUpLongRunning(_ p: Int) {
         processes[p].state = .running
         processes[p].timerDue = firstTick(p)
         processes[p].tickAt = processes[p].timerDue
         // Both count from the process's first tick, and the random ping happens in every tenth clusterCron.
-        let untilNextRound = Int(rhythm.cluster) * nodes[p].ticksUntilRandomPing + Int(processes[p].untilClusterCron)
-        processes[p].untilReplicationCron = Int32(untilNextRound % Int(rhythm.replication))
-        processes[p].secondsRun = Int64(dice[p].loop.below(1000))
+        let untilNextRound =
+            Int(cronPeriods.cluster) * nodes[p].ticksUntilRandomPing + Int(processes[p].untilClusterCron)
+        processes[p].untilReplicationCron = Int32(untilNextRound % Int(cronPeriods.replication))
+        processes[p].secondsRun = Int64(rng[p].loop.below(1000))
     }
 
     /// A random phase, or the phase reached since the last known tick, which ran clusterCron.
     private func firstTick(_ p: Int) -> Int64 {
         guard let age = beginning?.tickAges[p] else {
-            if rhythm.cluster > 1 { processes[p].untilClusterCron = Int32(dice[p].loop.below(Int(rhythm.cluster))) }
-            return Int64(dice[p].loop.uniform() * Double(rhythm.period))
+            if cronPeriods.cluster > 1 {
+                processes[p].untilClusterCron = Int32(rng[p].loop.below(Int(cronPeriods.cluster)))
+            }
+            return Int64(rng[p].loop.uniform() * Double(cronPeriods.period))
         }
         var (tick, passed) = (-age, Int32(0))
         while tick < 0 {
-            tick += costs.tick.sample(&dice[p].loop) + rhythm.period + costs.wakeUp.sample(&dice[p].loop)
+            tick += costs.tick.sample(&rng[p].loop) + cronPeriods.period + costs.wakeUp.sample(&rng[p].loop)
             passed += 1
         }
-        processes[p].untilClusterCron = (rhythm.cluster - passed % rhythm.cluster) % rhythm.cluster
+        processes[p].untilClusterCron = (cronPeriods.cluster - passed % cronPeriods.cluster) % cronPeriods.cluster
         return tick
     }
 }

@@ -5,7 +5,7 @@ import SystemModel
 
 /// The schedule of serverCron. It runs `hz` times a second, with a period in whole milliseconds, and tasks with their
 /// own period run in every n-th tick (run_with_period).
-struct Rhythm {
+struct CronPeriods {
     /// Restarted when the handler returns (fixed delay, not fixed rate); ns.
     let period: Int64
     /// Ticks from one clusterCron to the next, and from one replicationCron to the next: at least 1.
@@ -52,7 +52,7 @@ extension ClusterSimulation {
         passRefusals(p, until: time)
         while max(process.pointee.tickAt, process.pointee.busyUntil) <= time,
             process.pointee.untilReplicationCron > 0, nodes[p].ticksUntilRandomPing > 1, mayTickQuietly(p, process),
-            makeUpTicks(p, process, until: time)
+            catchUpTicks(p, process, until: time)
         {
             passRefusals(p, until: time)
         }
@@ -62,12 +62,12 @@ extension ClusterSimulation {
     @inline(__always)
     private func mayTickQuietly(_ p: Int, _ process: UnsafeMutablePointer<RedisProcess>) -> Bool {
         process.pointee.state == .running && process.pointee.inboxCount == 0 && !process.pointee.shutdownRequested
-            && !underLoad && makesUpForQuietTicks && nodes[p].todo.rawValue == 0
+            && !underLoad && batchesQuietTicks && nodes[p].todo.rawValue == 0
     }
 
     /// Catches up on all quiet ticks, or on a single one that connects, since its result moves the next tick. False if
     /// the first tick is not quiet.
-    private func makeUpTicks(_ p: Int, _ process: UnsafeMutablePointer<RedisProcess>, until time: Int64) -> Bool {
+    private func catchUpTicks(_ p: Int, _ process: UnsafeMutablePointer<RedisProcess>, until time: Int64) -> Bool {
         let node = nodes + p
         let most = node.pointee.lacksLinks ? 1 : quietTicks(p, process)
         let ahead = servers.ticks.next(p)
@@ -91,9 +91,9 @@ extension ClusterSimulation {
         node.pointee.ticksUntilRandomPing &-= passed
         process.pointee.untilReplicationCron &-= Int32(truncatingIfNeeded: passed)
         process.pointee.busyUntil = end
-        process.pointee.timerDue = end &+ rhythm.period
+        process.pointee.timerDue = end &+ cronPeriods.period
         process.pointee.wakeUp = last.wakeUp
-        process.pointee.tickAt = end &+ rhythm.period &+ last.wakeUp
+        process.pointee.tickAt = end &+ cronPeriods.period &+ last.wakeUp
         servers.ticks.pass(p, passed)
         return true
     }
@@ -113,12 +113,12 @@ extension ClusterSimulation {
     /// True if the alarm is still valid, provided that no tick has run and the next has not moved earlier since it was
     /// set: its bound holds as long as no new work waits for a tick.
     @inline(__always)
-    func isTickForeseen(_ p: Int) -> Bool {
+    func isAlarmValid(_ p: Int) -> Bool {
         let process = processes + p
         let alarm = alarms[p]
-        return alarm > events.now && alarm < .max && nodes[p].quietUntil >= process.pointee.foreseenQuiet
+        return alarm > events.now && alarm < .max && nodes[p].quietUntil >= process.pointee.alarmQuietUntil
             && process.pointee.inboxCount == 0 && nodes[p].todo.rawValue == 0 && !process.pointee.awaitsConnect
-            && nodes[p].linksLost == process.pointee.foreseenLosses
+            && nodes[p].linksLost == process.pointee.alarmLinksLost
     }
 
     /// Ensures that the alarm is not later than the next tick that may have something to do.
@@ -129,8 +129,8 @@ extension ClusterSimulation {
         // Nothing is needed before the next tick.
         guard process.pointee.tickAt < pending else { return }
         let needed = max(firstBusyTick(p, process), process.pointee.busyUntil, events.now)
-        process.pointee.foreseenQuiet = nodes[p].quietUntil
-        process.pointee.foreseenLosses = nodes[p].linksLost
+        process.pointee.alarmQuietUntil = nodes[p].quietUntil
+        process.pointee.alarmLinksLost = nodes[p].linksLost
         guard needed < pending, needed < ClusterSimulation.never else { return }
         alarms.set(p, at: needed)
     }

@@ -22,14 +22,14 @@ extension ClusterSimulation {
     func dropData(of p: Int) {
         links[p].isEmpty = true
         links[p].dataset = -1
-        links[p].history.begin(mintHistory())
+        links[p].history.begin(newReplicationID())
     }
 
     // MARK: Losses at a failover
 
     /// From now on the winner's history is the shard's. Any other writes that the deposed master has acknowledged, or
     /// acknowledges before it learns of the failover, are lost when it follows the winner.
-    func depose(_ deposed: Int, for winner: Int) {
+    func supersede(_ deposed: Int, for winner: Int) {
         guard deposed >= 0, deposed != winner, underLoad else { return }
         let surviving = offset(of: winner, at: events.now)
         links[deposed].losses.surviving = surviving
@@ -52,8 +52,8 @@ extension ClusterSimulation {
     /// anywhere within a write. The count is its length in writes, rounded up or down so that the mean is exact.
     private func wholeWrites(in bytes: Int64, of p: Int) -> Double {
         guard bytes > 0 else { return 0 }
-        var dice = stream(.workload, p)
-        return (Double(bytes) / ClusterSimulation.bytesPerWrite + dice.uniform()).rounded(.down)
+        var rng = stream(.workload, p)
+        return (Double(bytes) / ClusterSimulation.bytesPerWrite + rng.uniform()).rounded(.down)
     }
 
     // MARK: Losses at a crash
@@ -61,15 +61,15 @@ extension ClusterSimulation {
     /// Records the part of a dying master's stream that is in no file that survives until its restart.
     ///
     /// - Parameters:
-    ///   - machineIsLost: data that the kernel had not flushed is lost too.
-    ///   - isOrderly: the server has completed its shutdown saves.
-    func leaveUnwritten(_ p: Int, machineIsLost: Bool, isOrderly: Bool, at time: Int64) {
+    ///   - workerIsLost: data that the kernel had not flushed is lost too.
+    ///   - isCleanShutdown: the server has completed its shutdown saves.
+    func leaveUnwritten(_ p: Int, workerIsLost: Bool, isCleanShutdown: Bool, at time: Int64) {
         guard underLoad, nodes[p].isMaster, nodes[p].table.peers[0].ownsSlots, links[p].losses.surviving < 0
         else {
             return
         }
         // A second crash before the master accepts writes again loses nothing more.
-        let bytes = max(links[p].losses.unwritten, unwrittenBytes(p, machineIsLost, isOrderly, at: time))
+        let bytes = max(links[p].losses.unwritten, unwrittenBytes(p, workerIsLost, isCleanShutdown, at: time))
         links[p].losses.unwritten = min(bytes, everything(of: p))
         links[p].losses.history = links[p].history.id
     }
@@ -77,12 +77,12 @@ extension ClusterSimulation {
     /// All bytes that clients have written to it during the simulation.
     private func everything(of p: Int) -> Int64 { max(0, links[p].offset - ClusterSimulation.initialOffset) }
 
-    private func unwrittenBytes(_ p: Int, _ machineIsLost: Bool, _ isOrderly: Bool, at time: Int64) -> Int64 {
+    private func unwrittenBytes(_ p: Int, _ workerIsLost: Bool, _ isCleanShutdown: Bool, at time: Int64) -> Int64 {
         if storage.lost(of: p).contains(.dataset) { return everything(of: p) }
-        if isOrderly, nodes[p].conf.appendOnly || nodes[p].conf.savePoints { return 0 }
+        if isCleanShutdown, nodes[p].conf.appendOnly || nodes[p].conf.savePoints { return 0 }
         // No RDB file is written during the run.
         guard nodes[p].conf.appendOnly else { return everything(of: p) }
-        let since = machineIsLost ? storage.lastDurable(p, at: time) : storage.lastWritten(p, at: time)
+        let since = workerIsLost ? storage.lastDurable(p, at: time) : storage.lastWritten(p, at: time)
         return Int64(Double(max(0, time - since)) * model.environment.writeBytesPerNanosecond)
     }
 
@@ -118,7 +118,7 @@ extension ClusterSimulation {
         let movesSlots = scenario?.timeline.contains { if case .moveSlots = $0.action { true } else { false } } ?? false
         guard !movesSlots else { return [] }
         return (0..<shape.masters).filter { shard in
-            links[shard].hadDataset && model.standing.part(ofMaster: shard) != nil
+            links[shard].hadDataset && model.initialState.part(ofMaster: shard) != nil
                 && !(0..<count).contains { p in
                     links[p].dataset == Int16(shard) && (processes[p].isAlive || keepsDatasetInFiles(p))
                 }

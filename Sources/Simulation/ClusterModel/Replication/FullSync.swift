@@ -3,7 +3,7 @@ import RedisCluster
 import SystemModel
 
 /// A process's state in full resynchronisations.
-struct FullCopies: BitwiseCopyable {
+struct FullSyncState: BitwiseCopyable {
     /// As a source: until when it has a child process for full resyncs, and whether replicas wait for one.
     fileprivate var childEnds: Int64 = 0
     fileprivate var isAwaited = false
@@ -37,10 +37,10 @@ extension ClusterSimulation {
     /// In Redis 8 a replica requests the full resync on a separate connection (rdbChannelFullSyncWithMaster). Returns
     /// the time until the source receives that PSYNC, ns.
     private func secondHandshake(_ r: Int, with q: Int) -> Int64 {
-        guard model.conf.copiesOnOwnConnection, model.conf.disklessSync else { return 0 }
+        guard model.conf.usesRDBChannel, model.conf.disklessSync else { return 0 }
         var duration: Int64 = 0
         // TCP's SYN and its answer, REPLCONF and its answer, PSYNC.
-        for _ in 0..<5 { duration += network.delay(r, q, &dice[r].replication) }
+        for _ in 0..<5 { duration += network.delay(r, q, &rng[r].replication) }
         return duration
     }
 
@@ -98,7 +98,7 @@ extension ClusterSimulation {
             }
         }
         links[q].copies.isAwaited = isAwaited(q)
-        riskMemory(q, copyingUntil: links[q].copies.childEnds)
+        checkForkMemory(q, copyingUntil: links[q].copies.childEnds)
     }
 
     /// The child has written its file, which its parent notices in its next serverCron (checkChildrenDone).
@@ -116,11 +116,11 @@ extension ClusterSimulation {
         links[r].state = .transfer
         links[r].since = time
         links[r].copies.datasetOffset = links[Int(links[r].source)].copies.childOffset
-        let copy = model.environment.process.fullCopy.sample(&dice[r].dataset)
+        let copy = model.environment.process.fullCopy.sample(&rng[r].dataset)
         let loading = Int64(model.environment.process.loading.quantile(0.5))
         links[r].copies.loadingTime = loadsFromSocket(r) ? 0 : min(copy, loading)
         let end =
-            time + model.environment.process.startUp.sample(&dice[r].replication) + copy - links[r].copies.loadingTime
+            time + model.environment.process.startUp.sample(&rng[r].replication) + copy - links[r].copies.loadingTime
         scheduleStep(r, at: end)
         if loadsFromSocket(r) { servingChanged(at: events.now) }
         return end
@@ -130,13 +130,13 @@ extension ClusterSimulation {
 
     /// Whether it answers -LOADING: it is loading its new dataset, or reading it from the socket in place of the old
     /// one.
-    func refusesWhileCopying(_ p: Int) -> Bool {
-        loadsCopy(p) || links[p].state == .transfer && loadsFromSocket(p) && model.conf.disklessLoad != .swapDatabase
+    func isLoadingDuringSync(_ p: Int) -> Bool {
+        isLoadingRDB(p) || links[p].state == .transfer && loadsFromSocket(p) && model.conf.disklessLoad != .swapDatabase
     }
 
     /// A replica has all of its new dataset, and loads it.
     @inline(__always)
-    func loadsCopy(_ p: Int) -> Bool { links[p].state == .loading }
+    func isLoadingRDB(_ p: Int) -> Bool { links[p].state == .loading }
 
     /// The end of readSyncBulkPayload: the replica's old data is gone, and it no longer needs the source. Until the new
     /// dataset is loaded it reads the bus and answers, every 2 MB, but runs no serverCron and so starts no election
@@ -162,7 +162,7 @@ extension ClusterSimulation {
     /// The replica first frees its old data (replicationEmptyDbCallback). This blocks the main thread, so the replica
     /// is unresponsive, unless its version answers -LOADING meanwhile.
     private func timeToFree(_ r: Int) -> Int64 {
-        guard !links[r].isEmpty, !model.conf.emptiesInBackground, model.conf.disklessLoad != .swapDatabase else {
+        guard !links[r].isEmpty, !model.conf.replicaLazyFlush, model.conf.disklessLoad != .swapDatabase else {
             return 0
         }
         return Int64(model.environment.process.emptying.quantile(0.5))

@@ -85,7 +85,7 @@ struct History: BitwiseCopyable {
 }
 
 extension ClusterSimulation {
-    func mintHistory() -> UInt32 {
+    func newReplicationID() -> UInt32 {
         lastHistory += 1
         return lastHistory
     }
@@ -97,7 +97,7 @@ extension ClusterSimulation {
     func restartReplication(_ p: Int, isDatasetLost: Bool) {
         nodes[p].replication = ReplicationView()
         links[p].state = .off
-        links[p].copies = FullCopies()
+        links[p].copies = FullSyncState()
         if isDatasetLost { links[p].history.save(as: 0, at: 0) }
         if isDatasetLost || !keepsDatasetInFiles(p) { links[p].dataset = -1 }
         loadHistory(p)
@@ -110,9 +110,9 @@ extension ClusterSimulation {
     /// loadDataFromDisk: an RDB restores a replica's offset, and since 7.0 also the history that a master's replicas
     /// may have followed. Loading an AOF starts a new history.
     private func loadHistory(_ p: Int) {
-        let isTold = nodes[p].isMaster || rules.restoresReplicasHistory
-        guard !nodes[p].conf.appendOnly, isTold, let end = links[p].history.savedEnd else {
-            links[p].history.restart(as: mintHistory())
+        let restoresHistory = nodes[p].isMaster || rules.restoresReplicasHistory
+        guard !nodes[p].conf.appendOnly, restoresHistory, let end = links[p].history.savedEnd else {
+            links[p].history.restart(as: newReplicationID())
             links[p].isEmpty = !nodes[p].conf.appendOnly
             // A master keeps its offset in this model, since only differences matter. A replica has none until it is in
             // sync.
@@ -121,7 +121,7 @@ extension ClusterSimulation {
         }
         links[p].isEmpty = false
         guard nodes[p].isReplica else {
-            links[p].history.restore(as: mintHistory(), keepsPrevious: rules.restoresMastersHistory)
+            links[p].history.restore(as: newReplicationID(), keepsPrevious: rules.restoresMastersHistory)
             return
         }
         links[p].history.restore()

@@ -33,31 +33,31 @@ extension ClusterSimulation {
 
     /// Updates the offsets of the replicas of `p` before a crash or partition interrupts the stream. A replica has all
     /// data that its source had handed to the kernel, not only the data that it has acknowledged.
-    func settleReplicas(of p: Int, at time: Int64) {
+    func updateReplicaOffsets(of p: Int, at time: Int64) {
         guard underLoad else { return }
         for r in 0..<count where follows(r, p) {
             if processes[r].state == .running {
-                settleOffset(r, at: time)
+                updateOffset(r, at: time)
             } else {
                 leaveUnread(r, upTo: received(r, at: time))
             }
         }
         // The stream reaches a loading replica's kernel right after a file, or in parallel with a dataset on its own
         // connection. Otherwise it starts only once the dataset is loaded (replicaStartCommandStream).
-        guard !model.conf.disklessSync || model.conf.copiesOnOwnConnection else { return }
+        guard !model.conf.disklessSync || model.conf.usesRDBChannel else { return }
         for r in 0..<count where links[r].state == .loading && Int(links[r].source) == p {
             links[r].offset = received(r, at: time)
         }
     }
 
-    func settleOffset(_ p: Int, at time: Int64) {
+    func updateOffset(_ p: Int, at time: Int64) {
         links[p].offset = offset(of: p, at: time)
         links[p].offsetTime = time
         nodes[p].replication.offset = links[p].offset
     }
 
     func advanceOffset(_ p: Int, by bytes: Int64, at time: Int64) {
-        settleOffset(p, at: time)
+        updateOffset(p, at: time)
         links[p].offset += bytes
         nodes[p].replication.offset = links[p].offset
     }
@@ -103,7 +103,7 @@ extension ClusterSimulation {
 
     /// The replica that may succeed `p` at once: one that has acknowledged everything; if several have, the last that
     /// connected.
-    func heir(of p: Int, at time: Int64) -> Int? {
+    func successor(of p: Int, at time: Int64) -> Int? {
         let produced = offset(of: p, at: time)
         let ready = (0..<count).filter { follows($0, p) && links[$0].acknowledgedOffset == produced }
         return ready.max { links[$0].connectedAt < links[$1].connectedAt }

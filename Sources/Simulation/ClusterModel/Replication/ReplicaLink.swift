@@ -25,7 +25,7 @@ struct ReplicaLink: BitwiseCopyable {
     var unsent: Int64 = 0
     /// When it was last connected: the source has its replicas in this order.
     var connectedAt: Int64 = 0
-    var copies = FullCopies()
+    var copies = FullSyncState()
     /// The offset that this replica has acknowledged to its source; -1 before the first acknowledgement.
     var acknowledgedOffset: Int64 = 0
     var losses = Losses()

@@ -20,7 +20,7 @@ extension ClusterSimulation {
     }
 
     /// A server that has never been in a cluster has a history of its own.
-    func beginAlone(_ p: Int) { links[p].history.begin(mintHistory()) }
+    func beginAlone(_ p: Int) { links[p].history.begin(newReplicationID()) }
 
     /// The state of a long-established pair.
     func beginReplication(_ p: Int, following master: Int?) {
@@ -55,7 +55,7 @@ extension ClusterSimulation {
         case .connected: acknowledge(p, at: time)
         case .connect: attempt(p, at: time)
         case .handshake, .failing, .waiting, .saving, .transfer:
-            if receivesCopy(p, at: time) { links[p].since = time }
+            if isReceivingRDB(p, at: time) { links[p].since = time }
             if time - links[p].since > model.conf.replicationTimeoutSeconds * 1_000_000_000 { loseSource(p, at: time) }
         case .ended: loseSilentSource(p, at: time)
         case .off, .loading: break
@@ -70,11 +70,11 @@ extension ClusterSimulation {
             processes[p].writesPausedUntil <= time, hasReplicas(p)
         else { return }
         advanceOffset(p, by: ClusterSimulation.replicationPing, at: time)
-        for r in 0..<count where follows(r, p) { hear(r, from: p, at: time) }
+        for r in 0..<count where follows(r, p) { receiveStream(r, from: p, at: time) }
     }
 
     /// Whether bytes of a full resync are arriving; each resets repl-timeout (repl_transfer_lastio).
-    private func receivesCopy(_ p: Int, at time: Int64) -> Bool {
+    private func isReceivingRDB(_ p: Int, at time: Int64) -> Bool {
         let source = Int(links[p].source)
         return links[p].state == .transfer && processes[source].state == .running
             && processes[source].generation == links[p].sourceGeneration && processes[source].stalledUntil <= time
@@ -101,7 +101,7 @@ extension ClusterSimulation {
                 nodes[p].replication.lastInteraction = wall(time) / 1000
             }
             if network.passes(&links[p].acknowledgementsHeldUntil, from: p, to: source, at: time) {
-                settleOffset(p, at: time)
+                updateOffset(p, at: time)
                 links[p].acknowledgedOffset = links[p].offset
                 links[p].acknowledgedAt = time
             }
@@ -115,7 +115,7 @@ extension ClusterSimulation {
     }
 
     /// Data of the master arrives at a replica.
-    private func hear(_ r: Int, from p: Int, at time: Int64, depth: Int = 1) {
+    private func receiveStream(_ r: Int, from p: Int, at time: Int64, depth: Int = 1) {
         guard network.passes(&links[r].streamHeldUntil, from: p, to: r, at: time) else { return }
         guard processes[r].state == .running else { return leaveUnread(r, upTo: links[p].offset) }
         links[r].offset = max(links[r].offset, links[p].offset)
@@ -124,14 +124,16 @@ extension ClusterSimulation {
         nodes[r].replication.lastInteraction = wall(time) / 1000
         // A replica forwards its source's stream unchanged. The depth limit stops cycles.
         guard depth < 3 else { return }
-        for next in 0..<count where next != p && follows(next, r) { hear(next, from: r, at: time, depth: depth + 1) }
+        for next in 0..<count where next != p && follows(next, r) {
+            receiveStream(next, from: r, at: time, depth: depth + 1)
+        }
     }
 
     // MARK: Links
 
     /// replicationSetMaster: drops the old source, and connects at once or at the next replicationCron.
     func follow(_ p: Int, at time: Int64) {
-        settleOffset(p, at: time)
+        updateOffset(p, at: time)
         forgetReplica(p, at: time)
         // Freeing the master's client records when the link was lost. Without that, a replica that moves could not
         // start an election, as its data would seem decades old. By now its node no longer knows that the link was up.
@@ -140,7 +142,7 @@ extension ClusterSimulation {
         }
         nodes[p].replication.linkUp = false
         // A replica that has begun to load has no old state to continue from (replicationAttachToNewMaster).
-        if links[p].state == .loading { links[p].history.begin(mintHistory()) }
+        if links[p].state == .loading { links[p].history.begin(newReplicationID()) }
         links[p].state = .connect
         links[p].source = -1
         if !rules.keepsReplicasWhenMoving { dropReplicas(of: p, at: time) }
@@ -158,12 +160,12 @@ extension ClusterSimulation {
     /// replicationUnsetMaster: a new history; the old one stays valid up to here, so that siblings resynchronise
     /// partially.
     func stopFollowing(_ p: Int, at time: Int64) {
-        settleOffset(p, at: time)
+        updateOffset(p, at: time)
         links[p].state = .off
         links[p].source = -1
         links[p].step &+= 1
         forgetReplica(p, at: time)
-        links[p].history.succeed(as: mintHistory(), at: links[p].offset)
+        links[p].history.succeed(as: newReplicationID(), at: links[p].offset)
         dropReplicas(of: p, at: time)
     }
 
@@ -173,11 +175,11 @@ extension ClusterSimulation {
     }
 
     /// A process died. Its own links are gone, and its replicas' links break if its kernel could close them.
-    func replicationLost(_ p: Int, goodbye: Bool, at time: Int64) {
+    func replicationLost(_ p: Int, closesSockets: Bool, at time: Int64) {
         links[p].state = .off
         links[p].source = -1
         links[p].step &+= 1
-        if goodbye {
+        if closesSockets {
             forgetReplica(p, at: time)
             dropReplicas(of: p, at: time)
         }
@@ -186,7 +188,7 @@ extension ClusterSimulation {
     /// The link broke: cache the master, try again at once, then once a second.
     func loseSource(_ r: Int, at time: Int64) {
         guard processes[r].isAlive else { return }
-        settleOffset(r, at: time)
+        updateOffset(r, at: time)
         forgetReplica(r, at: time)
         if nodes[r].replication.linkUp {
             nodes[r].replication.downSince = wall(time) / 1000
@@ -215,8 +217,8 @@ extension ClusterSimulation {
         links[r].sourceGeneration = processes[q].generation
         // PING, AUTH or not, REPLCONF twice, PSYNC: five round trips through two event loops.
         var duration: Int64 = 0
-        for _ in 0..<10 { duration += network.delay(r, q, &dice[r].replication) }
-        switch network.synFate(from: r, to: q, at: time) {
+        for _ in 0..<10 { duration += network.delay(r, q, &rng[r].replication) }
+        switch network.synOutcome(from: r, to: q, at: time) {
         case .arrives(let sent): scheduleStep(r, at: sent + duration)
         case .unreachable(let end):
             links[r].state = .failing
@@ -248,7 +250,7 @@ extension ClusterSimulation {
             links[r].state = .connect
             return
         }
-        let passed = network.passage(from: q, to: r, at: events.now)
+        let passed = network.sendTime(from: q, to: r, at: events.now)
         guard passed == events.now else {
             scheduleStep(r, at: passed)
             return
@@ -303,7 +305,7 @@ extension ClusterSimulation {
     func connected(_ r: Int, partial: Bool) {
         let source = links[r].source
         links[r].state = .connected
-        settleOffset(r, at: events.now)
+        updateOffset(r, at: events.now)
         if partial { links[r].partialSyncs += 1 } else { links[r].fullSyncs += 1 }
         links[r].connectedAt = events.now
         // Only the end of a diskless transfer is acknowledged at once (readSyncBulkPayload); otherwise replicationCron

@@ -14,7 +14,7 @@ import SystemModel
 /// counts its own, from its last fsync on.
 struct AppendOnlyFile: BitwiseCopyable {
     /// The instant from which this server counts its own seconds.
-    fileprivate var ownSeconds: Int64 = 0
+    fileprivate var fsyncOrigin: Int64 = 0
     /// The last second in which everysec handed an fsync to the background thread.
     fileprivate var fsyncSecond: Int64 = 0
     /// When the running background fsync ends; 0 if none runs.
@@ -43,22 +43,22 @@ extension Storage {
     private static let second: Int64 = 1_000_000_000
 
     /// For a long-running server that counts its own seconds, draws their phase at random.
-    mutating func beginSeconds(_ p: Int) {
-        guard appends, countsOwnSeconds else { return }
-        logs[p].ownSeconds = -Int64(dice[p].uniform() * Double(Self.second))
+    mutating func drawFsyncPhase(_ p: Int) {
+        guard appends, countsFromLastFsync else { return }
+        logs[p].fsyncOrigin = -Int64(rng[p].uniform() * Double(Self.second))
         (logs[p].fsyncSecond, logs[p].appendSecond) = (1, 1)
     }
 
     private func second(_ p: Int, at time: Int64) -> Int64 {
-        countsOwnSeconds ? 1 + (time - logs[p].ownSeconds) / Self.second : clock.second(at: time)
+        countsFromLastFsync ? 1 + (time - logs[p].fsyncOrigin) / Self.second : clock.second(at: time)
     }
 
     private func start(ofSecond second: Int64, _ p: Int) -> Int64 {
-        countsOwnSeconds ? logs[p].ownSeconds + (second - 1) * Self.second : clock.start(ofSecond: second)
+        countsFromLastFsync ? logs[p].fsyncOrigin + (second - 1) * Self.second : clock.start(ofSecond: second)
     }
 
     /// Clears the pending fsync and postponed write of the previous incarnation.
-    mutating func beginLog(_ p: Int) {
+    mutating func resetAOF(_ p: Int) {
         logs[p].fsyncEnds = 0
         logs[p].postponedUntil = 0
     }
@@ -69,7 +69,7 @@ extension Storage {
     /// flushAppendOnlyFile, at the end of a loop iteration and, for a postponed write, in serverCron.
     ///
     /// - Parameter isWritten: whether the server receives writes, from clients or from its master.
-    mutating func flushLog(_ p: Int, isWritten: Bool, at time: Int64, now: Int64)
+    mutating func flushAOF(_ p: Int, isWritten: Bool, at time: Int64, now: Int64)
         -> AppendOnlyFile.Flush
     {
         switch appendFsync {
@@ -119,7 +119,7 @@ extension Storage {
 
     /// Postpones a write during an fsync: until the second after next, or for two seconds if the server counts its own.
     private mutating func postpone(_ p: Int, _ second: Int64, at time: Int64, now: Int64) -> AppendOnlyFile.Flush {
-        logs[p].postponedUntil = countsOwnSeconds ? time + 2 * Self.second : clock.start(ofSecond: second + 2)
+        logs[p].postponedUntil = countsFromLastFsync ? time + 2 * Self.second : clock.start(ofSecond: second + 2)
         let limit = logs[p].postponedUntil + untilNextWrite(p)
         return logs[p].fsyncEnds > limit && limit > now ? .postponed(until: limit) : .done
     }
@@ -131,8 +131,8 @@ extension Storage {
         logs[p].fsyncSecond = second
         let start = max(logs[p].appendDue, logs[p].fsyncEnds)
         guard start < ClusterSimulation.never else { return }
-        if countsOwnSeconds {
-            logs[p].ownSeconds = start
+        if countsFromLastFsync {
+            logs[p].fsyncOrigin = start
             (logs[p].fsyncSecond, logs[p].appendSecond) = (1, 1)
         }
         let span = min(max(start - logs[p].fsyncBegan, 0), 60_000_000_000)
@@ -150,7 +150,7 @@ extension Storage {
     }
 
     /// Writes arrive as a Poisson process: the time to the next is exponential.
-    private mutating func untilNextWrite(_ p: Int) -> Int64 { nextWrite.sample(&dice[p]) }
+    private mutating func untilNextWrite(_ p: Int) -> Int64 { nextWrite.sample(&rng[p]) }
 
     // MARK: Unsaved writes at a crash
 
@@ -174,16 +174,16 @@ extension Storage {
         case .no:
             // The kernel writes back pages that have been dirty for 30 s, and checks every 5 s (the defaults of
             // vm.dirty_expire_centisecs and vm.dirty_writeback_centisecs).
-            let cycle = 30e9 + 5e9 * dice[p].uniform()
-            return time - Int64(dice[p].uniform() * cycle)
+            let cycle = 30e9 + 5e9 * rng[p].uniform()
+            return time - Int64(rng[p].uniform() * cycle)
         case .everysec where appends:
             return logs[p].fsyncEnds > time ? logs[p].fsyncBefore : logs[p].fsyncBegan
         case .everysec:
             // A local disk's background fsync: it begins with the first write of each second.
             let second =
-                countsOwnSeconds
-                ? time - Int64(dice[p].uniform() * Double(Self.second)) : clock.start(ofSecond: clock.second(at: time))
-            let first = second + Distribution.exponential(mean: 1e9 / load).sample(&dice[p])
+                countsFromLastFsync
+                ? time - Int64(rng[p].uniform() * Double(Self.second)) : clock.start(ofSecond: clock.second(at: time))
+            let first = second + Distribution.exponential(mean: 1e9 / load).sample(&rng[p])
             let end = syncEnd(p, bytes: 1, at: first, now: time)
             return time >= end ? min(first, time) : second - 1_000_000_000
         }

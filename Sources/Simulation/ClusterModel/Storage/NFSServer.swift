@@ -30,13 +30,13 @@ struct NFSServer {
 
     /// When the reply arrives to a request that process `p` sends at `time`; `never` if the server stays unavailable.
     mutating func reply(
-        to request: NFSRequest, of p: Int, at time: Int64, now: Int64, _ dice: inout RandomStream
+        to request: NFSRequest, of p: Int, at time: Int64, now: Int64, _ rng: inout RandomStream
     ) -> Int64 {
         guard time < ClusterSimulation.never else { return time }
-        let rtt = settings.rtt.sample(&dice)
+        let rtt = settings.rtt.sample(&rng)
         let service =
-            settings.service.sample(&dice) + Int64(Double(request.bytes) * NFSServer.nanosecondsPerByte)
-        let stable = request.commits && settings.export == .sync ? settings.commit.sample(&dice) : 0
+            settings.service.sample(&rng) + Int64(Double(request.bytes) * NFSServer.nanosecondsPerByte)
+        let stable = request.commits && settings.export == .sync ? settings.commit.sample(&rng) : 0
         let windows = max(0, request.bytes - 1) / NFSServer.windowBytes
         let outward = rtt / 2 + Int64(windows) * rtt
         var arrival = time + outward
@@ -69,7 +69,7 @@ struct NFSServer {
     }
 
     mutating func leaveOutagesOfHost(_ p: Int) {
-        for index in outages.indices where outages[index].isOfHost { outages[index].hits[p] = false }
+        for index in outages.indices where outages[index].isHostWide { outages[index].hits[p] = false }
     }
 
     /// The first time at or after `time` at which `p` can use the server; `never` if it stays unavailable.

@@ -58,9 +58,9 @@ struct NodesConfLock {
     mutating func release(at time: Int64) { state = .free(from: time) }
 
     /// The holder's host is unreachable from `time` on.
-    mutating func fallSilent(at time: Int64, stillRuns: Bool, _ settings: Environment.NFS, _ dice: inout RandomStream) {
+    mutating func fallSilent(at time: Int64, stillRuns: Bool, _ settings: Environment.NFS, _ rng: inout RandomStream) {
         guard case .held = state else { return }
-        let lease = settings.lease.sample(&dice)
+        let lease = settings.lease.sample(&rng)
         state = .silent
         holderStillRuns = stillRuns
         leaseEnds = settings.version == .v41 ? time + lease : ClusterSimulation.never
@@ -68,14 +68,14 @@ struct NodesConfLock {
 
     /// The silent host is up again. In version 3 its statd tells the server, which drops the old locks.
     mutating func hostReturned(
-        at time: Int64, _ settings: Environment.NFS, _ dice: inout RandomStream
+        at time: Int64, _ settings: Environment.NFS, _ rng: inout RandomStream
     ) {
         guard case .silent = state, settings.version == .v3 else { return }
-        leaseEnds = time + settings.notification.sample(&dice)
+        leaseEnds = time + settings.notification.sample(&rng)
     }
 
     mutating func request(
-        by asking: Int16, at time: Int64, _ settings: Environment.NFS, _ dice: inout RandomStream
+        by asking: Int16, at time: Int64, _ settings: Environment.NFS, _ rng: inout RandomStream
     ) -> Verdict {
         if isOnReplacedFile { return .granted }
         switch state {
@@ -83,9 +83,9 @@ struct NodesConfLock {
         case .held: return .refused
         case .silent:
             if time >= leaseEnds { return .granted }
-            if asking == host, !holderStillRuns { return hang(until: time + settings.reclaim.sample(&dice)) }
+            if asking == host, !holderStillRuns { return hang(until: time + settings.reclaim.sample(&rng)) }
             if settings.version == .v3 || createdFile { return .refused }
-            return hang(until: time + settings.recall.sample(&dice))
+            return hang(until: time + settings.recall.sample(&rng))
         }
     }
 

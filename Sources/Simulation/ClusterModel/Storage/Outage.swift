@@ -11,7 +11,7 @@ extension Storage {
         /// Processes whose mount it hits.
         var hits: [Bool]
         /// The host of these processes is cut off: a process that restarts elsewhere is no longer affected.
-        var isOfHost: Bool
+        var isHostWide: Bool
         /// When the server works again: `until` plus the recovery time of its file system or service.
         var resumes: Int64
         /// When opens and locks are granted again; later than `resumes` if a client never reclaims.
@@ -20,12 +20,12 @@ extension Storage {
         /// lost.
         var firstLost: [Int64]
 
-        init(kind: NFSFault, from: Int64, until: Int64, hits: [Bool], isOfHost: Bool = false) {
+        init(kind: NFSFault, from: Int64, until: Int64, hits: [Bool], isHostWide: Bool = false) {
             self.kind = kind
             self.from = from
             self.until = until
             self.hits = hits
-            self.isOfHost = isOfHost
+            self.isHostWide = isHostWide
             resumes = until
             opensResume = until
             firstLost = Array(repeating: -1, count: kind == .drop ? hits.count : 0)

@@ -27,17 +27,17 @@ struct Storage {
     let replacesNodesConf: Bool
     let savesInBackground: Bool
     /// `everysec` counts from each server's last fsync on.
-    let countsOwnSeconds: Bool
+    let countsFromLastFsync: Bool
     /// nodes.conf of each process; nodes write it themselves.
     var nodesConf: [SavedConfig]
     /// Indexed by process, like the other arrays.
     var volumes: [Volume]
     var logs: [AppendOnlyFile]
     /// The random streams for each process's requests.
-    var dice: [RandomStream]
+    var rng: [RandomStream]
     private(set) var clock = WallClock()
     private(set) var server: NFSServer
-    private var outageDice = RandomStream(key: 0)
+    private var outageRNG = RandomStream(key: 0)
     private let disk: Environment.Disk
 
     init(model: SystemModel) {
@@ -47,44 +47,44 @@ struct Storage {
         }
         appendFsync = model.conf.appendFsync
         load = model.environment.load
-        let isFelt = onNFS || appendFsync == .always
-        appends = isFelt && model.conf.appendOnly && load > 0
+        let affectsLatency = onNFS || appendFsync == .always
+        appends = affectsLatency && model.conf.appendOnly && load > 0
         nextWrite = appends ? .exponential(mean: 1e9 / load) : .constant(0)
         bytesPerNanosecond = model.environment.writeBytesPerNanosecond
         replacesNodesConf = model.engine.rules.replacesNodesConf
         savesInBackground = model.engine.rules.savesInBackground && model.conf.configSaving == .bestEffort
-        countsOwnSeconds = model.engine.rules.countsAppendMilliseconds
+        countsFromLastFsync = model.engine.rules.countsAppendMilliseconds
         server = NFSServer(settings: model.environment.nfs)
         disk = model.environment.disk
         let count = model.shape.nodes
         nodesConf = Array(repeating: SavedConfig(), count: count)
         volumes = Array(repeating: Volume(), count: count)
         logs = Array(repeating: AppendOnlyFile(), count: count)
-        dice = Array(repeating: RandomStream(key: 0), count: count)
+        rng = Array(repeating: RandomStream(key: 0), count: count)
     }
 
     /// For the next run.
     ///
     /// - Parameters:
-    ///   - serverDice: the NFS server's random stream.
-    ///   - dice: the random streams for each process's requests.
-    mutating func reset(_ clock: WallClock, _ serverDice: RandomStream, dice stream: (Int) -> RandomStream) {
+    ///   - serverRNG: the NFS server's random stream.
+    ///   - rng: the random streams for each process's requests.
+    mutating func reset(_ clock: WallClock, _ serverRNG: RandomStream, rng stream: (Int) -> RandomStream) {
         self.clock = clock
-        outageDice = serverDice
+        outageRNG = serverRNG
         server.removeAll()
         for p in volumes.indices {
             volumes[p] = Volume()
             logs[p] = AppendOnlyFile()
-            dice[p] = stream(p)
-            beginSeconds(p)
+            rng[p] = stream(p)
+            drawFsyncPhase(p)
         }
     }
 
     /// Begins the outage that the caller describes, and determines its recovery.
     mutating func add(_ outage: Outage) {
         var outage = outage
-        let thaw = server.settings.thaw.sample(&outageDice)
-        let grace = server.settings.grace.sample(&outageDice)
+        let thaw = server.settings.thaw.sample(&outageRNG)
+        let grace = server.settings.grace.sample(&outageRNG)
         if outage.until < ClusterSimulation.never {
             switch outage.kind {
             case .slow, .drop: break
@@ -97,7 +97,7 @@ struct Storage {
         if case .restart = outage.kind, outage.until < ClusterSimulation.never,
             volumes.contains(where: { $0.awaitsClient(at: outage.until) })
         {
-            outage.opensResume = outage.until + server.settings.fullGrace.sample(&outageDice)
+            outage.opensResume = outage.until + server.settings.fullGrace.sample(&outageRNG)
         }
         server.add(outage)
     }
@@ -121,49 +121,49 @@ struct Storage {
     /// shrinks. The lock's descriptor stays open, so no CLOSE is sent.
     mutating func saveEnd(_ p: Int, bytes: Int, shrinks: Bool, fsync: Bool, at time: Int64, now: Int64) -> Int64 {
         guard onNFS else {
-            var end = time + disk.save.sample(&dice[p])
-            if fsync { end += disk.sync.sample(&dice[p]) }
+            var end = time + disk.save.sample(&rng[p])
+            if fsync { end += disk.sync.sample(&rng[p]) }
             return end
         }
-        var end = server.reply(to: .open, of: p, at: time, now: now, &dice[p])
+        var end = server.reply(to: .open, of: p, at: time, now: now, &rng[p])
         end = flushEnd(p, bytes: bytes, at: end, now: now)
-        return shrinks ? server.reply(to: .truncate, of: p, at: end, now: now, &dice[p]) : end
+        return shrinks ? server.reply(to: .truncate, of: p, at: end, now: now, &rng[p]) : end
     }
 
     /// When a save by replacement is done: open of a new file, write, [fsync], rename, [fsync of the directory], close
     /// (clusterSaveConfig since 7.2). On NFS the flush comes with the fsync or the close, directories need none.
     mutating func replaceEnd(_ p: Int, bytes: Int, fsync: Bool, at time: Int64, now: Int64) -> Int64 {
         guard onNFS else {
-            var end = time + disk.save.sample(&dice[p])
-            if fsync { end += disk.sync.sample(&dice[p]) }
+            var end = time + disk.save.sample(&rng[p])
+            if fsync { end += disk.sync.sample(&rng[p]) }
             end = renameEnd(p, at: end, now: now)
-            return fsync ? end + disk.sync.sample(&dice[p]) : end
+            return fsync ? end + disk.sync.sample(&rng[p]) : end
         }
-        let opened = server.reply(to: .open, of: p, at: time, now: now, &dice[p])
+        let opened = server.reply(to: .open, of: p, at: time, now: now, &rng[p])
         let closed = closeEnd(p, dirty: bytes, at: opened, now: now)
         return renameEnd(p, at: closed, now: now)
     }
 
     /// When an fsync of `bytes` dirty bytes of the AOF is done.
     mutating func syncEnd(_ p: Int, bytes: Int, at time: Int64, now: Int64) -> Int64 {
-        onNFS ? flushEnd(p, bytes: bytes, at: time, now: now) : time + disk.sync.sample(&dice[p])
+        onNFS ? flushEnd(p, bytes: bytes, at: time, now: now) : time + disk.sync.sample(&rng[p])
     }
 
     /// When the close of a file's last descriptor is done: dirty pages are flushed first (close-to-open).
     mutating func closeEnd(_ p: Int, dirty: Int, at time: Int64, now: Int64) -> Int64 {
         guard onNFS else { return time }
         let flushed = flushEnd(p, bytes: dirty, at: time, now: now)
-        return server.reply(to: .close, of: p, at: flushed, now: now, &dice[p])
+        return server.reply(to: .close, of: p, at: flushed, now: now, &rng[p])
     }
 
     /// When dirty pages are on stable storage.
     mutating func flushEnd(_ p: Int, bytes: Int, at time: Int64, now: Int64) -> Int64 {
         guard onNFS, bytes > 0 else { return time }
         if bytes <= Storage.pageBytes {
-            return server.reply(to: .stableWrite(bytes), of: p, at: time, now: now, &dice[p])
+            return server.reply(to: .stableWrite(bytes), of: p, at: time, now: now, &rng[p])
         }
-        let written = server.reply(to: .unstableWrite(bytes), of: p, at: time, now: now, &dice[p])
-        return server.reply(to: .commit, of: p, at: written, now: now, &dice[p])
+        let written = server.reply(to: .unstableWrite(bytes), of: p, at: time, now: now, &rng[p])
+        return server.reply(to: .commit, of: p, at: written, now: now, &rng[p])
     }
 
     /// When a starting process has opened, locked and read nodes.conf.
@@ -171,7 +171,7 @@ struct Storage {
         guard onNFS else { return time }
         var end = time
         for request in [NFSRequest.open, .lock, .read] {
-            end = server.reply(to: request, of: p, at: end, now: now, &dice[p])
+            end = server.reply(to: request, of: p, at: end, now: now, &rng[p])
         }
         return end
     }
@@ -179,14 +179,14 @@ struct Storage {
     /// When a rename is done. The AOF's manifest and an RDB are renamed into place.
     mutating func renameEnd(_ p: Int, at time: Int64, now: Int64) -> Int64 {
         onNFS
-            ? server.reply(to: .rename, of: p, at: time, now: now, &dice[p])
-            : time + disk.save.sample(&dice[p])
+            ? server.reply(to: .rename, of: p, at: time, now: now, &rng[p])
+            : time + disk.save.sample(&rng[p])
     }
 
     /// When a whole small file is written and safe: an RDB without data.
     mutating func fileEnd(_ p: Int, bytes: Int, at time: Int64, now: Int64) -> Int64 {
-        guard onNFS else { return time + disk.save.sample(&dice[p]) + disk.sync.sample(&dice[p]) }
-        let opened = server.reply(to: .open, of: p, at: time, now: now, &dice[p])
+        guard onNFS else { return time + disk.save.sample(&rng[p]) + disk.sync.sample(&rng[p]) }
+        let opened = server.reply(to: .open, of: p, at: time, now: now, &rng[p])
         let closed = closeEnd(p, dirty: bytes, at: opened, now: now)
         return renameEnd(p, at: closed, now: now)
     }

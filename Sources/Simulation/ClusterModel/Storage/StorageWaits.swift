@@ -19,7 +19,7 @@ extension ClusterSimulation {
 
     /// The AOF's part of a loop iteration.
     func flushAppendOnly(_ p: Int, _ time: inout Int64) {
-        switch storage.flushLog(p, isWritten: writesReach(p), at: time, now: events.now) {
+        switch storage.flushAOF(p, isWritten: writesReach(p), at: time, now: events.now) {
         case .done: break
         case .postponed(let limit):
             events.schedule(.wake(Int16(p), generation: processes[p].generation), at: limit)
@@ -78,23 +78,24 @@ extension ClusterSimulation {
     func leaveHost(_ p: Int) {
         if processes[p].isAlive {
             note(p, "its server keeps running behind the partition")
-            storage.leaveBehind(p, stillRuns: true, at: events.now)
-            die(p, goodbye: false)
+            storage.abandonVolume(p, stillRuns: true, at: events.now)
+            die(p, closesSockets: false)
         }
         storage.leaveOutagesOfHost(p)
         network.leaveCutsOfHost(p)
     }
 
     /// Starts a storage outage for some processes.
-    func beginOutage(_ kind: NFSFault, of targets: [Int], until end: Int64, isOfHost: Bool = false) {
-        storage.add(Storage.Outage(kind: kind, from: events.now, until: end, hits: mask(targets), isOfHost: isOfHost))
+    func beginOutage(_ kind: NFSFault, of targets: [Int], until end: Int64, isHostWide: Bool = false) {
+        storage.add(
+            Storage.Outage(kind: kind, from: events.now, until: end, hits: mask(targets), isHostWide: isHostWide))
         for p in targets { storage.prolongSync(p, now: events.now) }
     }
 
     /// Drops all packets of these processes' hosts, including those to the NFS server.
     func cutStorage(_ targets: [Int], until end: Int64) {
         guard storage.onNFS, !targets.isEmpty else { return }
-        beginOutage(.drop, of: targets, until: end, isOfHost: true)
+        beginOutage(.drop, of: targets, until: end, isHostWide: true)
     }
 
     /// Without a kubelet: how long a supervisor waits before restarting a server that refused to start.

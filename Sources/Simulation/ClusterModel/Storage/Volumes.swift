@@ -8,18 +8,18 @@ struct Volume {
     fileprivate var configLength = 0
     /// An earlier server on these files still runs on another host, which becomes reachable again at that instant;
     /// nothing fences it. -1 if there is none.
-    fileprivate var strayReturns: Int64 = -1
+    fileprivate var unfencedReturnsAt: Int64 = -1
     /// The present server has appended while a stray one was running.
-    fileprivate var appendedBesideStray = false
+    fileprivate var appendedWhileUnfenced = false
     /// The files that will be missing at the server's next start.
     fileprivate var lost: LostFiles = []
     /// When the current server has finished its shutdown writes; `never` until it is told to shut down.
     fileprivate var shutdownWritten = ClusterSimulation.never
 
-    mutating func noteAppend() { if strayReturns >= 0 { appendedBesideStray = true } }
+    mutating func noteAppend() { if unfencedReturnsAt >= 0 { appendedWhileUnfenced = true } }
 
     /// Both servers have written to one AOF: Redis will not load it ("Bad file format").
-    func isDamaged(at time: Int64) -> Bool { appendedBesideStray && strayReturns <= time }
+    func isDamaged(at time: Int64) -> Bool { appendedWhileUnfenced && unfencedReturnsAt <= time }
 
     /// The NFS server keeps the lock of an unresponsive client.
     func awaitsClient(at time: Int64) -> Bool { lock.awaitsClient(at: time) }
@@ -63,10 +63,10 @@ extension Storage {
         let usable = usableAfter(p, now)
         guard usable == now else { return .away(until: usable) }
         guard !volumes[p].isDamaged(at: now) else { return .damaged }
-        let isBesideStray = volumes[p].lock.holderStillRuns
-        switch volumes[p].lock.request(by: Int16(host), at: now, server.settings, &dice[p]) {
+        let hasUnfencedWriter = volumes[p].lock.holderStillRuns
+        switch volumes[p].lock.request(by: Int16(host), at: now, server.settings, &rng[p]) {
         case .granted:
-            if !isBesideStray { volumes[p].strayReturns = -1 }
+            if !hasUnfencedWriter { volumes[p].unfencedReturnsAt = -1 }
             volumes[p].lock.take(by: Int16(host), createdFile: volumes[p].lost.contains(.identity))
             volumes[p].shutdownWritten = ClusterSimulation.never
             return .opened
@@ -104,16 +104,16 @@ extension Storage {
     func hasShutDown(_ p: Int, at now: Int64) -> Bool { volumes[p].shutdownWritten <= now }
 
     /// The process's host becomes unreachable; if only its network is cut the process still runs, unfenced.
-    mutating func leaveBehind(_ p: Int, stillRuns: Bool, at now: Int64) {
+    mutating func abandonVolume(_ p: Int, stillRuns: Bool, at now: Int64) {
         guard onNFS else { return }
-        volumes[p].lock.fallSilent(at: awaySince(p, at: now), stillRuns: stillRuns, server.settings, &dice[p])
-        if stillRuns { volumes[p].strayReturns = usableAfter(p, now) }
+        volumes[p].lock.fallSilent(at: awaySince(p, at: now), stillRuns: stillRuns, server.settings, &rng[p])
+        if stillRuns { volumes[p].unfencedReturnsAt = usableAfter(p, now) }
     }
 
     /// An unreachable host is up again, its processes gone.
     mutating func hostReturned(_ host: Int, at now: Int64) {
         for p in volumes.indices where onNFS && Int(volumes[p].lock.host) == host {
-            volumes[p].lock.hostReturned(at: now, server.settings, &dice[p])
+            volumes[p].lock.hostReturned(at: now, server.settings, &rng[p])
         }
     }
 

@@ -21,7 +21,7 @@ struct Availability {
     private var found: [(writer: Int, readers: Readers)] = []
     /// For each part created by a split, in order: the part it came from, and when.
     private(set) var cuts: [(part: Int, time: Int64)] = []
-    var course = ShardCourse()
+    var shardHistory = ShardHistory()
 
     private enum Readers: UInt8 { case none, replicas, master }
 
@@ -32,7 +32,7 @@ struct Availability {
         found = Array(repeating: (-1, .none), count: count)
         (any, reads, readsWithReplicas) = (Downtime(), Downtime(), Downtime())
         cuts.removeAll(keepingCapacity: true)
-        course.reset(parts: count)
+        shardHistory.reset(parts: count)
         for p in growing.indices { growing[p] = false }
     }
 
@@ -60,19 +60,19 @@ struct Availability {
         servers.append(servers[part])
         holders.append(holders[part])
         found.append((-1, .none))
-        course.cut(part)
+        shardHistory.cut(part)
     }
 
     // MARK: Scanning all servers
 
-    mutating func beginLook() { for part in found.indices { found[part] = (-1, .none) } }
+    mutating func beginScan() { for part in found.indices { found[part] = (-1, .none) } }
 
     /// - Parameter owner: the entry that owns the process's slots, or those of its master, in its table.
     mutating func find(
-        _ p: Int, takesWrites: Bool, isMaster: Bool, _ owners: borrowing FlatArray<PeerIndex>, _ owner: PeerIndex
+        _ p: Int, acceptsWrites: Bool, isMaster: Bool, _ owners: borrowing FlatArray<PeerIndex>, _ owner: PeerIndex
     ) {
         for part in found.indices where owners[part] == owner {
-            if takesWrites { found[part].writer = p }
+            if acceptsWrites { found[part].writer = p }
             if isMaster {
                 found[part].readers = .master
             } else if found[part].readers == .none {
@@ -84,14 +84,14 @@ struct Availability {
     /// The process that accepts a part's writes, according to the scan.
     func writer(of part: Int) -> Int { found[part].writer }
 
-    mutating func endLook(at time: Int64) {
+    mutating func endScan(at time: Int64) {
         var (isAnyDown, isAnyUnread, isAnySilent) = (false, false, false)
         for part in found.indices {
             let (writer, readers) = found[part]
             servers[part] = writer
             if writer >= 0 {
                 holders[part] = writer
-                course.setMaster(ofPart: part, to: writer)
+                shardHistory.setMaster(ofPart: part, to: writer)
             }
             parts[part].note(isDown: writer < 0, at: time)
             isAnyDown = isAnyDown || writer < 0
@@ -108,11 +108,11 @@ extension ClusterSimulation {
     /// Re-evaluates which servers serve which slots; called whenever a state or role changes, or a process starts or
     /// stops.
     func servingChanged(at time: Int64) {
-        availability.beginLook()
+        availability.beginScan()
         for p in 0..<count {
-            let grows = takesWrites(p, at: time)
+            let grows = acceptsWrites(p, at: time)
             if grows != availability.grows(p) {
-                settleOffset(p, at: time)
+                updateOffset(p, at: time)
                 availability.setGrows(p, grows)
                 if grows { countUnwritten(p) }
             }
@@ -120,14 +120,14 @@ extension ClusterSimulation {
             let isMaster = nodes[p].isMaster
             let owner = isMaster ? ClusterNode.myself : nodes[p].master
             guard owner != noPeer else { continue }
-            availability.find(p, takesWrites: grows, isMaster: isMaster, nodes[p].owners, owner)
+            availability.find(p, acceptsWrites: grows, isMaster: isMaster, nodes[p].owners, owner)
         }
         if recorder.keepsServing {
             for part in availability.parts.indices where availability.servers[part] != availability.writer(of: part) {
                 recorder.keepServing(part: part, by: availability.writer(of: part), at: time - faultTime)
             }
         }
-        availability.endLook(at: time)
+        availability.endScan(at: time)
         countShards(at: time)
     }
 
@@ -136,7 +136,7 @@ extension ClusterSimulation {
     /// it is replaced. If a host is partitioned, clients are assumed to be on the other side, however many nodes it
     /// has.
     func isWithMajority(_ p: Int, at time: Int64) -> Bool {
-        if network.isWhole { return true }
+        if network.isFaultFree { return true }
         if let isCutOff = network.isHostCutOff(p, at: time) { return !isCutOff }
         var reached = 0
         for q in 0..<count where q == p || network.cutUntil(p, q, at: time) == nil { reached += 1 }
@@ -146,7 +146,7 @@ extension ClusterSimulation {
     }
 
     /// A running master whose cluster_state is ok, whose writes are not paused and which has enough good replicas.
-    private func takesWrites(_ p: Int, at time: Int64) -> Bool {
+    private func acceptsWrites(_ p: Int, at time: Int64) -> Bool {
         processes[p].state == .running && nodes[p].isMaster && nodes[p].stateIsOk
             && processes[p].writesPausedUntil <= time && processes[p].stalledUntil <= time
             && !faults.hasFullDisk(p, at: time)
@@ -157,7 +157,7 @@ extension ClusterSimulation {
     /// the source, the slot has no working owner in its view, and its cluster_state is fail.
     func isStuckImporting(_ p: Int) -> Bool {
         traits[p].importsFrom.contains { source in
-            guard let part = model.standing.part(ofMaster: source) else { return false }
+            guard let part = model.initialState.part(ofMaster: source) else { return false }
             return nodes[p].owners[part] != nodes[p].table.index(of: processes[source].nodeID)
         }
     }
@@ -166,7 +166,7 @@ extension ClusterSimulation {
     /// for a server that is loading or has no link to its master.
     private func answersReads(_ p: Int, at time: Int64) -> Bool {
         guard processes[p].state == .running, nodes[p].stateIsOk || nodes[p].conf.allowReadsWhenDown,
-            processes[p].stalledUntil <= time, !refusesWhileCopying(p)
+            processes[p].stalledUntil <= time, !isLoadingDuringSync(p)
         else { return false }
         return nodes[p].isMaster || nodes[p].replication.linkUp || model.conf.servesStaleData
     }

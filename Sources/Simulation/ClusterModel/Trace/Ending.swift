@@ -14,7 +14,7 @@ extension ClusterSimulation {
         case away
 
         /// It serves slots or replicates a master that does.
-        var isAtWork: Bool { self == .master || self == .replica }
+        var isInService: Bool { self == .master || self == .replica }
     }
 
     /// A master owns slots, and a replica is in sync with such a master, whether or not writes are accepted.
@@ -22,12 +22,12 @@ extension ClusterSimulation {
         if ownsSlots(p) { return .master }
         guard processes[p].state == .running else { return .away }
         if (0..<count).contains(where: { follows(p, $0) && ownsSlots($0) }) { return .replica }
-        if sourceInBetween(of: p) != nil { return .chained }
+        if intermediateSource(of: p) != nil { return .chained }
         return lostMaster(of: p) == nil ? .away : .orphan
     }
 
     /// The replica in sync that a replica follows in place of a master.
-    package func sourceInBetween(of p: Int) -> Int? {
+    package func intermediateSource(of p: Int) -> Int? {
         guard let source = source(of: p), nodes[source].isReplica, let top = self.source(of: source) else { return nil }
         return ownsSlots(top) ? source : nil
     }
@@ -46,7 +46,7 @@ extension ClusterSimulation {
     }
 
     /// The number of servers that ran at first and now neither serve nor replicate.
-    var serversAway: Int { (0..<count).count { !processes[$0].isStranger && !role(of: $0).isAtWork } }
+    var serversAway: Int { (0..<count).count { !processes[$0].isNonMember && !role(of: $0).isInService } }
 
     /// Workers whose loss alone would now make slots permanently unavailable, because they hold the only copies or so
     /// many masters that no replica could be promoted.

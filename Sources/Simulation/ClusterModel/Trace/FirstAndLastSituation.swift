@@ -10,7 +10,7 @@ extension ClusterSimulation {
         // A replica may have replaced a master that is down already.
         if !down.isEmpty, case let situations = Situations(model), situations.isKnown { return situations.likeliest }
         let machines = (0..<count).map { p in
-            down.contains(p) ? nil : machineName(pods?.pods[p].firstWorker ?? machine(of: p))
+            down.contains(p) ? nil : workerName(pods?.pods[p].firstWorker ?? machine(of: p))
         }
         return Situation(machines: machines, shape: shape).counting(model)
     }
@@ -21,22 +21,22 @@ extension ClusterSimulation {
         let first = Situation(machines: [], shape: shape).shards
         let masters = first.map { shard in shard.first { role(of: $0) == .master } }
         var shards: [[Int]] = []
-        for (number, master) in masters.enumerated() where model.standing.part(ofMaster: number) != nil {
+        for (number, master) in masters.enumerated() where model.initialState.part(ofMaster: number) != nil {
             guard let master else { return nil }
             // A replica may have migrated to another master.
             let staying = first[number].filter { $0 != master && source(of: $0) == nil }
             shards.append([master] + (0..<count).filter { follows($0, master) } + staying)
         }
         let machines = (0..<count).map { p -> String? in
-            guard let pod = pods?.pods[p] else { return machineName(machine(of: p)) }
-            return machineName(pod.worker >= 0 ? pod.worker : pod.volumesAt)
+            guard let pod = pods?.pods[p] else { return workerName(machine(of: p)) }
+            return workerName(pod.worker >= 0 ? pod.worker : pod.volumesAt)
         }
-        let isOutOfUse = Set(model.hinderedReplicas.keys).union(model.servers.down).subtracting(shards.map { $0[0] })
+        let isOutOfUse = Set(model.impairedReplicas.keys).union(model.servers.down).subtracting(shards.map { $0[0] })
         return Situation(
             machines: machines.enumerated().map { isOutOfUse.contains($0.offset) ? nil : $0.element }, shards: shards)
     }
 
-    private func machineName(_ index: Int) -> String? {
+    private func workerName(_ index: Int) -> String? {
         guard index >= 0 else { return nil }
         switch model.deployment {
         case .processes(let processes): return processes.hosts[index]

@@ -13,25 +13,27 @@ extension ClusterSimulation {
             return hanging.contains { processes[$0].stalledUntil > far } || storage.isAway(p, at: events.now)
                 ? .storageAway : .busy
         }
-        if !isCutForGood, !isConnectedByAddresses { return .addressesLost }
+        if !isCutPermanently, !isConnectedByAddresses { return .addressesLost }
         let unserved = availability.unservedParts
         if unserved.contains(where: isStarved) { return .outOfMemory }
         if unserved.contains(where: awaitsNames) { return .awaitsNames }
-        if unserved.contains(where: isStoppedInVain) { return .stoppedByProbe }
+        if unserved.contains(where: isProbeLooping) { return .stoppedByProbe }
         // With full coverage required, one part without a master stops all of them. That part is the cause, not the
         // first.
         guard let part = unserved.first(where: { owner(of: $0) < 0 }) ?? unserved.first else {
-            if isCutForGood { return .cutOff }
+            if isCutPermanently { return .cutOff }
             return (0..<count).contains { processes[$0].isRenamed } ? .filesLost : .notYet
         }
-        guard largestElectorate >= shape.quorum else {
+        guard maxReachableVoters >= shape.quorum else {
             return majorityWasTogether ? .majorityTogether : .noQuorum
         }
         let master = owner(of: part)
         if master >= 0, traits[master].refusesWrites { return .refusesWrites }
         if master >= 0, isStuckImporting(master) { return .stuckImport }
         if master >= 0, faults.hasFullDisk(master, at: events.now) { return .diskFull }
-        guard master < 0 else { return isCutForGood ? .cutOff : hasGoodReplicas(master) ? .notYet : .tooFewReplicas }
+        guard master < 0 else {
+            return isCutPermanently ? .cutOff : hasGoodReplicas(master) ? .notYet : .tooFewReplicas
+        }
         let candidates = runningReplicas(ofOwnerOf: part)
         if candidates.isEmpty { return whyNoReplica(of: part) }
         if candidates.contains(where: { nodes[$0].election.obstacle == .dataAge }) {
@@ -47,7 +49,7 @@ extension ClusterSimulation {
     /// A server that has, or had, the part is killed whenever it has loaded its data.
     private func isStarved(_ part: Int) -> Bool {
         (0..<count).contains { p in
-            !isRunning(p) && faults.shortages.strikes(p, .loaded, at: events.now)
+            !isRunning(p) && faults.shortages.isTriggered(p, .loaded, at: events.now)
                 && firstMaster(ofPart: part) == shape.master(of: p) ?? p
         }
     }
@@ -61,10 +63,10 @@ extension ClusterSimulation {
     }
 
     /// Probes keep a current or former server of the part from starting.
-    private func isStoppedInVain(_ part: Int) -> Bool {
+    private func isProbeLooping(_ part: Int) -> Bool {
         guard let pods else { return false }
         return (0..<count).contains { p in
-            !isRunning(p) && pods.isStoppedInVain(p)
+            !isRunning(p) && pods.isProbeLooping(p)
                 && firstMaster(ofPart: part) == shape.master(of: p) ?? p
         }
     }
@@ -83,12 +85,12 @@ extension ClusterSimulation {
     private func ownsSlotsAsMaster(_ p: Int) -> Bool { nodes[p].isMaster && nodes[p].table.peers[0].ownsSlots }
 
     /// Packets between the two are dropped, with no scheduled end.
-    private func isCutForGood(_ a: Int, _ b: Int) -> Bool {
+    private func isCutPermanently(_ a: Int, _ b: Int) -> Bool {
         network.cutUntil(a, b, at: events.now) == ClusterSimulation.never
     }
 
-    private var isCutForGood: Bool {
-        (0..<count).contains { a in isRunning(a) && (0..<count).contains { isRunning($0) && isCutForGood(a, $0) } }
+    private var isCutPermanently: Bool {
+        (0..<count).contains { a in isRunning(a) && (0..<count).contains { isRunning($0) && isCutPermanently(a, $0) } }
     }
 
     /// Every running node can find every other, possibly through third nodes: a node that knows another's current
@@ -117,14 +119,14 @@ extension ClusterSimulation {
     }
 
     /// The most running masters with slots that any running node can reach: the votes available to an election.
-    private var largestElectorate: Int {
+    private var maxReachableVoters: Int {
         let voters = (0..<count).filter { isRunning($0) && ownsSlotsAsMaster($0) }
-        return (0..<count).filter(isRunning).map { p in voters.count { !isCutForGood(p, $0) } }.max() ?? 0
+        return (0..<count).filter(isRunning).map { p in voters.count { !isCutPermanently(p, $0) } }.max() ?? 0
     }
 
     /// Half of the masters or more were on one worker that is gone.
     private var majorityWasTogether: Bool {
-        let gone = (0..<count).filter { !isRunning($0) && ownsSlotsAsMaster($0) && machineIsLost(of: $0) }
+        let gone = (0..<count).filter { !isRunning($0) && ownsSlotsAsMaster($0) && workerIsLost(of: $0) }
         return gone.contains { p in
             !Quorum(of: shape.masters).isKept(losing: gone.count { network.areOnOneHost($0, p) })
         }
@@ -144,7 +146,7 @@ extension ClusterSimulation {
     private func whyNoReplica(of part: Int) -> Outcome.Obstacle {
         if let master = believedOwners(of: part).first {
             let gone = replicas(of: master)
-            if !gone.isEmpty, machineIsLost(of: master), gone.allSatisfy(machineIsLost) {
+            if !gone.isEmpty, workerIsLost(of: master), gone.allSatisfy(workerIsLost) {
                 if gone.allSatisfy({ network.areOnOneHost($0, master) }) { return .replicaBesideMaster }
                 let zone = pods?.zone(of: master)
                 let areTogether = zone != nil && gone.allSatisfy { pods?.zone(of: $0) == zone }
@@ -158,13 +160,13 @@ extension ClusterSimulation {
     }
 
     /// The process's worker has no power, or is unreachable.
-    private func machineIsLost(of p: Int) -> Bool {
+    private func workerIsLost(of p: Int) -> Bool {
         if let pods { return pods.isLost(worker: network.host(of: p)) }
         return !processes[p].isAlive && network.addresses.isSilent(network.addresses[p])
     }
 
     /// Adds the last trace line of a run that did not recover.
-    func tellObstacle(at horizon: Int64) {
+    func traceObstacle(at horizon: Int64) {
         guard recorder.keepsStory else { return }
         let stuck = pods?.stuckPods ?? []
         let reasons = [outcome.obstacle.rawValue] + stuck
@@ -173,7 +175,7 @@ extension ClusterSimulation {
 
     /// Adds trace lines for replicas that wait for their master at an unused address: Redis does not follow a
     /// new address that it learns by gossip alone; Valkey does (#965).
-    func tellStrandedReplicas(at horizon: Int64) {
+    func traceStrandedReplicas(at horizon: Int64) {
         for p in 0..<count where isRunning(p) && nodes[p].isReplica && !nodes[p].replication.linkUp {
             let source = nodes[p].replication.following
             guard source != noAddress, network.addresses.resident(at: source) < 0 else { continue }

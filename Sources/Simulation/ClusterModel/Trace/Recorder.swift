@@ -18,7 +18,7 @@ package struct Recorder {
     /// Each process's CLUSTER NODES when the trace last showed it; empty if no trace is kept.
     var views: [ClusterView] = []
     /// Observations that are reported once even if hundreds of servers make them.
-    private var shared: [News: SharedLine] = [:]
+    private var shared: [SharedObservation: SharedLine] = [:]
     /// Process behind each node id; -1 for ids of no process (handshakes).
     private var processOf: [Int] = []
 
@@ -55,7 +55,7 @@ package struct Recorder {
 
     /// True if another process recently reported the same and this one has not since; it is then counted on that line
     /// instead of getting its own. Repeated failure reports to one server are merged too.
-    mutating func isCounted(_ news: News, _ time: Int64, _ process: Int) -> Bool {
+    mutating func isCounted(_ news: SharedObservation, _ time: Int64, _ process: Int) -> Bool {
         if var known = shared[news], time - known.latest < Recorder.episode,
             !known.observers.contains(process) || news.kind.isReport
         {
@@ -82,7 +82,7 @@ package struct Recorder {
 }
 
 /// An observation that several servers may report identically.
-struct News: Hashable {
+struct SharedObservation: Hashable {
     let kind: Observation.Kind
     let subject: NodeID
     let value: Int64
@@ -157,7 +157,7 @@ extension ClusterSimulation {
         guard time >= faultTime, faultTime > 0, time <= horizon, faults.haveBegun else { return }
         let after = time - faultTime
         recorder.keep(observation, after, p)
-        tellStory(observation, p, after)
+        traceObservation(observation, p, after)
         tally(observation, p)
         if observation.kind == .demoted, faults.isReturning(p) { reach(.demoted, after) }
         if !faults.isVictim(p) { mark(observation, after) }
@@ -171,7 +171,7 @@ extension ClusterSimulation {
         case .electionWon, .takenOver:
             outcome[.promotions] += 1
             noteMaster(p)
-            depose(recorder.process(of: observation.subject, count: count), for: p)
+            supersede(recorder.process(of: observation.subject, count: count), for: p)
         case .demoted: countLoss(of: p)
         default: break
         }
@@ -181,18 +181,18 @@ extension ClusterSimulation {
         switch observation.kind {
         case .suspected:
             let subject = recorder.process(of: observation.subject, count: count)
-            guard subject >= 0, faults.isAccused(subject) else { return }
+            guard subject >= 0, faults.isTrackedVictim(subject) else { return }
             reach(.firstSuspected, after)
             outcome[.lastSuspected] = max(outcome[.lastSuspected], after)
         case .failed:
             let subject = recorder.process(of: observation.subject, count: count)
             let isFalse = subject >= 0 && !faults.isVictim(subject)
             if isFalse { outcome[.falseFailovers] += 1 }
-            if isFalse || subject < 0 || faults.isAccused(subject) { reach(.failed, after) }
+            if isFalse || subject < 0 || faults.isTrackedVictim(subject) { reach(.failed, after) }
         case .failLearned:
             // The server that counted the majority may be a victim itself, as in a rolling restart.
             let subject = recorder.process(of: observation.subject, count: count)
-            if subject >= 0, faults.isAccused(subject) { reach(.failed, after) }
+            if subject >= 0, faults.isTrackedVictim(subject) { reach(.failed, after) }
         case .stateFail: reach(.stateDown, after)
         case .electionScheduled: reach(.electionScheduled, after)
         case .electionStarted: reach(.electionStarted, after)
@@ -210,7 +210,7 @@ extension ClusterSimulation {
     /// Completes the outcome at the horizon.
     func finish(at horizon: Int64) {
         for p in 0..<count {
-            if processes[p].isAlive { settleOffset(p, at: horizon) }
+            if processes[p].isAlive { updateOffset(p, at: horizon) }
             countLoss(of: p)
             countUnwrittenAtHorizon(p)
         }
@@ -220,7 +220,7 @@ extension ClusterSimulation {
             faults.isVictim($0) || faults.restarts.hasHit($0) || pods?.wasRolled($0) == true
         }
         let everyState = (0..<count).allSatisfy { p in
-            processes[p].state != .running || processes[p].isStranger
+            processes[p].state != .running || processes[p].isNonMember
                 || nodes[p].stateIsOk && !processes[p].isRenamed
         }
         // A brief recovery does not count.
@@ -235,14 +235,14 @@ extension ClusterSimulation {
         outcome[.serversAway] = Double(serversAway)
         outcome[.fatalMachines] = Double(fatalMachines.count)
         outcome.recovered = !outcome.unservedAtHorizon && everyState
-        if !lonelyServers.isEmpty { outcome.missing.insert(.replica) }
-        if (0..<count).contains(where: { sourceInBetween(of: $0) != nil }) { outcome.missing.insert(.successor) }
+        if !mastersWithoutReplica.isEmpty { outcome.missing.insert(.replica) }
+        if (0..<count).contains(where: { intermediateSource(of: $0) != nil }) { outcome.missing.insert(.successor) }
         if pods?.hasStuckPods == true { outcome.missing.insert(.pod) }
         if pods?.isDraining == true { outcome.missing.insert(.drain) }
-        tellStrandedReplicas(at: horizon)
+        traceStrandedReplicas(at: horizon)
         if !outcome.recovered {
             outcome.obstacle = obstacle()
-            tellObstacle(at: horizon)
+            traceObstacle(at: horizon)
         }
     }
 }

@@ -7,7 +7,7 @@ extension ClusterSimulation {
     /// Every slot accepts writes, and nothing in progress could change that. The caller must make sure that the
     /// scenario has no further step and restarts no server outside Kubernetes.
     package var isSettled: Bool {
-        !availability.any.isDown && (0..<count).allSatisfy { isSteady($0) || staysAway($0) } && !awaitsMigration
+        !availability.any.isDown && (0..<count).allSatisfy { isSteady($0) || staysDown($0) } && !awaitsMigration
             && (0..<count).allSatisfy { processes[$0].state != .running || hasCurrentView($0) }
             && pods?.awaitsOperator(self) != true
     }
@@ -16,7 +16,7 @@ extension ClusterSimulation {
     package var mayRestartServers: Bool {
         guard let pods else { return false }
         return (0..<count).contains { p in
-            processes[p].state != .running && (!staysAway(p) || pods.replacesPodOfLostWorker(p))
+            processes[p].state != .running && (!staysDown(p) || pods.replacesPodOfLostWorker(p))
         }
     }
 
@@ -39,7 +39,7 @@ extension ClusterSimulation {
         guard processes[p].state == .running, !processes[p].shutdownRequested, processes[p].stalledUntil <= now,
             nodes[p].manualFailover.end == 0, pods?.isUndisturbed(p) ?? true
         else { return false }
-        if processes[p].isStranger || processes[p].isRenamed { return true }
+        if processes[p].isNonMember || processes[p].isRenamed { return true }
         guard nodes[p].stateIsOk else { return false }
         guard nodes[p].isMaster else { return isRefused(p) || source(of: p).map(isRunningMaster) == true }
         // A master keeps counting a lost replica until min-replicas-max-lag has passed.
@@ -53,17 +53,17 @@ extension ClusterSimulation {
     }
 
     /// It does not run, and only an operator or the replacement of a lost worker's pods would start it.
-    private func staysAway(_ p: Int) -> Bool {
+    private func staysDown(_ p: Int) -> Bool {
         switch processes[p].state {
         case .running, .loading: false
         case .frozen: pods.map { $0.probes[$0.roster.seats[p].set].liveness == nil } ?? true
-        case .absent: pods?.staysAway(p) ?? true
+        case .absent: pods?.staysDown(p) ?? true
         }
     }
 
     /// Some master has lost all its replicas, and another one has a replica to spare.
     private var awaitsMigration: Bool {
-        guard model.conf.allowReplicaMigration, !lonelyServers.isEmpty else { return false }
+        guard model.conf.allowReplicaMigration, !mastersWithoutReplica.isEmpty else { return false }
         return (0..<count).contains { isRunningMaster($0) && runningReplicas(of: $0) > model.conf.migrationBarrier }
     }
 
@@ -91,12 +91,12 @@ extension PodWorld {
             && pods[p].probing.failures == 0 && pods[p].probing.hasStarted && !pods[p].isEvictionRefused
     }
 
-    fileprivate func staysAway(_ p: Int) -> Bool {
+    fileprivate func staysDown(_ p: Int) -> Bool {
         isBroken(p) || isLost(worker: pods[p].worker) || isUnschedulable(p)
             || awaitedPod(of: p).map(isUnschedulable) == true
     }
 
-    private func isUnschedulable(_ p: Int) -> Bool { pods[p].fitsNowhere || pods[p].isHeldBack }
+    private func isUnschedulable(_ p: Int) -> Bool { pods[p].failedScheduling || pods[p].isHeldBack }
 
     /// A StatefulSet waits for a lost worker, unless the cloud removes its Node. A Deployment does not wait.
     fileprivate func replacesPodOfLostWorker(_ p: Int) -> Bool {

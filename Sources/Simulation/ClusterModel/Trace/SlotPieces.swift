@@ -35,13 +35,13 @@ extension ClusterSimulation {
     }
 
     /// Masters whose slots had a replica when the cluster was created, and that have none in sync any more.
-    var lonelyServers: [Int] {
+    var mastersWithoutReplica: [Int] {
         var lonely: [Int] = []
         for part in bus.slots.layout.parts.indices where shape.hasReplicas(firstMaster(ofPart: part)) {
             let server = availability.servers[part]
             guard server >= 0, !lonely.contains(server) else { continue }
-            let isFollowed = (0..<count).contains { processes[$0].state == .running && follows($0, server) }
-            if !isFollowed { lonely.append(server) }
+            let hasReplica = (0..<count).contains { processes[$0].state == .running && follows($0, server) }
+            if !hasReplica { lonely.append(server) }
         }
         return lonely
     }

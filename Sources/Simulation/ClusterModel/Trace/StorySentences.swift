@@ -36,12 +36,12 @@ extension ClusterSimulation {
         case .slotsImported: "owns slots from another master, config epoch \(value)"
         case .electionScheduled, .rankRaised, .electionStarted, .electionWon, .takenOver, .cannotFailover,
             .manualFailoverStarted, .manualFailoverTimedOut:
-            candidacy(observation.kind, subject, value)
+            electionSentence(observation.kind, subject, value)
         }
     }
 
     /// The sentences for a replica's own election steps.
-    private func candidacy(_ kind: Observation.Kind, _ subject: String, _ value: Int64) -> String? {
+    private func electionSentence(_ kind: Observation.Kind, _ subject: String, _ value: Int64) -> String? {
         switch kind {
         case .electionScheduled: "will ask for votes in \(value) ms, to replace \(subject)"
         case .rankRaised:
@@ -52,7 +52,7 @@ extension ClusterSimulation {
         case .manualFailoverStarted: "starts a manual failover to replace \(subject)"
         case .manualFailoverTimedOut: "aborts the manual failover: it timed out"
         case .cannotFailover:
-            switch FailoverObstacle(rawValue: value) {
+            switch CantFailoverReason(rawValue: value) {
             case .dataAge: "can't start an election: its data is too old"
             case .noData: "can't start an election: it has no data"
             case .expired: "abandons this election: too few votes came in time"

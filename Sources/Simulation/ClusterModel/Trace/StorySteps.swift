@@ -88,7 +88,7 @@ extension ClusterSimulation {
         let workers = Set(target.machines)
         guard workers.count > 1, let domain = model.faultDomains.first(where: { Set($0.machines) == workers })
         else { return place(target) }
-        return domain.spoken
+        return domain.displayName
     }
 
     private func place(_ target: Target) -> String {

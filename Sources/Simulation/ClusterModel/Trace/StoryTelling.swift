@@ -5,7 +5,7 @@ import SystemModel
 /// The trace of one run.
 package struct Story: Sendable {
     /// Each process's own line of CLUSTER NODES before the fault.
-    package var cast: [(process: Int, line: String)]
+    package var initialNodeLines: [(process: Int, line: String)]
     /// The events from the fault on, in time order.
     package var lines: [StoryLine]
     package var outcome: Outcome
@@ -23,30 +23,31 @@ extension ClusterSimulation {
         prepare(index)
         run(until: faultTime - 1)
         recorder.views = (0..<count).map { nodes[$0].clusterView(bus) }
-        let cast = recorder.views.enumerated().map { process, view in
+        let initialNodeLines = recorder.views.enumerated().map { process, view in
             (process: process, line: view.nodes.first { $0.flags.has(.myself) }?.text ?? "")
         }
         runToHorizon()
         finish(at: horizon)
-        let told = stepLines + recorder.story.filter { $0.time >= 0 }
+        let recorded = stepLines + recorder.story.filter { $0.time >= 0 }
         // A process runs ahead of the others by the length of a save, so lines are not recorded in order.
-        let lines = told.enumerated().sorted { ($0.element.time, $0.offset) < ($1.element.time, $1.offset) }
+        let lines = recorded.enumerated().sorted { ($0.element.time, $0.offset) < ($1.element.time, $1.offset) }
         return Story(
-            cast: cast, lines: gathered(lines.map(\.element)), outcome: outcome, end: horizon - faultTime,
+            initialNodeLines: initialNodeLines, lines: gathered(lines.map(\.element)), outcome: outcome,
+            end: horizon - faultTime,
             missing: missing)
     }
 
     /// With more servers than this, a shared observation is reported only for the first.
-    private static let mostTellers = 60
+    private static let maxReporters = 60
 
     private var missing: [String] {
-        (pods?.stuckPods ?? []) + lonelyServers.map { "\(model.name(ofProcess: $0)) has no replica in sync" }
+        (pods?.stuckPods ?? []) + mastersWithoutReplica.map { "\(model.name(ofProcess: $0)) has no replica in sync" }
             + (pods?.isDraining == true ? ["the drain is blocked by a PDB"] : [])
     }
 
     /// One packet may produce several sentences; the lines that it changed go after the last.
-    private func gathered(_ told: [StoryLine]) -> [StoryLine] {
-        var lines = told
+    private func gathered(_ recorded: [StoryLine]) -> [StoryLine] {
+        var lines = recorded
         for index in lines.indices.dropLast()
         where lines[index].time == lines[index + 1].time && lines[index].process == lines[index + 1].process {
             lines[index + 1].changedLines = lines[index].changedLines + lines[index + 1].changedLines
@@ -56,12 +57,12 @@ extension ClusterSimulation {
     }
 
     /// Records the log message, and the lines of this observer's CLUSTER NODES that changed since its last entry.
-    func tellStory(_ observation: Observation, _ p: Int, _ after: Int64) {
+    func traceObservation(_ observation: Observation, _ p: Int, _ after: Int64) {
         guard recorder.keepsStory, recorder.views.count == count else { return }
         let sentence = self.sentence(observation)
-        let news = sentence == nil ? nil : News(observation)
+        let news = sentence == nil ? nil : SharedObservation(observation)
         var changes: [(before: String, after: String)] = []
-        if count <= ClusterSimulation.mostTellers {
+        if count <= ClusterSimulation.maxReporters {
             changes = changedLines(p)
         } else if sentence == nil || news.map({ recorder.isCounted($0, after, p) }) == true {
             return

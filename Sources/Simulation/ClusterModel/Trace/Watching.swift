@@ -12,18 +12,18 @@ package struct Watch: Sendable {
     /// Each process's view when watching began; those without an answer have an empty one.
     package internal(set) var beginning: [ClusterView] = []
     /// In the order of each observer's time.
-    package private(set) var sights: [Sight] = []
-    package private(set) var states: [StateSight] = []
+    package private(set) var sights: [NodeLineChange] = []
+    package private(set) var states: [ClusterStateChange] = []
     package private(set) var answers: [Answering] = []
     /// Processes each step of the scenario hit.
     package internal(set) var targets: [[Int]] = []
     /// The interval between two queries to a process, ns.
-    var questionInterval: Int64 = 0
+    var pollingInterval: Int64 = 0
     private var known: [[Digest]] = []
     private var knownState: [Bool] = []
 
     /// An observer's line about a node, as it is from now on.
-    package struct Sight: Sendable {
+    package struct NodeLineChange: Sendable {
         /// ns after the fault.
         package let time: Int64
         package let observer: Int
@@ -31,7 +31,7 @@ package struct Watch: Sendable {
     }
 
     /// A change of a process's own cluster_state; ns after the fault.
-    package struct StateSight: Sendable {
+    package struct ClusterStateChange: Sendable {
         package let time: Int64
         package let observer: Int
         package let isOk: Bool
@@ -86,12 +86,12 @@ package struct Watch: Sendable {
 
     fileprivate mutating func learnState(_ isOk: Bool, of observer: Int, at time: Int64?) {
         if knownState[observer] != isOk, let time {
-            states.append(StateSight(time: time, observer: observer, isOk: isOk))
+            states.append(ClusterStateChange(time: time, observer: observer, isOk: isOk))
         }
         knownState[observer] = isOk
     }
 
-    fileprivate mutating func append(_ sight: Sight) { sights.append(sight) }
+    fileprivate mutating func append(_ sight: NodeLineChange) { sights.append(sight) }
 
     mutating func note(_ kind: Answering.Kind, _ process: Int, _ time: Int64) {
         guard isOn else { return }
@@ -100,7 +100,7 @@ package struct Watch: Sendable {
 }
 
 /// The initial state of a run that replays a recording; it replaces the random draws.
-package struct Beginning: Sendable, Equatable {
+package struct ReplayStart: Sendable, Equatable {
     /// The time from the views that `pongAges` refer to until the scenario's first step, ns.
     package var lead: Int64
     /// The servers' wall clock at the time of the views, µs since the epoch. Gossip carries pong times in whole
@@ -134,7 +134,7 @@ extension ClusterSimulation {
             look(p, at: nil)
             watch.beginning[p] = nodes[p].clusterView(bus)
         }
-        if let interval { beginQuestions(every: interval) }
+        if let interval { startPolling(every: interval) }
         runToHorizon()
         finish(at: horizon)
         watch.targets = faults.targets
@@ -165,7 +165,7 @@ extension ClusterSimulation {
         guard let after else { return }
         for index in changed {
             let line = nodes[p].clusterLine(index, bus)
-            watch.append(Watch.Sight(time: after, observer: p, line: line))
+            watch.append(Watch.NodeLineChange(time: after, observer: p, line: line))
         }
     }
 

@@ -8,11 +8,11 @@ package protocol WorldObserver {
     mutating func look(at time: Int64, _ world: ClusterSimulation) -> Int64?
 
     /// The run may end after the last sample, since nothing relevant can happen any more.
-    var hasSeenEnough: Bool { get }
+    var canStop: Bool { get }
 }
 
 extension WorldObserver {
-    package var hasSeenEnough: Bool { false }
+    package var canStop: Bool { false }
 }
 
 extension ClusterSimulation {
@@ -25,7 +25,7 @@ extension ClusterSimulation {
         while let time = next, faultTime + time <= horizon {
             run(until: faultTime + time)
             next = observer.look(at: time, self).map { max($0, time + 1) }
-            if observer.hasSeenEnough { (horizon, next) = (faultTime + time, nil) }
+            if observer.canStop { (horizon, next) = (faultTime + time, nil) }
         }
         runToHorizon()
         finish(at: horizon)
@@ -73,21 +73,21 @@ extension ClusterSimulation {
         guard address != noAddress else { return .refused }
         let instant = faultTime + time
         let p = network.addresses.resident(at: address)
-        if p >= 0, isBeyondReach(p, at: instant) { return .silence }
+        if p >= 0, isUnreachable(p, at: instant) { return .silence }
         if p >= 0, processes[p].isAlive { return .accepted(process: p) }
         if let pods { return pods.answerToClient(address, at: instant) }
         return network.addresses.isSilent(address) ? .silence : .refused
     }
 
     /// Packets to the process are dropped.
-    private func isBeyondReach(_ p: Int, at instant: Int64) -> Bool {
+    private func isUnreachable(_ p: Int, at instant: Int64) -> Bool {
         pods?.isLost(worker: network.host(of: p)) == true || !isWithMajority(p, at: instant)
     }
 
     /// True while a client's connection to this incarnation is open, false once its end has been read. An unreachable
     /// process sends nothing, so its connections stay open.
     package func isConnected(to p: Int, life: UInt32, at time: Int64) -> Bool {
-        processes[p].isAlive && processes[p].generation == life || isBeyondReach(p, at: faultTime + time)
+        processes[p].isAlive && processes[p].generation == life || isUnreachable(p, at: faultTime + time)
     }
 
     /// The server's current reply to a write to a part of the slots (getNodeByQuery of cluster.c).
@@ -105,18 +105,18 @@ extension ClusterSimulation {
 
     private func isResponsive(_ p: Int, at instant: Int64) -> Bool {
         let isUp = processes[p].state == .running || processes[p].state == .loading
-        return isUp && !isBeyondReach(p, at: instant) && processes[p].busyUntil <= instant + 1_000_000
+        return isUp && !isUnreachable(p, at: instant) && processes[p].busyUntil <= instant + 1_000_000
     }
 
     /// Whether it answers CLUSTER SLOTS: not while it loads.
-    package func tellsSlots(_ p: Int, at time: Int64) -> Bool {
+    package func answersClusterSlots(_ p: Int, at time: Int64) -> Bool {
         isResponsive(p, at: faultTime + time) && processes[p].state == .running
     }
 
     /// CLUSTER SLOTS as the server answers it: the address of each part's master, `noAddress` if it knows none; nil if
     /// it does not answer now.
     package func slots(accordingTo p: Int, at time: Int64) -> [Address]? {
-        guard tellsSlots(p, at: time) else { return nil }
+        guard answersClusterSlots(p, at: time) else { return nil }
         return bus.slots.layout.parts.indices.map { part in
             let owner = nodes[p].owners[part]
             if owner == noPeer { return noAddress }

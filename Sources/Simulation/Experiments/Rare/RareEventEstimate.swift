@@ -31,7 +31,7 @@ package struct RareEventEstimate: Sendable {
     }
 
     /// The interval rests on too few hits to be trusted.
-    package var isVague: Bool { effectiveHits < 20 }
+    package var isUnreliable: Bool { effectiveHits < 20 }
 
     var relativeHalfWidth: Double {
         guard estimate.value > 0, estimate.interval.high.isFinite else { return .infinity }

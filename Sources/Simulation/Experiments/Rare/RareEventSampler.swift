@@ -58,15 +58,15 @@ package struct RareEventSampler: Sendable {
     }
 
     /// The maximum number of runs over all stages.
-    package static func most(exploration: Int, maximum: Int) -> Int { pilot + mostRounds * exploration + maximum }
+    package static func most(exploration: Int, maximum: Int) -> Int { pilot + maxRounds * exploration + maximum }
 
     /// The number of pilot runs, which count how often each delay is drawn.
     private static let pilot = 50
-    private static let mostRounds = 8
+    private static let maxRounds = 8
     /// Forced tail draws per run, over all delays: initially, at most and at least.
     private static let (firstDraws, mostDraws, leastDraws) = (2.0, 5.0, 0.4)
     /// The maximum fraction of tail draws for one delay.
-    private static let mostShare = 0.8
+    private static let maxTailFraction = 0.8
 
     /// How often one delay was drawn in a run, and how many of these draws came from its tails.
     struct Draws: Sendable {
@@ -112,7 +112,7 @@ package struct RareEventSampler: Sendable {
             return run(first..<next, proposal, workers) { onProgress(first + $0) }
         }
         var proposal = firstProposal(observe(RareEventSampler.pilot, untilted))
-        for _ in 0..<RareEventSampler.mostRounds where !shouldStop() {
+        for _ in 0..<RareEventSampler.maxRounds where !shouldStop() {
             let (better, isThere) = improved(proposal, observe(exploration, proposal))
             proposal = better
             if isThere { break }
@@ -159,7 +159,7 @@ package struct RareEventSampler: Sendable {
             let each = RareEventSampler.firstDraws / Double(tails)
             // Without a tilt, one draw in five runs is that extreme.
             let extreme = min(0.2 / draws[delay], 0.2)
-            let share = min(each / draws[delay], RareEventSampler.mostShare / 2)
+            let share = min(each / draws[delay], RareEventSampler.maxTailFraction / 2)
             proposal.tilts[delay] = TailProposal.Tilt(lower: share, upper: share, extreme: extreme)
         }
         return proposal
@@ -195,7 +195,7 @@ package struct RareEventSampler: Sendable {
             // An excess of extreme draws within random noise is ignored.
             let noise = 2 * (natural / effective).squareRoot()
             func share(_ extremes: Double) -> Double {
-                min(max(least, extremes - natural - noise) / draws, RareEventSampler.mostShare / 2)
+                min(max(least, extremes - natural - noise) / draws, RareEventSampler.maxTailFraction / 2)
             }
             better.tilts[delay].lower = share(mean { $0.tallies[delay].lower })
             better.tilts[delay].upper = share(mean { $0.tallies[delay].upper })
@@ -224,7 +224,7 @@ package struct RareEventSampler: Sendable {
     func run(
         _ range: Range<Int>, _ proposal: TailProposal, _ workers: Int, onProgress: (Int) -> Void
     ) -> [Observation] {
-        Replications.map(
+        ParallelRuns.map(
             range, workers: workers, shouldStop: shouldStop, onProgress: onProgress, means: { makeTrial(proposal) },
             body: { trial, replication in
                 trial.meter.reset()

@@ -113,7 +113,7 @@ package struct RareParts: Sendable {
     let search: RareSearch
     let observations: [RareEventSampler.Observation]
 
-    package init(_ pile: PartPile) throws(JournalError) {
+    package init(_ pile: PartContents) throws(JournalError) {
         let files = try PartFiles<RarePartHeader>(pile)
         command = files.header.command
         digest = files.header.digest
@@ -125,7 +125,7 @@ package struct RareParts: Sendable {
                     line.replication == observations.count, let found = line.observation,
                     found.tallies.count == search.proposal.tilts.count
                 else {
-                    throw JournalError(file.path, why: "a line is not a valid run", toJoin: "run that part again")
+                    throw JournalError(file.path, why: "a line is not a valid run", joinAdvice: "run that part again")
                 }
                 observations.append(found)
             }

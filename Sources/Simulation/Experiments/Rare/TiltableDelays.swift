@@ -42,7 +42,7 @@ enum TiltableDelays {
 extension RareEventSampler {
     /// Creates a sampler for an event of a scenario. Constant delays are not tilted.
     package init(
-        _ event: ReplicationEvent, model: SystemModel, scenario: Scenario, seed: UInt64,
+        _ event: RunEvent, model: SystemModel, scenario: Scenario, seed: UInt64,
         shouldStop: @escaping @Sendable () -> Bool = { false }
     ) {
         let varying = TiltableDelays.all.filter {
@@ -73,9 +73,9 @@ struct EventScore: Sendable {
     /// The score at which the event has occurred.
     static let threshold = 1.0
 
-    private let event: ReplicationEvent
+    private let event: RunEvent
 
-    init(_ event: ReplicationEvent) { self.event = event }
+    init(_ event: RunEvent) { self.event = event }
 
     /// 1 if the event occurred. Otherwise below 1, and higher for values closer to the limit.
     func score(of value: Double) -> Double {

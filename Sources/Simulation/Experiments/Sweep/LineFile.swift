@@ -95,14 +95,14 @@ package struct JournalError: Error, Sendable, Equatable, CustomStringConvertible
     /// The system refused to write, rather than the file being the wrong one.
     package let isOutput: Bool
     /// The advice for an error while joining files; nil when resuming one.
-    private let toJoin: String?
+    private let joinAdvice: String?
 
-    init(_ path: String, line: Int = 1, why: String, isOutput: Bool = false, toJoin: String? = nil) {
-        (self.path, self.line, self.why, self.isOutput, self.toJoin) = (path, line, why, isOutput, toJoin)
+    init(_ path: String, line: Int = 1, why: String, isOutput: Bool = false, joinAdvice: String? = nil) {
+        (self.path, self.line, self.why, self.isOutput, self.joinAdvice) = (path, line, why, isOutput, joinAdvice)
     }
 
     package var description: String {
-        if let toJoin { return "\(path):\(line):1: can't be joined: \(why); \(toJoin)" }
+        if let joinAdvice { return "\(path):\(line):1: can't be joined: \(why); \(joinAdvice)" }
         let instead = isOutput ? "specify a writable file" : "specify another file, or delete this one"
         return "\(path):\(line):1: can't be continued: \(why); \(instead)"
     }

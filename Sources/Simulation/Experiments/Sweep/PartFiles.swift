@@ -23,7 +23,7 @@ struct PartFiles<Header: PartHeading> {
 
     /// The maximum number of parts.
     private static var most: Int { 1_000_000 }
-    private static var mostReplications: Int { 1_000_000_000 }
+    private static var maxRuns: Int { 1_000_000_000 }
 
     struct Part {
         let path: String
@@ -40,44 +40,44 @@ struct PartFiles<Header: PartHeading> {
         }
     }
 
-    init(_ pile: PartPile) throws(JournalError) {
+    init(_ pile: PartContents) throws(JournalError) {
         var found: (header: Header, path: String)?
         var parts: [Int: Part] = [:]
         for (path, data) in pile.files {
             guard let end = data.firstIndex(of: 0x0A),
                 let header = try? JSONDecoder().decode(Header.self, from: data[..<end]),
                 header.format == Header.currentFormat, (1...Self.most).contains(header.parts),
-                (1...header.parts).contains(header.part), (1...Self.mostReplications).contains(header.replications)
+                (1...header.parts).contains(header.part), (1...Self.maxRuns).contains(header.replications)
             else {
                 throw JournalError(
                     path, why: "it is not the same kind of part as the first file",
-                    toJoin: "pass files that `--part` wrote for the same study")
+                    joinAdvice: "pass files that `--part` wrote for the same study")
             }
-            if let found, !Self.areOfOneQuestion(found.header, header) {
+            if let found, !Self.areOfSameJob(found.header, header) {
                 throw JournalError(
                     path, why: "it belongs to a different study than \(found.path)",
-                    toJoin: "pass only parts of the same study")
+                    joinAdvice: "pass only parts of the same study")
             }
             if let twin = parts[header.part], twin.data != data {
                 throw JournalError(
-                    path, why: "\(twin.path) is part \(header.part) as well, and differs", toJoin: "leave one out")
+                    path, why: "\(twin.path) is part \(header.part) as well, and differs", joinAdvice: "leave one out")
             }
             parts[header.part] = Part(path: path, data: data, begin: end + 1)
             found = found ?? (header, path)
         }
-        guard let found else { throw JournalError("", why: "no file was given", toJoin: "pass the part files") }
+        guard let found else { throw JournalError("", why: "no file was given", joinAdvice: "pass the part files") }
         header = found.header
         self.parts = parts
-        try checkThatAllIsThere()
+        try checkComplete()
     }
 
-    private static func areOfOneQuestion(_ one: Header, _ other: Header) -> Bool {
+    private static func areOfSameJob(_ one: Header, _ other: Header) -> Bool {
         var other = other
         other.part = one.part
         return one == other
     }
 
-    private func checkThatAllIsThere() throws(JournalError) {
+    private func checkComplete() throws(JournalError) {
         let missing = (1...header.parts).filter { parts[$0] == nil }
         guard missing.isEmpty else {
             let names =
@@ -85,7 +85,7 @@ struct PartFiles<Header: PartHeading> {
             throw JournalError(
                 parts.values.map(\.path).min() ?? "",
                 why: "of \(header.parts) parts \(missing.count == 1 ? "this one is" : "these are") missing: \(names)",
-                toJoin: "pass them too, or run them first")
+                joinAdvice: "pass them too, or run them first")
         }
         for (part, file) in inOrder {
             let wanted = header.size(of: part)
@@ -93,14 +93,14 @@ struct PartFiles<Header: PartHeading> {
             if lines != wanted {
                 throw JournalError(
                     file.path, why: "it has \(lines) of \(wanted) runs",
-                    toJoin: "run its command again to resume it")
+                    joinAdvice: "run its command again to resume it")
             }
         }
     }
 }
 
 /// The contents of the part files, each read only once because some may be pipes.
-package struct PartPile {
+package struct PartContents {
     package enum Kind { case sweep, rareEvent }
 
     /// Determined by the first line of the first file.
@@ -111,11 +111,11 @@ package struct PartPile {
         var files: [(path: String, data: Data)] = []
         for path in paths {
             do { files.append((path, try Data(contentsOf: URL(filePath: path), options: .mappedIfSafe))) } catch {
-                throw JournalError(path, why: "it can't be read", toJoin: "pass the part files")
+                throw JournalError(path, why: "it can't be read", joinAdvice: "pass the part files")
             }
         }
         guard let first = files.first else {
-            throw JournalError("", why: "no file was given", toJoin: "pass the part files")
+            throw JournalError("", why: "no file was given", joinAdvice: "pass the part files")
         }
         struct Line: Codable { var format: String }
         let end = first.data.firstIndex(of: 0x0A)
@@ -126,7 +126,7 @@ package struct PartPile {
         default:
             throw JournalError(
                 first.path, why: "it is not a part of a sweep or a rare-event study",
-                toJoin: "pass files that `--part` wrote")
+                joinAdvice: "pass files that `--part` wrote")
         }
         self.files = files
     }

@@ -6,7 +6,7 @@ package struct PartMerger {
     package var command: [String] { files.header.command }
     private let files: PartFiles<PartHeader>
 
-    package init(_ pile: PartPile) throws(JournalError) { files = try PartFiles(pile) }
+    package init(_ pile: PartContents) throws(JournalError) { files = try PartFiles(pile) }
 
     /// Writes the journal, from which the sweep's command answers without simulating.
     package func write(to path: String) throws(JournalError) {
@@ -14,7 +14,7 @@ package struct PartMerger {
         let header = files.header
         let journal = JournalHeader(digest: header.digest, alternatives: header.alternatives)
         try file.begin(header: journal) { (_, _) throws(JournalError) in
-            throw JournalError(path, why: "it is not empty", toJoin: "specify a new file")
+            throw JournalError(path, why: "it is not empty", joinAdvice: "specify a new file")
         }
         for (part, lines) in files.inOrder {
             var begin = lines.begin

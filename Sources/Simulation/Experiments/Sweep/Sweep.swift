@@ -25,14 +25,14 @@ package struct Sweep: Sendable {
     package let alternatives: [Alternative]
     package let statistics: [Statistic]
     package let expectations: [ForecastExpectation]
-    package let plan: ReplicationPlan
+    package let plan: RunCountPlan
     package let seed: UInt64
     /// Index of the alternative that the others are compared with.
     package let baseline: Int
 
     package init(
         alternatives: [Alternative], statistics: [Statistic], expectations: [ForecastExpectation] = [],
-        plan: ReplicationPlan, seed: UInt64, baseline: Int = 0
+        plan: RunCountPlan, seed: UInt64, baseline: Int = 0
     ) {
         self.alternatives = alternatives
         self.statistics = statistics
@@ -51,7 +51,7 @@ package struct Sweep: Sendable {
         /// By statistic.
         var values: [[Double]]
         var verdicts: [Verdict]
-        var reached: ReplicationPlan.Reached?
+        var reached: RunCountPlan.Reached?
         var isComplete: Bool
     }
 
@@ -109,7 +109,7 @@ package struct SweepResult: Sendable {
         /// Differences from the baseline, by statistic; nil for the baseline itself, and if both are infinite.
         package let differences: [Difference?]
         package let verdicts: [Verdict]
-        package let reached: ReplicationPlan.Reached?
+        package let reached: RunCountPlan.Reached?
     }
 
     /// The difference from the baseline, over the runs that both have.

@@ -35,7 +35,7 @@ struct RecordedScene {
         self.cast = cast
         actions = replay.scenario.steps.map { step in
             let whom = step.targets.map { cast[$0].name }.joined(separator: ", ")
-            return (step.middle.microsecondsLater(than: origin) * 1000, "\(whom) \(step.action.spoken)")
+            return (step.middle.microsecondsLater(than: origin) * 1000, "\(whom) \(step.action.displayName)")
         }
         lines = Array(repeating: [:], count: names.count)
         let early = recording.entries.prefix { $0.time < origin }
@@ -44,7 +44,7 @@ struct RecordedScene {
         for entry in early { _ = take(entry) }
         views = SceneViews(model.shape, views: lines.map { ClusterView(nodes: Array($0.values)) })
         noteBeginning()
-        for action in actions { tell(action.time, nil, "FAULT: \(action.text)", []) }
+        for action in actions { addLine(action.time, nil, "FAULT: \(action.text)", []) }
         for entry in recording.entries.dropFirst(early.count) { show(entry) }
     }
 
@@ -86,12 +86,12 @@ struct RecordedScene {
         if life.states[observer] != state {
             let state = life.states[observer]
             note(.state(server: name(observer), RecordedService.sceneState(state)), at: time)
-            tell(time, nil, "\(cast[observer].name) \(RecordedService.words(state))", [])
+            addLine(time, nil, "\(cast[observer].name) \(RecordedService.words(state))", [])
         }
         if life.isOk[observer] != wasOk {
             let state: Scene.ClusterState = life.isOk[observer] ? .ok : .fail
             note(.clusterState(server: name(observer), state), at: time)
-            tell(time, observer, "changes to cluster_state:\(state.rawValue)", [])
+            addLine(time, observer, "changes to cluster_state:\(state.rawValue)", [])
         }
         for reply in life.replies(views, at: time) {
             note(.slots(reply.slots, master: reply.master.map(name), reply: reply.text), at: time)
@@ -116,10 +116,10 @@ struct RecordedScene {
                 case .failed: "counts \(cast[subject].name) as failed (fail)"
                 }
         }
-        tell(time, observer, words, [(old?.text ?? "", line.text)])
+        addLine(time, observer, words, [(old?.text ?? "", line.text)])
     }
 
-    private mutating func tell(_ time: Int64, _ who: Int?, _ text: String, _ nodes: [(old: String, new: String)]) {
+    private mutating func addLine(_ time: Int64, _ who: Int?, _ text: String, _ nodes: [(old: String, new: String)]) {
         story.append(
             StoryEvent(
                 time: time.inMilliseconds, who: who.map(name), text: text,

@@ -30,10 +30,10 @@ struct RecordedService {
     init(_ model: SystemModel) {
         states = Array(repeating: .answers, count: model.shape.nodes)
         isOk = Array(repeating: true, count: model.shape.nodes)
-        let layout = model.standing.layout(model.shape)
+        let layout = model.initialState.layout(model.shape)
         parts = (0..<model.shape.masters).compactMap { master in
-            model.standing.part(ofMaster: master).map { part in
-                (master + 1, master, model.standing.slotText(of: layout.parts[part]))
+            model.initialState.part(ofMaster: master).map { part in
+                (master + 1, master, model.initialState.slotText(of: layout.parts[part]))
             }
         }
     }

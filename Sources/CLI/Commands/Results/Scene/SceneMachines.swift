@@ -42,7 +42,7 @@ struct SceneMachines {
         in scenario: Scenario, targets: [[Int]], machine: (_ server: Int, _ time: Int64) -> Int
     ) -> [Outage] {
         zip(scenario.timeline, targets).flatMap { step, servers -> [Outage] in
-            guard step.action.kind == .machineFault else { return [] }
+            guard step.action.kind == .workerFault else { return [] }
             let state: SceneChange.MachineState = step.action.impact == .poweredOff ? .off : .cutOff
             let duration = step.action.duration
             return Set(servers.map { machine($0, step.at) }).sorted().map { machine in

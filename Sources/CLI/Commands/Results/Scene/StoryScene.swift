@@ -13,9 +13,9 @@ struct StoryScene {
     private let names: [String]
     private let machines: SceneMachines
     private let watch: Watch
-    private let states: [SceneWitness.StateChange]
-    private let witness: SceneWitness
-    private let heard: [(time: Int64, part: Int, reply: SceneWitness.Reply)]
+    private let states: [SceneObserver.StateChange]
+    private let observer: SceneObserver
+    private let heard: [(time: Int64, part: Int, reply: SceneObserver.Reply)]
     private let outages: [SceneMachines.Outage]
     private let pieces: [SlotPiece]
     /// Workers that are single points of failure at the end of the run.
@@ -34,20 +34,20 @@ struct StoryScene {
         states = StoryScene.inOrder(
             simulation.recorder.observations.compactMap { time, process, observation in
                 switch observation.kind {
-                case .stateOk: SceneWitness.StateChange(time: time, process: process, isOk: true)
-                case .stateFail: SceneWitness.StateChange(time: time, process: process, isOk: false)
+                case .stateOk: SceneObserver.StateChange(time: time, process: process, isOk: true)
+                case .stateFail: SceneObserver.StateChange(time: time, process: process, isOk: false)
                 default: nil
                 }
             }, \.time)
         _ = simulation.watch(replication)
         watch = simulation.watch
         let moments = story.lines.map(\.time) + serving.map(\.time) + watch.answers.map(\.time)
-        var witness = SceneWitness(at: moments, states: states, serving: serving, pieces: pieces)
-        _ = simulation.replicate(replication, observedBy: &witness, from: SceneWitness.beforeFault)
-        self.witness = witness
+        var observer = SceneObserver(at: moments, states: states, serving: serving, pieces: pieces)
+        _ = simulation.replicate(replication, observedBy: &observer, from: SceneObserver.beforeFault)
+        self.observer = observer
         fatalMachines = simulation.fatalMachines.compactMap(machines.name)
-        heard = witness.heard
-        let moves = witness.moves
+        heard = observer.heard
+        let moves = observer.moves
         outages =
             simulation.scenario.map { scenario in
                 SceneMachines.outages(in: scenario, targets: simulation.watch.targets) { server, time in
@@ -61,7 +61,7 @@ struct StoryScene {
         elements.enumerated().sorted { (time($0.element), $0.offset) < (time($1.element), $1.offset) }.map(\.element)
     }
 
-    private static func machine(of server: Int, before time: Int64, _ moves: [SceneWitness.Move]) -> Int {
+    private static func machine(of server: Int, before time: Int64, _ moves: [SceneObserver.Move]) -> Int {
         moves.last { $0.process == server && $0.time < max(time, 0) }?.machine ?? -1
     }
 
@@ -104,7 +104,7 @@ extension StoryScene {
     // MARK: Before the fault
 
     private var usedMachines: [Scene.Machine] {
-        let used = Set(witness.moves.map(\.machine))
+        let used = Set(observer.moves.map(\.machine))
         return machines.names.indices.filter(used.contains).map { machine in
             let zone = machines.zone(machine)
             return Scene.Machine(name: machines.names[machine], zone: zone?.name, kind: zone?.kind)
@@ -114,15 +114,15 @@ extension StoryScene {
     private func servers(_ views: SceneViews) -> [Scene.Server] {
         (0..<model.shape.nodes).map { server in
             views.server(
-                server, on: machines.name(StoryScene.machine(of: server, before: 0, witness.moves)),
-                watch.beginning[server].nodes.isEmpty ? .down : .running, isOk: witness.wasOk[server], naming: name)
+                server, on: machines.name(StoryScene.machine(of: server, before: 0, observer.moves)),
+                watch.beginning[server].nodes.isEmpty ? .down : .running, isOk: observer.wasOk[server], naming: name)
         }
     }
 
     private func slots(_ views: SceneViews) -> [Scene.SlotRange] {
         pieces.indices.sorted { pieces[$0].slots.lowerBound < pieces[$1].slots.lowerBound }.map { piece in
             // The first observation has a reply for each piece.
-            let reply = heard.first { $0.part == piece }?.reply ?? SceneWitness.Reply()
+            let reply = heard.first { $0.part == piece }?.reply ?? SceneObserver.Reply()
             return Scene.SlotRange(
                 slots: range(piece), shard: views.shards[pieces[piece].master], master: master(of: reply),
                 clients: reply.text)
@@ -130,10 +130,10 @@ extension StoryScene {
     }
 
     private func range(_ piece: Int) -> String {
-        model.standing.slotText(of: pieces[piece].slots)
+        model.initialState.slotText(of: pieces[piece].slots)
     }
 
-    private func master(of reply: SceneWitness.Reply) -> String? { reply.master < 0 ? nil : name(reply.master) }
+    private func master(of reply: SceneObserver.Reply) -> String? { reply.master < 0 ? nil : name(reply.master) }
 
     // MARK: After the fault
 
@@ -151,7 +151,7 @@ extension StoryScene {
     }
 
     private func isOff(_ server: Int, at time: Int64) -> Bool {
-        let machine = StoryScene.machine(of: server, before: time, witness.moves)
+        let machine = StoryScene.machine(of: server, before: time, observer.moves)
         return outages.contains { outage in
             outage.machine == machine && outage.state == .off && outage.from <= time && time < outage.until ?? .max
         }
@@ -164,7 +164,7 @@ extension StoryScene {
     }
 
     private var moves: [Change] {
-        witness.moves.filter { $0.time >= 0 }.map { move in
+        observer.moves.filter { $0.time >= 0 }.map { move in
             Change(time: move.time, event: .move(server: name(move.process), machine: machines.name(move.machine)))
         }
     }

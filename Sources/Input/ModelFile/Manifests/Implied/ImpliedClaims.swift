@@ -9,7 +9,7 @@ struct ImpliedClaims {
     init(_ objects: ClusterObjects, _ roster: PodRoster, shownBy command: String, _ notes: inout Notes) {
         claims = objects.persistentVolumeClaims
         bindNamedVolumes(objects.persistentVolumes)
-        bindAnewWhereVolumesAreMissing(objects)
+        rebindClaimsWithoutVolumes(objects)
         let present = claims.filter { $0.namespace == roster.namespace }.map(\.name)
         var known = Set(present)
         let missing = roster.sets.flatMap(\.template.spec.claimNames).filter { known.insert($0).inserted }
@@ -31,7 +31,7 @@ struct ImpliedClaims {
 
     /// Users who may not list volumes have none in their manifests. A volume that was provisioned where its pod first
     /// ran can't move, so the claim is bound again at that location.
-    private mutating func bindAnewWhereVolumesAreMissing(_ objects: ClusterObjects) {
+    private mutating func rebindClaimsWithoutVolumes(_ objects: ClusterObjects) {
         let names = Set(objects.persistentVolumes.map(\.name))
         for index in claims.indices where claims[index].phase == .bound {
             guard let name = claims[index].volumeName, !names.contains(name) else { continue }

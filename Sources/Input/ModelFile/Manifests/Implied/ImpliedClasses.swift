@@ -93,7 +93,7 @@ struct ImpliedClasses {
             if let text = notes.lazy.compactMap({ annotations?[$0]?.text }).first { return text }
         }
         let known = objects.nodes.lazy.compactMap { $0.annotations[Self.drivers] }.first ?? ""
-        return known.split(separator: "\"").map(String.init).first { VolumeReach(provisioner: $0) != .everywhere }
+        return known.split(separator: "\"").map(String.init).first { VolumeTopology(provisioner: $0) != .everywhere }
     }
     /// Describes which workers can mount the volumes of a claim, if that had to be inferred.
     ///

@@ -7,9 +7,9 @@ import SavedText
 struct ImpliedNodes {
     private(set) var nodes: [KubernetesNode] = []
     /// The number of assumed workers that are not named in the input.
-    private(set) var invented = 0
+    private(set) var assumedCount = 0
     /// Topology labels whose values had to be assumed.
-    private(set) var guessedKeys: [String] = []
+    private(set) var assumedKeys: [String] = []
 
     private let objects: ClusterObjects
     private let roster: PodRoster
@@ -37,11 +37,11 @@ struct ImpliedNodes {
         let isPlaced = pods.allSatisfy { placed.contains($0.name) }
         var names = homes.keys.sorted().sorted { $0.compare($1, options: .numeric) == .orderedAscending }
         if !isPlaced {
-            let needed = max(Self.fewest, topologies.map { self.needed(by: $0) }.max() ?? 0, neededByPlaces)
+            let needed = max(Self.fewest, topologies.map { self.needed(by: $0) }.max() ?? 0, minWorkersForTopology)
             let free = (1...needed + names.count).lazy.map { "worker-\($0)" }.filter { homes[$0] == nil }
             let missing = max(0, needed - names.count)
             names += free.prefix(missing)
-            invented = missing
+            assumedCount = missing
         }
         let (room, demands) = (Self.room(objects, roster, version), demands)
         nodes = names.enumerated().map { index, name in
@@ -59,26 +59,28 @@ struct ImpliedNodes {
     }
 
     /// The first pod of each StatefulSet.
-    private var firsts: [Pod] {
+    private var firstPods: [Pod] {
         roster.sets.indices.filter { roster.sets[$0].replicas > 0 }.map { pods[roster.number(set: $0, ordinal: 0)] }
     }
 
     /// One pod for each kind of worker that the templates require.
     private var demands: [Pod] {
         var found: [Pod] = []
-        for pod in firsts where !found.contains(where: { Self.asksAlike($0.spec, pod.spec) }) { found.append(pod) }
+        for pod in firstPods where !found.contains(where: { Self.haveSameConstraints($0.spec, pod.spec) }) {
+            found.append(pod)
+        }
         return found
     }
 
-    private static func asksAlike(_ one: PodSpec, _ other: PodSpec) -> Bool {
+    private static func haveSameConstraints(_ one: PodSpec, _ other: PodSpec) -> Bool {
         one.nodeSelector == other.nodeSelector && one.affinity.node.required == other.affinity.node.required
     }
 
     /// Each kind of worker must exist, and there must be several if a StatefulSet's pods avoid each other.
-    private var neededByPlaces: Int {
+    private var minWorkersForTopology: Int {
         let kinds = demands.count
         guard kinds > 1 else { return 1 }
-        let isApart = firsts.contains { !$0.spec.affinity.podAnti.required.isEmpty }
+        let isApart = firstPods.contains { !$0.spec.affinity.podAnti.required.isEmpty }
         return kinds * (isApart ? roster.sets.map(\.replicas).max() ?? 1 : 1)
     }
 
@@ -114,14 +116,15 @@ struct ImpliedNodes {
     func remark(at place: Place, shownBy command: String) -> Notes {
         let names = nodes.prefix(4).map(\.name).joined(separator: ", ") + (nodes.count > 4 ? ", ..." : "")
         let room = "each with room for all pods"
-        let turns = guessedKeys.isEmpty ? "" : "; \(guessedKeys.joined(separator: " and ")) assigned round-robin"
-        if invented > 0 {
+        let turns = assumedKeys.isEmpty ? "" : "; \(assumedKeys.joined(separator: " and ")) assigned round-robin"
+        if assumedCount > 0 {
             let kind =
-                invented == nodes.count ? "identical workers are" : "workers beyond those named by pods and volumes are"
+                assumedCount == nodes.count
+                ? "identical workers are" : "workers beyond those named by pods and volumes are"
             return Notes(warnings: [
                 Diagnostic(
                     at: place, "no Node objects describe the workers",
-                    "\(invented) \(kind) assumed, \(room)\(turns)",
+                    "\(assumedCount) \(kind) assumed, \(room)\(turns)",
                     instead: "run \(command); if you lack permission, dump the running pods, which name their workers")
             ])
         }
@@ -202,7 +205,7 @@ struct ImpliedNodes {
 
     /// How many values a label needs to satisfy the rules that keep pods apart.
     private func needed(by key: String) -> Int {
-        firsts.map { pod in
+        firstPods.map { pod in
             let apart = pod.spec.affinity.podAnti.required.filter { $0.topologyKey == key }.map { term in
                 term.matches(pod, ofOwnerIn: pod.namespace)
                     ? pods.count { term.matches($0, ofOwnerIn: pod.namespace) } : 2
@@ -219,7 +222,7 @@ struct ImpliedNodes {
     /// Adds the missing labels that the pods' rules use, assigning values round-robin.
     private mutating func spread() {
         for key in topologies where key != Self.hostname && nodes.contains(where: { $0.labels[key] == nil }) {
-            guessedKeys.append(key)
+            assumedKeys.append(key)
             let count = max(Self.fewest, needed(by: key))
             let kind = key.split(separator: "/").last.map(String.init) ?? key
             for index in nodes.indices where nodes[index].labels[key] == nil {

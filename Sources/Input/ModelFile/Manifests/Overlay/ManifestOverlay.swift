@@ -94,9 +94,9 @@ struct ManifestOverlay {
     /// The namespace for written objects without one: that of their live counterparts, or else that of the live
     /// workloads.
     private static func namespace(for written: [ListedObject], in live: [ListedObject]) -> String? {
-        let homeless = written.filter { $0.key.isNamespaced && $0.key.namespace == nil }
-        guard !homeless.isEmpty else { return nil }
-        let twins = live.filter { object in homeless.contains { $0.key.matches(object.key) } }
+        let withoutNamespace = written.filter { $0.key.isNamespaced && $0.key.namespace == nil }
+        guard !withoutNamespace.isEmpty else { return nil }
+        let twins = live.filter { object in withoutNamespace.contains { $0.key.matches(object.key) } }
         let candidates = [twins.filter(\.key.isWorkload), twins, live.filter { $0.key.kind == "StatefulSet" }]
         let namespaces = Set(candidates.first { !$0.isEmpty }?.compactMap(\.key.namespace) ?? [])
         return namespaces.count == 1 ? namespaces.first : nil

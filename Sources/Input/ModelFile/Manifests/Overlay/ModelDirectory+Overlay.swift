@@ -43,13 +43,13 @@ extension ModelDirectory {
             let words = lines[own]
             lines[own] = []
             guard member < listing.shape.masters, !listing.members[member].slots.isEmpty else { continue }
-            let heir = listing.shape.replicas(of: member).first { replica in
+            let candidate = listing.shape.replicas(of: member).first { replica in
                 !deleted.contains(replica) && !listing.members[replica].flags.has([.fail, .pfail, .noFailover])
             }
-            guard let promoted = heir.flatMap(line) else {
+            guard let promoted = candidate.flatMap(line) else {
                 return log.error(
                     at: overlay.replacements.first { $0.scaling != nil }?.written.place ?? listing.place,
-                    "scaling down deletes master \(listing.spoken(member)), and no replica can take over",
+                    "scaling down deletes master \(listing.displayName(member)), and no replica can take over",
                     "its slots and their keys would be lost",
                     instead: "move its slots first (redis-cli --cluster reshard), then save CLUSTER NODES again")
             }

@@ -27,7 +27,7 @@ package struct DataVolume {
     var isNFS: Bool { kind == .nfs }
 
     init(of set: StatefulSet, _ objects: ClusterObjects, _ conf: RedisConf) {
-        let paths = ServerPaths(of: RedisChoice.container(of: set), set, conf)
+        let paths = ServerPaths(of: RedisSetFinder.container(of: set), set, conf)
         identityPath = paths.identity
         let mounted = paths.identityMount?.volume
         volume = mounted
@@ -70,7 +70,7 @@ package struct DataVolume {
 
     /// How long nodes.conf survives if scripts delete it before the server starts: for one container, or for one pod.
     func identity(after deleted: WrittenFiles.Deletions, in container: Container) -> ServerFiles.Survival {
-        let own = RedisChoice.identity(of: identityPath, in: container)
+        let own = RedisSetFinder.identity(of: identityPath, in: container)
         func isHit(_ patterns: [String]) -> Bool {
             patterns.contains { $0 == own || RedisConfText.matches(own, $0) || own.hasPrefix($0 + "/") }
         }

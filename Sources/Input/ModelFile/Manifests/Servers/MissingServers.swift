@@ -3,7 +3,7 @@ import SavedText
 
 /// Explains why the manifests contain no servers, and which command prints them.
 struct MissingServers {
-    let choice: RedisChoice
+    let choice: RedisSetFinder
 
     private var directory: ModelDirectory { choice.directory }
     private var log: DiagnosticLog { choice.log }
@@ -19,7 +19,7 @@ struct MissingServers {
             (others.isEmpty ? Array(templates.prefix(1)) : others).forEach { log.add($0.refusal) }
             return true
         }
-        if let object = operatorsObject {
+        if let object = operatorObject {
             let namespace = object["metadata"]?["namespace"]?.text ?? "NAMESPACE"
             log.error(
                 at: object.place, "\(YAMLNode.shortened(object["kind"]?.text ?? "")) without its servers",
@@ -73,7 +73,7 @@ struct MissingServers {
 
     /// An object from which an operator or controller creates the servers: `RedisCluster`, `ValkeyCluster`,
     /// `HelmRelease`.
-    private var operatorsObject: YAMLNode? {
+    private var operatorObject: YAMLNode? {
         objects.first { object in
             let kind = object["kind"]?.text?.lowercased() ?? ""
             guard object["apiVersion"]?.text?.contains("/") ?? false else { return false }

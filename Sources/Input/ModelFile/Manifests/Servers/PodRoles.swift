@@ -25,7 +25,7 @@ extension ManifestSet {
         }
         guard !noted.isEmpty else { return objects.pods }
         return objects.pods.map { pod in
-            guard let role = noted["\(pod.namespace)/\(pod.name)"], SetRole.told(by: pod.labels) == nil else {
+            guard let role = noted["\(pod.namespace)/\(pod.name)"], SetRole.roleHint(by: pod.labels) == nil else {
                 return pod
             }
             var pod = pod

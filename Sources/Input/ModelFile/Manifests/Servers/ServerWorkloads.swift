@@ -25,14 +25,16 @@ struct ServerWorkloads {
 
     /// Whether any existing StatefulSet could run the servers.
     private var hasServers: Bool {
-        let family = SetFamily(manifests: manifests)
-        return manifests.objects.statefulSets.contains { RedisChoice.runsRedis($0) && family.speaksOfCluster($0) }
+        let family = StatefulSetGroup(manifests: manifests)
+        return manifests.objects.statefulSets.contains {
+            RedisSetFinder.runsRedis($0) && family.suggestsClusterMode($0)
+        }
     }
 
     /// Workloads that own server pods but are missing from the manifests.
     func implied(named names: [String]) -> [ImpliedSets.Implied] {
         let sets = manifests.objects.statefulSets
-        guard names.isEmpty ? !hasServers && !sets.contains(where: RedisChoice.runsRedis) : true else { return [] }
+        guard names.isEmpty ? !hasServers && !sets.contains(where: RedisSetFinder.runsRedis) : true else { return [] }
         let missing = names.filter { name in !sets.contains { name == $0.name || name == "\($0.namespace)/\($0.name)" }
         }
         guard names.isEmpty || !missing.isEmpty else { return [] }
@@ -119,6 +121,6 @@ struct ServerWorkloads {
             + projected.compactMap { $0["configMap"]?["name"]?.text }
         let texts = manifests.objects.configMaps.filter { $0.namespace == namespace && names.contains($0.name) }
             .flatMap { $0.data.entries.map(\.value) }
-        return SetFamily.enablesCluster(texts)
+        return StatefulSetGroup.enablesCluster(texts)
     }
 }

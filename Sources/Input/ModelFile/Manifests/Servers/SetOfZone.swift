@@ -3,10 +3,10 @@ import SystemModel
 
 /// StatefulSets that each run in their own zone, so that a shard has servers in several of them.
 extension StatefulSet {
-    static func areOfZones(_ sets: [StatefulSet]) -> Bool {
+    static func areZonal(_ sets: [StatefulSet]) -> Bool {
         guard sets.count > 1 else { return false }
-        for told in [\StatefulSet.boundZone, \.calledZone] {
-            let zones = sets.compactMap { $0[keyPath: told] }
+        for zonePath in [\StatefulSet.boundZone, \.namedZone] {
+            let zones = sets.compactMap { $0[keyPath: zonePath] }
             if zones.count == sets.count, Set(zones).count == zones.count { return true }
         }
         return false
@@ -27,7 +27,7 @@ extension StatefulSet {
     }
 
     /// The zone that a pod label or a word of its name refers to: `zone: a`, `redis-zone-a`, `redis-az1`.
-    private var calledZone: String? {
+    private var namedZone: String? {
         let label = template.labels.entries.first { entry in
             ["zone", "az", "availability-zone"].contains(entry.key.split(separator: "/").last ?? "")
         }

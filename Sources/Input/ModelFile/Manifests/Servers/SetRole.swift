@@ -22,17 +22,17 @@ enum SetRole: Equatable {
     }
 
     /// A role and its evidence: `role: leader`, or a name.
-    typealias Told = (role: SetRole, by: String)
+    typealias RoleHint = (role: SetRole, by: String)
 
     /// The role according to a role or component label.
-    static func told(by labels: Labels) -> Told? {
+    static func roleHint(by labels: Labels) -> RoleHint? {
         labels.entries.lazy.filter { $0.key.contains("role") || $0.key.hasSuffix("component") }
             .compactMap { entry in SetRole(word: entry.value).map { ($0, "\(entry.key): \(entry.value)") } }.first
     }
 
     /// The role according to the pods' labels, or else the StatefulSet's name.
-    static func told(by set: StatefulSet) -> Told? {
-        if let told = told(by: set.template.labels) { return told }
+    static func roleHint(by set: StatefulSet) -> RoleHint? {
+        if let roleHint = roleHint(by: set.template.labels) { return roleHint }
         return set.name.split(separator: "-").lazy.compactMap { SetRole(word: $0) }.first.map { ($0, set.name) }
     }
 }
@@ -50,7 +50,7 @@ extension StatefulSet {
     }
 
     /// `redis-shard0`, `shard-2`.
-    var isCalledShard: Bool {
+    var hasShardName: Bool {
         let words = name.split(separator: "-")
         guard let last = words.last else { return false }
         return String(last.prefix { !$0.isNumber }) == "shard" && last.contains(where: \.isNumber)

@@ -12,10 +12,10 @@ extension ModelReader {
         var manifests = ManifestSet(notes: ManifestNotes(log: log))
         manifests.add(all: directory.manifests)
         _ = manifests.findNamespace()
-        _ = manifests.takeInServers(named: [])
-        let choice = RedisChoice(manifests: manifests, directory: directory, log: log)
+        _ = manifests.adoptServerWorkloads(named: [])
+        let choice = RedisSetFinder(manifests: manifests, directory: directory, log: log)
         var clusters: [[StatefulSet]] = []
-        for set in manifests.objects.statefulSets where RedisChoice.runsRedis(set) && set.replicas > 0 {
+        for set in manifests.objects.statefulSets where RedisSetFinder.runsRedis(set) && set.replicas > 0 {
             guard !clusters.joined().contains(set) else { continue }
             clusters.append(choice.family(of: set)?.sets ?? [set])
         }

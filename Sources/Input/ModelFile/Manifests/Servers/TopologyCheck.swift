@@ -5,7 +5,7 @@ import SavedText
 import SystemModel
 
 /// Distinguishes workloads that run a Redis Cluster from those that run standalone, replicated or Sentinel servers.
-extension RedisChoice {
+extension RedisSetFinder {
     private static let remedy = "write cluster-enabled yes, or pass the servers' redis.conf on the command line"
 
     /// - Parameter workloads: the manifests of at least one StatefulSet or Deployment.
@@ -49,7 +49,7 @@ extension RedisChoice {
     /// - Parameter count: the number of pods that could form a cluster with its pods.
     func isOutsideCluster(_ set: StatefulSet, among count: Int) -> Bool {
         guard let container = Self.container(of: set) else { return false }
-        let quiet = RedisChoice(manifests: manifests, directory: directory, log: DiagnosticLog())
+        let quiet = RedisSetFinder(manifests: manifests, directory: directory, log: DiagnosticLog())
         let engine = ContainerServer(of: container, in: manifests).engine.engine
         var reader = PodConfigurationReader(quiet, set, container, engine, ofAll: count)
         reader.read([])
@@ -59,13 +59,13 @@ extension RedisChoice {
 
 extension PodConfigurationReader {
     /// Refuses servers that are not in cluster mode. If their configuration is not visible, they may be a cluster.
-    mutating func resolveClusterMode(isTold: Bool) {
+    mutating func resolveClusterMode(isConfigKnown: Bool) {
         guard !conf.conf.clusterEnabled else { return refuseMaster() }
         guard let source = choice.source(of: set) else { return }
         let stated = conf.given.first { $0.name == "cluster-enabled" }
         let texts = choice.texts(of: source)
-        let isSuggested = SetFamily(manifests: choice.manifests).speaksOfCluster(set)
-        if isTold || stated != nil || isOutsideCluster(texts, isSuggested: isSuggested) {
+        let isSuggested = StatefulSetGroup(manifests: choice.manifests).suggestsClusterMode(set)
+        if isConfigKnown || stated != nil || isOutsideCluster(texts, isSuggested: isSuggested) {
             return choice.log.add(choice.refusal(of: [source], at: stated?.place))
         }
         assume("cluster-enabled is yes, set by the image")

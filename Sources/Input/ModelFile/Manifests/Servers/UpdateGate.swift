@@ -5,14 +5,14 @@ import SystemModel
 enum UpdateGate {
     private static let gate = "MaxUnavailableStatefulSet"
 
-    static func settle(
+    static func resolve(
         _ deployment: inout KubernetesDeployment, _ release: KubernetesRelease?, _ notes: inout Notes
     ) {
-        func isConcerned(_ set: StatefulSet) -> Bool { set.controller == .statefulSet && set.maxUnavailable > 1 }
+        func isAffected(_ set: StatefulSet) -> Bool { set.controller == .statefulSet && set.maxUnavailable > 1 }
         guard let release, !release.updatesSeveralPods,
-            deployment.roster.sets.contains(where: isConcerned)
+            deployment.roster.sets.contains(where: isAffected)
         else { return }
-        deployment.changeRoster { roster in roster.changeSets { if isConcerned($0) { $0.maxUnavailable = 1 } } }
+        deployment.changeRoster { roster in roster.changeSets { if isAffected($0) { $0.maxUnavailable = 1 } } }
         let patch = release.patch.map { ".\($0)" } ?? ""
         notes.assume(
             "maxUnavailable",

@@ -12,7 +12,7 @@ extension StatefulSet.Controller {
 
 extension [StatefulSet] {
     /// `StatefulSet redis`, `Deployments a, b`.
-    var spoken: String { "\(kind) \(names)" }
+    var displayName: String { "\(kind) \(names)" }
 
     /// `StatefulSet`, `Deployments`.
     var kind: String { (first?.controller ?? .statefulSet).rawValue + (count == 1 ? "" : "s") }

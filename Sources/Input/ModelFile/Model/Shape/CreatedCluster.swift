@@ -5,11 +5,11 @@ import SystemModel
 /// The masters, and the master of each replica, after the commands that create a cluster.
 struct CreatedCluster {
     /// Pods that no command names.
-    let strangers: [PodRoster.Seat]
+    let unmatched: [PodRoster.Seat]
     /// All pods were identified by name.
     private(set) var isByName = false
     /// A single command created the whole cluster.
-    private(set) var isOfOneStep = true
+    private(set) var isSingleCommand = true
 
     /// The pods in order, masters first.
     let order: [PodRoster.Seat]
@@ -38,22 +38,22 @@ struct CreatedCluster {
                 let isUnknown = !ShellText.isKnown(server) || PodNames.isAddress(server)
                 let unnamed = isUnknown ? names.seats.first { members[$0] == nil } : nil
                 guard let seat = names.seats(in: server).first ?? unnamed, members[seat] == nil else { continue }
-                isOfOneStep = false
-                let told = id.flatMap(names.seat(ofID:)).flatMap { members[$0] }
+                isSingleCommand = false
+                let namedMaster = id.flatMap(names.seat(ofID:)).flatMap { members[$0] }
                 let asked = names.seats(in: existing).first.flatMap { members[$0] }
-                members.add(seat, following: isReplica ? told ?? members.leastFollowed(from: asked) : nil)
+                members.add(seat, following: isReplica ? namedMaster ?? members.leastFollowed(from: asked) : nil)
             case .replicate(let server, let id):
                 if members.isEmpty { for seat in names.seats { members.add(seat, following: nil) } }
                 guard let replica = names.seats(in: server).first.flatMap({ members[$0] }),
                     let master = names.seat(ofID: id).flatMap({ members[$0] })
                 else { continue }
-                isOfOneStep = false
+                isSingleCommand = false
                 members.attach(replica, to: master)
             }
         }
         guard !members.isEmpty else { return nil }
-        strangers = names.seats.filter { members[$0] == nil }
-        for seat in strangers { members.add(seat, following: members.leastFollowed(from: nil)) }
+        unmatched = names.seats.filter { members[$0] == nil }
+        for seat in unmatched { members.add(seat, following: members.leastFollowed(from: nil)) }
         (order, shape) = members.result
     }
 }

@@ -9,7 +9,7 @@ struct ListedPods {
     /// By member: the words that identify its pod.
     private(set) var names: [String]
     /// Members that run in none of the pods.
-    private(set) var strangers: [Int]
+    private(set) var unmatched: [Int]
     private let pods: PodNames
     private let podsWithoutMember: Int
 
@@ -39,17 +39,17 @@ struct ListedPods {
         }
         var names = listing.members.map(identity)
         leftOut = listing.leftOut.map(identity)
-        var strangers = names.indices.filter { pods.seats(in: names[$0]).isEmpty }
+        var unmatched = names.indices.filter { pods.seats(in: names[$0]).isEmpty }
         let known = (names + leftOut).flatMap(pods.seats(in:))
         let others = pods.seats.filter { !known.contains($0) }
         podsWithoutMember = others.count
         // If one node and one pod are unmatched, that pod has changed its address. This excludes a failed master, whose
         // pod may have come back with a new identity.
-        if strangers.count == 1, others.count == 1, !listing.silentMasters.contains(strangers[0]) {
-            names[strangers[0]] = sets[others[0].set].podName(ordinal: others[0].ordinal)
-            strangers = []
+        if unmatched.count == 1, others.count == 1, !listing.silentMasters.contains(unmatched[0]) {
+            names[unmatched[0]] = sets[others[0].set].podName(ordinal: others[0].ordinal)
+            unmatched = []
         }
-        (self.listing, self.pods, self.names, self.strangers) = (listing, pods, names, strangers)
+        (self.listing, self.pods, self.names, self.unmatched) = (listing, pods, names, unmatched)
     }
 
     /// Gives each member without a pod of its own one of the remaining pods. Nil unless there are as many pods as
@@ -67,21 +67,21 @@ struct ListedPods {
             let seat = known ?? free.removeFirst()
             return sets[seat.set].podName(ordinal: seat.ordinal)
         }
-        (completed.strangers, completed.isArbitrary) = ([], true)
+        (completed.unmatched, completed.isArbitrary) = ([], true)
         return completed
     }
 
     /// A master with slots that certainly runs in none of the pods. A result would omit its slots.
     var ownerWithoutPod: Int? {
-        guard strangers.count < names.count else { return nil }
-        return strangers.first { ownsSlots($0) && (podsWithoutMember == 0 || listing.silentMasters.contains($0)) }
+        guard unmatched.count < names.count else { return nil }
+        return unmatched.first { ownsSlots($0) && (podsWithoutMember == 0 || listing.silentMasters.contains($0)) }
     }
 
     /// Whether the listed roles can be used. A single replica outside the pods is ignored.
     var fits: Bool {
         let seats = names.compactMap { pods.seats(in: $0).first }
         let areDistinct = Set(seats.map { [$0.set, $0.ordinal] }).count == seats.count
-        return areDistinct && strangers.count < 2 && !strangers.contains(where: ownsSlots)
+        return areDistinct && unmatched.count < 2 && !unmatched.contains(where: ownsSlots)
     }
 
     /// The commands that would have created this cluster, without its empty masters.
@@ -97,18 +97,18 @@ struct ListedPods {
     }
 
     /// IDs, epochs and slots by pod. Nil if the pods' masters differ from those in the listing.
-    func standing(_ roster: PodRoster, _ shape: ClusterShape) -> StandingCluster? {
+    func initialState(_ roster: PodRoster, _ shape: ClusterShape) -> InitialClusterState? {
         let members = members(of: roster)
         let masters = (0..<listing.shape.masters).filter { !isEmptyMaster($0) }
         guard members.prefix(shape.masters).elementsEqual(masters, by: { $0 == $1 }) else { return nil }
-        var standing = listing.standing
-        standing.slots = standing.slots.map { slots in masters.map { slots[$0] } }
-        standing.configEpochs = standing.configEpochs.map { epochs in masters.map { epochs[$0] } }
-        standing.nodeIDs = members.contains(nil) ? nil : members.compactMap { $0.map { listing.members[$0].id } }
-        standing.endpoints = standing.endpoints.map { known in
+        var initialState = listing.initialState
+        initialState.slots = initialState.slots.map { slots in masters.map { slots[$0] } }
+        initialState.configEpochs = initialState.configEpochs.map { epochs in masters.map { epochs[$0] } }
+        initialState.nodeIDs = members.contains(nil) ? nil : members.compactMap { $0.map { listing.members[$0].id } }
+        initialState.endpoints = initialState.endpoints.map { known in
             members.map { $0.map { known[$0] } ?? .init(ip: "", port: 0) }
         }
-        return standing
+        return initialState
     }
 
     /// Adds the listing's information about each pod to its record.
@@ -116,8 +116,8 @@ struct ListedPods {
         let leftOut = leftOut.flatMap(pods.seats(in:))
         for (pod, member) in members(of: roster).enumerated() {
             guard let member else {
-                let hindrance: Hindrance = leftOut.contains(roster.seats[pod]) ? .outOfSync : .notAdded
-                servers[pod].report(.cannotTakeOver(hindrance), from: .server)
+                let replicaProblem: ReplicaProblem = leftOut.contains(roster.seats[pod]) ? .outOfSync : .notAdded
+                servers[pod].report(.cannotTakeOver(replicaProblem), from: .server)
                 continue
             }
             if isEmptyMaster(member) { servers[pod].report(.cannotTakeOver(.emptyMaster), from: .server) }

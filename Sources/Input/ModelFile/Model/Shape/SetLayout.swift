@@ -19,7 +19,7 @@ struct SetLayout {
     /// The master of each other pod, by number.
     let pairing: [Int]
     /// An operator's labels on the pods give their current roles.
-    private(set) var isOfToday = false
+    private(set) var hasCurrentRoles = false
     /// StatefulSets, labels or names show which pods form a shard.
     private(set) var knowsShards = false
 
@@ -36,42 +36,46 @@ struct SetLayout {
             set.template.labels["redis_setup_type"] == "cluster" && set.template.labels["role"] == "leader"
         }
         let isAlone = sets.count == 1 && !areLeaders
-        let told = seats.indices.map { Self.role(of: objects[$0], sets[seats[$0].set], isAlone: isAlone) }
-        let isTold =
-            !told.contains { $0 == nil } && told.contains { $0?.role == .master }
-            && (areLeaders || told.contains { $0?.role == .replica })
+        let roleHint = seats.indices.map { Self.role(of: objects[$0], sets[seats[$0].set], isAlone: isAlone) }
+        let hasRoleHints =
+            !roleHint.contains { $0 == nil } && roleHint.contains { $0?.role == .master }
+            && (areLeaders || roleHint.contains { $0?.role == .replica })
         let labels = zip(seats, objects).map { seat, pod in
             sets[seat.set].template.labels.merging(pod?.labels ?? [:])
         }
-        let isOfToday = isTold && seats.indices.allSatisfy { Self.today(of: objects[$0], sets[seats[$0].set]) != nil }
+        let hasCurrentRoles =
+            hasRoleHints && seats.indices.allSatisfy { Self.currentRole(of: objects[$0], sets[seats[$0].set]) != nil }
         if let numbers = ShardNumbers(sets, seats, labels), numbers.shards == stated ?? numbers.shards {
-            self.init(seats, numbers, told)
+            self.init(seats, numbers, roleHint)
             knowsShards = true
-        } else if isTold, sets.count == 1, let layout = SetLayout(created: seats, told) {
+        } else if hasRoleHints, sets.count == 1, let layout = SetLayout(created: seats, roleHint) {
             self = layout
         } else {
-            self.init(seats, sets, told, isTold: isTold, stated: stated)
+            self.init(seats, sets, roleHint, hasRoleHints: hasRoleHints, stated: stated)
             knowsShards = basis == .shards
         }
-        self.isOfToday = isOfToday
+        self.hasCurrentRoles = hasCurrentRoles
     }
 
     /// Uses the roles alone, or else treats the StatefulSets as shards.
     private init(
-        _ seats: [PodRoster.Seat], _ sets: [StatefulSet], _ told: [SetRole.Told?], isTold: Bool, stated: Int?
+        _ seats: [PodRoster.Seat], _ sets: [StatefulSet], _ roleHint: [SetRole.RoleHint?], hasRoleHints: Bool,
+        stated: Int?
     ) {
         // An election needs at least three shards. A single-pod StatefulSet is a server, unless its name says shard.
-        let areShards = sets.allSatisfy { $0.replicas > 1 } || sets.allSatisfy(\.isCalledShard)
-        let isZoned = !sets.allSatisfy(\.isCalledShard) && StatefulSet.areOfZones(sets)
+        let areShards = sets.allSatisfy { $0.replicas > 1 } || sets.allSatisfy(\.hasShardName)
+        let isZoned = !sets.allSatisfy(\.hasShardName) && StatefulSet.areZonal(sets)
         let isSharded = sets.count >= 3 && areShards && !isZoned && sets.count == stated ?? sets.count
-        guard isTold || isSharded else {
+        guard hasRoleHints || isSharded else {
             // With one StatefulSet per zone, masters are assumed to be spread over all zones.
             let spread = seats.sorted { ($0.ordinal, $0.set) < ($1.ordinal, $1.set) }
             (basis, order, masters, pairing) = (.none, isZoned ? spread : seats, 0, [])
             return
         }
-        basis = isTold ? .roles(Self.words(told.compactMap(\.self))) : .shards
-        func isMaster(_ index: Int) -> Bool { isTold ? told[index]?.role == .master : seats[index].ordinal == 0 }
+        basis = hasRoleHints ? .roles(Self.words(roleHint.compactMap(\.self))) : .shards
+        func isMaster(_ index: Int) -> Bool {
+            hasRoleHints ? roleHint[index]?.role == .master : seats[index].ordinal == 0
+        }
         let ranked = seats.indices.sorted {
             (seats[$0].ordinal, seats[$0].set) < (seats[$1].ordinal, seats[$1].set)
         }
@@ -91,19 +95,19 @@ struct SetLayout {
     }
 
     /// Uses numbered shards. The master of each is the server that is marked as such, or else its first server.
-    private init(_ seats: [PodRoster.Seat], _ numbers: ShardNumbers, _ told: [SetRole.Told?]) {
+    private init(_ seats: [PodRoster.Seat], _ numbers: ShardNumbers, _ roleHint: [SetRole.RoleHint?]) {
         let ranked = seats.indices.sorted {
             (numbers.places[$0].node, numbers.places[$0].shard, $0)
                 < (numbers.places[$1].node, numbers.places[$1].shard, $1)
         }
         let leading = (0..<numbers.shards).compactMap { shard in
             let own = ranked.filter { numbers.places[$0].shard == shard }
-            let called = own.filter { told[$0]?.role == .master }
+            let called = own.filter { roleHint[$0]?.role == .master }
             return called.count == 1 ? called[0] : own.first
         }
         let others = ranked.filter { !leading.contains($0) }
-        let today = leading.lazy.compactMap { told[$0]?.by }.first
-        basis = .roles([numbers.words, today].compactMap(\.self).joined(separator: " and "))
+        let currentRole = leading.lazy.compactMap { roleHint[$0]?.by }.first
+        basis = .roles([numbers.words, currentRole].compactMap(\.self).joined(separator: " and "))
         order = (leading + others).map { seats[$0] }
         masters = leading.count
         pairing = others.map { numbers.places[$0].shard }
@@ -111,17 +115,17 @@ struct SetLayout {
 
     /// For a single StatefulSet whose current roles are known. Shards are assumed to be as redis-cli created them,
     /// possibly with another master by now. Nil if the roles don't fit that.
-    private init?(created seats: [PodRoster.Seat], _ told: [SetRole.Told?]) {
-        let count = told.count { $0?.role == .master }
+    private init?(created seats: [PodRoster.Seat], _ roleHint: [SetRole.RoleHint?]) {
+        let count = roleHint.count { $0?.role == .master }
         guard seats.count % count == 0 else { return nil }
         let shape = ClusterShape(masters: count, replicasPerMaster: seats.count / count - 1).asCreatedByRedisCLI
         let shards = seats.indices.map { shape.master(of: $0) ?? $0 }
         let leading = (0..<count).compactMap { shard in
-            seats.indices.first { shards[$0] == shard && told[$0]?.role == .master }
+            seats.indices.first { shards[$0] == shard && roleHint[$0]?.role == .master }
         }
         guard leading.count == count else { return nil }
         let others = seats.indices.filter { !leading.contains($0) }
-        basis = .roles(Self.words(told.compactMap(\.self)))
+        basis = .roles(Self.words(roleHint.compactMap(\.self)))
         order = (leading + others).map { seats[$0] }
         masters = count
         pairing = others.map { shards[$0] }
@@ -135,18 +139,19 @@ struct SetLayout {
     }
 
     /// An operator's labels on a live pod give its current role; the template gives its initial role.
-    private static func role(of pod: Pod?, _ set: StatefulSet, isAlone: Bool) -> SetRole.Told? {
-        today(of: pod, set) ?? (isAlone ? nil : SetRole.told(by: set))
+    private static func role(of pod: Pod?, _ set: StatefulSet, isAlone: Bool) -> SetRole.RoleHint? {
+        currentRole(of: pod, set) ?? (isAlone ? nil : SetRole.roleHint(by: set))
     }
 
-    private static func today(of pod: Pod?, _ set: StatefulSet) -> SetRole.Told? {
+    private static func currentRole(of pod: Pod?, _ set: StatefulSet) -> SetRole.RoleHint? {
         let own = pod?.labels.entries.filter { set.template.labels[$0.key] != $0.value } ?? []
-        return SetRole.told(by: Labels(own.map { (key: $0.key, value: $0.value) }))
+        return SetRole.roleHint(by: Labels(own.map { (key: $0.key, value: $0.value) }))
     }
 
     /// The evidence for the master role and for the replica role.
-    private static func words(_ told: [SetRole.Told]) -> String {
-        [SetRole.master, .replica].compactMap { role in told.first { $0.role == role }?.by }.joined(separator: " and ")
+    private static func words(_ roleHint: [SetRole.RoleHint]) -> String {
+        [SetRole.master, .replica].compactMap { role in roleHint.first { $0.role == role }?.by }.joined(
+            separator: " and ")
     }
 
     /// The StatefulSets scaled to the shape's pod count; nil if it is unknown which of them grows.
@@ -156,7 +161,7 @@ struct SetLayout {
             scaled[0].replicas = shape.nodes
             return scaled
         }
-        let roles = sets.map { SetRole.told(by: $0)?.role }
+        let roles = sets.map { SetRole.roleHint(by: $0)?.role }
         let (leading, following) = (roles.count { $0 == .master }, roles.count { $0 == .replica })
         if leading > 0, following > 0, leading + following == sets.count, shape.masters % leading == 0,
             (shape.nodes - shape.masters) % following == 0

@@ -2,7 +2,7 @@ import SystemModel
 
 extension ClusterShape {
     /// The description used in reports: "3 masters with 1 replica each".
-    var spoken: String {
+    var displayName: String {
         let leading = "\(masters) master\(masters == 1 ? "" : "s")"
         let following = nodes - masters
         guard following == masters * replicasPerMaster else { return "\(leading) with \(following) replicas in total" }

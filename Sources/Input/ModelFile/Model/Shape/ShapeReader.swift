@@ -44,7 +44,7 @@ struct ShapeReader {
         observe(sets)
         let count = sets.reduce(0) { $0 + $1.replicas }
         guard count > 0 || file.masters != nil else {
-            log.error(at: place, "\(spoken(sets)) no replicas", "nothing runs", instead: "write replicas: 6")
+            log.error(at: place, "\(displayName(sets)) no replicas", "nothing runs", instead: "write replicas: 6")
             return nil
         }
         var layout = SetLayout(sets, pods: pods, stated: written("masters"))
@@ -66,7 +66,8 @@ struct ShapeReader {
         if file.isResized {
             guard let scaled = SetLayout.scaled(sets, to: plain) else {
                 log.error(
-                    at: given, "\(plain.spoken) in \(sets.count) StatefulSets", "it is unclear which of them to scale",
+                    at: given, "\(plain.displayName) in \(sets.count) StatefulSets",
+                    "it is unclear which of them to scale",
                     instead: "change them in kubernetes/")
                 return nil
             }
@@ -76,7 +77,7 @@ struct ShapeReader {
         let shape = layout.paired(whole(plain, layout))
         guard (file.replicasPerMaster == nil ? shape : plain).nodes == layout.order.count else {
             log.error(
-                at: given, plain.spoken, "that is \(plain.nodes) pods, and \(spoken(sets)) \(count)",
+                at: given, plain.displayName, "that is \(plain.nodes) pods, and \(displayName(sets)) \(count)",
                 instead: "write numbers that fit: masters × (1 + replicasPerMaster) = replicas")
             return nil
         }
@@ -93,7 +94,7 @@ struct ShapeReader {
                 ? RoleKnowledge(.assumed, knowsReplicas: true) : listed.listing.roles
         }
         if file.follows != nil || file.created != nil { return RoleKnowledge(.stated) }
-        if layout.isOfToday { return RoleKnowledge(.observed) }
+        if layout.hasCurrentRoles { return RoleKnowledge(.observed) }
         let isCounted = layout.basis != .none || created != nil || file.masters != nil || file.replicasPerMaster != nil
         return RoleKnowledge(.assumed, knowsShards: layout.knowsShards, knowsReplicas: isCounted)
     }
@@ -120,7 +121,7 @@ struct ShapeReader {
         let arbitrary = match(listing.asInventory).completedArbitrarily(sets) ?? matched.completedArbitrarily(sets)
         if arbitrary == nil, !hasStaleAddresses, let owner = matched.ownerWithoutPod {
             return log.error(
-                at: listing.place, "\(listing.spoken(owner)) owns slots, and no pod has its address",
+                at: listing.place, "\(listing.displayName(owner)) owns slots, and no pod has its address",
                 "results for these pods would leave out its slots",
                 instead: listing.silentMasters.contains(owner)
                     ? "it has failed, so these slots are down now: give them a master, then save the dump and CLUSTER "
@@ -129,7 +130,7 @@ struct ShapeReader {
         }
         if let arbitrary { take(arbitrary) }
         guard !hasStaleAddresses else { return }
-        let count = matched.names.count - matched.strangers.count
+        let count = matched.names.count - matched.unmatched.count
         notes.warn(
             at: listing.place, "CLUSTER NODES lists \(count == 0 ? "none" : "only \(count)") of the pods",
             arbitrary == nil
@@ -144,8 +145,8 @@ struct ShapeReader {
     }
 
     /// "StatefulSet redis has", "StatefulSets a, b have".
-    private func spoken(_ sets: [StatefulSet]) -> String {
-        "\(sets.spoken) \(sets.count == 1 ? "has" : "have")"
+    private func displayName(_ sets: [StatefulSet]) -> String {
+        "\(sets.displayName) \(sets.count == 1 ? "has" : "have")"
     }
 
     /// A number from environment.yaml's cluster section, before `--set` is applied. It may not have been validated.
@@ -164,7 +165,7 @@ struct ShapeReader {
             // The command's pairing is used if its masters are the pods that are labelled as masters.
             let masters = created.order.prefix(created.shape.masters)
             let called = layout.order.prefix(layout.masters)
-            guard masters.count == called.count, created.isByName, created.isOfOneStep,
+            guard masters.count == called.count, created.isByName, created.isSingleCommand,
                 called.allSatisfy(masters.contains)
             else { return nil }
         case .shards where !created.isByName: return nil
@@ -180,9 +181,9 @@ struct ShapeReader {
     /// The shape according to the files alone: only the counts, without the pairing.
     private func writtenShape(_ count: Int, _ layout: SetLayout, _ created: CreatedCluster?) -> ClusterShape {
         if let created { return created.shape }
-        let told = layout.masters > 0 ? layout.pairing.count / layout.masters : nil
+        let fromLayout = layout.masters > 0 ? layout.pairing.count / layout.masters : nil
         let left = written("masters").map { $0 > 0 ? max(0, count / $0 - 1) : 0 }
-        let perMaster = written("replicasPerMaster") ?? told ?? left ?? impliedReplicas(count)
+        let perMaster = written("replicasPerMaster") ?? fromLayout ?? left ?? impliedReplicas(count)
         let masters = layout.masters > 0 ? layout.masters : max(1, count / (1 + max(0, perMaster)))
         return ClusterShape(masters: written("masters") ?? masters, replicasPerMaster: perMaster)
     }
@@ -208,7 +209,7 @@ struct ShapeReader {
     private mutating func assumeShape(
         _ shape: ClusterShape, _ count: Int, _ layout: SetLayout, _ sets: [StatefulSet]
     ) {
-        let said = "\(count) pods are \(shape.spoken)"
+        let said = "\(count) pods are \(shape.displayName)"
         switch layout.basis {
         case .roles(let words): return assume("\(said), judging by \(words)")
         case .shards:
@@ -220,7 +221,7 @@ struct ShapeReader {
             if count == 6, shape.masters == 3, creation == nil { return }
         }
         notes.warn(
-            at: place, "\(count) pods are assumed to be \(shape.spoken)",
+            at: place, "\(count) pods are assumed to be \(shape.displayName)",
             "the files don't specify this",
             instead: "write cluster: {masters: \(shape.masters), replicasPerMaster: \(shape.replicasPerMaster)} "
                 + "under spec in environment.yaml, with the real numbers")
@@ -237,7 +238,7 @@ struct ShapeReader {
         if !isStated {
             let unused = creation.isUnused ? ", which nothing in the manifests runs" : ""
             assume(
-                "\(count) pods are \(created.shape.spoken), according to \(creation.source)\(unused)",
+                "\(count) pods are \(created.shape.displayName), according to \(creation.source)\(unused)",
                 at: creation.place)
         }
         if sets.count == 1, zip(created.order, created.order.dropFirst()).contains(where: { $0.ordinal > $1.ordinal }) {
@@ -256,28 +257,28 @@ struct ShapeReader {
             }
             return stated.map { (roster, $0) }
         }
-        sayPairs(
+        reportPairs(
             created.shape, roster,
-            created.isOfOneStep ? "as redis-cli --cluster create does" : "according to \(creation.source)")
+            created.isSingleCommand ? "as redis-cli --cluster create does" : "according to \(creation.source)")
         return (roster, created.shape)
     }
 
     /// Warns about what the commands leave unspecified or probably get wrong.
     private mutating func warn(of created: CreatedCluster, _ creation: ClusterCreation, _ roster: PodRoster) {
-        let strangers = created.strangers.compactMap { seat in
+        let unmatched = created.unmatched.compactMap { seat in
             roster.seats.firstIndex(of: seat).map(roster.name(of:))
         }
-        if !strangers.isEmpty, listed == nil {
+        if !unmatched.isEmpty, listed == nil {
             notes.warn(
-                at: creation.place, "nothing adds \(strangers.joined(separator: ", ")) to the cluster",
+                at: creation.place, "nothing adds \(unmatched.joined(separator: ", ")) to the cluster",
                 "they are assumed to be replicas of the masters with the fewest replicas",
                 instead:
                     "write masters and follows under spec.cluster in environment.yaml to match CLUSTER NODES")
         }
         let shape = created.shape
-        if shape.masters < 3, created.isOfOneStep {
+        if shape.masters < 3, created.isSingleCommand {
             notes.warn(
-                at: creation.place, "a cluster of \(shape.spoken)",
+                at: creation.place, "a cluster of \(shape.displayName)",
                 "redis-cli needs at least 3 masters to create a cluster",
                 instead: "use fewer replicas per master, or add pods")
         }
@@ -290,7 +291,7 @@ struct ShapeReader {
         }
     }
 
-    private mutating func sayPairs(_ shape: ClusterShape, _ roster: PodRoster, _ custom: String) {
+    private mutating func reportPairs(_ shape: ClusterShape, _ roster: PodRoster, _ custom: String) {
         guard shape.nodes > shape.masters else { return }
         let pairs = (shape.masters..<shape.nodes).prefix(6).map { replica in
             "\(roster.name(of: replica)) follows \(roster.name(of: shape.master(of: replica) ?? 0))"
@@ -307,7 +308,7 @@ struct ShapeReader {
         let isStated = layout.basis != .none || file.masters != nil && file.replicasPerMaster != nil
         let isUneven = shape.nodes != shape.masters * (1 + shape.replicasPerMaster)
         let paired = isStated || isUneven ? shape : shape.asCreatedByRedisCLI
-        sayPairs(paired, roster, isStated ? "in turn" : "as redis-cli --cluster create does")
+        reportPairs(paired, roster, isStated ? "in turn" : "as redis-cli --cluster create does")
         return paired
     }
 }

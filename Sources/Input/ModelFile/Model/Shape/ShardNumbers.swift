@@ -18,11 +18,11 @@ struct ShardNumbers {
             let values = labels.compactMap { $0[key] }
             return values.count == seats.count ? values : nil
         }
-        let shard = keys.lazy.filter(Self.isOfShard).compactMap { key in values(key).map { (key, $0) } }
+        let shard = keys.lazy.filter(Self.isShardLabel).compactMap { key in values(key).map { (key, $0) } }
             .first { Set($0.1).count > 1 }
         if let shard {
             let numbers = Self.numbers(of: shard.1)
-            let node = keys.lazy.filter(Self.isOfNode).compactMap { key -> (String, [Int])? in
+            let node = keys.lazy.filter(Self.isNodeLabel).compactMap { key -> (String, [Int])? in
                 guard let found = values(key)?.compactMap({ Int($0) }), found.count == seats.count else { return nil }
                 return Set(zip(numbers, found).map { "\($0)/\($1)" }).count == seats.count ? (key, found) : nil
             }.first
@@ -46,14 +46,14 @@ struct ShardNumbers {
     }
 
     /// Matches `valkey.io/shard-index`, `shard` and `shardId`, but not labels that count shards.
-    private static func isOfShard(_ key: String) -> Bool {
+    private static func isShardLabel(_ key: String) -> Bool {
         let name = key.split(separator: "/").last?.lowercased() ?? ""
         return name == "partition"
             || name.contains("shard") && !name.contains("sharding") && !name.contains("shards")
                 && !name.contains("count")
     }
 
-    private static func isOfNode(_ key: String) -> Bool {
+    private static func isNodeLabel(_ key: String) -> Bool {
         let name = key.split(separator: "/").last?.lowercased() ?? ""
         return !name.contains("shard")
             && ["node", "replica", "member", "instance", "index", "ordinal"].contains(where: name.contains)

@@ -1,0 +1,53 @@
+import ClusterModel
+import DiscreteEvent
+import Kubernetes
+import Quantities
+import Runbook
+package import SystemModel
+
+/// Requests and limits that let servers load their dataset faster. The gain depends on the workload, so the caller
+/// supplies the changed model.
+package struct CPUProposal: Sendable {
+    /// The CPU of the servers' containers, in millicores.
+    package typealias Change = (now: Int, then: Int)
+
+    let model: SystemModel
+    let limit: Change?
+    let request: Change?
+
+    package init(model: SystemModel, limit: Change?, request: Change?) {
+        self.model = model
+        self.limit = limit
+        self.request = request
+    }
+
+    var proposal: Proposal {
+        let changes = [("limits", limit), ("requests", request)].compactMap { name, change in
+            change.map { "\(name).cpu \(Self.text($0.then)) instead of \($0.now > 0 ? Self.text($0.now) : "none")" }
+        }
+        return Proposal(
+            kind: .moreProcessor, title: changes.joined(separator: ", and "), model: model, files: files, steps: room)
+    }
+
+    private static func text(_ milli: Int) -> String { milli % 1000 == 0 ? "\(milli / 1000)" : "\(milli)m" }
+
+    /// The amounts of the simulated model.
+    private var files: FileChange {
+        guard case .kubernetes(let deployment) = model.deployment else { return FileChange() }
+        let edits = deployment.containers.map { container -> FileChange.Edit in
+            let amounts = [("requests", container.requests.cpuMilli), ("limits", container.limits.cpuMilli)]
+            let resources = amounts.compactMap { name, milli in
+                milli.map { Fragment.Entry(name, ["cpu": .string(Self.text($0))]) }
+            }
+            return .container([.init("resources", .map(resources))])
+        }
+        guard edits.contains(where: { $0 != edits[0] }) else { return FileChange([edits[0]]) }
+        return FileChange(zip(deployment.roster.sets, edits).map { .only($0.name, $1) })
+    }
+
+    /// The files often show only one namespace's pods.
+    private var room: [Step] {
+        request == nil
+            ? [] : [.note("a pod stays Pending if no worker has that much CPU free: see kubectl describe nodes")]
+    }
+}

@@ -1,0 +1,153 @@
+import Kubernetes
+import RedisCluster
+import Runbook
+import SystemModel
+
+/// Where the servers of a set keep nodes.conf.
+package struct DataDirectory: Sendable, Equatable {
+    /// The path inside the container.
+    package let directory: String
+    /// The volume that is mounted there; nil for the container's own layer.
+    package let volume: String?
+
+    package init(directory: String, volume: String?) {
+        self.directory = directory
+        self.volume = volume
+    }
+}
+
+/// Gives a claim to each pod whose server loses its identity: a server that starts without its nodes.conf never rejoins
+/// by itself.
+struct PerPodClaims {
+    private let model: SystemModel
+    private let deployment: KubernetesDeployment
+    /// The sets whose pods need claims, by index, with the volume to give them and the directory under it.
+    private let needs: [(set: Int, home: DataDirectory, volume: String)]
+
+    /// Nil if all files are already persistent.
+    init?(_ model: SystemModel, _ homes: [DataDirectory]) {
+        guard case .kubernetes(let deployment) = model.deployment, homes.count == deployment.roster.sets.count else {
+            return nil
+        }
+        self.model = model
+        self.deployment = deployment
+        needs = deployment.roster.sets.indices.filter { deployment.files[$0].identity < .volume }.map { index in
+            (index, homes[index], homes[index].volume ?? PerPodClaims.freeName(in: deployment.roster.sets[index]))
+        }
+        if needs.isEmpty { return nil }
+    }
+
+    /// A name that no volume of the set has.
+    private static func freeName(in set: StatefulSet) -> String {
+        let taken = set.template.spec.volumes.map(\.name) + set.volumeClaimTemplates.map(\.name)
+        return ["data", "redis-data"].first { !taken.contains($0) } ?? "nodes-conf"
+    }
+
+    func proposal(_ reader: ChangeReader?) -> Proposal {
+        Proposal(
+            kind: .ownClaims, title: "Add a PersistentVolumeClaim per pod, so that nodes.conf survives a restart",
+            model: reader?(files).model ?? changed, files: files, steps: steps)
+    }
+
+    // MARK: File changes
+
+    private var files: FileChange {
+        FileChange(
+            needs.flatMap { need in
+                let set = deployment.roster.sets[need.set]
+                let mount: Fragment = ["name": .string(need.volume), "mountPath": .string(need.home.directory)]
+                let room: FileChange.Edit =
+                    need.home.volume.map { .withoutVolume($0) } ?? .containerItem("volumeMounts", mount)
+                return ([room] + edits(claiming: need.volume, of: set)).map { FileChange.Edit.only(set.name, $0) }
+            })
+    }
+
+    private func edits(claiming volume: String, of set: StatefulSet) -> [FileChange.Edit] {
+        let storage = storageClass
+        let spec = Fragment.map(
+            (storage.isDefault ? [] : [.init("storageClassName", .string(storage.name))]) + [
+                .init("accessModes", ["ReadWriteOnce"]), .init("resources", ["requests": ["storage": "1Gi"]]),
+            ])
+        guard set.controller == .deployment else {
+            return [.workloadItem("volumeClaimTemplates", ["metadata": ["name": .string(volume)], "spec": spec])]
+        }
+        let name = Fragment.string(set.name)
+        return [
+            .workload([.init("strategy", ["type": "Recreate", "rollingUpdate": .plain("null")])]),
+            .podItem("volumes", ["name": .string(volume), "persistentVolumeClaim": ["claimName": name]]),
+            .object([
+                "apiVersion": "v1", "kind": "PersistentVolumeClaim",
+                "metadata": ["name": name, "namespace": .string(set.namespace)], "spec": spec,
+            ]),
+        ]
+    }
+
+    // MARK: Model changes
+
+    private var changed: SystemModel {
+        var (model, kubernetes) = (model, deployment)
+        let storage = storageClass
+        if !kubernetes.objects.storageClasses.contains(storage) { kubernetes.objects.storageClasses.append(storage) }
+        let (needs, names) = (needs, deployment.roster.sets.map(\.name))
+        kubernetes.changeRoster { roster in
+            roster.changeSets { set in
+                guard let need = needs.first(where: { names[$0.set] == set.name }) else { return }
+                set.template.spec.volumes.removeAll { $0.name == need.volume }
+                set.volumeClaimTemplates.append(
+                    PersistentVolumeClaim(
+                        namespace: set.namespace, name: need.volume, requestBytes: 1 << 30,
+                        accessModes: [.readWriteOnce], storageClass: storage.name))
+            }
+        }
+        for need in needs { kubernetes.files[need.set] = ServerFiles() }
+        model.deployment = .kubernetes(kubernetes)
+        return model
+    }
+
+    /// The default class, else one whose volumes are disks, else an assumed class.
+    private var storageClass: StorageClass {
+        let known = deployment.objects.storageClasses.filter(\.provisions)
+        return known.first(where: \.isDefault) ?? known.first { StorageKind(driver: $0.provisioner) == .disk }
+            ?? StorageClass(
+                name: "default", provisioner: "unknown", bindingMode: .waitForFirstConsumer, isDefault: true)
+    }
+
+    // MARK: Steps
+
+    /// Claims begin empty, so each server gets a new identity and must join the cluster again. A StatefulSet's
+    /// controller fails to give a running pod the claim that it lacks, and does not look at later pods
+    /// (processReplica). So it replaces none by itself, and the pods must be deleted from ordinal 0 up.
+    private var steps: [Step] {
+        let (shell, roster) = (ServerShell(model), deployment.roster)
+        let sets = needs.map { roster.sets[$0.set] }
+        let rejoin =
+            "each pod returns with a new ID: CLUSTER FORGET the old ID, add the pod as a replica, and wait for its sync"
+        guard sets.allSatisfy({ $0.controller != .deployment }) else {
+            return [
+                .manual(
+                    "apply one Deployment at a time (for a master, first run CLUSTER FAILOVER on its "
+                        + "replica); \(rejoin)"
+                )
+            ]
+        }
+        let deletions = sets.map { Step(shown: shell.run("delete statefulset", [$0.name, "--cascade=orphan"]).shown) }
+        let servers = needs.flatMap { need in
+            (0..<roster.sets[need.set].replicas).map { roster.number(set: need.set, ordinal: $0) }
+        }
+        let hasReplicas = (0..<model.shape.masters).allSatisfy(model.shape.hasReplicas)
+        let replacement =
+            hasReplicas
+            ? servers.map(shell.replace)
+            : [.manual("a master without a replica loses its data with its pod: back it up, then replace the pods")]
+        return [
+            .hint("claims can't be added to an existing StatefulSet: delete it but keep its pods, then apply this")
+        ]
+            + deletions + [
+                .applyingFiles,
+                .hint(
+                    "delete one pod at a time, from ordinal 0 up; for a master, first run CLUSTER FAILOVER"
+                ),
+                .hint(rejoin),
+            ] + replacement
+    }
+}

@@ -1,0 +1,69 @@
+import Assessment
+import Kubernetes
+import RedisCluster
+import Runbook
+package import SystemModel
+
+/// A preStop hook that implements "CLUSTER FAILOVER first": a master fails over to a replica in sync before it gets
+/// SIGTERM.
+package enum FailoverHook {
+    static let summary = "preStop hook that fails over to a replica first (CLUSTER FAILOVER)"
+
+    /// The YAML for the container in the StatefulSet's template, with its prerequisites.
+    package static func lines(for model: SystemModel) -> [String] {
+        let yaml = change(for: model).lines(template: model.podTemplate)
+        return ServerShell(model).passwordHint(for: yaml) + yaml
+    }
+
+    static func change(for model: SystemModel) -> FileChange {
+        FileChange([.preStop(HookScript(definition: script(for: model), function: "hand_over"))])
+    }
+
+    /// The hook ends before the grace period does, even if the replica hangs or never takes over.
+    ///
+    /// A failure gives the pod a FailedPreStopHook event. Recent kubelets leave the hook's output out of that event,
+    /// so the reason also goes to the container's log and to its termination message.
+    private static func script(for model: SystemModel) -> [String] {
+        let cli = RedisCLI(model)
+        let deployment = StandardFaults(model).deployment
+        let grace = deployment?.roster.sets.map(\.template.spec.terminationGraceSeconds).min() ?? 30
+        let sleep = Int((deployment?.stops.map(\.longestSleep).max() ?? 0) / 1_000_000_000)
+        // One iteration takes 0.1 s plus the time that redis-cli needs.
+        let turns = min(100, max(5, (Int(grace) - sleep - 5) * 7))
+        let body = [
+            "role=$(role)",
+            "[ \"$role\" != slave ] || exit 0",
+            "[ \"$role\" = master ] || fail \"ROLE answered: $role\"",
+            "replica=$(\(cli.call("INFO replication")) | tr -d '\\r' |",
+            "  sed -n 's/^slave[0-9]*:ip=\\(.*\\),port=\\(.*\\),state=online.*/-h \\1 -p \\2/p' | head -n 1)",
+            "[ -n \"$replica\" ] || fail 'no replica is in sync'",
+            "reply=$(\(cli.call("CLUSTER FAILOVER", for: .replica, peer: "$replica")))",
+            "[ \"$reply\" = OK ] || fail \"the replica answered: ${reply:-nothing}\"",
+            "for turn in $(seq \(turns)); do [ \"$(role)\" != slave ] || exit 0; sleep 0.1; done",
+            "fail 'the replica did not take over'",
+        ]
+        return [
+            "role() { \(cli.call("ROLE")) | head -n 1; }",
+            "fail() { echo \"preStop: no handover: $1\" | tee /dev/termination-log /proc/1/fd/1; exit 1; }",
+            "hand_over() (",
+        ] + ([cli.loginLine].compactMap(\.self) + body).map { "  \($0)" } + [")"]
+    }
+}
+
+extension SystemModel {
+    /// The location of the pod template in the manifests.
+    package var podTemplate: String {
+        guard case .kubernetes(let deployment) = deployment else { return "the StatefulSet's spec.template" }
+        let sets = deployment.roster.sets
+        return "\(sets.count == 1 ? "the" : "each") \(sets[0].controller.rawValue)'s spec.template"
+    }
+
+    /// A copy with a failover hook in every pod.
+    var handingOver: SystemModel {
+        configured { model in
+            guard case .kubernetes(var deployment) = model.deployment else { return }
+            for index in deployment.stops.indices { deployment.stops[index].hook = ContainerStop.handover }
+            model.deployment = .kubernetes(deployment)
+        }
+    }
+}

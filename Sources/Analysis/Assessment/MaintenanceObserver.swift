@@ -1,0 +1,73 @@
+package import ClusterModel
+import DiscreteEvent
+package import SystemModel
+
+/// Detects the end of a rolling restart, a drain or an upgrade by polling the pods once a second.
+package struct MaintenanceObserver: WorldObserver {
+    private let goal: MaintenanceGoal
+    /// The pods to be replaced or moved.
+    private var pods: [Int] = []
+    private var before: [PodView] = []
+    private var latest: [PodView] = []
+    /// In ns after the maintenance began; nil until it is done.
+    package private(set) var doneAt: Int64?
+    /// When a pod or its server was last seen to change, ns.
+    package private(set) var changedAt: Int64 = 0
+
+    package private(set) var canStop = false
+    /// How long nothing may change before the cluster counts as stuck, during the work and after it, ns; nil stops
+    /// watching when the work is done.
+    private let stallTimeouts: (working: Int64, settling: Int64)?
+
+    private struct PodView: Equatable {
+        var life: UInt32
+        var machine: Int
+        var isReady: Bool
+        var removals: Int32
+    }
+
+    /// Watches until the work is done.
+    package init(_ goal: MaintenanceGoal) { (self.goal, stallTimeouts) = (goal, nil) }
+
+    /// Watches until the cluster has settled after the work, or nothing changes any more.
+    package init(_ goal: MaintenanceGoal, settling model: SystemModel) {
+        let settling = StandardFaults(model).horizon + Int64(model.environment.process.fullCopy.quantile(0.99))
+        self.goal = goal
+        let waiting = goal.isUpgrade ? model.environment.operations.timePerWorker : 0
+        stallTimeouts = (max(settling, PodReplacementTime(model, goal.deployment).longest) + waiting, settling)
+    }
+
+    package mutating func look(at time: Int64, _ world: ClusterSimulation) -> Int64? {
+        let views = (0..<world.processCount).map { p in
+            PodView(
+                life: world.life(of: p), machine: world.machine(of: p), isReady: world.isEndpoint(p),
+                removals: world.removals(of: p))
+        }
+        guard !latest.isEmpty else {
+            (before, latest) = (views, views)
+            pods = goal.pods(world)
+            return max(time + 1, 0)
+        }
+        if views != latest { (latest, changedAt) = (views, time) }
+        if doneAt == nil, goal.isUpgrade ? time > 0 && !world.isUpgradingWorkers : pods.allSatisfy(isReplaced) {
+            doneAt = time
+        }
+        canStop = isOver(at: time, world)
+        return time + SettlingObserver.interval
+    }
+
+    /// kubectl drain returns when the evicted pods' objects are gone (kubectl/pkg/drain, waitForDelete). A restart is
+    /// over when every replaced pod is Ready again.
+    private func isReplaced(_ pod: Int) -> Bool {
+        goal.isDrain
+            ? latest[pod].removals != before[pod].removals : latest[pod].life != before[pod].life && latest[pod].isReady
+    }
+
+    private func isOver(at time: Int64, _ world: ClusterSimulation) -> Bool {
+        guard let stallTimeouts else { return doneAt != nil }
+        let quiet = time - changedAt
+        guard let doneAt else { return quiet >= stallTimeouts.working }
+        if time > doneAt, world.isSettled { return true }
+        return quiet >= (world.mayRestartServers ? stallTimeouts.working : stallTimeouts.settling)
+    }
+}

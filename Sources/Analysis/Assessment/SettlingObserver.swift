@@ -1,0 +1,51 @@
+package import ClusterModel
+package import SystemModel
+
+/// Ends a run when the cluster has settled, or when it has stayed down for longer than any election takes.
+package struct SettlingObserver: WorldObserver {
+    /// The polling interval, ns.
+    static let interval: Int64 = 1_000_000_000
+
+    /// When the scenario's last fault is over, ns.
+    private let begins: Int64
+    /// When a cluster that has not settled counts as stuck, ns.
+    private let stuckAt: Int64
+    private let waitsForKubernetes: Bool
+    /// The downtime when the run would have ended without waiting for Kubernetes; infinite if it was stuck.
+    private var firstResult: Double?
+    package private(set) var canStop = false
+    /// When every server was back in sync, ns.
+    package private(set) var restoredAt: Int64?
+
+    /// - Parameters:
+    ///   - stallTimeout: the time after the last fault in which the protocol recovers if it can, ns.
+    ///   - waitsForKubernetes: the run goes on while Kubernetes may still restart a server.
+    package init(_ scenario: Scenario, stallTimeout: Int64, waitsForKubernetes: Bool) {
+        begins = (scenario.timeline.map { $0.at + ($0.action.duration ?? 0) }.max() ?? 0) + Self.interval
+        stuckAt = begins + stallTimeout
+        self.waitsForKubernetes = waitsForKubernetes
+    }
+
+    package mutating func look(at time: Int64, _ world: ClusterSimulation) -> Int64? {
+        guard time >= begins else { return begins }
+        let isSettled = world.isSettled
+        if isSettled, world.isHealthy { restoredAt = time }
+        guard isSettled || time >= stuckAt else { return time + Self.interval }
+        if firstResult == nil { firstResult = world.refusesWrites ? .infinity : Double(world.downtimeSoFar) }
+        // A server that Kubernetes has started again needs time to rejoin.
+        let isRejoining = !isSettled && firstResult != nil && world.hasRestartedServer(within: stuckAt - begins)
+        canStop = !waitsForKubernetes || !(world.mayRestartServers || isRejoining)
+        return time + Self.interval
+    }
+
+    /// Whether the run's result differs from the one that it would have had without waiting for Kubernetes.
+    func hasChangedLate(_ outcome: Outcome) -> Bool {
+        guard waitsForKubernetes, let firstResult else { return false }
+        if firstResult.isFinite, !outcome.recovered || outcome.missing.contains(.keys) { return true }
+        return abs(min(outcome.anySlotOutage, .greatestFiniteMagnitude) - min(firstResult, .greatestFiniteMagnitude))
+            > Self.tolerance
+    }
+
+    /// Differences in downtime below this don't count, ns.
+    private static let tolerance = 1e8
+}

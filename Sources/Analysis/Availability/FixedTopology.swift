@@ -1,0 +1,106 @@
+import Assessment
+import DiscreteEvent
+import Kubernetes
+import RedisCluster
+import Survival
+import SystemModel
+
+/// The parts of a cluster that stay the same all year. Workers are indices into `workerNames`.
+struct FixedTopology {
+    let state: ClusterState
+    /// All nodes of Kubernetes in the objects' order, or all hosts.
+    let workerNames: [String]
+    /// The workers that have servers or could get some.
+    let workers: [Int]
+    let interruptibleWorkers: [Int]
+    /// Groups of workers that fail together. Workers without a known zone are assumed to share one.
+    let zones: [[Int]]
+    /// By worker: its index in `zones`; -1 for a node that can't get servers.
+    let zoneOfWorker: [Int]
+    /// Like `zoneOfWorker`, but -1 for workers without a known zone, as the failback job sees them.
+    let labelledZoneOfWorker: [Int]
+    /// The servers of each shard.
+    let shards: [[Int]]
+    /// By server; -1 for a master without slots.
+    let shardOfServer: [Int]
+    /// By server: it is not permanently down.
+    let isAlive: [Bool]
+    /// By server: it can be elected without an operator.
+    let isElectable: [Bool]
+    /// By server: it has its master's data, so an operator or a hook can promote it.
+    let isInSync: [Bool]
+    /// Every server stops without this worker, because it is their NFS server.
+    let storageWorker: Int?
+    /// Only the quorum and the copies of each shard decide whether a loss is fatal.
+    let hasPlainRules: Bool
+    /// The order in which a rolling restart replaces pods.
+    let restartOrder: [Int]
+    let quorum: Int
+    /// A shard keeps its keys if all of its servers lose power.
+    let survivesPowerLoss: Bool
+    /// A drained server may still be loading or copying its data when an upgrade drains the next worker.
+    let hasOverlappingDrains: Bool
+
+    var operations: Operations { state.model.environment.operations }
+    var isKubernetes: Bool { state.kubernetes != nil }
+    var knowsZones: Bool { state.workersWithoutZone.isEmpty }
+
+    init(_ state: ClusterState) {
+        self.state = state
+        let (model, servers) = (state.model, state.servers)
+        let names = state.kubernetes?.objects.nodes.map(\.name) ?? state.workers
+        let indexOfName = Dictionary(zip(names, names.indices)) { first, _ in first }
+        func indices(_ workers: [String]) -> [Int] { workers.compactMap { indexOfName[$0] } }
+        workerNames = names
+        workers = indices(state.workers)
+        interruptibleWorkers = indices(state.interruptibleWorkers)
+
+        let labelled = model.evidence.workers.isKnown ? state.zones.map { indices($0.machines) } : []
+        let unlabelled = Set(workers).subtracting(labelled.joined()).sorted()
+        zones = labelled + (unlabelled.isEmpty ? [] : [unlabelled])
+        zoneOfWorker = Self.groupOfMember(zones, count: names.count)
+        labelledZoneOfWorker = Self.groupOfMember(labelled, count: names.count)
+
+        shards = state.situations.likeliest.shards.map { $0.sorted() }
+        shardOfServer = Self.groupOfMember(shards, count: servers.count)
+        quorum = Quorum(of: shards.count).size
+        isAlive = servers.map { $0.health.value != .down }
+        isElectable = servers.map { $0.health.value == .ready && !$0.conf.value.replicaNoFailover }
+        isInSync = servers.map { [.ready, .cannotTakeOver(.noFailover)].contains($0.health.value) }
+        storageWorker = state.kubernetes.flatMap { $0.dataOnNFS ? $0.nfsServerNode : nil }.flatMap {
+            state.workers.contains($0) ? indexOfName[$0] : nil
+        }
+        hasPlainRules = servers.allSatisfy { server in
+            server.writeRefusal.value == nil && server.blockingImports.value.isEmpty
+                && server.conf.value.minReplicasToWrite == 0
+        }
+        survivesPowerLoss =
+            servers.allSatisfy { $0.conf.value.appendOnly || $0.conf.value.savePoints }
+            && state.kubernetes?.files.allSatisfy { $0.dataset >= .worker } ?? true
+        let process = model.environment.process
+        let recovery = Self.podStart + 2 * process.loading.quantile(0.9) + process.fullCopy.quantile(0.9)
+        hasOverlappingDrains = state.kubernetes != nil && recovery > Double(model.environment.operations.timePerWorker)
+        let seats = state.kubernetes?.roster.seats ?? []
+        restartOrder = seats.indices.sorted { (seats[$0].ordinal, $0) > (seats[$1].ordinal, $1) }
+    }
+
+    /// Time for a pod to stop, start elsewhere and rejoin, without its data; ns.
+    private static let podStart = 30e9
+
+    private static func groupOfMember(_ groups: [[Int]], count: Int) -> [Int] {
+        var result = Array(repeating: -1, count: count)
+        for (index, group) in groups.enumerated() { for member in group { result[member] = index } }
+        return result
+    }
+
+    /// The number of workers, zones or servers that a rate applies to.
+    func units(of cause: EventRate.Cause) -> Int {
+        switch cause {
+        case .workerFailure: workers.count
+        case .zoneFailure: zones.count
+        case .workerUpgrade, .rollingRestart: 1
+        case .serverCrash: state.servers.count
+        case .spotInterruption: interruptibleWorkers.count
+        }
+    }
+}

@@ -1,0 +1,87 @@
+import Capacity
+import RedisCluster
+package import SystemModel
+import Wording
+
+/// The designs among which the search chooses, for one workload.
+package struct DesignSpace {
+    /// Choices that the user has made. Nil leaves a choice to the search.
+    package struct Fixed: Sendable {
+        package var shards: Int?
+        package var replicas: Int?
+        package var workers: Int?
+        package var zones: Int?
+        /// ms.
+        package var nodeTimeout: Int?
+
+        package init() {}
+    }
+
+    /// The cheapest first, each with the longest node timeout.
+    package private(set) var designs: [ClusterDesign] = []
+    /// ms, the longest first. A shorter timeout risks more false failovers.
+    package let nodeTimeouts: [Int64]
+    /// The choices that can't hold the workload.
+    package private(set) var tooSmall: [Rejection] = []
+
+    package static let defaultTimeouts: [Int64] = [15000, 10000, 5000, 3000, 2000]
+    package static let maxShards = 100
+
+    /// - Parameter sample: a cluster with the engine and the configuration to size for. Its shape does not matter.
+    package init(like sample: SystemModel, directives: SizingDirectives, demand: Demand, fixed: Fixed) {
+        nodeTimeouts = fixed.nodeTimeout.map { [Int64($0)] } ?? Self.defaultTimeouts
+        func sizes(_ shards: Int, _ replicas: Int) -> ServerSizes {
+            let shape = ClusterShape(masters: shards, replicasPerMaster: replicas)
+            let host = ProcessDeployment(
+                hosts: ["host"], placement: Array(repeating: 0, count: shape.nodes), storage: .local)
+            let model = SystemModel(
+                name: sample.name, engine: sample.engine, conf: sample.conf, shape: shape, deployment: .processes(host),
+                environment: sample.environment)
+            let capacity = CapacityModel(model, directives: directives, volumeBytes: nil, demand: demand)
+            return ServerSizes(capacity, for: demand)
+        }
+        let replicaCounts = fixed.replicas.map { [$0] } ?? [0, 1, 2]
+        for shards in shardCounts(fixed.shards, sizes: { sizes($0, fixed.replicas ?? 1) }) {
+            for replicas in replicaCounts { add(shards: shards, replicas: replicas, sizes(shards, replicas), fixed) }
+        }
+        designs.sort { $0.cost.lexicographicallyPrecedes($1.cost) }
+    }
+
+    /// The fewest shards that hold the workload and the next two, because some counts can't keep a quorum.
+    private mutating func shardCounts(_ fixed: Int?, sizes: (Int) -> ServerSizes) -> [Int] {
+        let range = fixed.map { $0...$0 } ?? 3...Self.maxShards
+        let least = range.first { Self.excess(of: sizes($0)) == nil }
+        let most = (least ?? range.upperBound + 1) - 1
+        if range.contains(most), let reason = Self.excess(of: sizes(most)) {
+            tooSmall.append(Rejection("\(most) shards" + (most > range.lowerBound ? " or fewer" : ""), reason))
+        }
+        return least.map { Array($0...min($0 + 2, range.upperBound)) } ?? []
+    }
+
+    private static func excess(of sizes: ServerSizes) -> String? {
+        if sizes.cores > SizeBounds.thread + 1e-9 {
+            return "a server's thread would be over \(Digits.fixed(SizeBounds.thread * 100, 0)) % busy"
+        }
+        guard sizes.memoryRequest > SizeBounds.serverMemory else { return nil }
+        return "a server would peak at \(Phrase.bytes(sizes.memoryRequest)), and the maximum is "
+            + Phrase.bytes(SizeBounds.serverMemory)
+    }
+
+    private mutating func add(shards: Int, replicas: Int, _ sizes: ServerSizes, _ fixed: Fixed) {
+        let servers = shards * (replicas + 1)
+        guard Self.excess(of: sizes) == nil else { return }
+        for zones in fixed.zones.map({ [$0] }) ?? [1, 3] where zones <= servers {
+            // With uneven zones, the constraints that spread pods over zones and over workers could block each other.
+            let even = (max(3, zones)...servers).filter { $0.isMultiple(of: zones) || $0 == servers }
+            let fitting = even.filter { workers in
+                let worker = WorkerSize(pods: (servers + workers - 1) / workers, sizes)
+                return worker.cores <= SizeBounds.workerCores && worker.gibibytes <= SizeBounds.workerGibibytes
+            }
+            let usual = fitting.filter { $0 <= fitting[0] + 3 || $0 == servers }
+            for workers in fixed.workers.map({ wanted in even.filter { $0 == wanted } }) ?? usual {
+                let layout = ClusterLayout(shards: shards, replicas: replicas, workers: workers, zones: zones)
+                designs.append(ClusterDesign(layout, sizes: sizes, nodeTimeout: nodeTimeouts[0]))
+            }
+        }
+    }
+}

@@ -1,0 +1,72 @@
+import Kubernetes
+import ModelFile
+import RedisCluster
+import SavedText
+import SystemModel
+
+/// The placement that the files give, and the effect of losing each worker or zone.
+struct CurrentPlacement {
+    let model: SystemModel
+    let roster: PodRoster
+    /// Servers that are down, or not in sync with a master.
+    let idleServers: Set<Int>
+    /// The role changes that would separate co-located shards (`apart`) and spread the masters (`spread`).
+    let apart: Rearrangement?
+    let spread: Promotions?
+    private let places: [FailureDomain]
+
+    /// A worker, rack or zone that can fail as a whole.
+    struct FailureDomain {
+        let object: String
+        /// `worker`, `zone`.
+        let kind: String
+        /// The topology key that spreads pods over this kind of domain.
+        let key: String
+        /// How many there are of the kind.
+        let count: Int
+        let verdict: Situation.Loss
+        /// The verdict after `apart` is applied.
+        let verdictApart: Situation.Loss?
+    }
+
+    /// Nil if the files don't say where all pods are.
+    init?(_ model: SystemModel, _ deployment: KubernetesDeployment, usableWorkers: Int, _ domains: [FaultDomain]) {
+        guard let situation = model.placedPods, situation.machines.count == model.shape.nodes else { return nil }
+        self.model = model
+        idleServers = Set(situation.machines.indices.filter { situation.machines[$0] == nil })
+        roster = deployment.roster
+        let workers = deployment.objects.nodes.map(\.name).filter(situation.machines.contains)
+        apart = Rearrangement(separating: situation, domains: domains)
+        let after = apart?.result
+        spread = Promotions(spreading: situation, machines: workers, domains: domains)
+        let machines = workers.map { name in
+            FailureDomain(
+                object: "node/\(name)", kind: "worker", key: "kubernetes.io/hostname", count: usableWorkers,
+                verdict: situation.losing(machine: name), verdictApart: after?.losing(machine: name))
+        }
+        let alike = domains.map { domain in
+            FailureDomain(
+                object: "\(domain.kind)/\(PrintableText.line(of: domain.name))", kind: domain.kind, key: domain.key,
+                count: domains.count { $0.key == domain.key }, verdict: situation.losing(domain),
+                verdictApart: after?.losing(domain))
+        }
+        places = machines + alike
+    }
+
+    var shape: ClusterShape { model.shape }
+
+    /// Grouped by kind, workers first, so that a zone is reported only for problems that no single worker causes.
+    var placesByKind: [[FailureDomain]] {
+        var kinds: [String] = []
+        for kind in places.map(\.kind) where !kinds.contains(kind) { kinds.append(kind) }
+        return kinds.map { kind in places.filter { $0.kind == kind } }
+    }
+
+    /// Whether some domain's loss leaves no majority of masters, or takes a whole shard.
+    var holdsMajority: Bool { places.contains(where: holdsMasterMajority) }
+    var holdsShard: Bool { shape.isReplicated && places.contains { !$0.verdict.shardsWithoutCopy.isEmpty } }
+
+    func holdsMasterMajority(_ place: FailureDomain) -> Bool {
+        shape.masters > 1 && !place.verdict.mastersLost.isEmpty && !place.verdict.hasMajority
+    }
+}

@@ -1,0 +1,96 @@
+import Kubernetes
+import SystemModel
+
+/// Where the scheduler may put the pods if they are recreated, and with what probability.
+struct PossiblePlacements {
+    let model: SystemModel
+    let deployment: KubernetesDeployment
+    let distribution: PlacementDistribution
+    /// Workers that a pod of the set could run on if it were alone.
+    let usableWorkers: [String]
+    let domains: [FaultDomain]
+    /// Nil if the files don't say where all pods are.
+    let present: CurrentPlacement?
+
+    init(model: SystemModel, deployment: KubernetesDeployment) {
+        self.model = model
+        self.deployment = deployment
+        distribution = Self.distribution(of: deployment)
+        usableWorkers = deployment.usableWorkers
+        domains = deployment.faultDomains
+        present = CurrentPlacement(model, deployment, usableWorkers: usableWorkers.count, domains)
+    }
+
+    /// The nodes among `usableWorkers`.
+    var workers: [KubernetesNode] { deployment.objects.nodes.filter { usableWorkers.contains($0.name) } }
+
+    /// Exact if there are few random choices; else estimated from as many trials as keep `check` within a second or
+    /// two. A trial's cost grows with the square of the pods and with the nodes.
+    private static func distribution(of deployment: KubernetesDeployment) -> PlacementDistribution {
+        let study = deployment.placementStudy
+        let (pods, nodes) = (max(deployment.roster.count, 1), max(deployment.objects.nodes.count, 1))
+        // Each scheduling decision looks at all running pods.
+        let others = deployment.objects.pods.count
+        if pods * nodes <= 60, others <= 200, let exact = study.exact(limit: 300) { return exact }
+        let work = pods * (pods * nodes + others)
+        guard work <= maxWork else { return .untried }
+        let trials = min(max(trialWork / work, 10), 1000)
+        return study.distribution(trials: trials, seed: 1, limit: 1)
+    }
+
+    /// Pods × pods × nodes of all trials together.
+    private static let trialWork = 200_000
+    /// Pods × pods × nodes of one trial. Beyond it no placement is tried: even ten trials would take too long.
+    private static let maxWork = 20_000_000
+
+    var roster: PodRoster { deployment.roster }
+    var shape: ClusterShape { model.shape }
+
+    /// A percentage if the probability is exact, else a count of trials.
+    func likelihood(_ probability: Double) -> String {
+        if let trials = distribution.trials {
+            return "in \(Int((probability * Double(trials)).rounded())) of \(trials) trial placements"
+        }
+        let tenths = (probability * 1000).rounded() / 10
+        return "with probability \(probability > 0 && tenths == 0 ? "under 0.1" : "\(tenths)") %"
+    }
+
+    /// "cache-0 and cache-3", with all replicas of a master.
+    func shard(_ master: Int) -> String {
+        let replicas = model.shape.replicas(of: master).map(roster.name).joined(separator: ", ")
+        return "\(roster.name(of: master)) and \(replicas)"
+    }
+
+    /// "its only replica", or a phrase without a number if shards differ.
+    var replicas: String { model.shape.nodes == 2 * model.shape.masters ? "its only replica" : "all its replicas" }
+
+    /// The first master that has all its replicas in one place, in any possible placement.
+    func exampleOfShard(in place: (String) -> String?) -> Int? {
+        (0..<model.shape.masters).first { master in
+            distribution.probability { isTogether(master, $0, place) } > 0
+        }
+    }
+
+    /// A master and all its replicas are in one place.
+    func isTogether(_ master: Int, _ assignment: [Placement], _ place: (String) -> String?) -> Bool {
+        let replicas = model.shape.replicas(of: master)
+        guard !replicas.isEmpty, let here = assignment[master].node.flatMap(place) else { return false }
+        return replicas.allSatisfy { assignment[$0].node.flatMap(place) == here }
+    }
+
+    /// The probability that some master and all its replicas are in one place.
+    func sharesPlace(_ place: (String) -> String?) -> Double {
+        distribution.probability { assignment in
+            (0..<model.shape.masters).contains { isTogether($0, assignment, place) }
+        }
+    }
+
+    /// The probability that one place holds so many masters that its loss leaves no majority.
+    func holdsMajority(_ place: (String) -> String?) -> Double {
+        let (masters, quorum) = (model.shape.masters, Quorum(of: model.shape.masters))
+        return distribution.probability { assignment in
+            let places = assignment.prefix(masters).compactMap { $0.node.flatMap(place) }
+            return Set(places).contains { here in !quorum.isKept(losing: places.count { $0 == here }) }
+        }
+    }
+}

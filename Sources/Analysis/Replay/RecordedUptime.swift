@@ -1,0 +1,156 @@
+import DiscreteEvent
+import Recording
+import RedisCluster
+import SystemModel
+
+/// When each node answered the recorder, and under which address.
+struct RecordedUptime {
+    /// A time in which a node did not answer, µs after the recording's start.
+    struct Silence {
+        var node: Int
+        /// Between the last answer and the first unanswered poll.
+        var begins: ObservedInterval
+        /// Between the last unanswered poll and the first answered one, or when the node and its peers heard from each
+        /// other again; nil if the silence lasts to the end.
+        var ends: ObservedInterval?
+        /// Its port was closed, or it came back as another process.
+        var died: Bool
+        /// The process kept running, and was loading a copy of its master's data.
+        var isFullResync: Bool
+        /// The silence ended with the server rejecting the recorder, so its identity at that time is unknown.
+        var endsUnseen = false
+        /// The server was running, and only the recorder missed it: its connection was lost or rejected.
+        var isRecorderFault = false
+    }
+
+    /// In the order in which they began.
+    private(set) var silences: [Silence] = []
+    private var addresses: [[NodeAddress]]
+    /// For each node, its run IDs and when each was first seen.
+    private var runs: [[(at: Int64, id: String)]]
+
+    /// - Parameter nodeTimeout: a node that is silent for much longer without being flagged PFAIL is running; nil if
+    ///   unknown.
+    init(_ recording: Recording, names: [NodeName], nodeTimeout: Milliseconds? = nil) {
+        addresses = Array(repeating: [], count: names.count)
+        runs = Array(repeating: [], count: names.count)
+        let numbers = Dictionary(names.enumerated().map { ($0.element, $0.offset) }) { first, _ in first }
+        var open = [Int?](repeating: nil, count: names.count)
+        for entry in recording.entries {
+            switch entry {
+            case .silence(let silence):
+                guard let node = numbers[silence.observer] else { continue }
+                take(silence, node, &open)
+            case .server(let server):
+                guard let node = numbers[server.id] else { continue }
+                if addresses[node].last != server.address { addresses[node].append(server.address) }
+                if runs[node].last?.id != server.runID { runs[node].append((server.at, server.runID)) }
+            case .view, .change, .status, .note: break
+            }
+        }
+        let failureFlags = FailureFlags(recording, numbers: numbers)
+        silences = silences.map { judged($0, failureFlags, nodeTimeout) }
+        let elsewhere = AddressChanges(recording, numbers: numbers)
+        let pongs = FirstPongs(recording, numbers: numbers)
+        for index in silences.indices {
+            guard let end = silences[index].ends else { continue }
+            let (node, start) = (silences[index].node, silences[index].begins.after)
+            if let told = elsewhere.first(of: node, from: start, to: end.before) {
+                silences[index].ends = told
+            } else if silences[index].died, let heard = pongs.first(of: node, answering: end) {
+                silences[index].ends = heard
+            }
+        }
+        silences.sort { ($0.begins.before, $0.node) < ($1.begins.before, $1.node) }
+    }
+
+    private mutating func take(_ silence: ObservedSilence, _ node: Int, _ open: inout [Int?]) {
+        if let index = open[node] {
+            let known = silences[index]
+            // A rejection after a period of silence means that the server is back. An immediate one means that it only
+            // closed our connection.
+            let isBack = silence.isRefusal && !known.isRecorderFault && silence.interval.after > known.begins.before
+            let hasGone = known.isRecorderFault && silence.kind == .refused
+            if silence.kind == .answers || isBack || hasGone {
+                silences[index].ends = silence.interval
+                silences[index].endsUnseen = silence.kind != .answers
+                open[node] = nil
+            } else {
+                if silence.kind != .timeout { silences[index].died = true }
+                if silence.kind == .refused { silences[index].isFullResync = false }
+                if silence.isRefusal { silences[index].isRecorderFault = true }
+                return
+            }
+        }
+        guard silence.kind != .answers else { return }
+        open[node] = silences.count
+        silences.append(
+            Silence(
+                node: node, begins: silence.interval, died: silence.kind != .timeout,
+                isFullResync: silence.kind == .loading,
+                isRecorderFault: silence.isRefusal))
+    }
+
+    /// Decides whether the server died, and whether it was down at all.
+    private func judged(_ silence: Silence, _ failureFlags: FailureFlags, _ nodeTimeout: Milliseconds?) -> Silence {
+        var judged = silence
+        let isAnother = isFollowedByAnother(silence)
+        judged.isFullResync = silence.isFullResync && !isAnother
+        judged.isRecorderFault = silence.isRecorderFault && !isAnother
+        judged.died = isAnother || silence.died && !judged.isRecorderFault
+        guard !isAnother, !judged.isFullResync, !judged.isRecorderFault, !failureFlags.isSuspected(during: silence)
+        else {
+            // The same process had closed its port to us.
+            if !isAnother, isKnownToBeSame(silence) { judged.died = false }
+            return judged
+        }
+        let isThere =
+            silence.died && isKnownToBeSame(silence)
+            || nodeTimeout.map { failureFlags.isLong(silence, 2 * $0 + 1000) } ?? false
+        if isThere { (judged.died, judged.isRecorderFault) = (false, true) }
+        return judged
+    }
+
+    private func isFollowedByAnother(_ silence: Silence) -> Bool {
+        // The server's entry may follow the first answer by a poll.
+        guard let end = silence.ends?.before.addingReportingOverflow(2_000_000), !end.overflow else { return false }
+        return runs[silence.node].dropFirst().contains {
+            $0.at >= silence.begins.after && $0.at <= end.partialValue
+        }
+    }
+
+    /// Run ids are unknown without permission for INFO.
+    private func isKnownToBeSame(_ silence: Silence) -> Bool {
+        silence.ends != nil && !silence.endsUnseen && runs[silence.node].contains { !$0.id.isEmpty }
+    }
+
+    /// Whether all nodes were silent at some time within a silence. If so, the recorder itself was cut off.
+    func areAllSilent(during silence: Silence) -> Bool {
+        guard !silence.died, addresses.count > 1 else { return false }
+        let together = silences.filter { other in
+            other.begins.after < (silence.ends?.before ?? Int64.max)
+                && silence.begins.after < (other.ends?.before ?? Int64.max)
+        }
+        return Set(together.map(\.node)).count == addresses.count
+    }
+
+    /// Whether a node was ever reached under another address than at first.
+    func movesElsewhere(_ node: Int) -> Bool {
+        addresses[node].dropFirst().contains { $0.ip != addresses[node][0].ip || $0.port != addresses[node][0].port }
+    }
+
+    /// The first silence of a node that had not ended at `time`.
+    func silence(of node: Int, from time: Int64) -> Silence? {
+        silences.first { $0.node == node && ($0.ends?.before ?? Int64.max) > time }
+    }
+}
+
+extension SystemModel {
+    /// From a server's start to the moment at which the others hear of it, ns: its first tick connects to each of them.
+    var typicalReturn: Int64 {
+        let process = environment.process
+        let connects = process.connectCost.quantile(0.5) * Double(shape.nodes - 1)
+        return Int64(
+            process.typicalStart + process.tickCost.quantile(0.5) + connects + 2 * process.wakeUp.quantile(0.5))
+    }
+}

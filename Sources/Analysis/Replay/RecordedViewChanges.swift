@@ -1,0 +1,121 @@
+import Recording
+import RedisCluster
+
+/// A recording's sightings, in the same terms as a run's.
+struct RecordedViewChanges {
+    private(set) var collector: ViewChangeCollector
+    /// Since when an observer that does not answer has been silent, µs after the recording's start.
+    private var silentSince: [Int64?]
+    /// The last time that a silent observer did not answer, µs after the recording's start.
+    private var silentUntil: [Int64]
+    private var stateIsOk: [Bool?]
+    private let fault: ObservedInterval
+    private let startedAt: Int64
+    /// Ideal recorders for CLUSTER NODES and CLUSTER INFO.
+    private let views: IdealRecorder
+    private let states: IdealRecorder
+    private let elsewhere: AddressChanges
+    /// For an observer that has just answered again, when it came back at a new address.
+    private var returned: [ObservedInterval?]
+
+    static func of(_ recording: Recording, names: [NodeName], fault: ObservedInterval) -> [Seen] {
+        let polling = recording.polling(names)
+        var viewChanges = RecordedViewChanges(
+            collector: ViewChangeCollector(names: names), silentSince: Array(repeating: nil, count: names.count),
+            silentUntil: Array(repeating: .min, count: names.count),
+            stateIsOk: Array(repeating: nil, count: names.count), fault: fault, startedAt: recording.header.startedAt,
+            views: IdealRecorder(every: polling.views),
+            states: IdealRecorder(every: polling.states ?? polling.views),
+            elsewhere: AddressChanges(
+                recording, numbers: Dictionary(names.enumerated().map { ($1, $0) }) { first, _ in first }),
+            returned: Array(repeating: nil, count: names.count))
+        for entry in recording.entries { viewChanges.take(entry) }
+        return viewChanges.collector.seen
+    }
+
+    private mutating func take(_ entry: Recording.Entry) {
+        guard let observer = entry.observer.flatMap({ collector.number(of: $0) }) else { return }
+        switch entry {
+        case .view(let seen): show(seen.view.nodes, observer, seen.interval)
+        case .change(let change): show(change.lines, observer, change.interval)
+        case .silence(let silence):
+            if silence.kind == .answers {
+                silentUntil[observer] = silence.interval.after
+                let start = silentSince[observer] ?? silence.interval.after
+                returned[observer] = elsewhere.first(of: observer, from: start, to: silence.interval.before)
+                break
+            }
+            silentSince[observer] = silentSince[observer] ?? silence.interval.after
+        case .status(let status):
+            guard let state = status.fields.first(where: { $0.name == "cluster_state" }) else { return }
+            let isOk = state.value == "ok"
+            defer { stateIsOk[observer] = isOk }
+            guard let earlier = stateIsOk[observer], earlier != isOk else { return }
+            collector.add(
+                isOk ? .stateUp : .stateDown, observer, observer, status.interval.since(fault),
+                shown: states.answer(to: asked(observer, status.interval)).since(fault))
+        case .server, .note: break
+        }
+    }
+
+    /// A change that a server shows after a silence may have happened at any time since its last answer.
+    private mutating func show(_ lines: [ClusterView.Node], _ observer: Int, _ interval: ObservedInterval) {
+        let start = min(interval.after, silentSince[observer] ?? interval.after)
+        let time = ObservedInterval(after: start, before: interval.before).since(fault)
+        silentSince[observer] = nil
+        let change = asked(observer, interval)
+        let back = returned[observer]
+        returned[observer] = nil
+        for line in lines {
+            collector.take(line, by: observer) { _ in
+                time
+            } shown: { [views, fault, startedAt] kind in
+                // The recorder polled the old address in vain, then polled the new one as soon as it learned it, ahead
+                // of schedule.
+                if let back { return views.answer(from: back).since(fault) }
+                // Only a pong clears PFAIL (clusterProcessPacket), and the line says when the last one came.
+                let pong = kind == .cleared ? line.pongTime(startedAt: startedAt) : nil
+                return views.answer(to: change, by: pong).since(fault)
+            }
+        }
+    }
+
+    /// The interval from the last poll that got the old state or no answer to the answer with the new state.
+    private func asked(_ observer: Int, _ interval: ObservedInterval) -> ObservedInterval {
+        ObservedInterval(after: max(interval.after, silentUntil[observer]), before: interval.before)
+    }
+}
+
+extension ClusterView.Node {
+    /// By when the last pong had come, µs after the recording's start, if the observer's clock is the recorder's. It is
+    /// printed in whole ms; a whole-second time came from gossip.
+    fileprivate func pongTime(startedAt: Int64) -> Int64? {
+        guard pongReceived > 0, pongReceived < Int64.max / 2000, pongReceived % 1000 != 0 else { return nil }
+        return ((pongReceived + 1) * 1000).microsecondsLater(than: startedAt)
+    }
+}
+
+extension Recording {
+    /// The polling intervals: from the header for views, and from the width of the answers' intervals for CLUSTER INFO.
+    func polling(_ names: [NodeName]) -> Polling {
+        let known = Set(names)
+        var widths: [Int64] = []
+        // Neither the first answer nor the first one after a silence has a predecessor.
+        var asked = Set<NodeName>()
+        for entry in entries {
+            guard let observer = entry.observer, known.contains(observer) else { continue }
+            switch entry {
+            case .silence: asked.remove(observer)
+            case .status(let status) where status.fields.contains(where: { $0.name == "cluster_state" }):
+                if asked.insert(observer).inserted { continue }
+                widths.append(status.interval.before.microsecondsLater(than: status.interval.after))
+            case .server, .view, .change, .status, .note: break
+            }
+        }
+        widths.sort()
+        let views = header.interval.microsecondsLater(than: 0) * 1000
+        if !widths.isEmpty { return Polling(views: views, states: max(1, widths[widths.count / 2]) * 1000) }
+        // If CLUSTER INFO is polled at all, it is polled about as often as the views.
+        return Polling(views: views, states: asked.isEmpty ? nil : views)
+    }
+}

@@ -1,0 +1,59 @@
+package import ClusterModel
+import Experiments
+import Randomness
+package import RedisCluster
+package import SystemModel
+
+/// Repeats a recorded fault many times, and derives what a recorder would have seen in each run.
+package struct ReplaySimulation: Sendable {
+    package var model: SystemModel
+    package var scenario: Scenario
+    /// Ids by process.
+    package var names: [NodeName]
+    /// Nil begins each run at a random moment of the cluster's life.
+    package var beginning: ReplayStart?
+    package var polling: Polling
+    /// ns after the fault.
+    package var blindSpots: BlindSpots
+    package var seed: UInt64
+
+    package init(
+        model: SystemModel, scenario: Scenario, names: [NodeName], beginning: ReplayStart?, polling: Polling,
+        blindSpots: BlindSpots = .none, seed: UInt64
+    ) {
+        self.model = model
+        self.scenario = scenario
+        self.names = names
+        self.beginning = beginning
+        self.polling = polling
+        self.blindSpots = blindSpots
+        self.seed = seed
+    }
+
+    /// Returns the sightings of runs 0..<count, simulated on at most `jobs` threads. The result does not depend on
+    /// `jobs`. If `shouldStop` becomes true, only the first runs are returned.
+    package func run(
+        replications count: Int, jobs: Int, shouldStop: @escaping @Sendable () -> Bool = { false }
+    ) -> [[Seen]] {
+        ParallelRuns.map(0..<count, workers: jobs, shouldStop: shouldStop) {
+            let simulation = ClusterSimulation(model: model, scenario: scenario, seed: seed)
+            simulation.beginning = beginning
+            return simulation
+        } body: { simulation, index in
+            // Every poll delays a server's next tick a little, so polling starts when the recorder's did.
+            _ = simulation.watch(index, lead: beginning?.lead ?? 0, askedEvery: polling.views)
+            return ReplaySimulation.seen(simulation, index, names: names, polling: polling, blindSpots)
+        }
+    }
+
+    /// The observations that a recorder would have made of the last run, up to its horizon.
+    static func seen(
+        _ simulation: ClusterSimulation, _ index: Int, names: [NodeName], polling: Polling,
+        _ blindSpots: BlindSpots = .none
+    ) -> [Seen] {
+        let rng = RandomStream(seed: simulation.seed, replication: UInt64(index), purpose: .replay, entity: 1)
+        let horizon = simulation.scenario?.horizon ?? 0
+        return SimulatedViewChanges.of(simulation.watch, names: names, polling: polling, blindSpots, rng: rng)
+            .filter { $0.before >= 0 && $0.shownBefore <= horizon }
+    }
+}

@@ -1,0 +1,154 @@
+import ClusterModel
+import Randomness
+import RedisCluster
+
+/// How often a recorder polls, ns. A state that comes and goes between two polls is never seen.
+package struct Polling: Sendable, Equatable {
+    /// For CLUSTER NODES.
+    package var views: Int64
+    /// For CLUSTER INFO; nil if cluster_state was never seen to change, and is not looked for.
+    package var states: Int64?
+
+    package init(views: Int64, states: Int64?) {
+        self.views = max(1, views)
+        self.states = states.map { max(1, $0) }
+    }
+}
+
+/// The polls of one observer: at a fixed interval, with an unknown phase.
+private struct PollSchedule {
+    let interval: Int64
+    let phase: Int64
+    /// Periods in which no poll is answered.
+    let blindSpots: [Range<Int64>]
+
+    init(every interval: Int64, except blindSpots: [Range<Int64>], _ rng: inout RandomStream) {
+        self.interval = interval
+        self.blindSpots = blindSpots
+        phase = Int64(rng.uniform() * Double(interval))
+    }
+
+    /// When the observer answers for the first time, if not from the beginning.
+    var begins: Int64? { blindSpots.first.flatMap { $0.lowerBound == .min ? $0.upperBound : nil } }
+
+    /// The answer time of a poll that is never answered.
+    static let never = Int64.max
+
+    /// When the first poll after `time` is sent and answered.
+    func next(after time: Int64) -> Int64 {
+        var answer = due(after: time)
+        for spot in blindSpots where spot.contains(answer) {
+            guard spot.upperBound < Self.never else { return Self.never }
+            answer = due(after: spot.upperBound - 1)
+        }
+        return answer
+    }
+
+    private func due(after time: Int64) -> Int64 {
+        let shifted = time - phase
+        let past = shifted >= 0 ? shifted / interval : (shifted - interval + 1) / interval
+        return (past + 1) * interval + phase
+    }
+}
+
+/// The observations that a polling recorder would have made of a run, with both the exact times and the times of the
+/// polls.
+struct SimulatedViewChanges {
+    private var collector: ViewChangeCollector
+    private let polling: Polling
+    private let blindSpots: BlindSpots
+    private let count: Int
+    private var rng: RandomStream
+
+    /// `rng` is the random stream for the phases of the polls.
+    static func of(
+        _ watch: Watch, names: [NodeName], polling: Polling, _ blindSpots: BlindSpots, rng: RandomStream
+    ) -> [Seen] {
+        var viewChanges = SimulatedViewChanges(
+            collector: ViewChangeCollector(names: names), polling: polling, blindSpots: blindSpots, count: names.count,
+            rng: rng)
+        viewChanges.take(watch)
+        return viewChanges.collector.seen
+    }
+
+    private mutating func take(_ watch: Watch) {
+        for (observer, view) in watch.beginning.enumerated() {
+            for line in view.nodes {
+                collector.take(line, by: observer, at: { _ in (0, 0) }, shown: { _ in (0, 0) })
+            }
+        }
+        var sights = Array(repeating: [Watch.NodeLineChange](), count: count)
+        for sight in watch.sights { sights[sight.observer].append(sight) }
+        for observer in 0..<count {
+            let questions = PollSchedule(every: polling.views, except: blindSpots.of(observer), &rng)
+            addViewChanges(sights[observer], of: observer, questions)
+        }
+        guard let interval = polling.states else { return }
+        for observer in 0..<count {
+            let questions = PollSchedule(every: interval, except: blindSpots.of(observer), &rng)
+            addStateChanges(watch.states.filter { $0.observer == observer }, of: observer, questions)
+        }
+    }
+
+    private mutating func addStateChanges(
+        _ states: [Watch.ClusterStateChange], of observer: Int, _ questions: PollSchedule
+    ) {
+        var shown = true
+        for (position, state) in states.enumerated() {
+            if let begins = questions.begins, state.time < begins {
+                shown = state.isOk
+                continue
+            }
+            let answer = questions.next(after: state.time)
+            if answer == PollSchedule.never { break }
+            // The state changed again before the next poll.
+            if position + 1 < states.count, questions.next(after: states[position + 1].time) == answer { continue }
+            guard shown != state.isOk else { continue }
+            shown = state.isOk
+            collector.add(
+                state.isOk ? .stateUp : .stateDown, observer, observer, (state.time, state.time),
+                shown: (answer, answer))
+        }
+    }
+
+    /// Changes between two polls are merged.
+    private mutating func addViewChanges(_ sights: [Watch.NodeLineChange], of observer: Int, _ questions: PollSchedule)
+    {
+        var pending: [Watch.NodeLineChange] = []
+        var answer = Int64.min
+        for sight in sights {
+            if let begins = questions.begins, sight.time < begins {
+                collector.begin(with: sight.line, by: observer)
+                continue
+            }
+            let next = questions.next(after: sight.time)
+            if next != answer {
+                flush(&pending, observer, shownAt: answer)
+                answer = next
+            }
+            pending.append(sight)
+        }
+        flush(&pending, observer, shownAt: answer)
+    }
+
+    private mutating func flush(_ pending: inout [Watch.NodeLineChange], _ observer: Int, shownAt answer: Int64) {
+        defer { pending.removeAll(keepingCapacity: true) }
+        if answer == PollSchedule.never { return }
+        for (position, sight) in pending.enumerated() {
+            let isLast = !pending[(position + 1)...].contains { $0.line.id == sight.line.id }
+            guard isLast else { continue }
+            let earlier = pending[...position].filter { $0.line.id == sight.line.id }
+            collector.take(sight.line, by: observer) { aspect in
+                // When this aspect took its current value.
+                var since = sight.time
+                for other in earlier.reversed() {
+                    guard aspect.isSame(other.line, sight.line) else { break }
+                    since = other.time
+                }
+                return (since, since)
+            } shown: { _ in
+                (answer, answer)
+            }
+        }
+    }
+}

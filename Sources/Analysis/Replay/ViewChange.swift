@@ -1,0 +1,186 @@
+import RedisCluster
+
+/// A change in what an observer's CLUSTER NODES or CLUSTER INFO shows about a node. It is detected the same way in
+/// recordings and runs. Nodes are numbered like the simulation's processes.
+package struct ViewChange: Sendable, Hashable, Comparable {
+    package var kind: Kind
+    package var observer: Int
+    /// The observer itself for `stateDown` and `stateUp`.
+    package var subject: Int
+    /// How often this observer had already shown the same change for this subject; from 0.
+    package var occurrence: Int
+
+    package enum Kind: Int, Sendable, CaseIterable {
+        /// `fail?`
+        case suspected
+        /// `fail`
+        case failed
+        /// Neither flag is set any more.
+        case cleared
+        /// A replica has become a master.
+        case promoted
+        /// A master has become a replica.
+        case demoted
+        /// A replica follows another master.
+        case follows
+        /// The node's address has changed.
+        case moved
+        /// The observer's cluster_state turned fail, or ok again.
+        case stateDown, stateUp
+
+        package var name: String { String(describing: self) }
+
+        /// The change as a phrase, with the observer as its subject.
+        package var words: String {
+            switch self {
+            case .suspected: "suspects (fail?)"
+            case .failed: "marks as failed (fail)"
+            case .cleared: "no longer suspects"
+            case .promoted: "sees as master"
+            case .demoted: "sees as replica"
+            case .follows: "sees following another master"
+            case .moved: "knows a new address of"
+            case .stateDown: "changes to cluster_state:fail"
+            case .stateUp: "changes to cluster_state:ok"
+            }
+        }
+    }
+
+    package static func < (a: ViewChange, b: ViewChange) -> Bool {
+        (a.kind.rawValue, a.subject, a.observer, a.occurrence) < (b.kind.rawValue, b.subject, b.observer, b.occurrence)
+    }
+}
+
+/// A sighting and its time: after `after` and no later than `before`, both ns after the fault. A simulated run knows
+/// the exact time, so both are equal.
+package struct Seen: Sendable, Equatable {
+    package var viewChange: ViewChange
+    package var after: Int64
+    package var before: Int64
+    /// Bounds on when an ideal recorder would get the first answer that shows it, ns after the fault. It is a range
+    /// because the real recorder may have been late, and the fault's time may be uncertain. Always later than `after`.
+    package var shownAfter: Int64
+    package var shownBefore: Int64
+
+    package var middle: Int64 { after + (before - after) / 2 }
+}
+
+/// Something between two instants, ns after the fault.
+typealias ViewChangeTime = (after: Int64, before: Int64)
+
+/// The parts of a line that a sighting can concern.
+enum Aspect: CaseIterable {
+    case failure, role, master, address
+
+    /// The kind of sighting that a change between two lines of CLUSTER NODES gives.
+    func kind(from earlier: ClusterView.Node, to later: ClusterView.Node) -> ViewChange.Kind? {
+        switch self {
+        case .failure:
+            let (was, is_) = (earlier.flags.intersection(.failing), later.flags.intersection(.failing))
+            if was == is_ { return nil }
+            if is_.has(.fail) { return was.has(.fail) ? nil : .failed }
+            if is_.has(.pfail) { return was.isEmpty ? .suspected : nil }
+            return .cleared
+        case .role:
+            if earlier.flags.has(.replica), later.flags.has(.master) { return .promoted }
+            return earlier.flags.has(.master) && later.flags.has(.replica) ? .demoted : nil
+        case .master:
+            guard earlier.flags.has(.replica), later.flags.has(.replica), let was = earlier.master,
+                let now = later.master
+            else { return nil }
+            return was == now ? nil : .follows
+        case .address:
+            guard !earlier.address.ip.isEmpty, !later.address.ip.isEmpty else { return nil }
+            let isSame = earlier.address.ip == later.address.ip && earlier.address.port == later.address.port
+            return isSame ? nil : .moved
+        }
+    }
+
+    /// Whether two lines say the same in this respect.
+    func isSame(_ one: ClusterView.Node, _ other: ClusterView.Node) -> Bool {
+        switch self {
+        case .failure: one.flags.intersection(.failing) == other.flags.intersection(.failing)
+        case .role:
+            one.flags.intersection([.master, .replica]) == other.flags.intersection([.master, .replica])
+        case .master: one.master == other.master
+        case .address: one.address.ip == other.address.ip && one.address.port == other.address.port
+        }
+    }
+}
+
+/// Turns the lines that observers showed, one after another, into sightings.
+struct ViewChangeCollector {
+    private(set) var seen: [Seen] = []
+    private var last: [ClusterView.Node?]
+    private var counts: [ViewChange: Int] = [:]
+    private let numbers: [NodeName: Int]
+    private let count: Int
+
+    /// `names` are the nodes' ids by number.
+    init(names: [NodeName]) {
+        count = names.count
+        last = Array(repeating: nil, count: count * count)
+        numbers = Dictionary(names.enumerated().map { ($0.element, $0.offset) }) { first, _ in first }
+    }
+
+    func number(of name: NodeName) -> Int? { numbers[name] }
+
+    /// The line that an observer showed last of a subject.
+    func line(_ observer: Int, of subject: Int) -> ClusterView.Node? { last[observer * count + subject] }
+
+    /// Takes a line. `time` says when a change in the given respect happened, `shown` when an answer showed it.
+    mutating func take(
+        _ line: ClusterView.Node, by observer: Int, at time: (Aspect) -> ViewChangeTime,
+        shown: (ViewChange.Kind) -> ViewChangeTime
+    ) {
+        guard let subject = numbers[line.id], !line.flags.has(.handshake) else { return }
+        guard let earlier = last[observer * count + subject] else {
+            last[observer * count + subject] = line
+            return
+        }
+        var line = line
+        if observer != subject, line.isStaleClaim(after: earlier) { line.keepRole(of: earlier) }
+        last[observer * count + subject] = line
+        for aspect in Aspect.allCases {
+            guard let kind = aspect.kind(from: earlier, to: line) else { continue }
+            add(kind, observer, subject, time(aspect), shown: shown(kind))
+        }
+    }
+
+    /// Takes an observer's first line for a node, as its initial state.
+    mutating func begin(with line: ClusterView.Node, by observer: Int) {
+        guard let subject = numbers[line.id], !line.flags.has(.handshake) else { return }
+        last[observer * count + subject] = line
+    }
+
+    mutating func add(
+        _ kind: ViewChange.Kind, _ observer: Int, _ subject: Int, _ time: ViewChangeTime, shown: ViewChangeTime
+    ) {
+        var viewChange = ViewChange(kind: kind, observer: observer, subject: subject, occurrence: 0)
+        let occurrence = counts[viewChange, default: 0]
+        counts[viewChange] = occurrence + 1
+        viewChange.occurrence = occurrence
+        seen.append(
+            Seen(
+                viewChange: viewChange, after: time.after, before: time.before, shownAfter: shown.after,
+                shownBefore: shown.before))
+    }
+}
+
+extension ClusterView.Node {
+    /// Whether a replica is shown as a master because of a delayed packet from when it still was one.
+    ///
+    /// clusterProcessPacket treats a node that claims to be a master as one until its next packet, which may come half
+    /// a node timeout later. A packet sent first may also be read last, on another connection or because a partition
+    /// delayed it. But the slots that it claims belong to others in a later epoch, and its own epoch is unchanged,
+    /// whereas a promoted node has new slots and a new epoch.
+    func isStaleClaim(after earlier: ClusterView.Node) -> Bool {
+        earlier.flags.has(.replica) && flags.has(.master) && slots.isEmpty && configEpoch <= earlier.configEpoch
+    }
+
+    fileprivate mutating func keepRole(of earlier: ClusterView.Node) {
+        flags.remove(.master)
+        flags.insert(.replica)
+        (master, configEpoch) = (earlier.master, earlier.configEpoch)
+    }
+}

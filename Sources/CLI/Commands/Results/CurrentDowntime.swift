@@ -1,0 +1,59 @@
+import RedisCluster
+import Survival
+import SystemModel
+import Wording
+
+/// Downtime that the files show before any fault. It comes first in every result, because a headline about faults would
+/// hide it or blame a worker for it.
+struct CurrentDowntime {
+    /// In lower case, for a headline.
+    let clause: String
+
+    /// Nil if there is none.
+    init?(_ state: ClusterState) {
+        let condition = state.isDownAlready ? "" : "if the roles and settings are as assumed, "
+        let silent = state.silentMasters.map { state.servers[$0].id }
+        switch state.presentHarm {
+        case _ where state.model.evidence.hasStaleAddresses:
+            clause = "all writes are refused now: the servers still try to reach each other at their old pod IPs"
+        case .noQuorum, .shardLost:
+            clause =
+                condition + Self.unreplacedMasters(state, mayBeCutOff: 2 * silent.count >= state.model.shape.masters)
+        case .writesRefused: clause = condition + Self.refusal(state)
+        case _ where !silent.isEmpty: clause = "some slots refuse writes now: \(Self.masters(silent)) not answering"
+        default: return nil
+        }
+    }
+
+    var sentence: String { "\(clause.prefix(1).uppercased())\(clause.dropFirst())." }
+
+    /// - Parameter mayBeCutOff: a server that is cut off sees the majority as failing.
+    private static func unreplacedMasters(_ state: ClusterState, mayBeCutOff: Bool) -> String {
+        let down = state.situations.likeliest.losing { _ in false }.mastersLost.map { state.servers[$0].id }
+        let isAll = state.model.conf.requireFullCoverage || state.presentHarm == .noQuorum
+        return "\(isAll ? "all writes are refused" : "some slots refuse writes") now: \(masters(down)) down, "
+            + "and no replica takes over" + (mayBeCutOff ? " (according to one server: check another one too)" : "")
+    }
+
+    private static func refusal(_ state: ClusterState) -> String {
+        let refusing = state.situations.likeliest.masters.map { state.servers[$0] }.filter {
+            $0.writeRefusal.value != nil
+        }
+        let subject = masters(refusing.map(\.id))
+        switch refusing.first?.writeRefusal.value {
+        case .uncoveredSlots:
+            let slots = Phrase.count(state.model.initialState.unownedSlots, "slot")
+            return "all writes are refused now: \(slots) without a master"
+        case .outOfMemory: return "some slots refuse writes now: \(subject) over maxmemory (OOM)"
+        case .cannotSave: return "some slots refuse writes now: \(subject) unable to save (MISCONF)"
+        case nil:
+            return "some slots refuse writes now: a master has fewer replicas than min-replicas-to-write, or is "
+                + "importing a slot from a failed master"
+        }
+    }
+
+    private static func masters(_ names: [String]) -> String {
+        if names.count == 1 { return "master \(names[0]) is" }
+        return names.count > 3 ? "\(names.count) masters are" : "masters \(Phrase.list(names)) are"
+    }
+}

@@ -1,0 +1,86 @@
+/// The nodes that can mount a volume provisioned by a class.
+package enum VolumeTopology: Sendable, Equatable {
+    case everywhere
+    /// Only nodes in the zone of the node that it was provisioned for. The first of these labels on the node names it.
+    case zone(labels: [String])
+    case node
+
+    /// The zone labels of nodes; the second is from releases before 1.17.
+    private static let zones = ["topology.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/zone"]
+
+    /// Drivers of the large clouds' zonal disks, each with its own zone label.
+    private static let disks: [(driver: String, label: String?)] = [
+        ("ebs.csi.aws.com", "topology.ebs.csi.aws.com/zone"), ("kubernetes.io/aws-ebs", nil),
+        ("ebs.csi.eks.amazonaws.com", nil),
+        ("pd.csi.storage.gke.io", "topology.gke.io/zone"), ("kubernetes.io/gce-pd", nil),
+        ("disk.csi.azure.com", "topology.disk.csi.azure.com/zone"), ("kubernetes.io/azure-disk", nil),
+        ("cinder.csi.openstack.org", "topology.cinder.csi.openstack.org/zone"), ("kubernetes.io/cinder", nil),
+        ("diskplugin.csi.alibabacloud.com", "topology.diskplugin.csi.alibabacloud.com/zone"),
+        ("blockvolume.csi.oraclecloud.com", nil), ("vpc.block.csi.ibm.io", nil),
+    ]
+
+    /// Directories and logical volumes that are local to one node.
+    private static let local = [
+        "rancher.io/local-path", "openebs.io/local", "local.csi.openebs.io", "zfs.csi.openebs.io", "topolvm.io",
+        "topolvm.cybozu.com", "microk8s.io/hostpath", "hostpath.csi.k8s.io",
+    ]
+
+    /// - Parameter parameters: the class's parameters, which may request regional disks.
+    package init(provisioner: String, parameters: Labels = [:]) {
+        if Self.local.contains(provisioner) {
+            self = .node
+        } else if let disk = Self.disks.first(where: { $0.driver == provisioner }), !Self.isRegional(parameters) {
+            self = .zone(labels: [disk.label].compactMap { $0 } + Self.zones)
+        } else {
+            self = .everywhere
+        }
+    }
+
+    /// Google's `replication-type: regional-pd` and Azure's zone-redundant disks, such as `skuName: Premium_ZRS`.
+    private static func isRegional(_ parameters: Labels) -> Bool {
+        parameters.entries.contains { $0.value == "regional-pd" || $0.value.hasSuffix("_ZRS") }
+    }
+
+    /// The node affinity of a volume that was made for `node`; nil if every node can mount it, or if the node has no
+    /// zone label.
+    package func affinity(to node: KubernetesNode) -> [NodeSelectorTerm]? {
+        switch self {
+        case .everywhere: return nil
+        case .node:
+            return [
+                NodeSelectorTerm(
+                    matchFields: [LabelRequirement(key: "metadata.name", operator: .isIn, values: [node.name])])
+            ]
+        case .zone(let labels):
+            guard let label = labels.first(where: { node.labels[$0] != nil }), let zone = node.labels[label] else {
+                return nil
+            }
+            return [
+                NodeSelectorTerm(matchExpressions: [LabelRequirement(key: label, operator: .isIn, values: [zone])])
+            ]
+        }
+    }
+}
+
+extension VolumeTopology {
+    /// A node in the zone chosen for a volume that is provisioned before its pod is scheduled. Zones are assigned round
+    /// robin by claim ordinal, starting at a hash of the name (external-provisioner, topology.go,
+    /// getPVCNameHashAndIndexOffset).
+    func turn(of claim: String, among nodes: [KubernetesNode]) -> KubernetesNode? {
+        guard self != .everywhere else { return nil }
+        var places: [(name: String, node: KubernetesNode)] = []
+        for node in nodes {
+            let requirement = affinity(to: node)?.first.flatMap { $0.matchExpressions.first ?? $0.matchFields.first }
+            guard let name = requirement?.values.first, !places.contains(where: { $0.name == name }) else { continue }
+            places.append((name, node))
+        }
+        guard !places.isEmpty else { return nil }
+        places.sort { $0.name < $1.name }
+        let parts = claim.split(separator: "-", omittingEmptySubsequences: false)
+        let ordinal = parts.count > 1 ? parts.last.flatMap { UInt32($0) } : nil
+        let base = ordinal == nil ? claim : String(parts[parts.count - 2])
+        // FNV-1 of 32 bits.
+        let hash = base.utf8.reduce(2_166_136_261 as UInt32) { ($0 &* 16_777_619) ^ UInt32($1) }
+        return places[Int((hash &+ (ordinal ?? 0)) % UInt32(places.count))].node
+    }
+}

@@ -1,0 +1,110 @@
+package import Randomness
+
+/// Draws fresh deployments lazily, one at a time; each costs the scheduling of its pods.
+///
+/// A draw depends only on the study and the two random streams. Earlier decisions are cached, which only affects speed.
+package struct PlacementSampler {
+    private let study: PlacementStudy
+    private var memory: DecisionCache
+    /// The objects after the last draw, with claims bound and volumes provisioned.
+    package private(set) var settled: ClusterObjects
+
+    package init(_ study: PlacementStudy) {
+        self.study = study
+        settled = study.start
+        memory = DecisionCache(
+            isCacheable: study.start.storageClasses.allSatisfy { $0.bindingMode == .immediate },
+            distinguishesVolumes: study.start.persistentVolumes.contains { $0.nodeAffinity != nil }
+                || study.start.storageClasses.contains { $0.reach != .everywhere })
+    }
+
+    /// - Parameters:
+    ///   - choice: breaks the scheduler's ties.
+    ///   - binding: breaks the volume binder's ties.
+    package mutating func draw(choice: inout RandomStream, binding: inout RandomStream) -> PlacementStudy.Trial {
+        var volumes = study.start
+        var trial = PlacementStudy.Trial(assignment: [], volumes: [])
+        for pod in study.created {
+            if study.awaitsPredecessor(trial.assignment) {
+                trial.assignment.append(.notCreated)
+                trial.volumes.append([])
+                continue
+            }
+            for name in pod.spec.claimNames {
+                _ = VolumeBinder.bind(claim: name, namespace: pod.namespace, in: &volumes, random: &binding)
+            }
+            let verdict = memory.verdict(trial.assignment, PlacementSampler.claims(of: pod, in: volumes)) {
+                study.scheduler.evaluate(pod: pod, in: study.populated(volumes, study.created, trial.assignment))
+            }
+            let node = Scheduler.choose(among: verdict.tied, random: &choice)
+            if let node {
+                volumes = pick(study.bindingAfterPlacement(of: pod, on: node, in: volumes), &binding)
+            }
+            trial.assignment.append(node.map { .node($0) } ?? .pending(reason: verdict.unschedulableReason))
+            trial.volumes.append(
+                PlacementSampler.claims(of: pod, in: volumes).map { $0?.phase == .bound ? $0?.volumeName : nil })
+        }
+        settled = volumes
+        return PlacementStudy.Trial(
+            assignment: study.byNumber(trial.assignment), volumes: study.byNumber(trial.volumes))
+    }
+
+    private func pick(_ branches: [VolumeBranches], _ random: inout RandomStream) -> ClusterObjects {
+        guard branches.count > 1 else { return branches[0].objects }
+        var rest = random.uniform()
+        for branch in branches {
+            rest -= branch.probability
+            if rest < 0 { return branch.objects }
+        }
+        return branches[branches.count - 1].objects
+    }
+
+    private static func claims(of pod: Pod, in objects: ClusterObjects) -> [PersistentVolumeClaim?] {
+        pod.spec.claimNames.map { name in
+            objects.persistentVolumeClaims.first { $0.name == name && $0.namespace == pod.namespace }
+        }
+    }
+}
+
+/// Caches decisions for the same pods in the same places. A decision depends on which of the pod's claims are bound,
+/// and, if volumes are tied to nodes, on those volumes. With claims that wait for the pod's node it depends on all
+/// remaining volumes, so nothing is cached then.
+private struct DecisionCache {
+    struct Key: Hashable {
+        let path: [Placement]
+        /// For each claim: nil if unbound, the volume's name if that matters, else empty.
+        let claims: [String?]
+    }
+
+    /// The part of a decision that a draw needs.
+    struct Verdict {
+        let tied: [String]
+        let unschedulableReason: String
+    }
+
+    /// The cache's size limit, beyond which decisions are recomputed: a million draws must not fill memory.
+    private static let limit = 50_000
+
+    let isCacheable: Bool
+    let distinguishesVolumes: Bool
+    private var verdicts: [Key: Verdict] = [:]
+
+    init(isCacheable: Bool, distinguishesVolumes: Bool) {
+        self.isCacheable = isCacheable
+        self.distinguishesVolumes = distinguishesVolumes
+    }
+
+    mutating func verdict(
+        _ path: [Placement], _ claims: [PersistentVolumeClaim?], _ evaluate: () -> Decision
+    ) -> Verdict {
+        let bound = claims.map { claim in
+            claim?.phase == .bound ? (distinguishesVolumes ? claim?.volumeName : "") : nil
+        }
+        let key = Key(path: path, claims: bound)
+        if isCacheable, let known = verdicts[key] { return known }
+        let decision = evaluate()
+        let verdict = Verdict(tied: decision.tied, unschedulableReason: decision.unschedulableReason ?? "")
+        if isCacheable, verdicts.count < DecisionCache.limit { verdicts[key] = verdict }
+        return verdict
+    }
+}

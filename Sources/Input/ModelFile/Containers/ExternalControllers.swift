@@ -1,0 +1,102 @@
+import Kubernetes
+import SavedText
+
+/// Sidecars and CronJobs that send commands to the servers. Their actions after a failure are not simulated, so they
+/// are reported. `OperatorReader` reports on operators.
+struct ExternalControllers {
+    let choice: RedisSetFinder
+    let sets: [StatefulSet]
+
+    private struct ExternalController {
+        var name: String
+        var does: String
+        var place: Place
+        var object: String
+    }
+
+    private static let why =
+        "that is not simulated: the forecast leaves out its failbacks, CLUSTER MEET and CLUSTER FORGET"
+
+    var notes: Notes { Notes(warnings: warnings, findings: findings) }
+
+    private var warnings: [Diagnostic] {
+        containers.map { one in
+            Diagnostic(
+                at: one.place, "\(one.name) \(one.does)", Self.why,
+                instead: "expect the results to hold only until it acts")
+        }
+    }
+
+    private var findings: [Finding] {
+        containers.map { one in
+            Finding(
+                .note, one.object, "\(one.name) \(one.does): \(Self.why)",
+                advice: "rely on the forecast only until that container acts")
+        }
+    }
+
+    // MARK: Containers
+
+    private static let orders = [
+        "failover", "forget", "meet", "reset", "replicate", "fix", "rebalance", "reshard", "add-node", "del-node",
+        "setslot",
+    ]
+
+    /// Jobs are left out because they terminate, like the one that creates the cluster.
+    private static let lasting = ["StatefulSet", "Deployment", "DaemonSet", "CronJob"]
+
+    private var containers: [ExternalController] {
+        let objects = choice.manifests.sources.map { ($0.kind, $0.name, $0.node) } + otherObjects
+        var found: [ExternalController] = []
+        for (kind, name, node) in objects where Self.lasting.contains(kind) {
+            let spec = node["spec"]?["jobTemplate"]?["spec"] ?? node["spec"]
+            let pods = spec?["template"]?["spec"]
+            let servers = sets.filter { $0.name == name }.compactMap { RedisSetFinder.container(of: $0)?.name }
+            for container in pods?["containers"]?.elements ?? [] {
+                let own = container["name"]?.text ?? ""
+                guard !servers.contains(own), !FailbackJobReader.runsScript(container),
+                    !found.contains(where: { $0.place == container.place }),
+                    let order = order(of: container, in: pods, isRepeated: kind == "CronJob")
+                else { continue }
+                found.append(
+                    ExternalController(
+                        name: "container \(PrintableText.line(of: own))", does: "sends CLUSTER \(order) on its own",
+                        place: container.place, object: "\(kind.lowercased())/\(name)"))
+            }
+        }
+        return found
+    }
+
+    /// The cluster command in a container's command line, or in a ConfigMap script that it runs.
+    private func order(of container: YAMLNode, in pods: YAMLNode?, isRepeated: Bool) -> String? {
+        let command = [container["command"], container["args"]].compactMap { $0 }
+        let own = command.flatMap { ($0.elements ?? [$0]).compactMap(\.text) }
+        guard !own.isEmpty else { return nil }
+        let scripts = configMaps(of: pods).filter { text in own.contains { $0.contains(text.key) } }.map(\.text)
+        return Self.order(in: own + scripts, isRepeated: isRepeated)?.uppercased()
+    }
+
+    /// Objects of kinds that are not otherwise read.
+    private var otherObjects: [(String, String, YAMLNode)] {
+        choice.directory.manifests.flatMap { $0["items"]?.elements ?? [$0] }.compactMap { node in
+            guard let kind = node["kind"]?.text, ["DaemonSet", "CronJob"].contains(kind) else { return nil }
+            return (kind, node["metadata"]?["name"]?.text ?? "", node)
+        }
+    }
+
+    private func configMaps(of pods: YAMLNode?) -> [(key: String, text: String)] {
+        let names = (pods?["volumes"]?.elements ?? []).flatMap { MountedMap.all(of: $0).map(\.name) }
+        return choice.manifests.objects.configMaps.filter { names.contains($0.name) }.flatMap { map in
+            map.data.entries.map { ($0.key, $0.value) }
+        }
+    }
+
+    /// The first cluster command that the scripts repeat. One that runs only once creates the cluster.
+    static func order(in texts: [String], isRepeated: Bool) -> String? {
+        let text = texts.joined(separator: "\n").lowercased()
+        let lasts = isRepeated || ["while", "until", "watch "].contains(where: text.contains)
+        guard text.contains("cluster"), lasts else { return nil }
+        let words = text.split { !($0.isLetter || $0.isNumber || $0 == "-") }.map { $0.drop { $0 == "-" } }
+        return zip(words, words.dropFirst()).first { $0 == "cluster" && orders.contains(String($1)) }.map { String($1) }
+    }
+}

@@ -1,0 +1,60 @@
+import Foundation
+import SavedText
+
+/// Objects that are converted to equivalent objects before they are read.
+enum ObjectConversions {
+    static func object(_ node: YAMLNode, kind: String?, _ notes: ManifestNotes) -> (YAMLNode, kind: String?) {
+        switch kind {
+        case "ConfigMap" where node["binaryData"] != nil: (withTexts(node), kind)
+        case "DeploymentConfig" where node["spec"] != nil: (deployment(node, notes), "Deployment")
+        default: (node, kind)
+        }
+    }
+
+    // MARK: ConfigMaps
+
+    /// Moves text from `binaryData` to `data`. A single legacy-encoded character in a comment makes kubectl put the
+    /// whole file there.
+    private static func withTexts(_ node: YAMLNode) -> YAMLNode {
+        let own = node["data"]?.entries ?? []
+        let texts = (node["binaryData"]?.entries ?? []).compactMap { entry -> YAMLNode.Entry? in
+            guard !own.contains(where: { $0.key == entry.key }), let encoded = entry.value.text,
+                let bytes = Data(base64Encoded: encoded, options: .ignoreUnknownCharacters),
+                let text = try? DecodedText.of(Array(bytes), path: "")
+            else { return nil }
+            var found = entry
+            found.value.content = .scalar(text, .quoted)
+            return found
+        }
+        guard !texts.isEmpty else { return node }
+        let data = YAMLNode(content: .mapping(own + texts), place: node["data"]?.place ?? texts[0].keyPlace)
+        return node.replacing(["data"], by: data) ?? node
+    }
+
+    // MARK: OpenShift
+
+    /// A DeploymentConfig is OpenShift's predecessor of the Deployment.
+    private static func deployment(_ node: YAMLNode, _ notes: ManifestNotes) -> YAMLNode {
+        let name = node["metadata"]?["name"]?.text ?? ""
+        if !notes.hasDeploymentConfig {
+            notes.hasDeploymentConfig = true
+            notes.warn(
+                Diagnostic(
+                    at: node.place, "DeploymentConfig \(YAMLNode.shortened(name))",
+                    "it is read as a Deployment, without its rollout triggers and hooks",
+                    instead: "validate rollout forecasts against OpenShift"))
+        }
+        var spec = (node["spec"]?.entries ?? []).filter { !["triggers", "strategy", "test"].contains($0.key) }
+        if let index = spec.firstIndex(where: { $0.key == "selector" }), spec[index].value["matchLabels"] == nil {
+            let labels = spec[index]
+            spec[index].value = YAMLNode(
+                content: .mapping([.init(key: "matchLabels", keyPlace: labels.keyPlace, value: labels.value)]),
+                place: labels.value.place)
+        }
+        func text(_ text: String) -> YAMLNode { YAMLNode(content: .scalar(text, .quoted), place: node.place) }
+        let changed = node.replacing(
+            ["spec"], by: YAMLNode(content: .mapping(spec), place: node["spec"]?.place ?? node.place))?
+            .replacing(["kind"], by: text("Deployment"))?.replacing(["apiVersion"], by: text("apps/v1"))
+        return changed ?? node
+    }
+}

@@ -1,0 +1,61 @@
+package import Recording
+
+/// Summarises a recording in a sentence: which shards were down, and for how long.
+package struct IncidentSummary: Sendable, Equatable {
+    /// The total downtime of one shard, in µs.
+    package struct Downtime: Sendable, Equatable {
+        package var shard: Int
+        package var length: Int64 = 0
+        /// The true length may differ by this much.
+        package var margin: Int64 = 0
+        package var error: WriteError?
+    }
+
+    /// The longest first.
+    package private(set) var outages: [Downtime] = []
+    package private(set) var failovers = 0
+    package private(set) var isOver = true
+
+    /// - Parameter recording: a complete or partial recording.
+    package init(_ recording: Recording) {
+        var history = ClusterHistory()
+        for entry in recording.entries { history.add(entry) }
+        let end = recording.end
+        var totals: [Int: Downtime] = [:]
+        for outage in history.allOutages {
+            var total = totals[outage.shard] ?? Downtime(shard: outage.shard)
+            total.length += outage.length(at: end)
+            total.margin += outage.margin
+            total.error = total.error ?? outage.error
+            totals[outage.shard] = total
+            if outage.to == nil { isOver = false }
+        }
+        outages = totals.values.sorted { ($1.length, $0.shard) < ($0.length, $1.shard) }
+        failovers = history.elections + history.manualFailovers
+    }
+
+    /// - Parameter forecast: the forecast range for a replica's promotion, in seconds after the fault.
+    package func sentence(forecast: (low: Double, high: Double)?) -> String {
+        guard let worst = outages.first else { return "no shard was seen to refuse writes" }
+        func seconds(_ microseconds: Int64) -> String { IncidentSummary.tenths(Double(microseconds) / 1e6) }
+        // A fault that begins while polling is slow is dated only to within a second.
+        let length =
+            worst.margin > 100_000
+            ? "\(seconds(worst.length - worst.margin)) to \(seconds(worst.length + worst.margin))"
+            : seconds(worst.length)
+        var text = "shard \(worst.shard): \(length) s without writes" + (isOver ? "" : " so far")
+        if let error = worst.error { text += " (\(error.rawValue))" }
+        if let forecast {
+            text += ", forecast \(IncidentSummary.tenths(forecast.low)) to \(IncidentSummary.tenths(forecast.high)) s"
+        }
+        guard outages.count > 1 else { return text }
+        let others = outages.count == 2 ? "another shard" : "\(outages.count - 1) other shards"
+        return text + "; \(others): up to \(seconds(outages[1].length)) s"
+    }
+
+    /// Formats seconds with one decimal: `8.3`.
+    private static func tenths(_ seconds: Double) -> String {
+        let tenths = Int64((min(max(seconds, 0), 1e12) * 10).rounded())
+        return "\(tenths / 10).\(tenths % 10)"
+    }
+}

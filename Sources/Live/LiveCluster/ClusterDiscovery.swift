@@ -1,0 +1,119 @@
+import RESP
+import RedisClient
+import RedisCluster
+
+/// Collects the membership views of a live cluster: first from the seeds, then from the nodes that they know.
+struct ClusterDiscovery {
+    /// One node's reply.
+    struct Answer {
+        var address: ServerAddress
+        var view: ClusterView
+        /// The node has just started, so its view is stale.
+        var isLoading: Bool
+        /// The current epoch; 0 if it was not requested.
+        var epoch: UInt64
+        /// The HELLO reply, for users without permission for INFO.
+        var greeting: Greeting
+    }
+
+    /// The seeds' replies in the user's order, then the other replies by node ID.
+    private(set) var answers: [Answer] = []
+    /// The errors of the seeds that failed, by index.
+    private(set) var failures: [(seed: Int, error: any Error)] = []
+    private let options: ConnectionOptions
+    private let asksEpoch: Bool
+    /// Tracked by id and by address, so no node is asked twice.
+    private var known: Set<NodeName> = []
+    private var asked: Set<ServerAddress> = []
+
+    /// In a large cluster this many views are enough. Ids are random, so the first ones are a fair sample.
+    private static let maxViews = 50
+
+    /// - Parameter asksEpoch: whether to query the epoch, which needs permission for CLUSTER INFO.
+    init(_ seeds: [ServerAddress], _ options: ConnectionOptions, asksEpoch: Bool) async {
+        (self.options, self.asksEpoch) = (options, asksEpoch)
+        let first = await ask(seeds.map { (nil, $0) })
+        for (number, result) in first.enumerated() {
+            switch result {
+            case .success(let answer): take(answer)
+            case .failure(let error): failures.append((number, error))
+            }
+        }
+        // A cut-off node may list addresses that other nodes use by now.
+        while answers.count < Self.maxViews {
+            let next = others { _ in true }.prefix(Self.maxViews - answers.count)
+            if next.isEmpty { break }
+            for case .success(let answer) in await ask(Array(next)) { take(answer) }
+        }
+        // The others may not know yet that such a master has just become a replica.
+        let doubtful = others { $0.flags.has(.master) && $0.slots.isEmpty }
+        for case .success(let answer) in await ask(doubtful) { take(answer) }
+    }
+
+    private mutating func take(_ answer: Answer) {
+        if let name = answer.view.myself, !known.insert(name).inserted { return }
+        answers.append(answer)
+    }
+
+    /// Known nodes that have not been asked yet. Failed nodes are skipped, since they would only time out.
+    private func others(
+        _ areWanted: (ClusterView.Node) -> Bool
+    ) -> [(id: NodeName?, address: ServerAddress)] {
+        var found: [NodeName: ServerAddress] = [:]
+        for answer in answers {
+            var passedOver: NodeFlags = [.myself, .handshake, .noAddress]
+            if !answer.isLoading { passedOver.insert(.fail) }
+            for node in answer.view.nodes where !node.flags.has(passedOver) && !known.contains(node.id) {
+                guard areWanted(node), let address = ServerAddress(of: node), !asked.contains(address) else { continue }
+                found[node.id] = address
+            }
+        }
+        return found.sorted { $0.key < $1.key }.map { ($0.key, $0.value) }
+    }
+
+    /// Queries all nodes concurrently, and returns the replies in the order of the addresses.
+    private mutating func ask(_ nodes: [(id: NodeName?, address: ServerAddress)]) async -> [Result<Answer, any Error>] {
+        asked.formUnion(nodes.map(\.address))
+        return await withTaskGroup(of: (Int, Result<Answer, any Error>).self) { [options, asksEpoch] group in
+            for (number, node) in nodes.enumerated() {
+                group.addTask {
+                    do {
+                        let answer = try await Self.answer(of: node.address, options, asksEpoch: asksEpoch)
+                        // The address may belong to another cluster's node by now.
+                        guard node.id == nil || node.id == answer.view.myself else { throw RedisError.refused }
+                        return (number, .success(answer))
+                    } catch {
+                        return (number, .failure(error))
+                    }
+                }
+            }
+            var results: [Int: Result<Answer, any Error>] = [:]
+            for await (number, result) in group { results[number] = result }
+            return nodes.indices.compactMap { results[$0] }
+        }
+    }
+
+    private static func answer(
+        of address: ServerAddress, _ options: ConnectionOptions, asksEpoch: Bool
+    ) async throws -> Answer {
+        let connection = try await RedisConnection.connect(to: address, options: options)
+        let questions = [["CLUSTER", "NODES"], ["INFO"]] + (asksEpoch ? [["CLUSTER", "INFO"]] : [])
+        let replies: [RESPValue]
+        do { replies = try await connection.pipeline(questions) } catch {
+            await connection.close()
+            throw error
+        }
+        await connection.close()
+        if let error = RedisError(replies[0]) { throw error }
+        var view = try ClusterView(parsing: replies[0].text ?? "")
+        for (index, node) in view.nodes.enumerated() where node.address.ip.isEmpty && node.flags.has(.myself) {
+            // A server that has met no other node does not know its own address.
+            guard address.isLiteral else { continue }
+            view.nodes[index].address.ip = address.host
+        }
+        let epoch = replies.count > 2 ? InfoReply(replies[2].text ?? "")["cluster_current_epoch"] : nil
+        return Answer(
+            address: address, view: view, isLoading: InfoReply(replies[1].text ?? "").isStarting,
+            epoch: epoch.flatMap { UInt64($0) } ?? 0, greeting: connection.greeting)
+    }
+}

@@ -1,0 +1,68 @@
+import LiveCapacity
+import ModelFile
+import RedisClient
+import RedisCluster
+import SystemModel
+
+/// A redis.conf with the value that most live servers have, for each directive that simulation or sizing uses.
+struct MajorityConfiguration {
+    private(set) var lines: [String] = []
+    /// Describes values that can't be used as they are.
+    private(set) var remarks: [String] = []
+    /// The source of the values.
+    let source: String
+    private let engine: Engine
+
+    /// The values in `lines`, by directive.
+    private var common: [String: String] = [:]
+
+    /// The INFO field to use for each directive if CONFIG GET is refused.
+    private static let infoFallbacks = [
+        "appendonly": "aof_enabled", "hz": "configured_hz", "maxmemory": "maxmemory",
+        "maxmemory-policy": "maxmemory_policy", "repl-backlog-size": "repl_backlog_size",
+    ]
+
+    init(_ servers: [ServerReading], engine: Engine) {
+        self.engine = engine
+        let telling = servers.filter { !$0.configuration.isEmpty }
+        source = telling.isEmpty ? "INFO" : "CONFIG GET"
+        for directive in ServerReport.directives {
+            let values =
+                telling.isEmpty
+                ? servers.compactMap { Self.info(directive, $0) }
+                : telling.compactMap { server in
+                    server.configuration[directive.name] ?? directive.alias.flatMap { server.configuration[$0] }
+                }
+            if let value = values.commonest { add(directive, value) }
+        }
+        if telling.isEmpty {
+            remarks.append(
+                "CONFIG GET is refused: cluster-node-timeout and other settings that INFO omits are unknown; pass the "
+                    + "servers' redis.conf after the model directory")
+        }
+    }
+
+    /// A server's values that differ from those in `lines`.
+    func differences(in values: [String: String]) -> [String: String] { values.filter { common[$0.key] != $0.value } }
+
+    private static func info(_ directive: RedisDirective, _ server: ServerReading) -> String? {
+        guard let value = infoFallbacks[directive.name].flatMap({ server.after[$0] }) else { return nil }
+        return directive.name == "appendonly" ? (value == "0" ? "no" : "yes") : value
+    }
+
+    private mutating func add(_ directive: RedisDirective, _ value: String) {
+        guard let name = directive.names(knownTo: engine.version).first else { return }
+        let words = value.split(separator: " ").map(String.init)
+        guard directive.accepted(value, by: engine) != nil else {
+            remarks.append("\(name) \(value) can't be simulated and is omitted")
+            return
+        }
+        common[directive.name] = value
+        guard !words.isEmpty else { return lines.append("\(name) \"\"") }
+        // All versions accept one group of this size per line.
+        let size = ["save": 2, "client-output-buffer-limit": 4][name] ?? words.count
+        for start in stride(from: 0, to: words.count, by: size) {
+            lines.append(([name] + words[start..<min(start + size, words.count)]).joined(separator: " "))
+        }
+    }
+}

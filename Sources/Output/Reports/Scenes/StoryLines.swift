@@ -1,0 +1,63 @@
+import Results
+import Wording
+
+/// The lines of a story in words (`story` of `rehearse.timeline/v1`).
+enum StoryLines {
+    struct Line {
+        let time: Double
+        let who: String?
+        let text: String
+        var changes: [StoryEvent.NodeChange]
+        /// How many other servers report the same, and when the last one does, ms.
+        var others = 0
+        var until = 0.0
+
+        var words: String {
+            others == 0 ? text : "\(text); \(Phrase.count(others, "other")) too, by \(Digits.fixed(until / 1e3, 3)) s"
+        }
+    }
+
+    /// One line without merging. In a large cluster it represents all servers that report the same.
+    static func line(_ event: StoryEvent) -> Line {
+        Line(
+            time: event.time, who: event.who, text: event.text, changes: event.clusterNodes, others: event.others ?? 0,
+            until: event.until ?? 0)
+    }
+
+    /// A repetition after this long counts as a new event, ms.
+    private static let episode = 10_000.0
+
+    /// All lines, with identical observations of several servers merged into the first.
+    static func gathered(_ story: [StoryEvent]) -> [Line] {
+        var lines: [Line] = []
+        var known: [String: (place: Int, latest: Double, speakers: Set<String>)] = [:]
+        /// The index of each server's last line.
+        var places: [String: Int] = [:]
+        for value in story {
+            let line = line(value)
+            guard let who = line.who, let news = value.news?.value, line.others == 0 else {
+                if let who = line.who { places[who] = lines.count }
+                lines.append(line)
+                continue
+            }
+            // Repeated failure reports about a server, and their withdrawals, are not new events (`reported`,
+            // `reportWithdrawn`).
+            let isReport = news.hasPrefix("report")
+            let former = known[news].flatMap { line.time - $0.latest < episode ? $0 : nil }
+            guard let former, !former.speakers.contains(who) || isReport else {
+                known[news] = (lines.count, line.time, [who])
+                places[who] = lines.count
+                lines.append(line)
+                continue
+            }
+            known[news]?.latest = line.time
+            if known[news]?.speakers.insert(who).inserted == true {
+                lines[former.place].others += 1
+                lines[former.place].until = line.time
+            }
+            // A server's last line at a moment gets the changes of all its lines at that moment.
+            if let place = places[who], lines[place].time == line.time { lines[place].changes += line.changes }
+        }
+        return lines
+    }
+}

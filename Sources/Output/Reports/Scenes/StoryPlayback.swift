@@ -1,0 +1,76 @@
+import Wording
+
+/// A story as moments that can be played: the text of each, and what changes in the picture with it.
+package struct StoryPlayback: Sendable, Equatable {
+    struct Line: Sendable, Equatable {
+        /// Nil for events that belong to no server.
+        var who: String?
+        var text: String
+        /// Lines of CLUSTER NODES.
+        var nodes: [Change] = []
+
+        var isFault: Bool { text.hasPrefix(Line.fault) }
+        static let fault = "FAULT: "
+    }
+
+    /// Either may be empty.
+    struct Change: Sendable, Equatable {
+        var before: String
+        var after: String
+    }
+
+    /// A change of one trait of a part at a moment.
+    struct Cue: Sendable, Equatable {
+        var part: ScenePart
+        var trait: SceneTrait
+    }
+
+    struct Moment: Sendable, Equatable {
+        /// The formatted time.
+        var clock: String
+        var lines: [Line]
+        var cues: [Cue]
+        /// Nil for moments between chapters.
+        var chapter: StoryChapter?
+
+        /// How much there is to see, relative to other moments.
+        var weight: Int { chapter != nil ? 7 : cues.contains { $0.trait.name != StoryPlayback.speaks } ? 3 : 1 }
+    }
+
+    /// The trait that marks the servers that a moment's lines are about.
+    static let speaks = "speaks"
+
+    let beginning: ClusterScene
+    let ending: ClusterScene
+    /// The first moment is before the fault, and its cues set up the whole picture. The last is the horizon.
+    let moments: [Moment]
+}
+
+/// A moment that readers look for in a story.
+struct StoryChapter: Sendable, Equatable {
+    enum Kind: CaseIterable { case fault, loss, suspicion, failure, blackout, promotion, recovery, end }
+
+    var kind: Kind
+    /// In ms after the fault.
+    var time: Double
+    var title: String
+
+    /// The time in the chapter list, without milliseconds.
+    var clock: String { "\(Digits.fixed(time / 1e3, 1)) s" }
+
+    /// More chapters would overlap.
+    private static let most = 9
+
+    /// All chapters or, if there are many, the first and the last of each kind.
+    static func chosen(_ moments: [StoryPlayback.Moment]) -> [StoryPlayback.Moment] {
+        let places = moments.indices.filter { moments[$0].chapter != nil }
+        guard places.count > most else { return moments }
+        let kept = Kind.allCases.flatMap { kind in
+            let alike = places.filter { moments[$0].chapter?.kind == kind }
+            return [alike.first, alike.last].compactMap(\.self)
+        }
+        var chosen = moments
+        for place in places where !kept.contains(place) { chosen[place].chapter = nil }
+        return chosen
+    }
+}

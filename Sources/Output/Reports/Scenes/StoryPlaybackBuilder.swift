@@ -1,0 +1,170 @@
+import Results
+import Wording
+
+/// Walks through a result's story and its scene changes in parallel.
+struct StoryPlaybackBuilder {
+    private let initialLines: [InitialNodeLine]
+    private let horizon: Double
+    private let lines: [Double: [StoryEvent]]
+    /// In chronological order.
+    private let changes: [SceneChange]
+    private var reader: SceneReader
+    private var applied = 0
+    private var speakers: Set<ScenePart> = []
+    /// The last state of each part of the picture.
+    private var seen: [ScenePart: [SceneTrait]] = [:]
+    private var known: Set<StoryChapter.Kind> = []
+
+    init(_ scene: Scene, before: [InitialNodeLine], story: [StoryEvent], horizon: Double) {
+        initialLines = before
+        self.horizon = horizon
+        reader = SceneReader(scene)
+        lines = Dictionary(grouping: story, by: \.time)
+        changes = scene.changes
+    }
+
+    private static func clock(_ time: Double) -> String { "\(Digits.fixed(time / 1e3, 3)) s" }
+
+    /// - Parameter end: a sentence that describes the outcome.
+    mutating func playback(end: String) -> StoryPlayback {
+        let beginning = reader.scene
+        let times = times
+        var moments = [before]
+        for time in times { moments.append(moment(at: time)) }
+        moments[moments.count - 1].lines.append(StoryPlayback.Line(text: end))
+        moments[moments.count - 1].chapter = StoryChapter(kind: .end, time: horizon, title: "the end")
+        return StoryPlayback(beginning: beginning, ending: reader.scene, moments: StoryChapter.chosen(moments))
+    }
+
+    /// The times of story lines, of slots losing or gaining a master, and of the horizon.
+    private var times: [Double] {
+        var times = Set(lines.keys).union([horizon])
+        var isServed = Dictionary(
+            reader.scene.slots.map { ($0.range, $0.master != nil) }, uniquingKeysWith: { first, _ in first })
+        for change in changes {
+            guard case .slots(let range, let master, _) = change.event, let wasServed = isServed[range] else {
+                continue
+            }
+            isServed[range] = master != nil
+            if isServed[range] != wasServed { times.insert(change.time) }
+        }
+        return times.sorted()
+    }
+
+    // MARK: Moments
+
+    private var before: StoryPlayback.Moment {
+        mutating get {
+            let nodes = initialLines.map {
+                StoryPlayback.Change(before: "", after: "\($0.who)  \($0.line ?? "not running")")
+            }
+            let line = StoryPlayback.Line(text: "The cluster before the fault.", nodes: nodes)
+            let cues = changed(Set(parts)) + servers.map { cue($0, speaks: false) }
+            return StoryPlayback.Moment(clock: "Before", lines: [line], cues: cues)
+        }
+    }
+
+    private mutating func moment(at time: Double) -> StoryPlayback.Moment {
+        let unserved = reader.scene.unserved
+        var touched: Set<ScenePart> = []
+        let first = applied
+        while applied < changes.count, changes[applied].time <= time {
+            touched.formUnion(reader.apply(changes[applied]))
+            applied += 1
+        }
+        let told = (lines[time] ?? []).map(StoryPlaybackBuilder.line)
+        let chapter = chapter(told, changes[first..<applied], unserved: unserved, at: time)
+        return StoryPlayback.Moment(
+            clock: StoryPlaybackBuilder.clock(time), lines: told + service(since: unserved),
+            cues: changed(touched) + speaking(told.compactMap(\.who)), chapter: chapter)
+    }
+
+    private static func line(_ event: StoryEvent) -> StoryPlayback.Line {
+        StoryPlayback.Line(
+            who: event.who, text: StoryLines.line(event).words,
+            nodes: event.clusterNodes.map { StoryPlayback.Change(before: $0.before, after: $0.after) })
+    }
+
+    /// The changes that clients notice and no server reports.
+    private func service(since unserved: [Int]) -> [StoryPlayback.Line] {
+        let (scene, now) = (reader.scene, reader.scene.unserved)
+        let lost = now.filter { !unserved.contains($0) }
+        let found = unserved.filter { !now.contains($0) }
+        var texts: [String] = []
+        if !lost.isEmpty {
+            texts.append(
+                now.count == scene.slots.count
+                    ? "No slot accepts writes any more."
+                    : "\(ClusterScene.displayName(lost.map { scene.slots[$0] })) no writes any more.")
+        }
+        if !found.isEmpty {
+            texts.append(
+                now.isEmpty
+                    ? "Every slot accepts writes again."
+                    : "\(ClusterScene.displayName(found.map { scene.slots[$0] })) writes again.")
+        }
+        return texts.map { StoryPlayback.Line(text: $0) }
+    }
+
+    // MARK: Cues
+
+    /// The parts in page order.
+    private var parts: [ScenePart] {
+        reader.scene.machines.indices.map(ScenePart.machine) + servers + reader.scene.slots.indices.map(ScenePart.slots)
+            + [.summary]
+    }
+
+    private var servers: [ScenePart] { reader.scene.servers.indices.map(ScenePart.server) }
+
+    private mutating func changed(_ touched: Set<ScenePart>) -> [StoryPlayback.Cue] {
+        var cues: [StoryPlayback.Cue] = []
+        for part in touched.isEmpty ? [] : parts where touched.contains(part) {
+            let (old, new) = (seen[part] ?? [], reader.scene.traits(of: part))
+            seen[part] = new
+            for (index, trait) in new.enumerated() where !old.indices.contains(index) || old[index] != trait {
+                cues.append(StoryPlayback.Cue(part: part, trait: trait))
+            }
+        }
+        return cues
+    }
+
+    private mutating func speaking(_ names: [String]) -> [StoryPlayback.Cue] {
+        let now = Set(names.compactMap(reader.server(named:)))
+        defer { speakers = now }
+        guard now != speakers else { return [] }
+        return servers.filter { now.contains($0) != speakers.contains($0) }.map { cue($0, speaks: now.contains($0)) }
+    }
+
+    private func cue(_ server: ScenePart, speaks: Bool) -> StoryPlayback.Cue {
+        StoryPlayback.Cue(part: server, trait: SceneTrait(StoryPlayback.speaks, speaks ? "yes" : "no"))
+    }
+
+    // MARK: Chapters
+
+    private mutating func chapter(
+        _ told: [StoryPlayback.Line], _ changes: ArraySlice<SceneChange>, unserved: [Int], at time: Double
+    ) -> StoryChapter? {
+        let now = reader.scene.unserved
+        var promoted: String?
+        var opinions: Set<SceneChange.Opinion> = []
+        for change in changes {
+            if case .role(let server, .master, _) = change.event { promoted = promoted ?? server }
+            if case .opinion(_, let opinion, _) = change.event { opinions.insert(opinion) }
+        }
+        let candidates: [(kind: StoryChapter.Kind, title: String?)] = [
+            (.fault, told.contains(where: \.isFault) ? "the fault" : nil),
+            (.promotion, promoted.map { "\($0) is master" }),
+            (.recovery, now.isEmpty && !unserved.isEmpty ? "every slot accepts writes" : nil),
+            (.failure, opinions.contains(.failed) ? "flagged FAIL" : nil),
+            (.suspicion, opinions.contains(.suspected) ? "first PFAIL" : nil),
+            (.blackout, now.count > 1 && now.count == reader.scene.slots.count ? "no slot accepts writes" : nil),
+            (.loss, now.count > unserved.count ? "slots without a master" : nil),
+        ]
+        // Only the first occurrence of a kind becomes a chapter, except for faults, promotions and recoveries.
+        let old = known.subtracting([.fault, .promotion, .recovery])
+        known.formUnion(candidates.filter { $0.title != nil }.map(\.kind))
+        return candidates.first { $0.title != nil && !old.contains($0.kind) }.map { candidate in
+            StoryChapter(kind: candidate.kind, time: time, title: candidate.title ?? "")
+        }
+    }
+}

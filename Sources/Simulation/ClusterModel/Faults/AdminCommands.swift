@@ -1,0 +1,116 @@
+import DiscreteEvent
+import Randomness
+import RedisCluster
+import SystemModel
+
+/// The commands that operators have sent to servers.
+struct AdminCommands {
+    enum AdminCommand {
+        case command(Input, to: Int)
+        /// All keys of a resharding have moved.
+        case moveSlots(step: Int)
+        /// The rolling restart checks whether the next server may be restarted.
+        case checkRestarts
+    }
+
+    private(set) var given: [AdminCommand] = []
+    fileprivate var rng = RandomStream(key: 0)
+
+    mutating func reset(_ stream: RandomStream) {
+        rng = stream
+        given.removeAll(keepingCapacity: true)
+    }
+
+    fileprivate mutating func add(_ order: AdminCommand) -> Int32 {
+        given.append(order)
+        return Int32(given.count - 1)
+    }
+}
+
+/// CLUSTER REPLICATE, FORGET, RESET and MEET as people and redis-cli send them: each command waits for the answer to
+/// the one before.
+extension ClusterSimulation {
+    /// - Parameter partners: the other servers involved.
+    func order(_ step: Int, _ action: Action, _ targets: [Int], _ partners: [Int]) {
+        switch action {
+        case .replicate:
+            guard let master = partners.first else { return note(-1, "there is no master to follow") }
+            let id = processes[master].nodeID
+            send(targets.map { .command(.replicate(id, hasKeys: hasKeys($0)), to: $0) })
+        case .forget: for gone in targets { forget(gone, by: partners.filter { $0 != gone }) }
+        case .reset(_, let isHard):
+            send(targets.map { .command(.reset(isHard: isHard, hasKeys: hasKeys($0)), to: $0) })
+        case .meet:
+            guard let member = partners.first else { return note(-1, "there is no server to meet") }
+            send(targets.flatMap { claims(of: $0) + [.command(.meet(network.addresses[member]), to: $0)] })
+            for p in targets { join(p) }
+        case .moveSlots(_, _, _, let duration):
+            guard let target = partners.first, isCovered(for: target) else {
+                return note(-1, "redis-cli refuses to reshard while a master with slots does not answer")
+            }
+            send([.moveSlots(step: step)], after: duration)
+        default: break
+        }
+    }
+
+    func send(_ orders: [AdminCommands.AdminCommand], after wait: Int64 = 0) {
+        let way = model.environment.network.betweenHosts
+        var time = events.now + wait
+        for order in orders {
+            events.schedule(.order(faults.orders.add(order)), at: time)
+            time += way.sample(&faults.orders.rng) + way.sample(&faults.orders.rng)
+        }
+    }
+
+    func execute(_ number: Int) {
+        switch faults.orders.given[number] {
+        case .moveSlots(let step): moveSlots(step)
+        case .checkRestarts: continueRestarts()
+        case .command(let input, let p):
+            guard processes[p].state == .running else { return note(p, "does not answer the operator") }
+            // A master that lost its last slot may already be a replica; redis-cli tolerates that too (#9223).
+            if case .assignSlots = input, nodes[p].isReplica, !rules.replicatesSlotMoves { return }
+            act(input, p)
+            if case .reset(isHard: _, hasKeys: false) = input { resetState(p) }
+            servingChanged(at: events.now)
+        }
+    }
+
+    /// Masters with slots have keys, and so does a server that came back with its data but without its nodes.conf.
+    func hasKeys(_ p: Int) -> Bool {
+        nodes[p].isMaster && (nodes[p].table.peers[0].ownsSlots || processes[p].isRenamed) && hasData(p)
+    }
+
+    // MARK: Forgetting and meeting
+
+    private func forget(_ gone: Int, by others: [Int]) {
+        let entries = others.map { entry(of: gone, at: $0) }
+        send(zip(entries, others).map { .command(.forget($0), to: $1) })
+        let isMember = entries.contains(processes[gone].nodeID)
+        let reachesAll = (0..<count).allSatisfy { $0 == gone || !processes[$0].isAlive || others.contains($0) }
+        // A dead master may still claim slots that now belong to its successor.
+        let ownsSlots = zip(entries, others).contains { entry, other in
+            nodes[other].table.peers.contains { $0.inUse && $0.id == entry && $0.ownsSlots }
+        }
+        guard isMember, reachesAll || rules.gossipsForgottenNodes, !ownsSlots else { return }
+        leave(gone)
+    }
+
+    /// The ID under which `other` knows a server. A former ID is preferred, since that is the one to forget.
+    private func entry(of gone: Int, at other: Int) -> NodeID {
+        for index in nodes[other].table.peers.indices.dropFirst() {
+            let peer = nodes[other].table.peers[index]
+            let isFormer = peer.inUse && !peer.flags.has(.handshake) && peer.id != processes[gone].nodeID
+            if isFormer, recorder.process(of: peer.id, count: count) == gone { return peer.id }
+        }
+        return processes[gone].nodeID
+    }
+
+    /// A server that lost only its nodes.conf claimed the slots of its keys at startup (verifyClusterConfigWithData).
+    /// These are its shard's initial slots. Other nodes don't learn of this until it meets one of them.
+    private func claims(of p: Int) -> [AdminCommands.AdminCommand] {
+        guard processes[p].isRenamed, hasKeys(p), let part = model.initialState.part(ofMaster: shape.master(of: p) ?? p)
+        else { return [] }
+        return [.command(.addSlots(bus.slots.single(part)), to: p)]
+    }
+}

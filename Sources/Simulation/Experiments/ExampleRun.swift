@@ -1,0 +1,58 @@
+package import ClusterModel
+package import SystemModel
+
+/// A representative run, chosen by its downtime.
+package struct ExampleRun: Sendable {
+    /// `median`.
+    package let name: String
+    package let replication: Int
+    /// When some slot had no master that accepted writes, ns after the fault.
+    package let unserved: [Range<Int64>]
+
+    /// The runs with the median and the 99th percentile downtime; the first one in a tie. A table does not record when
+    /// slots were unserved, so a run is repeated if that is unknown.
+    ///
+    /// - Parameters:
+    ///   - table: must have at least one row.
+    ///   - known: when slots were unserved in a run, as `unserved` returns it.
+    package static func all(
+        of table: OutcomeTable, _ model: SystemModel, _ scenario: Scenario, seed: UInt64,
+        known: (Int) -> [Range<Int64>]? = { _ in nil }
+    ) -> [ExampleRun] {
+        func outage(_ index: Int) -> Int64 { table[index].unservedAtHorizon ? .max : table[index].anySlotUnserved }
+        let order = (0..<table.count).sorted { (outage($0), $0) < (outage($1), $1) }
+        return [("median", 0.5), ("99th percentile", 0.99)].map { name, share in
+            let replication = order[min(Int(share * Double(order.count)), order.count - 1)]
+            if let unserved = known(replication) {
+                return ExampleRun(name: name, replication: replication, unserved: unserved)
+            }
+            let simulation = ClusterSimulation(model: model, scenario: scenario, seed: seed)
+            simulation.recorder.keepsServing = true
+            let outcome = simulation.replicate(replication)
+            return ExampleRun(name: name, replication: replication, unserved: unserved(simulation, outcome))
+        }
+    }
+
+    /// When some slot had no master that accepted writes in the run that has just ended, ns after the fault.
+    ///
+    /// - Parameter simulation: one that `keepsServing`.
+    package static func unserved(_ simulation: ClusterSimulation, _ outcome: Outcome) -> [Range<Int64>] {
+        joined(
+            UnservedSpan.all(
+                simulation.recorder.servingChanges, victims: outcome.victims,
+                until: simulation.scenario?.horizon ?? 0))
+    }
+
+    /// Merges adjacent spans, whichever server they are attributed to.
+    private static func joined(_ spans: [UnservedSpan]) -> [Range<Int64>] {
+        var times: [Range<Int64>] = []
+        for span in spans {
+            if let last = times.last, last.upperBound == span.from {
+                times[times.count - 1] = last.lowerBound..<span.until
+            } else {
+                times.append(span.from..<span.until)
+            }
+        }
+        return times
+    }
+}
