@@ -225,7 +225,7 @@ dependencies:
 # If one of these programs is missing, its tests are skipped with a message.
 test-dependencies:
 	@for need in redis-server:redis-server kubectl:kubernetes-client gnuplot:gnuplot-nox chromium:chromium mandoc:mandoc \
-		promtool:prometheus; do \
+		promtool:prometheus tmux:tmux; do \
 		command -v $${need%:*} >/dev/null || $(MAKE) --no-print-directory system-packages PACKAGES=$${need#*:} || \
 		echo "tests that need $${need%:*} are skipped" >&2; \
 	done

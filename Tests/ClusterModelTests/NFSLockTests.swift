@@ -117,7 +117,7 @@ struct NFSLockTests {
         #expect(!simulation.storage.volumes[0].isDamaged(at: simulation.now))
         simulation.run(until: simulation.now + 100 * NFSWorld.second)
         #expect(simulation.storage.volumes[0].isDamaged(at: simulation.now))
-        simulation.die(0, goodbye: true)
+        simulation.die(0, closesSockets: true)
         simulation.scheduleStart(0, after: 2 * NFSWorld.second, newAddress: false)
         simulation.run(until: simulation.now + 60 * NFSWorld.second)
         #expect(!simulation.processes[0].isAlive)

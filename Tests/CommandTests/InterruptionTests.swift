@@ -2,9 +2,9 @@ import Foundation
 import Testing
 
 /// Ctrl-C during commands that have several stages.
-@Suite("What Ctrl-C leaves")
+@Suite("Output after Ctrl-C")
 struct InterruptionTests {
-    @Test("A sizing prints what formulas say")
+    @Test("capacity prints the results of its formulas")
     func capacity() throws {
         let result = try Tool.interrupt(after: 3, ["capacity", Tool.twoNodes, "--replications", "1000", "-o", "json"])
         #expect(result.status == 130, "\(result.errors)")
@@ -14,7 +14,7 @@ struct InterruptionTests {
         #expect(try #require(json["answers"] as? [Any]).isEmpty)
     }
 
-    @Test("Who waits for a large cluster's case is told so")
+    @Test("A slow run of a large cluster explains the delay")
     func largeCluster() throws {
         let result = try Tool.interrupt(
             after: 2,
@@ -23,7 +23,7 @@ struct InterruptionTests {
                 "--quiet",
             ])
         #expect(result.status == 130)
-        #expect(result.errors.contains("finishing the running cases first"), "\(result.errors)")
+        #expect(result.errors.contains("finishing the current runs"), "\(result.errors)")
         #expect(result.errors.contains("interrupted after "), "\(result.errors)")
     }
 
@@ -39,7 +39,7 @@ struct InterruptionTests {
         #expect(result.errors.contains("its probability is still unknown"))
     }
 
-    @Test("A replay prints what it has of the recordings that it is through with")
+    @Test("A replay prints the recordings that it has finished")
     func replay() throws {
         let scratch = try Scratch()
         let archive = Tool.package.appending(path: "\(Tool.sixProcesses)/recordings/redis-7.0.15.tar.xz").path

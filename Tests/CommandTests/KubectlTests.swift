@@ -40,6 +40,8 @@ struct KubectlTests {
     @Test("Commands that take no model are rejected before anything is queried")
     func refused() throws {
         let result = try ask("kubectl rehearse record -n prod")
-        #expect(result.status == 64 && result.errors.contains("\"record\" asks no model"), "\(result.errors)")
+        #expect(
+            result.status == 64 && result.errors.contains("\"record\" is not a command that reads a cluster"),
+            "\(result.errors)")
     }
 }

@@ -10,15 +10,15 @@ struct OverviewTests {
         let result = try Tool.run([Tool.twoNodes] + Self.few)
         #expect(result.status == 0, "\(result.errors)")
         let lines = result.output.split(separator: "\n", omittingEmptySubsequences: false).map(String.init)
-        #expect(lines.count <= 34, "\(result.output)")
+        #expect(lines.count <= 45, "\(result.output)")
         let verdicts = lines.compactMap { line in ["DOWN", "WARN", "OK"].firstIndex { line.hasPrefix("\($0) ") } }
         #expect(verdicts == verdicts.sorted() && verdicts.first == 0)
         #expect(lines.contains { $0.hasPrefix("DOWN") && $0.contains("worker dies") && $0.contains("until you act") })
-        #expect(lines.contains { $0.hasPrefix("DO [1] ") })
+        #expect(lines.contains { $0.hasPrefix("[1] ") })
     }
 
     @Test(
-        "A pipeline ends by what must be survived",
+        "The exit status of a gate follows its conditions",
         arguments: [
             ("kill-master", 0), ("kill-master:1s", 2), ("kill-master:1h, freeze-master:1h", 0), ("kill-mastre", 1),
             ("kill-master:soon", 1),
@@ -66,10 +66,10 @@ struct OverviewTests {
         #expect(both.output.hasPrefix("2 clusters: "))
         #expect(both.output.contains("orders") && both.output.contains("carts"))
         let one = try Tool.run([dump, "--replications", "1", "--quiet", "--set", "environment.redis.statefulSet=carts"])
-        #expect(one.output.contains("IF THIS HAPPENS") && !one.output.contains("orders"), "\(one.output)")
+        #expect(one.output.contains("DOWNTIME p50") && !one.output.contains("orders"), "\(one.output)")
     }
 
-    @Test("A change that helps is told as one, also against a page that was kept")
+    @Test("diff accepts a saved overview as one side")
     func difference() throws {
         let scratch = try Scratch()
         let kept = try scratch.write(

@@ -202,6 +202,6 @@ struct ReportCommandTests {
         #expect(
             near.status == 64 && near.errors.contains("there is no command \"timelin\"; did you mean \"timeline\"?"))
         let far = try Tool.run("qqqqqqqqqq")
-        #expect(far.status == 64 && far.errors.contains("rehearse --help lists them"))
+        #expect(far.status == 64 && far.errors.contains("rehearse help commands lists them"))
     }
 }

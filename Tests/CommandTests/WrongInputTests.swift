@@ -116,9 +116,9 @@ struct WrongInputTests {
         #expect(result.errors.isEmpty)
     }
 
-    @Test("The exit statuses are documented in --help")
+    @Test("The exit statuses are documented in the help")
     func statuses() throws {
-        let help = try Tool.run("--help").output
+        let help = try Tool.run("help", "commands").output
         for status in 0...255 {
             let isDocumented = help.contains(try Regex("\\n *\(status) +[a-z]"))
             #expect(isDocumented == [0, 1, 2, 3, 64, 69, 70, 74, 130].contains(status), "status \(status)")

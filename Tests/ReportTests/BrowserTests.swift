@@ -48,7 +48,7 @@ struct BrowserTests {
         let reports = ReportBuilder.reports(of: [try Samples.forecast(), try Samples.result(Samples.replay)])
         let visit = try browser.visit(try HTMLPage(reports, gnuplot: Gnuplot()).text(), scheme)
         #expect(visit.console.isEmpty && visit.requests.isEmpty)
-        #expect(visit.document.contains("</svg>") && visit.document.contains("What repeats it"))
+        #expect(visit.document.contains("</svg>") && visit.document.contains("Reproduce"))
     }
 
     @Test("The browser would have noticed")

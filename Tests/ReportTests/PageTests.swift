@@ -10,10 +10,10 @@ struct PageTests {
     func order() throws {
         let page = try HTMLPage(ReportBuilder.reports(of: [Samples.forecast()]), gnuplot: nil).text()
         let parts = [
-            "What of small?", "Write downtime is 7.00 s (95 %: 6.90 to 7.10 s)", "What repeats it",
-            "rehearse run small", "00ff", "What is assumed", "One number behind this is a guess",
-            "environment.nfs.commit", "environment.nfs.lease", "What is not modelled", "Memory.",
-            "How far this was validated", "Not validated against your cluster.", "Outcome",
+            "What of small?", "Write downtime is 7.00 s (95 %: 6.90 to 7.10 s)", "Reproduce",
+            "rehearse run small", "00ff", "Assumptions", "One number behind this is a guess",
+            "environment.nfs.commit", "environment.nfs.lease", "Limitations", "Memory.",
+            "Validation", "Not validated against your cluster.", "Outcome",
             "Write downtime: at least one slot refuses writes for", "a pod is stuck", "Failover stages",
             "Server placement", "Sensitivity",
         ]

@@ -82,7 +82,7 @@ struct EvidencePropertyTests {
         var report = OverviewReport(
             loaded: loaded, name: nil,
             envelope: ResultEnvelope("overview", arguments: [], loaded: loaded, scenario: nil, settings: []),
-            growth: nil, study: OverviewStudy(assessment))
+            limits: [], study: OverviewStudy(assessment))
         try report.study.simulate([.loseWorker])
         let (overview, rule) = (report.overview, state.verdict(of: .loseWorker))
         let expected = VerdictValue(rule).verdict

@@ -1,4 +1,4 @@
-import ClusterModel
+package import ClusterModel
 import RedisCluster
 import Statistics
 package import Survival
@@ -66,6 +66,12 @@ package final class Assessment {
     /// The results from the runs that exist already.
     package func knownResults(of kind: FaultKind) -> [FaultResult] {
         classes(of: kind).flatMap { separate($0, store.known($0.simulated)) }
+    }
+
+    /// The run with the median downtime, and a simulation that repeats it.
+    package func medianRun(of result: FaultResult) -> (simulation: ClusterSimulation, run: Int) {
+        let median = result.trials.sorted { $0.downtime < $1.downtime }[result.trials.count / 2]
+        return (store.simulation(repeating: median), median.outcome.replication)
     }
 
     // MARK: Sampling

@@ -13,6 +13,8 @@ package struct MaintenanceObserver: WorldObserver {
     package private(set) var doneAt: Int64?
     /// When a pod or its server was last seen to change, ns.
     package private(set) var changedAt: Int64 = 0
+    /// The time of the latest poll, ns.
+    private(set) var lastLook: Int64 = 0
 
     package private(set) var canStop = false
     /// How long nothing may change before the cluster counts as stuck, during the work and after it, ns; nil stops
@@ -38,6 +40,7 @@ package struct MaintenanceObserver: WorldObserver {
     }
 
     package mutating func look(at time: Int64, _ world: ClusterSimulation) -> Int64? {
+        lastLook = time
         let views = (0..<world.processCount).map { p in
             PodView(
                 life: world.life(of: p), machine: world.machine(of: p), isReady: world.isEndpoint(p),

@@ -14,6 +14,8 @@ package struct SettlingObserver: WorldObserver {
     /// The downtime when the run would have ended without waiting for Kubernetes; infinite if it was stuck.
     private var firstResult: Double?
     package private(set) var canStop = false
+    /// The time of the latest poll, ns.
+    private(set) var lastLook: Int64 = 0
     /// When every server was back in sync, ns.
     package private(set) var restoredAt: Int64?
 
@@ -27,6 +29,7 @@ package struct SettlingObserver: WorldObserver {
     }
 
     package mutating func look(at time: Int64, _ world: ClusterSimulation) -> Int64? {
+        lastLook = time
         guard time >= begins else { return begins }
         let isSettled = world.isSettled
         if isSettled, world.isHealthy { restoredAt = time }

@@ -13,6 +13,8 @@ package struct Trial: Sendable {
     package let isFinal: Bool
     /// When every server was back in sync, ns after the fault; nil if that was not seen.
     package let restoredAt: Int64?
+    /// The simulated time after the fault, ns.
+    let length: Int64
     /// Something that matters happened after the run would normally have ended.
     let changedLate: Bool
     /// The placement and roles before the fault, and once all servers are back; see `ClusterSimulation.lastSituation`.

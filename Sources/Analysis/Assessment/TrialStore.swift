@@ -30,12 +30,26 @@ final class TrialStore {
     /// The runs that exist already.
     func known(_ faults: [Fault]) -> [Trial] { series[faults] ?? [] }
 
+    /// A simulation that repeats a run, so that it can be shown step by step.
+    func simulation(repeating trial: Trial) -> ClusterSimulation {
+        let standard = StandardFaults(model)
+        // A cluster that stays down repeats the same failed elections until the end.
+        let staysDown = !trial.downtime.isFinite && !trial.fault.kind.isPlanned
+        var scenario = standard.scenario(of: trial.fault, horizon: standard.horizon)
+        if !staysDown { scenario.horizon = trial.length }
+        let simulation = ClusterSimulation(model: model(for: trial.fault), scenario: scenario, seed: effort.seed)
+        simulation.skipsIdleUpgradeTime = true
+        return simulation
+    }
+
+    /// An idle server does not notice that its storage hangs.
+    private func model(for fault: Fault) -> SystemModel { fault == .storageStall ? model.underLoad : model }
+
     private func extend(_ faults: [Fault], to count: Int, waits: Bool) throws(Interrupted) {
         let first = known(faults).count
         guard count > first else { return }
         let standard = StandardFaults(model)
-        // An idle server does not notice that its storage hangs.
-        let model = faults[0] == .storageStall ? model.underLoad : model
+        let model = model(for: faults[0])
         let goals = faults.map { fault in
             fault.maintenance.flatMap { work in standard.deployment.map { MaintenanceGoal(work: work, deployment: $0) }
             }
@@ -55,14 +69,14 @@ final class TrialStore {
                 return Trial(
                     fault: faults[member], outcome: outcome,
                     isDone: goal.replacesNoPod || goal.isReached(outcome, simulation), isFinal: true,
-                    restoredAt: nil, changedLate: false,
+                    restoredAt: nil, length: watch.lastLook, changedLate: false,
                     situations: (simulation.firstSituation, simulation.lastSituation))
             }
             var watch = SettlingObserver(scenarios[member], stallTimeout: stallTimeout, waitsForKubernetes: waits)
             let outcome = simulation.replicate(run, observedBy: &watch, from: 0)
             return Trial(
                 fault: faults[member], outcome: outcome, isDone: true, isFinal: waits || !simulation.mayRestartServers,
-                restoredAt: watch.restoredAt, changedLate: watch.hasChangedLate(outcome),
+                restoredAt: watch.restoredAt, length: watch.lastLook, changedLate: watch.hasChangedLate(outcome),
                 situations: (simulation.firstSituation, simulation.lastSituation))
         }
         guard let trials else { throw Interrupted() }

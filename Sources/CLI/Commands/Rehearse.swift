@@ -18,50 +18,39 @@ struct Rehearse: ParsableCommand {
 
     static let configuration = CommandConfiguration(
         commandName: "rehearse",
-        abstract: "Rehearse a Redis Cluster's failures before they happen.",
+        abstract: "Forecast which failures stop writes in a Redis Cluster or Valkey, and what helps.",
+        // Only the manual shows this text. `MainHelp` has that of --help.
         discussion: """
-            A model is what kubectl or redis-cli prints of your cluster. Name it and a
-            fault, and read what will happen, when, with what spread and how likely.
-            Nothing is touched.
+            Rehearse simulates a cluster from its manifests, a Helm chart, or a dump with
+            its roles. It never changes the cluster. Without a command, it shows the overview.
 
             YOUR OWN CLUSTER
-              kubectl get nodes,pods,sts,pvc,pv,sc,svc,cm,pdb,cj -n MINE -o yaml > my.yaml
-              rehearse run my.yaml                        # a master dies
-              rehearse scenarios my.yaml                  # what else can be asked
-              redis-cli cluster nodes | rehearse run -    # without Kubernetes
+            \(MainHelp.dump)
 
             EXAMPLES
-              rehearse run models/two-nodes-six-pods delete-pod --report failover.html
-              rehearse advise models/two-nodes-six-pods
+              rehearse models/two-nodes-six-pods --report cluster.html
+              rehearse run models/two-nodes-six-pods delete-pod
               source <(rehearse completion bash)
 
             EXIT STATUS
-              0    done
-              1    your input is wrong: a file, a scenario, a --set, an expression
-              2    an expectation is missed, a replay disagrees, or a demand does not fit
-              3    too little data to decide an expectation or a replay
-              64   the command line is wrong
-              69   no cluster starts or answers; no gnuplot or helm where one is needed
-              70   an invariant of the simulator is broken: our bug
-              74   the results can't be written
-              130  interrupted; what was known by then was printed
+            \(MainHelp.exitStatuses)
             """,
         version: version,
         groupedSubcommands: [
             CommandGroup(
-                name: "Look at your cluster",
+                name: "Check a cluster",
                 subcommands: [
                     OverviewCommand.self, AvailabilityCommand.self, DiffCommand.self, CheckCommand.self,
                     ScenariosCommand.self, PlaceCommand.self,
                 ]),
             CommandGroup(
-                name: "Ask what happens",
+                name: "Simulate one failure",
                 subcommands: [
                     RunCommand.self, TimelineCommand.self, SweepCommand.self, MergeCommand.self,
                     CompareModelsCommand.self, RareCommand.self,
                 ]),
             CommandGroup(
-                name: "Decide what to do",
+                name: "Choose settings and sizes",
                 subcommands: [
                     AdviseCommand.self, TradeoffCommand.self, MaintenanceCommand.self, RestartCommand.self,
                     LossesCommand.self, ClientsCommand.self, CapacityCommand.self,
@@ -84,6 +73,7 @@ package enum Program {
         signal(SIGPIPE, SIG_IGN)
         do {
             var words = Array(CommandLine.arguments.dropFirst())
+            if !isCluster(words.first), let text = MainHelp.text(for: words) { return print(answer: text) }
             if isCluster(words.first) || beginsWithChart(words) { words.insert("overview", at: 0) }
             try refuseUnknownCommand(words)
             if words.first == "help" { try refuseUnknownCommand(Array(words.dropFirst())) }
@@ -98,11 +88,19 @@ package enum Program {
         }
     }
 
+    private static var commandNames: [String] {
+        Rehearse.configuration.subcommands.flatMap { [$0._commandName] + $0.configuration.aliases } + ["help"]
+    }
+
+    private static func print(answer: String) {
+        let stream = ResultStream()
+        stream.write(answer + "\n")
+        stream.flush()
+    }
+
     /// Files without a command mean the overview.
     private static func isCluster(_ word: String?) -> Bool {
-        guard let word, !Rehearse.configuration.subcommands.contains(where: { $0._commandName == word }) else {
-            return false
-        }
+        guard let word, !commandNames.contains(word) else { return false }
         return word == "-" || !word.hasPrefix("-") && FileManager.default.fileExists(atPath: word)
     }
 
@@ -127,13 +125,7 @@ package enum Program {
         let status = Rehearse.exitCode(for: error)
         let message = Rehearse.fullMessage(for: error)
         if !message.isEmpty {
-            if status.isSuccess {
-                let stream = ResultStream()
-                stream.write(message + "\n")
-                stream.flush()
-            } else {
-                Console.error(message)
-            }
+            if status.isSuccess { print(answer: message) } else { Console.error(message) }
         }
         exit(status.rawValue)
     }
@@ -141,7 +133,7 @@ package enum Program {
     /// Suggests the nearest command for a mistyped one, which the parser would only call unexpected. For a file or a
     /// scenario in the command's position, suggests the command that takes it.
     private static func refuseUnknownCommand(_ words: [String]) throws {
-        let names = Rehearse.configuration.subcommands.map { $0._commandName } + ["help"]
+        let names = commandNames
         guard let word = words.first, !word.hasPrefix("-"), !names.contains(word) else { return }
         let hint: String
         if let nearest = Suggestion.nearest(to: word, among: names) {
@@ -149,7 +141,7 @@ package enum Program {
         } else if words.count > 1, FileManager.default.fileExists(atPath: words[1]) {
             hint = "the scenario comes after the model: rehearse run \(Phrase.shellQuoted(words[1])) \(word)"
         } else {
-            hint = "rehearse --help lists them"
+            hint = "rehearse help commands lists them"
         }
         // A word with a dot or a slash was probably meant as a file.
         let what = word.contains(where: "./".contains) ? "no file and no command" : "no command"

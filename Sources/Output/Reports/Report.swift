@@ -128,6 +128,8 @@ package struct Report: Sendable, Equatable {
         /// A story, with a headline that summarizes it.
         case story(StoryPlayback, headline: String)
         case pictures([ScenePicture])
+        /// Replaces the title, the notice and the answer too.
+        case dashboard(OverviewDashboard)
     }
 
     package enum Block: Sendable, Equatable {

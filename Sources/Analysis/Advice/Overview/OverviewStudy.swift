@@ -21,6 +21,11 @@ package struct OverviewStudy {
             ?? assessment.state.verdict(of: kind)
     }
 
+    /// Whether this cluster's overview has events of a kind.
+    package func hasEvents(of kind: FaultKind) -> Bool {
+        EventGrouping(assessment: assessment).isShown(kind) && !assessment.state.faults(of: kind).isEmpty
+    }
+
     /// Simulates these kinds of fault. After an interruption, the study has those that were finished.
     package mutating func simulate(_ kinds: [FaultKind]) throws(Interrupted) {
         let grouping = EventGrouping(assessment: assessment)

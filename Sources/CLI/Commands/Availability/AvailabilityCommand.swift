@@ -65,8 +65,7 @@ struct AvailabilityCommand: ParsableCommand {
             throw ExitCode(conditions.isEmpty ? ExpectationStatus.undecided : ExpectationStatus.missed)
         }
         let options = options.withDefaultRuns(to: loaded.model)
-        let total = (noAdvice ? 20 : 140) * SampleSize(loaded.model).comparisons
-        let report = options.study(total: total) { effort in
+        let report = options.study(total: nil) { effort in
             try? self.report(loaded, Assessment(state, effort), conditions, options)
         }
         guard let report else {

@@ -26,7 +26,7 @@ struct AvailabilityReport {
 
     var result: AvailabilityResult {
         // The number of runs is part of the command only if the user gave one, because the default varies by event.
-        let runs = options.hasRequestedRuns ? ["--replications", "\(options.replications)"] : []
+        let runs = options.hasRequestedRuns ? ["--runs", "\(options.replications)"] : []
         let envelope = ResultEnvelope(
             "availability", arguments: options.system.paths + arguments + runs + ["--seed", "\(options.random.seed)"],
             loaded: loaded, scenario: nil, settings: options.system.overrides)

@@ -37,9 +37,7 @@ struct AdviseCommand: ParsableCommand {
             CPUProposal(model: changed.model, limit: changed.rise.limit, request: changed.rise.request)
         }
         let reader = options.system.changeReader(of: loaded)
-        let size = SampleSize(loaded.model)
-        let total = (6 + size.lostServers.count) * options.replications + 150 * size.comparisons
-        let study = options.study(total: total) { effort in
+        let study = options.study(total: nil) { effort in
             let assessment = Assessment(ClusterState(loaded.model), effort)
             return AdviceStudy(
                 Advisor(

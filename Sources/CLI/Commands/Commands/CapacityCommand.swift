@@ -84,7 +84,7 @@ struct CapacityCommand: ParsableCommand {
         help: ArgumentHelp("Exit with status 2 if any limit is reached within --in.", valueName: "condition"))
     var failOn: Condition?
 
-    @Option(help: "Number of runs under load, 2 to 1000.")
+    @Option(name: .runs, help: ArgumentHelp("Number of runs under load, 2 to 1000.", valueName: "n"))
     var replications = 8
 
     @OptionGroup var random: RandomOptions
@@ -204,7 +204,7 @@ struct CapacityCommand: ParsableCommand {
 
     /// The arguments that affect the numbers. Formatting options are left out.
     private var arguments: [String] {
-        system.paths + workloadOptions + ["--replications", "\(replications)", "--seed", "\(random.seed)"]
+        system.paths + workloadOptions + ["--runs", "\(replications)", "--seed", "\(random.seed)"]
     }
 
     private var workloadOptions: [String] {

@@ -41,7 +41,7 @@ struct CompareCommand: ParsableCommand {
 
     @OptionGroup var polling: PollingOptions
 
-    @Option(help: "Number of runs, 1000 to 1000000.")
+    @Option(name: .runs, help: ArgumentHelp("Number of runs, 1000 to 1000000.", valueName: "n"))
     var replications = 1000
 
     @OptionGroup var random: RandomOptions

@@ -130,11 +130,11 @@ struct CompareModelsCommand: ParsableCommand {
             alternatives: alternatives,
             statistics: statistics.isEmpty ? ComparedStatistics.usual(alternatives, grid: false) : statistics,
             plan: plan, seed: UInt64(replication.random.seed))
-        var bar = ProgressBar(total: 2 * plan.maximum, isWanted: !replication.quiet)
+        var bar = ProgressBar(total: plan.fixedCount.map { 2 * $0 }, isWanted: !replication.quiet)
         bar.label = name
         let result = try sweep.run(
             workers: replication.workers, shouldStop: { Interruption.isRequested },
-            onProgress: { bar.show($0 * plan.maximum + $1) })
+            onProgress: { bar.show($1, inPart: $0, size: plan.fixedCount) })
         bar.clear()
         guard result.findings.count == 2 else { return nil }
         return ModelComparison(

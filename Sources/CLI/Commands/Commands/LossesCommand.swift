@@ -16,7 +16,8 @@ struct LossesCommand: ParsableCommand {
             master never received. The count is repeated with min-replicas-to-write 1, and with clients that send WAIT 1
             after each write and count only confirmed writes as done. Each option is shown with its trade-off: how long
             writes are refused or stay unconfirmed.
-            """.reflowed)
+            """.reflowed,
+        aliases: ["lost-writes"])
 
     @OptionGroup var options: StudyOptions
 

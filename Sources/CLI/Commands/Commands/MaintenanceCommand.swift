@@ -36,9 +36,8 @@ struct MaintenanceCommand: ParsableCommand {
             ])
         }
         let options = options.withDefaultRuns(to: loaded.model)
-        let cases = MaintenanceStudy.cases(loaded.model).count
         let reader = options.system.changeReader(of: loaded)
-        let study = options.study(total: cases * options.replications) {
+        let study = options.study(total: nil) {
             MaintenanceStudy(loaded.model, reader: reader, $0)
         }
         try patch.write([study.bestChange?.proposal].compactMap(\.self), of: loaded, from: options.system)

@@ -41,7 +41,9 @@ struct RareCommand: ParsableCommand {
     @Option(help: "Runs per search round, 100 to 1000000.")
     var round = 1000
 
-    @Option(help: "Maximum number of runs for the estimate, 100 to 10000000.")
+    @Option(
+        name: [.customLong("max-runs"), .long],
+        help: ArgumentHelp("Maximum number of runs for the estimate, 100 to 10000000.", valueName: "n"))
     var maxReplications = 20_000
 
     @OptionGroup var random: RandomOptions
@@ -107,8 +109,7 @@ struct RareCommand: ParsableCommand {
     private var precision: Double { Double(within) / 100 }
 
     private func simulated(_ sampler: RareEventSampler) -> RareEventEstimate? {
-        var bar = ProgressBar(
-            total: RareEventSampler.most(exploration: round, maximum: maxReplications), isWanted: !quiet)
+        var bar = ProgressBar(total: nil, isWanted: !quiet)
         defer { bar.clear() }
         return sampler.estimate(
             exploration: round, maximum: maxReplications, precision: precision, workers: workers.count,

@@ -43,11 +43,12 @@ struct ReplayCommand: ParsableCommand {
     var overrides: [String] = []
 
     @Option(
+        name: .runs,
         help: ArgumentHelp(
             """
             Runs per recording, 100 to 1000000. A single recording needs no more than 1000. (default: 1000, or 200 \
             for 5 or more recordings)
-            """))
+            """, valueName: "n"))
     var replications: Int?
 
     @OptionGroup var random: RandomOptions

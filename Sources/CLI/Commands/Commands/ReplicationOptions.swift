@@ -10,45 +10,44 @@ struct ReplicationOptions: ParsableArguments {
     static let precise = (minimum: 200, maximum: 100_000)
 
     @Option(
-        parsing: .unconditional,
-        help: "How many independent repetitions, 1 to 10000000; 1000 if neither this nor --precision is given.")
+        name: .runs, parsing: .unconditional,
+        help: ArgumentHelp("The number of simulation runs, 1 to 10000000. (default: 1000)", valueName: "n"))
     var replications: Int?
 
     @Option(
         help: ArgumentHelp(
-            "Repeat until a statistic has this precision, as in 'outage.anySlot p99 within 5%'.",
+            "Add runs until a statistic has this precision, as in 'outage.anySlot p99 within 5%'.",
             valueName: "statistic within width"))
     var precision: String?
 
     @Option(
-        parsing: .unconditional,
-        help: "With --precision: the minimum and initial number of repetitions, 200 if not given.")
+        name: [.customLong("min-runs"), .long], parsing: .unconditional,
+        help: ArgumentHelp("With --precision, the minimum number of runs. (default: 200)", valueName: "n"))
     var minReplications: Int?
 
-    @Option(parsing: .unconditional, help: "With --precision: the largest number of repetitions, 100000 if not given.")
+    @Option(
+        name: [.customLong("max-runs"), .long], parsing: .unconditional,
+        help: ArgumentHelp("With --precision, the maximum number of runs. (default: 100000)", valueName: "n"))
     var maxReplications: Int?
 
     @OptionGroup var random: RandomOptions
 
     @OptionGroup var threads: WorkerOptions
 
-    @Flag(help: "No progress bar.")
+    @Flag(help: "Don't show progress.")
     var quiet = false
 
     func validate() throws {
-        for (name, value) in [
-            ("replications", replications), ("min-replications", minReplications),
-            ("max-replications", maxReplications),
-        ] {
+        for (name, value) in [("runs", replications), ("min-runs", minReplications), ("max-runs", maxReplications)] {
             if let value, !(1...ReplicationOptions.most).contains(value) {
-                throw ValidationError("--\(name) \(value) is not in 1...\(ReplicationOptions.most)")
+                throw ValidationError("--\(name) \(value) is out of range: use 1 to \(ReplicationOptions.most)")
             }
         }
         if precision != nil, replications != nil {
-            throw ValidationError("--replications is fixed and --precision is not: give one of them")
+            throw ValidationError("--runs and --precision both set the number of runs: give only one of them")
         }
         if let minReplications, let maxReplications, minReplications > maxReplications {
-            throw ValidationError("--min-replications \(minReplications) is above --max-replications")
+            throw ValidationError("--min-runs \(minReplications) is above --max-runs")
         }
     }
 
@@ -60,7 +59,7 @@ struct ReplicationOptions: ParsableArguments {
         let goal = option ?? (replications == nil ? file?.precision : nil)
         guard let goal else {
             if minReplications ?? maxReplications != nil {
-                throw ValidationError("--min-replications and --max-replications need a --precision to bound")
+                throw ValidationError("--min-runs and --max-runs apply only with --precision")
             }
             return RunCountPlan(replications: replications ?? file?.replications ?? 1000)
         }
@@ -73,11 +72,20 @@ struct ReplicationOptions: ParsableArguments {
 }
 
 extension RunCountPlan {
-    /// The options that request this plan.
+    /// The number of runs; nil if a precision goal may end them early.
+    var fixedCount: Int? { goal == nil ? maximum : nil }
+
+    /// The options that request this plan. They keep their earlier names, because `merge` compares them with those in
+    /// parts from earlier releases.
     var arguments: [String] {
         guard let goal else { return ["--replications", "\(maximum)"] }
         return [
             "--precision", "\(goal)", "--min-replications", "\(minimum)", "--max-replications", "\(maximum)",
         ]
     }
+}
+
+extension NameSpecification {
+    /// `--runs`, and its earlier name.
+    static var runs: NameSpecification { [.customLong("runs"), .customLong("replications")] }
 }

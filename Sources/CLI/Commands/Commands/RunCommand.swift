@@ -147,7 +147,7 @@ struct RunCommand: ParsableCommand {
     private func envelope(of loaded: LoadedModel, _ scenario: Scenario, replications: Int) -> ResultEnvelope {
         let arguments =
             system.paths + [
-                "--scenario", scenario.name, "--replications", "\(replications)", "--seed", "\(seed)",
+                "--scenario", scenario.name, "--runs", "\(replications)", "--seed", "\(seed)",
             ]
         return ResultEnvelope(
             "run", arguments: arguments + expect.flatMap { ["--expect", $0] } + (sensitivity ? ["--sensitivity"] : []),
@@ -171,7 +171,7 @@ struct RunCommand: ParsableCommand {
         _ model: SystemModel, _ scenario: Scenario, _ plan: RunCountPlan, _ looks: RunEndDetails?
     ) -> (OutcomeTable, isComplete: Bool) {
         Interruption.install()
-        var bar = ProgressBar(total: plan.maximum, isWanted: !replication.quiet)
+        var bar = ProgressBar(total: plan.fixedCount, isWanted: !replication.quiet)
         let table = OutcomeTable(capacity: plan.maximum, counted: RunCommand.looks)
         var onEnd: Runner.OnEnd?
         if let looks { onEnd = { looks.note($0, $1) } }

@@ -21,11 +21,11 @@ struct StudyArguments<Formats: OutputFormats>: ParsableArguments {
     @OptionGroup var system: ModelOptions
 
     @Option(
-        name: .customLong("replications"),
+        name: .runs,
         help: ArgumentHelp(
-            "Runs of each case, 1 to 1000000. The default is 100; overview, advise and maintenance take fewer for "
-                + "more than 24 servers, or once a result is known well enough.",
-            valueName: "replications"))
+            "The number of runs of each event, 1 to 1000000. By default 100; overview, advise and maintenance use "
+                + "fewer for more than 24 servers, or once a result is precise enough.",
+            valueName: "n"))
     private var wantedReplications: Int?
 
     /// The default for the cluster's size.
@@ -45,12 +45,12 @@ struct StudyArguments<Formats: OutputFormats>: ParsableArguments {
 
     @OptionGroup var output: OutputOptions<Formats>
 
-    @Flag(help: "No progress bar.")
+    @Flag(help: "Don't show progress.")
     var quiet = false
 
     func validate() throws {
         guard (1...StudyOptions.maxRuns).contains(replications) else {
-            throw ValidationError("--replications \(replications) is not in 1...\(StudyOptions.maxRuns)")
+            throw ValidationError("--runs \(replications) is out of range: use 1 to \(StudyOptions.maxRuns)")
         }
     }
 
@@ -63,17 +63,17 @@ struct StudyArguments<Formats: OutputFormats>: ParsableArguments {
 
     /// Runs a study with a progress bar, which is removed however the study ends.
     ///
-    /// - Parameter total: the approximate number of runs.
-    func study<Study>(total: Int, _ study: (Effort) throws -> Study) rethrows -> Study {
+    /// - Parameter total: the number of runs; nil if it depends on their results.
+    func study<Study>(total: Int?, _ study: (Effort) throws -> Study) rethrows -> Study {
         Interruption.install()
         InvariantFailure.install(context: "It happened with \(system.model) and --seed \(random.seed).")
-        let bar = SharedProgress(total: total, isWanted: !quiet)
-        defer { bar.clear() }
+        StudyProgress.begin(total: total, isWanted: !quiet)
+        defer { StudyProgress.clear() }
         return try study(
             Effort(
                 replications: replications, isFixed: wantedReplications != nil, seed: UInt64(random.seed),
                 workers: workers.count,
-                shouldStop: { Interruption.isRequested }, onProgress: { bar.show($0) }))
+                shouldStop: { Interruption.isRequested }, onProgress: { StudyProgress.show(runs: $0) }))
     }
 
     /// The envelope of a study's result.
@@ -85,7 +85,7 @@ struct StudyArguments<Formats: OutputFormats>: ParsableArguments {
     func envelope(
         _ name: String, _ loaded: LoadedModel, arguments: [String] = [], scenario: String? = nil
     ) -> ResultEnvelope {
-        let common = ["--replications", "\(replications)", "--seed", "\(random.seed)"]
+        let common = ["--runs", "\(replications)", "--seed", "\(random.seed)"]
         return ResultEnvelope(
             name, arguments: system.paths + arguments + common, loaded: loaded, scenario: scenario,
             settings: system.overrides)
@@ -109,7 +109,7 @@ struct StudyArguments<Formats: OutputFormats>: ParsableArguments {
             Console.error("interrupted: the answer covers only what was simulated so far")
             throw ExitCode(Interruption.exitStatus)
         case .partlyAnswered:
-            Console.error("some cases gave no result: the answer covers only the others")
+            Console.error("some simulations gave no result: the answer covers only the others")
             throw ExitCode(ExpectationStatus.undecided)
         }
     }
@@ -126,21 +126,4 @@ enum StudyEnd {
     init(isComplete: Bool) {
         self = isComplete ? .complete : Interruption.isRequested ? .interrupted : .partlyAnswered
     }
-}
-
-/// A progress bar that only the study's waiting thread redraws.
-private final class SharedProgress: @unchecked Sendable {
-    // Accessed only by the thread that runs the command: `Effort` reports progress on the waiting thread.
-    private var bar: ProgressBar
-    private let total: Int
-
-    init(total: Int, isWanted: Bool) {
-        self.total = max(1, total)
-        bar = ProgressBar(total: self.total, isWanted: isWanted)
-    }
-
-    /// Totals are estimates, so progress beyond them is not shown.
-    func show(_ done: Int) { bar.show(min(done, total)) }
-
-    func clear() { bar.clear() }
 }

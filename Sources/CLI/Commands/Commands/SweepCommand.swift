@@ -99,12 +99,13 @@ struct SweepCommand: ParsableCommand {
             try SweepJournal(path: $0, digest: request.digest, alternatives: sweep.alternatives.map(\.name))
         }
         Interruption.install()
-        var bar = ProgressBar(total: sweep.plan.maximum * sweep.alternatives.count, isWanted: !replication.quiet)
+        let size = sweep.plan.fixedCount
+        var bar = ProgressBar(total: size.map { $0 * sweep.alternatives.count }, isWanted: !replication.quiet)
         let result = try sweep.run(
             workers: replication.workers, journal: journal, shouldStop: { Interruption.isRequested },
             onProgress: { alternative, done in
-                bar.label = "\(alternative + 1)/\(sweep.alternatives.count)"
-                bar.show(alternative * sweep.plan.maximum + done)
+                bar.label = "alternative \(alternative + 1) of \(sweep.alternatives.count)"
+                bar.show(done, inPart: alternative, size: size)
             })
         bar.clear()
         if !result.isComplete {

@@ -23,7 +23,9 @@ struct TimelineCommand: ParsableCommand {
 
     @OptionGroup var random: RandomOptions
 
-    @Option(parsing: .unconditional, help: "The number of the run to show, 0 to 9999999.")
+    @Option(
+        name: [.customLong("run"), .long], parsing: .unconditional,
+        help: ArgumentHelp("The number of the run to show, 0 to 9999999.", valueName: "n"))
     var replication = 0
 
     @OptionGroup var output: OutputOptions<StoryFormats>
@@ -31,7 +33,7 @@ struct TimelineCommand: ParsableCommand {
     func validate() throws {
         guard (0..<RunCommand.maxRuns).contains(replication) else {
             throw ValidationError(
-                "--replication \(replication) is out of range: use 0 to \(RunCommand.maxRuns - 1)")
+                "--run \(replication) is out of range: use 0 to \(RunCommand.maxRuns - 1)")
         }
     }
 
@@ -42,12 +44,12 @@ struct TimelineCommand: ParsableCommand {
         InvariantFailure.install(
             context:
                 "It happened in scenario \(scenario.name) of \(system.model), --seed \(random.seed) "
-                + "--replication \(replication)."
+                + "--run \(replication)."
         )
         let simulation = ClusterSimulation(model: loaded.model, scenario: scenario, seed: UInt64(random.seed))
         let arguments =
             system.paths + [
-                "--scenario", scenario.name, "--seed", "\(random.seed)", "--replication", "\(replication)",
+                "--scenario", scenario.name, "--seed", "\(random.seed)", "--run", "\(replication)",
             ]
         let report = TimelineReport(
             model: loaded.model, scenario: scenario, seed: random.seed,

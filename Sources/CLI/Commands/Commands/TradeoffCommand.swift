@@ -22,7 +22,8 @@ struct TradeoffCommand: ParsableCommand {
 
             The knee of the curve is the point farthest below the straight line between its ends, with false failovers
             on a logarithmic scale.
-            """.reflowed)
+            """.reflowed,
+        aliases: ["node-timeout"])
 
     @OptionGroup var options: StudyOptions
 

@@ -150,11 +150,9 @@ private struct FileEvaluator: DesignEvaluator {
     var gate: GoalGate
     /// The designs that have passed: the cheapest, and then the safer one.
     var proofs: [Proof] = []
-    var bar = ProgressBar(total: FileEvaluator.defaultTests, isWanted: true)
+    var bar = ProgressBar(total: nil, unit: "design", isWanted: true)
     var tests = 0
     var last: (design: ClusterDesign, written: DesignWriter.Written)?
-
-    private static let defaultTests = 6
 
     mutating func screen(_ design: ClusterDesign) throws -> Shortfall? {
         let model = try files(of: design).loaded.modelWithWorkload
@@ -170,7 +168,7 @@ private struct FileEvaluator: DesignEvaluator {
 
     private mutating func files(of design: ClusterDesign) throws -> DesignWriter.Written {
         tests += 1
-        bar.show(min(tests, Self.defaultTests - 1))
+        bar.show(tests)
         if let last, last.design == design { return last.written }
         let written = try writer.write(design)
         last = (design, written)

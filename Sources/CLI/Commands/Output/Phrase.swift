@@ -14,17 +14,7 @@ extension Phrase {
     ///
     /// - Parameter hanging: the extra indentation of the second and later lines, if any.
     static func wrapped(_ text: String, width: Int = 110, indent: Int = 0, hanging: Int = 2) -> [String] {
-        var lines: [String] = []
-        var line = ""
-        for word in text.split(whereSeparator: \.isWhitespace) {
-            if !line.isEmpty, line.count + 1 + word.count > width {
-                lines.append(line)
-                line = ""
-            }
-            line += line.isEmpty ? String(word) : " \(word)"
-        }
-        if !line.isEmpty { lines.append(line) }
-        return lines.enumerated().map { index, line in
+        lines(of: text, width: width).enumerated().map { index, line in
             String(repeating: " ", count: indent + (index > 0 && indent > 0 ? hanging : 0)) + line
         }
     }

@@ -1,5 +1,4 @@
 import Advice
-import Foundation
 import Results
 import SavedText
 import Survival
@@ -13,26 +12,20 @@ struct EarlyVerdicts {
     /// On a terminal the lines are erased later. Otherwise they go to standard error, and only if the wait is long.
     init(_ state: ClusterState, name: String, options: GateStudyOptions, isSlow: Bool) {
         guard !options.quiet else { return }
-        var size = winsize()
-        let isTerminal = Console.isInteractive && ioctl(STDERR_FILENO, UInt(TIOCGWINSZ), &size) == 0 && size.ws_col > 0
-        guard isTerminal || isSlow else { return }
+        guard Console.errorWidth != nil || isSlow else { return }
         let lines = Self.lines(state, name: name).map { PrintableText.line(of: $0) }
-        guard isTerminal else {
+        guard let width = Console.errorWidth else {
             lines.forEach { Console.error($0) }
             return
         }
         // Each line is cut to one row, so that it is known how many rows to erase.
-        Console.write(lines.map { Phrase.shortened($0, to: Int(size.ws_col) - 1) + "\n" }.joined())
+        Console.write(lines.map { Phrase.shortened($0, to: width - 1) + "\n" }.joined())
         rows = lines.count
     }
 
     static func lines(_ state: ClusterState, name: String) -> [String] {
-        let noun = state.kubernetes == nil ? "host" : "worker"
-        let kinds: [(FaultKind, String)] = [
-            (.loseZone, "a zone dies"), (.loseWorker, "a \(noun) dies"), (.freeze, "a master hangs"),
-        ]
-        let verdicts = kinds.map { kind, words in
-            let faults = state.faults(of: kind)
+        let verdicts = [FaultKind.loseZone, .loseWorker, .freeze].map { kind in
+            let (faults, words) = (state.faults(of: kind), kind.words(in: state))
             switch state.verdict(of: kind) {
             case .survives: return "  \(words): survived" + (faults.count > 1 ? ", all \(faults.count) checked" : "")
             case .undecided(let needs):
@@ -45,7 +38,7 @@ struct EarlyVerdicts {
                 return "  \(words): FAILS, \(harm.words)" + (fatal.isEmpty ? "" : " (\(names))")
             }
         }
-        return ["\(name), by the protocol's rules:"] + verdicts + ["Simulating downtimes ..."]
+        return ["\(name): first verdicts, from the placement and the quorum"] + verdicts + ["Simulating downtimes ..."]
     }
 
     mutating func clear() {

@@ -36,11 +36,11 @@ struct Gate {
         let list = text?.replacing(/([0-9]),([0-9])/) { "\($0.1).\($0.2)" }
         for part in list?.split(separator: ",") ?? [] { try add(String(part), .start(of: option)) }
         // An empty variable in a pipeline must not make the gate pass.
-        if text != nil, isEmpty { throw ValidationError("\(option) names no event, as in lose-worker:15s") }
+        if text != nil, isEmpty { throw ValidationError("\(option) names no event; write one, as in lose-worker:15s") }
         guard let file else { return }
         let before = count
         guard let source = try? SourceFile.read(named: file) else {
-            throw ValidationError("--policy \(file): it can't be read")
+            throw ValidationError("--policy \(file): the file can't be read")
         }
         for (index, line) in source.lines.enumerated() {
             // The file may be written as YAML: with document markers, as a list, or with quotes.
@@ -49,7 +49,8 @@ struct Gate {
             try add(String(words), .file(file, line: index + 1, column: 1))
         }
         if count == before {
-            throw ValidationError("--policy \(file): it has no condition, as in lose-worker: 15s")
+            throw ValidationError(
+                "--policy \(file): the file has no condition; write one per line, as in lose-worker: 15s")
         }
     }
 
@@ -76,7 +77,8 @@ struct Gate {
             throw ModelError([
                 Diagnostic(
                     at: place, "no event \"\(PrintableText.line(of: name))\"",
-                    "\(hint)there are \(names.joined(separator: ", "))", instead: "write one of these")
+                    "\(hint)a gate lists the events that must be survived, by the IDs that the overview shows",
+                    instead: "write one or more of \(names.joined(separator: ", "))")
             ])
         }
         guard parts.count > 1 else { return Condition(kind: kind, limit: nil) }

@@ -8,11 +8,11 @@ struct GateOptions: ParsableArguments {
         name: .customLong("fail-on"),
         help: ArgumentHelp(
             "Exit with 2 if one of these events is not survived or exceeds its limit. Comma-separated, each with "
-                + "an optional downtime limit, as in lose-worker:15s,drain. availability:99.95% asks for a year.",
+                + "an optional downtime limit, as in lose-worker:15s,drain. availability:99.95% sets a goal for the year.",
             valueName: "events"))
     var failOn: String?
 
-    @Option(help: ArgumentHelp("A file of such conditions, one a line: lose-worker: 15s", valueName: "file"))
+    @Option(help: ArgumentHelp("A file of such conditions, one per line, as in lose-worker: 15s", valueName: "file"))
     var policy: String?
 
     @Flag(help: "Assume nothing: if the input does not show the servers' health and settings, verdicts are undecided.")
@@ -20,7 +20,7 @@ struct GateOptions: ParsableArguments {
 
     @Option(
         help: ArgumentHelp(
-            "Take the rates of a year from the events that watch has counted in this folder.", valueName: "folder"),
+            "Use the failure rates that `rehearse watch` has counted in this folder.", valueName: "folder"),
         completion: .file())
     var counts: String?
 

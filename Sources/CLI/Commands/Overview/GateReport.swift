@@ -46,7 +46,7 @@ struct GateReport {
         }
         let tail = result.downtime.p99.value
         let downtime =
-            "downtime p99 \(tail.isFinite ? Phrase.duration(tail) : "has no end") in "
+            "downtime p99 \(tail.isFinite ? Phrase.duration(tail) : "is unbounded") in "
             + Phrase.count(result.trials.count, "run")
         let names = result.faults.compactMap(state.subject)
         let subject =
@@ -65,6 +65,7 @@ struct GateReport {
             return "all servers are in one zone"
         }
         let isOfWorker = kind == .loseWorker || kind == .loseZone
-        return isOfWorker && state.occupiedWorkers.count == 1 ? "all servers are on one machine" : nil
+        return isOfWorker && state.occupiedWorkers.count == 1
+            ? "all servers are on one \(state.kubernetes == nil ? "host" : "worker")" : nil
     }
 }

@@ -42,14 +42,14 @@ struct MissingEvidenceText {
         case .placement:
             state.kubernetes == nil
                 ? "which servers share a worker or host"
-                : "which pods share a worker (no required anti-affinity decides it)"
+                : "which pods share a worker"
         case .zones: "the zone of \(workersWithoutZone)"
         case .configuration:
             "the servers' configuration" + (model.evidence.unreadConfiguration.first.map { " (\($0))" } ?? "")
         case .restartProcedure: "how the pods are restarted, since updateStrategy is OnDelete or has a partition"
         case .storage: "whether the volumes are on NFS"
         case .manifests: "the manifests, if these servers are pods"
-        case .moreRuns: "on which side of the limit the downtime's p99 is"
+        case .moreRuns: "whether the p99 downtime is below the limit"
         case .settings: "the servers' settings"
         case .replicaSync: "whether the replicas are in sync"
         case .writeHealth: "whether a server is out of memory or can't save"
@@ -132,6 +132,26 @@ extension Harm {
         case .noRecovery: "the cluster does not always recover"
         case .hangs: "it never finishes"
         case .tooSlow: "the downtime is too long"
+        }
+    }
+}
+
+extension FaultKind {
+    /// Any event of this kind, as a clause.
+    func words(in state: ClusterState) -> String {
+        switch self {
+        case .loseZone: "a zone dies"
+        case .loseWorker: state.kubernetes == nil ? "a host dies" : "a worker dies"
+        case .restartAll: "all pods restart at once"
+        case .rollingRestart: "the pods restart one by one"
+        case .storageStall: "NFS hangs"
+        case .drain: "a worker is drained"
+        case .upgradeWorkers: "the workers are upgraded"
+        case .spotInterruption: "a spot worker is reclaimed"
+        case .deletePod: "a master's pod is deleted"
+        case .freeze: "a master hangs"
+        case .crash: "a master crashes"
+        case .outOfMemory: "a master is OOM-killed"
         }
     }
 }

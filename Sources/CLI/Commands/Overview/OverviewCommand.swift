@@ -4,20 +4,21 @@ import Assessment
 import Clients
 import Reports
 import Results
+import SavedText
 
 /// The overview of a cluster on one screen, which `rehearse CLUSTER` runs.
 struct OverviewCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "overview",
-        abstract: "Show on one screen what a cluster survives, for how long writes stop, and what helps most.",
+        abstract: "Show which failures stop writes, for how long, and the fixes.",
         discussion: """
-            This is the default command. Each event has a line, the worst first; harmless events share one line. With
-            --fail-on the exit status is 2 if the cluster does not survive an event, and 3 if the input can't decide it.
+            This is the default command. It prints a line for each event, the worst first. With --fail-on, the exit
+            status is 2 if the cluster does not survive an event, and 3 if the input is not enough to decide.
 
-              rehearse my.yaml
-              rehearse my.yaml --client go-redis
-              rehearse my.yaml --fail-on lose-worker,drain:5s --no-advice
-              rehearse my.yaml --patch fix
+              rehearse cluster.yaml nodes.txt
+              rehearse cluster.yaml nodes.txt --slo 99.95% --report cluster.html
+              rehearse cluster.yaml nodes.txt --fail-on lose-worker,drain:5s
+              rehearse cluster.yaml nodes.txt --patch fix
             """.reflowed)
 
     @OptionGroup var options: GateStudyOptions
@@ -25,14 +26,21 @@ struct OverviewCommand: ParsableCommand {
     @Option(
         name: .customLong("client"),
         help: ArgumentHelp(
-            "The application's client library; repeatable. By default some of each kind.", valueName: "preset"))
+            "The application's client library. Repeatable. (default: jedis, go-redis, lettuce, node-redis)",
+            valueName: "preset"))
     var clients: [String] = []
+
+    @Option(
+        help: ArgumentHelp(
+            "Compare the year's availability with an objective, such as 99.95%. This does not affect the exit status.",
+            valueName: "percent"))
+    var slo: String?
 
     @OptionGroup var gate: GateOptions
 
     @Option(
         help: ArgumentHelp(
-            "Repeat until the median downtime of each event has this precision, as in 5%.", valueName: "width"))
+            "Add runs until the median downtime of each event has this precision, as in 5%.", valueName: "width"))
     var precision: String?
 
     @Flag(help: "Skip the fixes and the client libraries. With --fail-on or --policy, simulate only the gate's events.")
@@ -53,8 +61,14 @@ struct OverviewCommand: ParsableCommand {
         if let precision, !(0.001...1).contains(width ?? 0) {
             throw ValidationError("--precision \(precision) is not from 0.1% to 100%")
         }
+        if let slo, AvailabilityTarget.fraction(slo) == nil {
+            throw ValidationError(
+                "--slo \(PrintableText.line(of: slo)): \(AvailabilityTarget.expectation), as in 99.95%")
+        }
         try gate.validate(options.output.output.format)
-        if noAdvice, patch.folder != nil { throw ValidationError("--patch writes the advice: leave out --no-advice") }
+        if noAdvice, patch.folder != nil {
+            throw ValidationError("--patch writes the fixes, which --no-advice skips: give only one")
+        }
         for name in clients where ClientBehaviour.preset(named: name) == nil {
             throw ValidationError("no client \"\(name)\": rehearse clients --help lists them")
         }
@@ -64,10 +78,12 @@ struct OverviewCommand: ParsableCommand {
         try options.system.refuseScenario()
         let conditions = try gate.read()
         try options.system.renderChart()
-        let scope: OverviewSurvey.Scope = !noAdvice ? .everything : conditions.isEmpty ? .events : .gate
+        let scopeWithoutAdvice: OverviewSurvey.Scope = conditions.isEmpty ? .events : .gate
+        let scope = noAdvice ? scopeWithoutAdvice : .everything
         var survey = OverviewSurvey(
             options: options, scope: scope, gate: conditions, isStrict: gate.strict, counts: try gate.eventCounts(),
-            clients: clients)
+            clients: clients, objective: slo.flatMap(AvailabilityTarget.fraction),
+            keepsExamples: try options.output.reporting.file.map(ReportWriter.Form.init) == .html)
         if patch.folder != nil, survey.choices.count > 1 {
             throw ValidationError("--patch writes one cluster's files: add --set environment.redis.statefulSet=NAME")
         }
@@ -85,7 +101,7 @@ struct OverviewCommand: ParsableCommand {
             try patch.write(only.study.plan.steps.map(\.proposal), of: only.loaded, from: options.system)
         }
         guard reports.allSatisfy(\.isComplete) else {
-            Console.error("interrupted: the page covers only what was simulated so far")
+            Console.error("interrupted: the answer covers only what was simulated so far")
             throw ExitCode(Interruption.exitStatus)
         }
         try Gate.check(reports.flatMap(\.conditions))
@@ -98,7 +114,7 @@ struct OverviewCommand: ParsableCommand {
             }
         }
         let stream = ResultStream()
-        for line in OverviewText(result, width: Console.width).lines { stream.line(line) }
+        for line in OverviewText(result, width: Console.width).lines { stream.write(Console.render(line) + "\n") }
         stream.flush()
         try options.output.reporting.writer()?.write(result)
     }

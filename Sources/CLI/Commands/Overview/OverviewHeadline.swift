@@ -11,12 +11,17 @@ import Wording
 /// The sentences of an overview: its headline, and the consequence of each event.
 struct OverviewHeadline {
     let study: OverviewStudy
+    /// The kinds of event that an interruption left unsimulated.
+    let pending: [FaultKind]
 
     private var state: ClusterState { study.assessment.state }
 
     /// A headline that could be the title of a ticket.
     var text: String {
         if let outage = CurrentDowntime(state) { return outage.clause }
+        if !pending.isEmpty, study.events.first?.status != .down {
+            return "interrupted, with \(Phrase.count(pending.count, "kind")) of event not simulated"
+        }
         let unowned = state.model.initialState.unownedSlots
         return unowned > 0 ? "\(Phrase.count(unowned, "slot")) without a master; for the others, \(worst)" : worst
     }
@@ -33,13 +38,14 @@ struct OverviewHeadline {
                 + "\(Phrase.percent(risky.result.endless)) of runs"
         }
         if let failed = events.first(where: { $0.verdict.harm != nil }), let harm = failed.verdict.harm {
-            return harm == .hangs ? "kubectl hangs: \(failed.words)" : "if \(failed.words), \(failure(failed, harm))"
+            return harm == .hangs
+                ? "kubectl hangs if \(failed.kind.words(in: state))" : "if \(failed.words), \(failure(failed, harm))"
         }
         let count = [1: "this event", 2: "both events"][events.count] ?? "all \(events.count) events"
         let prefix = events.lazy.map(condition).first { !$0.isEmpty } ?? ""
         let zones = study.verdict(of: .loseZone).needs.contains(.zones) ? "; the loss of a zone is undecided" : ""
         guard events.contains(where: { $0.status == .warn }) else { return "\(prefix)survives \(count)\(zones)" }
-        return "\(prefix)writes come back by themselves after \(count); longest downtime: \(first.words) "
+        return "\(prefix)writes resume by themselves after \(count); longest downtime: \(first.words) "
             + "(\(Phrase.duration(first.result.downtime.p50.value)))\(zones)"
     }
 
@@ -86,10 +92,10 @@ struct OverviewHeadline {
         if aftermath.withoutKeys.value > 0 { return ResidualRiskText.withoutKeys }
         if result.hangs { return "a PodDisruptionBudget or a pod that is not Ready blocks it" }
         if result.obstacle == .addressesLost { return "all pods get new addresses at once: run CLUSTER MEET" }
-        if result.obstacle == .filesLost { return "a server comes back with a new id, and does not rejoin" }
+        if result.obstacle == .filesLost { return "a server comes back with a new node ID, and does not rejoin" }
         if let harm = event.verdict.harm { return harm == .noRecovery && result.isDown ? nil : failure(event, harm) }
         guard event.kind != .freeze else { return nil }
-        if aftermath.withoutReplica.value > 0.5 { return "a shard has no replica until it is back" }
+        if aftermath.withoutReplica.value > 0.5 { return "a shard has no replica in the meantime" }
         if aftermath.withoutPod.value > 0.5 { return "a pod stays Pending" }
         let restored = result.restoredAfter.flatMap { $0 > 60e9 && event.kind.isLasting ? $0 : nil }
         return restored.map { "its pods are back in sync after \(Phrase.workingTime($0))" }
@@ -99,6 +105,9 @@ struct OverviewHeadline {
     /// the workers.
     func remark(on kind: FaultKind) -> String? {
         let verdict = study.verdict(of: kind)
+        if pending.contains(kind) {
+            return "\(kind.words(in: state)): \(verdict.harm.map { "\($0.words); " } ?? "")not simulated"
+        }
         let shown = Verdict.worst(of: study.events.filter { $0.kind == kind }.map(\.verdict))?.severity ?? 0
         guard kind == .loseZone || kind == .loseWorker, verdict.severity > shown, !state.isDownAlready else {
             return nil

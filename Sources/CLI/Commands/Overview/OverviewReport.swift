@@ -17,14 +17,20 @@ struct OverviewReport {
     /// The name that distinguishes it from other clusters in the same files; nil if it is the only one.
     let name: String?
     let envelope: ResultEnvelope
-    /// The limit that is reached first; nil if no workload is given.
-    let growth: LimitForecast?
+    /// Empty if no workload is given.
+    let limits: [LimitForecast]
     var study: OverviewStudy
     var applications: [ClientStudy.Row] = []
     var requirements: [RequirementResult] = []
     var year: YearForecast?
     /// The gate's availability targets, and the forecast that they are compared with.
     var availability: (targets: [Double], study: AvailabilityStudy?) = ([], nil)
+    /// The availability objective, a fraction.
+    var objective: Double?
+    /// A run of each of the first events, for the page.
+    var examples: [ClusterOverview.Example] = []
+    /// The kinds of event that are still to be simulated.
+    var pending: [FaultKind] = []
     var isComplete = false
 
     var conditions: [OverviewResult.Condition] {
@@ -34,7 +40,7 @@ struct OverviewReport {
 
     private var model: SystemModel { loaded.model }
     private var state: ClusterState { study.assessment.state }
-    private var headline: OverviewHeadline { OverviewHeadline(study: study) }
+    private var headline: OverviewHeadline { OverviewHeadline(study: study, pending: pending) }
     var evidence: MissingEvidenceText {
         MissingEvidenceText(state: state, rolesCommand: envelope.header.roles?.command)
     }
@@ -60,35 +66,54 @@ struct OverviewReport {
         let kinds = kinds
         let losses = WorkerLosses(state, [.loseWorker, .loseZone].flatMap { study.results[$0] ?? [] })
         let needs = Set(study.events.flatMap(\.verdict.needs))
-        return ClusterOverview(
+        var overview = ClusterOverview(
             name: cluster, headline: headline.text, platform: state.kubernetes == nil ? .processes : .kubernetes,
             roles: envelope.header.roles ?? RoleSource(source: model.evidence.roles.source.rawValue),
             counts: counts(kinds), masters: model.shape.masters, servers: model.shape.nodes,
             machines: state.usableWorkers.count, events: study.events.map(event), fixes: study.plan.fixes(state),
             applications: applications.map { .init(client: $0.client.name, back: DurationSummary($0.back)) },
-            growth: growth.map(ClusterOverview.Growth.init), guesses: loaded.guessed.count, complete: isComplete,
+            growth: limits.mostUrgent.map(ClusterOverview.Growth.init), guesses: loaded.guessed.count,
+            complete: isComplete,
             verdicts: kinds, workers: losses.losses.map(loss), zones: losses.domains.map(loss),
             missing: evidence.joined(MissingEvidence.allCases.filter(needs.contains)), assumed: assumptions,
             crashDowntime: crashDowntime, year: year.map(YearSummary.init))
+        for (index, example) in examples.enumerated() { overview.events[index].example = example }
+        overview.slo = objective.map(judge)
+        overview.topology = ClusterOverview.Topology(state)
+        overview.limits = limits.isEmpty ? nil : limits.nearest.map(ClusterOverview.Growth.init)
+        return overview
+    }
+
+    private func judge(objective target: Double) -> ClusterOverview.Objective {
+        let gate = AvailabilityGate(state: state, study: availability.study, cluster: cluster, evidence: evidence)
+        let condition = gate.condition(target)
+        return .init(
+            target: target, verdict: condition.verdict, found: condition.found,
+            availability: availability.study?.availabilityRange)
     }
 
     private func counts(_ kinds: [ClusterOverview.Kind]) -> ClusterOverview.Counts {
-        func count(_ status: OverviewEvent.Status) -> Int { study.events.count { $0.status == status } }
-        let remarks = kinds.filter { $0.remark != nil }
-        let failed = remarks.count { $0.verdict.verdict == .fails }
-        let interrupted = isComplete ? 0 : kinds.count { !$0.simulated && $0.remark == nil }
+        // The capacity line counts only while it is unknown.
+        let statuses =
+            study.events.map { ClusterOverview.Status($0.status) } + kinds.compactMap(\.status)
+            + (limits.isEmpty ? [.unknown] : [])
+        func count(_ status: ClusterOverview.Status) -> Int { statuses.count { $0 == status } }
         return .init(
-            down: count(.down), warn: count(.warn) + failed, close: count(.close), ok: count(.ok),
-            unknown: count(.unknown) + remarks.count - failed + interrupted + (growth == nil ? 1 : 0))
+            down: count(.down), warn: count(.warn), close: count(.close), ok: count(.ok), unknown: count(.unknown))
     }
 
     private var kinds: [ClusterOverview.Kind] {
         FaultKind.allCases.filter { $0.applies(to: state) }.map { kind in
-            ClusterOverview.Kind(
-                id: kind.rawValue, verdict: VerdictValue(study.verdict(of: kind)),
-                simulated: study.results[kind] != nil,
-                remark: headline.remark(on: kind))
+            let (verdict, remark) = (study.verdict(of: kind), headline.remark(on: kind))
+            return ClusterOverview.Kind(
+                id: kind.rawValue, verdict: VerdictValue(verdict), simulated: study.results[kind] != nil,
+                remark: remark, status: remark == nil ? nil : status(ofRemarkOn: kind, verdict))
         }
+    }
+
+    private func status(ofRemarkOn kind: FaultKind, _ verdict: Verdict) -> ClusterOverview.Status {
+        guard let harm = verdict.harm else { return .unknown }
+        return pending.contains(kind) && harm.stopsWrites ? .down : .warn
     }
 
     private func event(_ event: OverviewEvent) -> ClusterOverview.Event {

@@ -27,6 +27,10 @@ struct OverviewSurvey {
     var counts: EventCounts?
     /// Names of client presets. If empty, some of each kind are used.
     var clients: [String] = []
+    /// The availability objective of `--slo`, a fraction.
+    var objective: Double?
+    /// Whether to keep a run of each event, for a page.
+    var keepsExamples = false
 
     private static let defaultClients = ["jedis", "go-redis", "lettuce", "node-redis"]
 
@@ -63,39 +67,71 @@ struct OverviewSurvey {
         defer { look.clear() }
         let envelope = ResultEnvelope(
             "overview", arguments: options.system.paths, loaded: loaded, scenario: nil, settings: overrides)
-        return options.study(total: expectedRuns(size)) { effort in
+        return options.study(total: nil) { effort in
             var report = OverviewReport(
-                loaded: loaded, name: name, envelope: envelope, growth: limits.mostUrgent,
+                loaded: loaded, name: name, envelope: envelope, limits: limits,
                 study: OverviewStudy(Assessment(state, effort)))
             report.isComplete = (try? complete(&report, overrides)) != nil
             return report
         }
     }
 
-    private func complete(_ report: inout OverviewReport, _ overrides: [String]) throws(Interrupted) {
-        let (assessment, loaded) = (report.study.assessment, report.loaded)
-        report.requirements = try gate.judge(assessment)
-        if !gate.availabilityTargets.isEmpty {
-            let study = assessment.state.hasYear ? try AvailabilityStudy(assessment, years: nil) : nil
-            (report.availability, report.year) = ((gate.availabilityTargets, study), study?.expected)
+    /// The parts of a study, in their order.
+    private enum Step {
+        case gate, availability
+        case events(FaultKind)
+        case recoveries, year, fixes, clients, examples
+
+        func name(in state: ClusterState) -> String {
+            switch self {
+            case .gate: "the gate"
+            case .availability, .year: "a year"
+            case .events(let kind): kind.words(in: state)
+            case .recoveries: "manual recovery"
+            case .fixes: "fixes"
+            case .clients: "client libraries"
+            case .examples: "replays for the page"
+            }
         }
-        try report.study.simulate(scope == .gate ? gate.kinds(in: assessment.state) : FaultKind.allCases)
-        guard scope != .gate else { return }
-        try report.study.findInterventions()
-        let outlook = YearOutlook(assessment)
-        if report.year == nil { report.year = try outlook?.forecast() }
-        guard scope == .everything else { return }
-        let reader = options.system.changeReader(of: loaded, overrides: overrides)
-        try report.study.advise(by: Advisor(assessment, homes: loaded.homes, reader: reader, year: outlook))
-        report.applications = try applications(loaded.model, assessment.effort)
     }
 
-    /// An estimate for the progress bar.
-    private func expectedRuns(_ size: SampleSize) -> Int {
-        let ofGate = gate.conditions.count * (size.isLarge ? 200 : 600)
-        let ofEvents = scope == .gate ? 0 : 10 * min(options.replications, size.replications)
-        let ofAdvice = scope == .everything ? (size.triesTimeouts ? 90 : 30) * size.comparisons : 0
-        return ofGate + ofEvents + ofAdvice
+    private func steps(simulating kinds: [FaultKind], _ model: SystemModel) -> [Step] {
+        var steps: [Step] = gate.conditions.isEmpty ? [] : [.gate]
+        if objective != nil || !gate.availabilityTargets.isEmpty { steps.append(.availability) }
+        steps += kinds.map(Step.events)
+        if scope != .gate { steps += [.recoveries, .year] }
+        if scope == .everything { steps += [.fixes, .clients] }
+        // A story of a large cluster has thousands of lines.
+        if keepsExamples, !SampleSize(model).isLarge { steps.append(.examples) }
+        return steps
+    }
+
+    private func complete(_ report: inout OverviewReport, _ overrides: [String]) throws(Interrupted) {
+        let (assessment, loaded) = (report.study.assessment, report.loaded)
+        let kinds = scope == .gate ? gate.kinds(in: assessment.state) : FaultKind.allCases
+        report.pending = kinds.filter(report.study.hasEvents)
+        let steps = steps(simulating: report.pending, loaded.model)
+        let outlook = YearOutlook(assessment)
+        for (index, step) in steps.enumerated() {
+            StudyProgress.show(step: index + 1, of: steps.count, step.name(in: assessment.state))
+            switch step {
+            case .gate: report.requirements = try gate.judge(assessment)
+            case .availability:
+                let study = assessment.state.hasYear ? try AvailabilityStudy(assessment, years: nil) : nil
+                (report.availability, report.year) = ((gate.availabilityTargets, study), study?.expected)
+                report.objective = objective ?? gate.availabilityTargets.max()
+            case .events(let kind):
+                try report.study.simulate([kind])
+                report.pending.removeFirst()
+            case .recoveries: try report.study.findInterventions()
+            case .year: if report.year == nil { report.year = try outlook?.forecast() }
+            case .fixes:
+                let reader = options.system.changeReader(of: loaded, overrides: overrides)
+                try report.study.advise(by: Advisor(assessment, homes: loaded.homes, reader: reader, year: outlook))
+            case .clients: report.applications = try applications(loaded.model, assessment.effort)
+            case .examples: report.examples = report.study.events.map { .init(of: $0.result, in: assessment) }
+            }
+        }
     }
 
     private func applications(_ model: SystemModel, _ effort: Effort) throws(Interrupted) -> [ClientStudy.Row] {

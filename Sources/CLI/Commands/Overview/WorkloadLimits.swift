@@ -27,9 +27,12 @@ extension LoadedModel {
 }
 
 extension [LimitForecast] {
+    /// The few limits that growth reaches first.
+    var nearest: [LimitForecast] { Array(filter(\.factor.isFinite).sorted { $0.factor < $1.factor }.prefix(5)) }
+
     /// An enforced limit that is already exceeded, or else the nearest one.
     var mostUrgent: LimitForecast? {
-        let nearest = sorted { $0.factor < $1.factor }
-        return nearest.first { $0.isExceeded && $0.limit.kind == .hard } ?? nearest.first
+        let ordered = sorted { $0.factor < $1.factor }
+        return ordered.first { $0.isExceeded && $0.limit.kind == .hard } ?? ordered.first
     }
 }

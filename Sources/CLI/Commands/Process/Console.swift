@@ -1,5 +1,6 @@
 import Foundation
 import ModelFile
+import Reports
 import SavedText
 
 /// Standard error, for all output that is not a result.
@@ -18,7 +19,14 @@ enum Console {
         isatty(STDERR_FILENO) == 1 && ProcessInfo.processInfo.environment["TERM"] != "dumb"
     }
 
-    /// Headings are bold only on a terminal, and only if NO_COLOR is not set (https://no-color.org).
+    /// The columns of the terminal on standard error; nil if there is none that can redraw its line.
+    static var errorWidth: Int? {
+        var size = winsize()
+        guard isInteractive, ioctl(STDERR_FILENO, UInt(TIOCGWINSZ), &size) == 0, size.ws_col > 0 else { return nil }
+        return Int(size.ws_col)
+    }
+
+    /// Results have colours and bold headings only on a terminal, and only if NO_COLOR is not set (https://no-color.org).
     static let resultsAreStyled: Bool = {
         let environment = ProcessInfo.processInfo.environment
         let refused = environment["NO_COLOR"].map { !$0.isEmpty } ?? false
@@ -42,6 +50,28 @@ enum Console {
     private static let plain = "\u{1b}[0m"
 
     static func heading(_ text: String) -> String { resultsAreStyled ? bold + text + plain : text }
+
+    /// A line with its colours. Control sequences in its own text are removed.
+    static func render(_ line: StyledLine) -> String {
+        line.spans.map { span in
+            let text = PrintableText.line(of: span.text)
+            guard resultsAreStyled, let code = code(of: span.style) else { return text }
+            return "\u{1b}[\(code)m\(text)\(plain)"
+        }.joined()
+    }
+
+    /// The basic colours of ECMA-48, which the terminal's theme keeps legible on its background.
+    private static func code(of style: StyledLine.Style) -> String? {
+        switch style {
+        case .plain: nil
+        case .strong: "1"
+        case .muted: "2"
+        case .bad: "1;31"
+        case .warning: "33"
+        case .unknown: "36"
+        case .good: "32"
+        }
+    }
 
     /// Removes all terminal control sequences except those for headings.
     static func printable(_ text: String) -> String {

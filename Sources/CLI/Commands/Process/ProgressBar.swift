@@ -1,45 +1,77 @@
+import Reports
 import Wording
 
-/// A progress line on a terminal's standard error, shown if the runs take longer than 1 s.
+/// A progress line on a terminal's standard error, shown if the work takes longer than 1 s.
 struct ProgressBar {
-    var total: Int
+    /// Nil if the amount of work is not known in advance. The line then has a count, but no bar and no estimate.
+    var total: Int?
     /// The current activity, shown before the bar.
     var label = ""
+    /// The noun for the things that are counted.
+    private let unit: String
     private let isWanted: Bool
     private let start = ContinuousClock.now
+    private var done = 0
+    /// The current part of the work, and the count before it.
+    private var part = (index: 0, start: 0)
     private var isShown = false
     private var hasExplainedDelay = false
 
-    init(total: Int, isWanted: Bool) {
-        self.total = total
+    private static let barWidth = 20
+    private static let interrupted = "interrupted: finishing the current runs; press Ctrl-C again to stop at once"
+
+    init(total: Int?, unit: String = "run", isWanted: Bool) {
+        (self.total, self.unit) = (total, unit)
         self.isWanted = isWanted && Console.isInteractive
     }
 
-    mutating func show(_ done: Int) {
+    mutating func show(_ count: Int) {
+        done = max(done, count)
         // One run of a large cluster takes minutes.
-        if !hasExplainedDelay, Interruption.age > 1 {
-            hasExplainedDelay = true
-            clear()
-            Console.error("interrupted: finishing the running cases first; interrupt again to stop at once")
-        }
+        if Interruption.age > 1 { return explainDelay() }
         let elapsed = start.duration(to: .now) / .seconds(1)
         guard isWanted, elapsed > 1 else { return }
-        isShown = true
-        let share = min(1, Double(done) / Double(total))
-        let width = 30
-        let filled = Int(share * Double(width))
-        let bar = String(repeating: "#", count: filled) + String(repeating: ".", count: width - filled)
-        var line = "\(label.isEmpty ? "" : label + " ")[\(bar)] \(Digits.grouped(done)) of \(Digits.grouped(total))"
-        if done > 0 {
-            let rate = Double(done) / elapsed
-            line += "  \(Phrase.amount(rate))/s  \(Phrase.duration(Double(max(0, total - done)) / rate * 1e9)) left"
-        }
-        Console.write("\r\(line)\u{1b}[K")
+        draw((label.isEmpty ? "" : "\(label)  ") + figures(after: elapsed))
+    }
+
+    /// - Parameters:
+    ///   - count: the count within one of several parts, which are done in order.
+    ///   - size: the size of each part; nil if it is not known in advance.
+    mutating func show(_ count: Int, inPart index: Int, size: Int?) {
+        if index != part.index { part = (index, size.map { index * $0 } ?? done) }
+        show(part.start + count)
     }
 
     /// Erases the line.
     mutating func clear() {
         if isShown { Console.write("\r\u{1b}[K") }
         isShown = false
+    }
+
+    private func figures(after elapsed: Double) -> String {
+        guard let total, done <= total, total > 0 else {
+            return "\(Phrase.count(done, unit)) in \(Phrase.workingTime(elapsed.rounded(.down) * 1e9))"
+        }
+        let fraction = Double(done) / Double(total)
+        let filled = Int(fraction * Double(Self.barWidth))
+        let bar = String(repeating: "#", count: filled) + String(repeating: ".", count: Self.barWidth - filled)
+        let count = "[\(bar)] \(Digits.grouped(done)) of \(Digits.grouped(total))"
+        // The first runs include the start-up, so an estimate from them would be far too long.
+        guard fraction >= 0.1 && elapsed >= 2 || fraction > 0 && elapsed >= 10 else { return count }
+        let left = (elapsed / fraction - elapsed).rounded(.up)
+        return "\(count)  about \(Phrase.workingTime(left * 1e9)) left"
+    }
+
+    private mutating func explainDelay() {
+        guard !hasExplainedDelay else { return }
+        hasExplainedDelay = true
+        // On a terminal a new line would move the text that the final answer replaces.
+        if Console.isInteractive { draw(Self.interrupted) } else { Console.error(Self.interrupted) }
+    }
+
+    /// A line that wraps could not be redrawn, so it is cut to the terminal's width.
+    private mutating func draw(_ line: String) {
+        Console.write("\r\(line.prefix((Console.errorWidth ?? 80) - 1))\u{1b}[K")
+        isShown = true
     }
 }

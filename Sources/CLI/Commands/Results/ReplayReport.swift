@@ -20,7 +20,7 @@ struct ReplayReport {
 
     var result: ReplayResult {
         let (judgement, agreement) = (comparison.judgement, comparison.agreement)
-        let numbers = ["--replications", "\(options.replications)", "--seed", "\(options.seed)"]
+        let numbers = ["--runs", "\(options.replications)", "--seed", "\(options.seed)"]
         let envelope = ResultEnvelope(
             "replay", arguments: inputs.arguments + numbers, inputs: inputs.files, settings: inputs.overrides,
             assumptions: inputs.assumptions, evidence: SimulatorLimitations.evidence(for: inputs.model))

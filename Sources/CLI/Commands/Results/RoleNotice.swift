@@ -84,7 +84,11 @@ struct RoleNotice {
         var options: [String] = []
         var rest = arguments.dropFirst(paths.count)
         while let option = rest.popFirst() {
-            if ["--replications", "--seed"].contains(option) { _ = rest.popFirst() } else { options.append(option) }
+            if ["--runs", "--replications", "--seed"].contains(option) {
+                _ = rest.popFirst()
+            } else {
+                options.append(option)
+            }
         }
         return "\(query) | \(ResultEnvelope.command(name, paths + ["-"] + options, settings))"
     }

@@ -24,15 +24,18 @@ struct TimelineReport {
             anySlotUnserved: outcome.anySlotUnserved.inMilliseconds, elections: Int(outcome.elections),
             promotions: Int(outcome.promotions), fatalMachines: scene.fatalMachines,
             before: story.initialNodeLines.map { InitialNodeLine(who: name(of: $0.process), line: $0.line) },
-            story: story.lines.map(event), scene: scene.complete, provenance: envelope.provenance)
+            story: story.lines.map { StoryEvent($0, in: model) }, scene: scene.complete, provenance: envelope.provenance
+        )
     }
+}
 
-    private func event(_ line: StoryLine) -> StoryEvent {
+extension StoryEvent {
+    init(_ line: StoryLine, in model: SystemModel) {
         let isShared = line.others > 0
-        return StoryEvent(
-            time: line.time.inMilliseconds, who: line.process < 0 ? nil : name(of: line.process), text: line.text,
-            clusterNodes: line.changedLines.map { .init(before: $0.before, after: $0.after) },
-            news: Nullable(line.news),
-            others: isShared ? line.others : nil, until: isShared ? line.until.inMilliseconds : nil)
+        self.init(
+            time: line.time.inMilliseconds, who: line.process < 0 ? nil : model.name(ofProcess: line.process),
+            text: line.text, clusterNodes: line.changedLines.map { .init(before: $0.before, after: $0.after) },
+            news: Nullable(line.news), others: isShared ? line.others : nil,
+            until: isShared ? line.until.inMilliseconds : nil)
     }
 }

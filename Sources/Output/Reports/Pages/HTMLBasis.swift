@@ -1,11 +1,11 @@
-/// The basis of a result, shown between the answer and its charts: a short summary, with the rest folded.
+/// The basis of a result, shown at the end of its page: a short summary, with the rest folded.
 extension HTMLPage {
     func basis(of report: Report) -> String {
         [
-            row("What repeats it", reproduction(report.reproduction)),
-            row("What is assumed", assumptions(report.assumptions)),
-            row("What is not modelled", folded(report.notModelled, "\(report.notModelled.count) things")),
-            row("How far this was validated", validation(report.validation)),
+            row("Reproduce", reproduction(report.reproduction)),
+            row("Assumptions", assumptions(report.assumptions)),
+            row("Limitations", folded(report.notModelled, "Not modelled (\(report.notModelled.count))")),
+            row("Validation", validation(report.validation)),
         ].filter { !$0.isEmpty }.joined(separator: "\n")
     }
 
@@ -41,16 +41,15 @@ extension HTMLPage {
         let others = assumptions.filter { !$0.isGuess && !$0.isDecision }
         var parts: [String] = []
         if decisions.count <= HTMLPage.maxDecisions {
-            parts += decisions.map { "<p>Left open by the files, and so assumed: \(Markup.escaped($0.value)).</p>" }
+            parts += decisions.map { "<p>Assumed, because the files don't say: \(Markup.escaped($0.value)).</p>" }
         } else {
-            parts += folded(decisions, "\(decisions.count) things that the files leave open")
+            parts += folded(decisions, "Not specified in the files (\(decisions.count))")
         }
-        let count = guesses.count == 1 ? "One number" : "\(guesses.count) numbers"
-        let noun = guesses.count == 1 ? "is a guess: nobody measured it" : "are guesses: nobody measured them"
         parts +=
             guesses.isEmpty
-            ? ["<p>No number behind this is a guess.</p>"] : folded(guesses, "\(count) behind this \(noun) here")
-        return parts + folded(others, "\(others.count) more, with their sources")
+            ? ["<p>No input is an estimate.</p>"]
+            : folded(guesses, "Estimates that were not measured (\(guesses.count))")
+        return parts + folded(others, "Other values and their sources (\(others.count))")
     }
 
     private func folded(_ assumptions: [Report.Assumption], _ summary: String) -> [String] {
@@ -66,6 +65,6 @@ extension HTMLPage {
     private func validation(_ statements: [String]) -> [String] {
         guard let status = statements.first else { return [] }
         return ["<p>\(Markup.escaped(status))</p>"]
-            + folded(Array(statements.dropFirst()), "What the simulator was held against")
+            + folded(Array(statements.dropFirst()), "Comparisons with real clusters")
     }
 }

@@ -1,5 +1,5 @@
-/// Renders reports as one self-contained HTML file. Styles and drawings are inline, it makes no requests, and its only
-/// script plays stories.
+/// Renders reports as one self-contained HTML file. Styles and drawings are inline, it makes no requests, and its
+/// scripts only play stories and copy commands.
 package struct HTMLPage {
     private let reports: [Report]
     /// Nil omits the charts. Their numbers are still shown.
@@ -23,21 +23,20 @@ package struct HTMLPage {
             <head>
             <meta charset="utf-8">
             <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'; \
-            img-src data:\(hasStory ? "; script-src 'sha256-\(StoryScript.digest)'" : "")">
+            img-src data:\(scriptPolicy)">
             <meta name="viewport" content="width=device-width, initial-scale=1">
             <meta name="referrer" content="no-referrer">
             <meta name="generator" content="rehearse">
             <link rel="icon" href="data:,">
             <title>\(Markup.escaped(title))</title>
             <style>
-            \(Palette.variables)
-            \(HTMLPage.style)\(hasDrawing ? "\n\(SceneStyle.text)" : "")\(hasStory ? "\n\(StoryStyle.text)" : "")
+            \(styles.joined(separator: "\n"))
             </style>
             </head>
             <body>
             <main\(hasDrawing ? " class=\"drawn\"" : "")>
             \(body.joined(separator: "\n"))
-            </main>\(hasStory ? "\n<script>\(StoryScript.text)</script>" : "")
+            </main>\(scripts.map { "\n<script>\($0.text)</script>" }.joined())
             </body>
             </html>
 
@@ -46,8 +45,29 @@ package struct HTMLPage {
 
     private var hasDrawing: Bool { reports.contains { $0.drawing != nil } }
 
+    private var dashboards: [OverviewDashboard] {
+        reports.compactMap { if case .dashboard(let dashboard) = $0.drawing { dashboard } else { nil } }
+    }
+
     private var hasStory: Bool {
-        reports.contains { if case .story = $0.drawing { true } else { false } }
+        dashboards.contains(where: \.hasStories)
+            || reports.contains { if case .story = $0.drawing { true } else { false } }
+    }
+
+    private var styles: [String] {
+        var styles = [Palette.variables, HTMLPage.style]
+        if hasDrawing { styles.append(SceneStyle.text) }
+        if hasStory { styles.append(StoryStyle.text) }
+        if !dashboards.isEmpty { styles.append(DashboardStyle.text) }
+        return styles
+    }
+
+    private var scripts: [PageScript] {
+        (hasStory ? [StoryScript.script] : []) + (dashboards.isEmpty ? [] : [DashboardStyle.script])
+    }
+
+    private var scriptPolicy: String {
+        scripts.isEmpty ? "" : "; script-src \(scripts.map { "'sha256-\($0.digest)'" }.joined(separator: " "))"
     }
 
     private var contents: String {
@@ -60,20 +80,22 @@ package struct HTMLPage {
 
     private func article(_ report: Report, _ index: Int, _ figures: inout Int) throws(Gnuplot.Failure) -> String {
         var parts = ["<article id=\"report-\(index + 1)\">"]
-        for block in report.notice { parts.append(try markup(block, &figures)) }
+        var notice: [String] = []
+        for block in report.notice { notice.append(try markup(block, &figures)) }
         switch report.drawing {
-        case .story(let playback, let headline): parts += story(playback, headline, of: report, number: index + 1)
-        case .pictures(let pictures): parts += answer(of: report) + [ScenePicture.markup(pictures)]
-        case nil: parts += answer(of: report)
+        case .dashboard(let dashboard): parts.append(dashboard.markup)
+        case .story(let playback, let headline):
+            parts += notice + story(playback, headline, of: report, number: index + 1)
+        case .pictures(let pictures): parts += notice + answer(of: report) + [ScenePicture.markup(pictures)]
+        case nil: parts += notice + answer(of: report)
         }
-        parts.append(basis(of: report))
         for section in report.body where !(report.drawing != nil && section.isInDrawing) {
             parts.append("<section>")
             if !section.title.isEmpty { parts.append("<h2>\(Markup.escaped(section.title))</h2>") }
             for block in section.blocks { parts.append(try markup(block, &figures)) }
             parts.append("</section>")
         }
-        parts.append("</article>")
+        parts += [basis(of: report), "</article>"]
         return parts.filter { !$0.isEmpty }.joined(separator: "\n")
     }
 
@@ -92,7 +114,7 @@ package struct HTMLPage {
             "<p class=\"overline\">\(Markup.escaped(report.title))</p>",
             "<h1 class=\"headline\">\(Markup.escaped(headline))</h1>",
         ] + report.answer.prefix(1).map { "<p class=\"lead\">\(Markup.escaped($0))</p>" }
-            + [StoryDrawing(playback: playback, number: number).markup]
+            + [StoryDrawing(playback: playback, name: "\(number)").markup]
     }
 
     func list(_ statements: [String]) -> String {
@@ -113,9 +135,7 @@ package struct HTMLPage {
                     + (remark.remedy.map { "<br>\(Markup.escaped("-> \($0)"))" } ?? "") + "</li>"
             }
             return "<ul>\n\(items.joined(separator: "\n"))\n</ul>"
-        case .code(let lines):
-            // Scrollable elements must be reachable by keyboard.
-            return "<pre tabindex=\"0\"><code>\(lines.map(Markup.escaped).joined(separator: "\n"))</code></pre>"
+        case .code(let lines): return Markup.code(lines)
         case .table(let table): return folded(table)
         case .figure(let figure):
             figures += 1

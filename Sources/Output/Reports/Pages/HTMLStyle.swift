@@ -11,6 +11,7 @@ extension HTMLPage {
         .answer p{margin:.4rem 0}
         .answer p:first-child{font-weight:600}
         .basis{font-size:.9rem;display:grid;grid-template-columns:11rem 1fr;gap:0 1rem;margin:.6rem 0}
+        :not(.basis)+.basis{margin-top:2rem;padding-top:1rem;border-top:1px solid var(--grid)}
         .basis h2{font-size:.9rem;font-weight:400;color:var(--muted);margin:0}
         .basis p{margin:0}
         @media (max-width:40rem){.basis{display:block}}

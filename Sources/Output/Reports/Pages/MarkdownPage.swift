@@ -16,19 +16,19 @@ package struct MarkdownPage {
             parts.append(index == 0 ? "**\(escaped(statement))**" : escaped(statement))
         }
         if let caption = report.caption { parts.append(escaped(caption)) }
+        parts += report.body.flatMap(MarkdownPage.parts)
         if !report.reproduction.isEmpty {
-            parts.append("## What repeats it")
+            parts.append("## Reproduce")
             parts.append(
                 report.reproduction.map { fact in
                     "- \(escaped(fact.name)): \(fact.isCode ? MarkdownText.code(fact.value) : escaped(fact.value))"
                 }.joined(separator: "\n"))
         }
         if !report.assumptions.isEmpty {
-            parts += ["## What is assumed", "Guesses first.", table(AssumptionTable.of(report.assumptions))]
+            parts += ["## Assumptions", "Estimates are listed first.", table(AssumptionTable.of(report.assumptions))]
         }
-        if !report.notModelled.isEmpty { parts += ["## What is not modelled", list(report.notModelled)] }
-        if !report.validation.isEmpty { parts += ["## How far this was validated", list(report.validation)] }
-        parts += report.body.flatMap(MarkdownPage.parts)
+        if !report.notModelled.isEmpty { parts += ["## Limitations", list(report.notModelled)] }
+        if !report.validation.isEmpty { parts += ["## Validation", list(report.validation)] }
         return parts.joined(separator: "\n\n") + "\n"
     }
 

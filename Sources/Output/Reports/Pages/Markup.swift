@@ -15,6 +15,22 @@ package enum Markup {
         return escaped
     }
 
+    /// An element with children that are markup already. Empty children are left out.
+    static func element(_ tag: String, class names: String? = nil, _ children: [String]) -> String {
+        let attribute = names.map { " class=\"\($0)\"" } ?? ""
+        return "<\(tag)\(attribute)>\(children.filter { !$0.isEmpty }.joined(separator: "\n"))</\(tag)>"
+    }
+
+    /// An element with text, which is escaped.
+    static func text(_ tag: String, class names: String? = nil, _ text: String) -> String {
+        element(tag, class: names, [escaped(text)])
+    }
+
+    /// Lines to copy. Scrollable elements must be reachable by keyboard.
+    static func code(_ lines: [String]) -> String {
+        lines.isEmpty ? "" : "<pre tabindex=\"0\"><code>\(lines.map(escaped).joined(separator: "\n"))</code></pre>"
+    }
+
     /// Replaces characters that XML cannot hold with a question mark.
     static func plain(_ text: String) -> String {
         var plain = ""

@@ -1,8 +1,8 @@
 /// A story as HTML: a picture with playback controls, and the whole story as a list, which needs no script.
 struct StoryDrawing {
     let playback: StoryPlayback
-    /// The story's number within its page.
-    let number: Int
+    /// Distinguishes the stories of one page.
+    let name: String
 
     var markup: String {
         """
@@ -31,7 +31,7 @@ struct StoryDrawing {
 
     private var drawing: SceneDrawing { SceneDrawing(scene: playback.beginning) }
 
-    private func id(_ moment: Int) -> String { "moment-\(number)-\(moment)" }
+    private func id(_ moment: Int) -> String { "moment-\(name)-\(moment)" }
 
     /// Hidden until the script shows them, because they don't work without it.
     private var controls: String {

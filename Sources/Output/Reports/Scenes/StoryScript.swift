@@ -1,9 +1,8 @@
-import CCrypto
-
 /// The script that plays stories. It has no cluster logic: the data says which trait of which part changes at each
 /// moment.
 enum StoryScript {
-    static let text = #"""
+    static let script = PageScript(
+        #"""
         (() => {
         'use strict';
 
@@ -143,14 +142,16 @@ enum StoryScript {
         document.addEventListener('keydown', event => {
           const element = event.target instanceof Element ? event.target : document.body;
           if (event.ctrlKey || event.metaKey || event.altKey || event.shiftKey || keeps(element, event.key)) return;
-          const player = players.find(player => player.story.contains(element)) || players[0];
-          const deeds = {
+          // A story that can be folded takes the keys only while it has the focus.
+          const player = players.find(player => player.story.contains(element))
+            || players.find(player => !player.story.closest('details'));
+          const actions = {
             ' ': () => player.toggle(), ArrowLeft: () => player.step(-1), ArrowRight: () => player.step(1),
             Home: () => player.step(-Infinity), End: () => player.step(Infinity)
           };
-          if (!Object.hasOwn(deeds, event.key)) return;
+          if (!player || !Object.hasOwn(actions, event.key)) return;
           event.preventDefault();
-          deeds[event.key]();
+          actions[event.key]();
         });
 
         // A link to a moment opens the story there.
@@ -161,27 +162,5 @@ enum StoryScript {
           addEventListener('load', () => player.story.closest('article').scrollIntoView());
         });
         })();
-        """#
-
-    /// The script's SHA-256 in base64, by which the page's content security policy allows this script and no other.
-    static var digest: String {
-        let bytes = Array(text.utf8)
-        var digest = [UInt8](repeating: 0, count: 32)
-        CCrypto.sha256(bytes, bytes.count, &digest)
-        return base64(digest)
-    }
-
-    private static func base64(_ bytes: [UInt8]) -> String {
-        let letters = Array("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/")
-        return stride(from: 0, to: bytes.count, by: 3).map { start in
-            let group = bytes[start..<min(start + 3, bytes.count)]
-            var bits = 0
-            for index in 0..<3 { bits = bits << 8 | (index < group.count ? Int(group[start + index]) : 0) }
-            let digits: [Character] = (0...group.count).map { place in
-                let shift = 18 - 6 * place
-                return letters[(bits >> shift) & 63]
-            }
-            return String(digits) + String(repeating: "=", count: 3 - group.count)
-        }.joined()
-    }
+        """#)
 }

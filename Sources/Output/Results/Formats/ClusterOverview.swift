@@ -52,6 +52,8 @@ package struct ClusterOverview: Codable, Sendable {
         /// The state that it leaves, or the action that ends it, as a clause.
         @OmittedIfNil package var consequence: String?
         @OmittedIfNil package var drift: RoleDrift?
+        /// Present only if an HTML page was written.
+        @OmittedIfNil package var example: Example?
 
         package init(
             id: String, words: String, subject: String?, subjects: [String], alike: Int, of: Int, status: Status,
@@ -102,14 +104,17 @@ package struct ClusterOverview: Codable, Sendable {
         package var id: String
         @Inline package var verdict: VerdictValue
         package var simulated: Bool
-        /// The verdict as a clause, if the fault is not survived and no event shows it.
+        /// The verdict as a clause, if no event shows it and the fault was not found to be survived.
         @OmittedIfNil package var remark: String?
+        /// The status of the remark.
+        @OmittedIfNil package var status: Status?
 
-        package init(id: String, verdict: VerdictValue, simulated: Bool, remark: String? = nil) {
+        package init(id: String, verdict: VerdictValue, simulated: Bool, remark: String? = nil, status: Status? = nil) {
             self.id = id
             self.verdict = verdict
             self.simulated = simulated
             self.remark = remark
+            self.status = status
         }
     }
 
@@ -204,6 +209,10 @@ package struct ClusterOverview: Codable, Sendable {
     /// The 5th and 95th percentile of the downtime when a master crashes.
     @OmittedIfNil package var crashDowntime: Bounds?
     @OmittedIfNil package var year: YearSummary?
+    @OmittedIfNil package var slo: Objective?
+    @OmittedIfNil package var topology: Topology?
+    /// The nearest capacity limits, of which `growth` is the most urgent.
+    @OmittedIfNil package var limits: [Growth]?
 
     package init(
         name: String, headline: String, platform: ResultHeader.Platform, roles: RoleSource, counts: Counts,

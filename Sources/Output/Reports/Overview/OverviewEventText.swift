@@ -15,19 +15,50 @@ extension ClusterOverview.Event {
     var isUndecided: Bool { dependsOnRoles || verdict.verdict == .undecided }
 
     /// The label at the start of its line.
-    var label: String { status == .unknown ? "?" : status.rawValue.uppercased() + (isUndecided ? "*" : "") }
+    var label: String { status.label + (isUndecided && status != .unknown ? "*" : "") }
 
     /// Never says "never": such writes wait for an operator, or for the lost component to return.
     var downtimeColumns: (p50: String, p99: String) {
         switch ends {
-        case .afterAction:
-            // Downtime that begins after the fault may be shorter than the operator's delay.
-            let afterwards = then.flatMap { action in action.outage.p50.map { $0 - action.at } } ?? 0
-            return ("until you act", afterwards >= 1 ? "+\(Self.time(afterwards))" : "")
+        case .afterAction: return ("until you act", delayAfterAction.map { "+\(Self.time($0))" } ?? "")
         case .withTheFault: return ("until it's back", "")
-        case .never: return ("it hangs", "")
+        case .never: return ("kubectl hangs", "")
         case .alone: return (Self.time(downtime.p50), Self.time(downtime.p99))
         }
+    }
+
+    var downtimeText: String { downtimeColumns.p50 }
+
+    var limitText: String { Self.time(limit) }
+
+    /// The p99 of the downtime; empty if the downtime does not end by itself.
+    var tailText: String {
+        guard ends == .alone else { return "" }
+        let rounded = Self.time(downtime.p99)
+        // Rounding must not hide that the limit is exceeded.
+        guard let tail = downtime.p99, rounded == limitText else { return rounded }
+        return "\(Digits.fixed(tail / 1000, 1)) s"
+    }
+
+    /// Compares the p99 with the limit; nil if it is well below the limit, or unbounded.
+    var limitClause: String? {
+        guard ends == .alone, let tail = downtime.p99, tail > 0.9 * limit else { return nil }
+        return "p99 \(tailText) is \(tail > limit ? "over" : "near") the limit of \(limitText)"
+    }
+
+    /// The action that ends the downtime, or the state that the event leaves; nil if there is nothing to say.
+    var explanation: String? {
+        let text = thenColumn
+        guard !text.isEmpty else { return nil }
+        guard then != nil, ends == .afterAction else { return text }
+        let delay = delayAfterAction.map { " (writes resume \(Self.time($0)) later)" } ?? ""
+        return "to recover, \(text)\(delay)"
+    }
+
+    /// Nil if writes resume at once, or if downtime that begins after the fault is shorter than the operator's delay.
+    private var delayAfterAction: Double? {
+        guard let then, let downtime = then.outage.p50, downtime - then.at >= 1 else { return nil }
+        return downtime - then.at
     }
 
     /// The step that helps, and the downtime with all steps.
@@ -52,10 +83,9 @@ extension ClusterOverview.Event {
 
 extension ClusterOverview.Fix {
     /// The change, its trade-off and its condition.
-    var sentences: String {
-        (["\(title)."] + [saving, price.map { "Trade-off: \($0)." }, condition].compactMap(\.self)).joined(
-            separator: " ")
-    }
+    var sentences: String { (["\(title)."] + notes).joined(separator: " ") }
+
+    var notes: [String] { [saving, price.map { "Trade-off: \($0)." }, condition].compactMap(\.self) }
 
     /// A saving of a few seconds is within the noise.
     private var saving: String? {

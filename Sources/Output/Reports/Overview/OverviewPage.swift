@@ -1,7 +1,7 @@
 package import Results
 import Wording
 
-/// `rehearse.overview/v1` as a report: the screen's lines as a table.
+/// `rehearse.overview/v1` as a report. An HTML page shows a dashboard in place of the sections.
 extension OverviewResult: Reportable {
     package func report(in room: Report.Room) -> Report {
         var report = Report(
@@ -13,6 +13,8 @@ extension OverviewResult: Reportable {
         envelope.fill(&report)
         report.notice = clusters.flatMap(notice)
         report.sections = (clusters.flatMap(sections) + [gateSection]).filter { !$0.isEmpty }
+        for index in report.sections.indices { report.sections[index].isInDrawing = true }
+        if room == .file { report.drawing = .dashboard(OverviewDashboard(self)) }
         return report
     }
 
@@ -29,24 +31,26 @@ extension OverviewResult: Reportable {
 
     private func sections(_ cluster: ClusterOverview) -> [Report.Section] {
         let name = clusters.count > 1 ? "\(cluster.name): " : ""
-        let events = cluster.events.filter { $0.status != .ok } + cluster.events.filter { $0.status == .ok }
-        let rows = events.map { event -> [String] in
-            let downtime = event.ends == .alone ? event.downtimeColumns : (p50: "does not end by itself", p99: "")
+        let rows = cluster.eventsByStatus.map { event -> [String] in
             let status = event.status.rawValue.uppercased() + (event.isUndecided ? " *" : "")
-            return [status, event.words, downtime.p50, downtime.p99, event.fixColumn ?? "", event.thenColumn]
+            let figures = [event.downtimeText, event.tailText, event.limitText, event.fixColumn ?? ""]
+            return [status, event.words, event.id] + figures + [event.explanation ?? ""]
         }
         let notes =
-            (cluster.verdictNotes + [cluster.growthNote]).map(\.text)
-            + [cluster.yearNote, cluster.applicationNote].compactMap(\.self)
+            (cluster.verdictNotes + [cluster.growthNote]).map { "\($0.text.capitalizedFirst)." }
+            + [
+                cluster.yearNote.map { "In a year: \($0)" }, cluster.slo.map { "The SLO of \($0.sentence)" },
+                cluster.applicationNote,
+            ].compactMap(\.self)
         let method = [cluster.assumptionNote?.text, cluster.methodNote].compactMap(\.self)
         let table = Report.Block.table(
-            ["", "event", "downtime, p50", "p99", "with fix", "then"], rows, left: [0, 1, 5])
+            ["", "event", "ID", "downtime, p50", "p99", "limit", "with fix", "notes"], rows, left: [0, 1, 2, 7])
         let fixes = cluster.fixes.flatMap { [Report.Block.paragraph("[\($0.id)] \($0.sentences)"), .code($0.apply)] }
         return [
             Report.Section(
-                "\(name)If this happens",
-                [table] + (notes.map { "\($0.capitalizedFirst)." } + method).map(Report.Block.paragraph)),
-            Report.Section("\(name)What to do", fixes),
+                "\(name)Events",
+                [table] + (notes + method).map(Report.Block.paragraph)),
+            Report.Section("\(name)Fixes", fixes),
         ]
     }
 

@@ -1,0 +1,74 @@
+import ArgumentParser
+import Wording
+
+/// `rehearse --help`, which fits a terminal of 80 by 24, and `rehearse help commands`, which has the rest.
+enum MainHelp {
+    /// The same commands as in the README.
+    static let dump = """
+          kubectl get nodes,pods,sts,pvc,pv,sc,svc,cm,pdb,cj -n NAMESPACE -o yaml \\
+              > cluster.yaml
+          kubectl exec -n NAMESPACE POD -- redis-cli CLUSTER NODES > nodes.txt
+          rehearse cluster.yaml nodes.txt
+        """
+
+    static let exitStatuses = """
+          0    success
+          1    the input is wrong: a file, a scenario, a --set or an expression
+          2    a gate or expectation failed, a replay disagrees, or a size is too small
+          3    the input or the number of runs is not enough to decide
+          64   the command line is wrong
+          69   no cluster starts or answers, or gnuplot or helm is needed and missing
+          70   an internal error: please report it
+          74   the results can't be written
+          130  interrupted; the results so far were printed
+        """
+
+    private static let short = """
+        Forecast which failures stop writes in a Redis Cluster or Valkey, and the fixes.
+
+        Usage: rehearse CLUSTER [OPTIONS]          Show every failure, and the fixes
+               rehearse COMMAND CLUSTER [OPTIONS]
+
+        CLUSTER is your manifests, a Helm chart (--chart), or a dump with its roles:
+        \(dump)
+
+        Common commands:
+          availability   Forecast a year of downtime, and compare it with an SLO
+          capacity       Size memory, CPU, volumes and workers
+          diff           Show whether a change makes the cluster worse
+          check          List the problems and assumptions in the input
+          run            Forecast one failure in detail
+          watch          Monitor a live cluster, and record its incidents
+
+        Example:  rehearse models/two-nodes-six-pods --report cluster.html
+        Options:  rehearse help overview, rehearse help COMMAND
+        More:     rehearse help commands (all commands, exit statuses), rehearse man
+        """
+
+    private static var allCommands: String {
+        let groups = Rehearse.configuration.groupedSubcommands.map { group in
+            (["\(group.name):"] + group.subcommands.flatMap(entry)).joined(separator: "\n")
+        }
+        let closing = "For the options of a command: rehearse help COMMAND"
+        return (groups + ["Exit statuses:\n\(exitStatuses)", closing]).joined(separator: "\n\n")
+    }
+
+    private static func entry(of command: any ParsableCommand.Type) -> [String] {
+        let margin = 18
+        let lines = Phrase.lines(of: command.configuration.abstract, width: 80 - margin)
+        return lines.enumerated().map { index, line in
+            let name = index == 0 ? "  \(command._commandName)" : ""
+            return name + String(repeating: " ", count: max(1, margin - name.count)) + line
+        }
+    }
+
+    /// The text that these arguments ask for; nil if they are for the parser.
+    static func text(for arguments: [String]) -> String? {
+        switch arguments {
+        case [], ["--help"], ["-h"], ["help"]: short
+        case ["help", "commands"], ["help", "all"], ["help", "--all"], ["commands"]: allCommands
+        case ["version"]: Rehearse.version
+        default: nil
+        }
+    }
+}

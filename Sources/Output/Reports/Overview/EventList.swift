@@ -1,0 +1,66 @@
+import Results
+import Wording
+
+/// The events of an overview in HTML, each with its downtime as bars and a run to replay.
+struct EventList {
+    private typealias Event = ClusterOverview.Event
+
+    let cluster: ClusterOverview
+    /// Distinguishes the clusters of one page.
+    let id: String
+
+    /// The downtime of a full bar, ms. It leaves room, so that a bar without an end is the longest.
+    private var scale: Double {
+        let times = cluster.events.flatMap { [$0.downtime.p50, $0.fix?.downtime.p50] }.compactMap(\.self)
+        return 1.2 * max(times.max() ?? 0, 1000)
+    }
+
+    var markup: String {
+        let note =
+            "Bars show the median time in which some keys can't be written. The tick is the limit: 1 s for "
+            + "maintenance, and 3 node timeouts for a failure."
+        let rows = cluster.eventsByStatus.enumerated().map { row($1, id: "\(id)-\($0)") }
+        let others = cluster.verdictNotes.map { Markup.statusLine($0.status, $0.text.capitalizedFirst) }
+        return ([Markup.text("p", class: "muted", note), Markup.element("ul", class: "events", rows)] + others)
+            .joined(separator: "\n")
+    }
+
+    private func row(_ event: Event, id: String) -> String {
+        let label = event.status == .unknown ? nil : event.label
+        let title = [
+            Markup.badge(event.status, label: label), Markup.text("b", event.words.capitalizedFirst),
+            Markup.text("code", event.id),
+        ]
+        let undecided = event.isUndecided ? "undecided, because the input does not show enough" : nil
+        let clauses = [event.limitClause, event.explanation, undecided].compactMap(\.self)
+        let explanation = clauses.isEmpty ? "" : Markup.text("p", class: "muted", clauses.joined(separator: "; "))
+        let text = Markup.element("div", [Markup.element("p", class: "status", title), explanation])
+        let summary = Markup.element("div", class: "event", [text, Markup.element("div", bars(event))])
+        return Markup.element("li", [summary, recovery(event), replay(event, id: id)])
+    }
+
+    private func bars(_ event: Event) -> [String] {
+        let limit = event.limit < scale ? event.limit / scale : nil
+        let length = event.ends == .alone ? event.downtime.p50.map { $0 / scale } : nil
+        let now = Markup.bar(length, event.status, label: "now", value: event.downtimeText, limit: limit)
+        guard let fix = event.fix, let left = fix.downtime.p50 else { return [now] }
+        let status: ClusterOverview.Status = (fix.downtime.p99 ?? .infinity) > event.limit ? .warn : .ok
+        let value = "\(Event.time(left)) (fix \(fix.step))"
+        return [now, Markup.bar(left / scale, status, label: "fixed", value: value, limit: limit)]
+    }
+
+    private func recovery(_ event: Event) -> String {
+        guard let action = event.then, !action.commands.isEmpty else { return "" }
+        let risk = action.risk.map { Markup.text("p", $0) } ?? ""
+        let parts = [Markup.text("summary", "Commands to recover"), Markup.code(action.commands), risk]
+        return Markup.element("details", parts)
+    }
+
+    private func replay(_ event: Event, id: String) -> String {
+        guard let example = event.example else { return "" }
+        var builder = StoryPlaybackBuilder(example.scene, before: [], story: example.story, horizon: example.horizon)
+        let end = example.downtime.map { "Downtime in this run: \(Event.time($0))." } ?? "Writes have not resumed."
+        let story = StoryDrawing(playback: builder.playback(end: end), name: id).markup
+        return Markup.element("details", class: "replay", [Markup.text("summary", "Replay a typical run"), story])
+    }
+}

@@ -1,0 +1,75 @@
+import Results
+import Wording
+
+/// The events of an overview as a table for a terminal. The explanation of an event is on the line below it.
+struct EventTable {
+    private struct Column {
+        let heading: String
+        let cells: [StyledLine]
+        var isRightAligned = false
+
+        var width: Int { max(heading.count, cells.map(\.text.count).max() ?? 0) }
+    }
+
+    let events: [ClusterOverview.Event]
+    let width: Int
+
+    static let labelWidth = 6
+    private static let gap = 2
+
+    /// A narrow table has no room for the p99 and the limit. The explanation has them if they matter.
+    private var isWide: Bool { width >= 100 }
+
+    var lines: [StyledLine] {
+        guard !events.isEmpty else { return [] }
+        let figures = figures
+        let room = width - Self.labelWidth - figures.map { $0.width + Self.gap }.reduce(0, +)
+        let names = events.map { Phrase.shortened($0.words, to: max(room, 20)) }
+        let columns = [Column(heading: "EVENT", cells: names.map { StyledLine($0) })] + figures
+        var lines = [row(StyledLine(), columns.map { StyledLine($0.heading, .strong) }, in: columns)]
+        for (index, event) in events.enumerated() {
+            lines.append(row(StyledLine(event.label, event.status.style), columns.map { $0.cells[index] }, in: columns))
+            let clauses = (isWide ? [] : [event.limitClause]) + [event.explanation, subjects(event, names[index])]
+            let explanation = clauses.compactMap(\.self).joined(separator: "; ")
+            lines += StyledLine.paragraph(explanation, .muted, indent: Self.labelWidth + 2, width: width)
+        }
+        return lines
+    }
+
+    private var figures: [Column] {
+        func column(_ heading: String, isNumber: Bool = true, _ cell: (ClusterOverview.Event) -> StyledLine) -> Column {
+            Column(heading: heading, cells: events.map(cell), isRightAligned: isNumber)
+        }
+        var columns = [
+            column("--fail-on ID", isNumber: false) { StyledLine($0.id) },
+            column("DOWNTIME p50") { StyledLine($0.downtimeText, $0.ends == .alone ? .plain : $0.status.style) },
+        ]
+        if isWide {
+            columns.append(column("p99") { StyledLine($0.tailText, $0.limitClause == nil ? .plain : .warning) })
+            columns.append(column("LIMIT") { StyledLine($0.limitText) })
+        }
+        if events.contains(where: { $0.fixColumn != nil }) {
+            columns.append(column("WITH FIX", isNumber: false) { StyledLine($0.fixColumn ?? "", .good) })
+        }
+        return columns
+    }
+
+    private func row(_ label: StyledLine, _ cells: [StyledLine], in columns: [Column]) -> StyledLine {
+        var line = label
+        var start = Self.labelWidth
+        for (cell, column) in zip(cells, columns) {
+            let inset = column.isRightAligned ? column.width - cell.text.count : 0
+            if !cell.text.isEmpty { line = line + .blanks(start + inset - line.text.count) + cell }
+            start += column.width + Self.gap
+        }
+        return line
+    }
+
+    /// The workers or zones whose loss is fatal, unless the table already names them.
+    private func subjects(_ event: ClusterOverview.Event, _ name: String) -> String? {
+        guard !event.subjects.allSatisfy(name.contains), event.subjects.count < event.of, event.ends != .alone else {
+            return nil
+        }
+        return "applies to \(event.subjects.joined(separator: ", "))"
+    }
+}

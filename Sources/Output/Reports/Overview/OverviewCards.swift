@@ -1,0 +1,100 @@
+import Foundation
+import Results
+import Wording
+
+/// The availability in a year, on a scale of nines with the objective.
+struct AvailabilityCard {
+    let cluster: ClusterOverview
+
+    private static let ticks = [0.9, 0.99, 0.999, 0.9999, 0.99999]
+
+    var markup: String {
+        let title = Markup.text("h2", "Availability in a year")
+        guard let year = cluster.year else {
+            let reason = cluster.slo?.sentence ?? "Not forecast here. Run rehearse availability."
+            let line = Markup.statusLine(cluster.slo?.status ?? .unknown, label: "SLO", reason)
+            return Markup.element("section", class: "card", [title, line])
+        }
+        // Without an objective, no availability is good or bad.
+        let status = cluster.slo?.status.rawValue ?? "neutral"
+        let downtime = "About \(YearFormat.time(minutes: year.downtimeMinutes)) of downtime. "
+        let parts = [
+            title, Markup.text("p", class: "figure", YearFormat.availability(year.availability)), scale(year),
+            objective,
+            Markup.text("p", downtime + cluster.exposureNote(year)),
+        ]
+        return Markup.element("section", class: "card \(status)", parts)
+    }
+
+    private var objective: String {
+        guard let slo = cluster.slo else {
+            return Markup.text("p", class: "muted", "No SLO was given. To compare with one, add --slo 99.95%")
+        }
+        let allowed = YearFormat.time(minutes: (1 - slo.target) * YearSummary.minutesPerYear)
+        return Markup.statusLine(slo.status, label: "SLO", "\(slo.summary): it allows \(allowed) of downtime.")
+            + Markup.text("p", class: "muted", "Forecast: \(slo.found).")
+    }
+
+    private func scale(_ year: YearSummary) -> String {
+        let fill = "<i style=\"width:\(Markup.percent(Self.position(year.availability)))\"></i>"
+        let mark = cluster.slo.map { "<u style=\"left:\(Markup.percent(Self.position($0.target)))\"></u>" } ?? ""
+        let labels = Self.ticks.map { Markup.text("span", Digits.shortest($0 * 100, 3)) }
+        return Markup.element("span", class: "track", [fill + mark]) + Markup.element("div", class: "ticks", labels)
+    }
+
+    /// The position on a logarithmic scale from one nine to five.
+    private static func position(_ availability: Double) -> Double {
+        (-log10(max(1 - availability, 1e-9)) - 1) / Double(ticks.count - 1)
+    }
+}
+
+/// Zones, workers and servers, with those marked whose loss is fatal.
+struct TopologyCard {
+    let cluster: ClusterOverview
+
+    var markup: String {
+        guard let topology = cluster.topology else { return "" }
+        var names: [String?] = []
+        for zone in topology.workers.map(\.zone) where !names.contains(zone) { names.append(zone) }
+        let zones = names.map { name in
+            let workers = Markup.element(
+                "div", class: "workers", topology.workers.filter { $0.zone == name }.map(worker))
+            guard let name else { return workers }
+            return box("area", name, loss: cluster.zones?.first { $0.name == name }, [workers])
+        }
+        let key = "Masters are filled and replicas outlined, each with its shard number. FATAL: losing it stops writes."
+        let placement = topology.observed ? "" : " The input has no placement, so this is the most likely one."
+        let parts = [
+            Markup.text("h2", "Topology"), Markup.element("div", class: "areas", zones),
+            Markup.text("p", class: "muted", key + placement),
+        ]
+        return Markup.element("section", class: "card", parts)
+    }
+
+    private func worker(_ worker: ClusterOverview.Topology.Worker) -> String {
+        let servers = worker.servers.map { server in
+            let role = "\(server.role == .master ? "M" : "R")\(server.shard)"
+            return Markup.element(
+                "li", class: server.role.rawValue, [Markup.text("b", role), Markup.escaped(server.name)])
+        }
+        let loss = cluster.workers?.first { $0.name == worker.name }
+        return box("worker", worker.name, loss: loss, [Markup.element("ul", servers)])
+    }
+
+    private func box(_ kind: String, _ name: String, loss: ClusterOverview.Loss?, _ parts: [String]) -> String {
+        let mark = loss.flatMap(mark)
+        let badge = mark.map { Markup.badge($0.status, label: $0.label) } ?? ""
+        let title = Markup.element("p", [Markup.text("span", name), badge])
+        return Markup.element("div", class: "\(kind) \(mark?.status.rawValue ?? "none")", [title] + parts)
+    }
+
+    private func mark(_ loss: ClusterOverview.Loss) -> (status: ClusterOverview.Status, label: String)? {
+        switch loss.verdict.verdict {
+        case .survives: nil
+        case .undecided, nil: (.unknown, loss.survival < 0.5 ? "FATAL?" : "UNKNOWN")
+        case .fails where loss.survival <= 0: (.down, "FATAL")
+        case .fails where loss.survival < 1: (.down, "FATAL in \(YearFormat.percent(1 - loss.survival))")
+        case .fails: (.warn, "AT RISK")
+        }
+    }
+}

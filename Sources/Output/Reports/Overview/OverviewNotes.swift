@@ -1,0 +1,147 @@
+import Results
+import Wording
+
+/// The sentences of an overview that are not about one event.
+extension ClusterOverview {
+    /// A line with a status that is not an event.
+    struct Note {
+        let status: Status
+        let text: String
+    }
+
+    var workerNoun: String { platform == .processes ? "host" : "worker" }
+
+    /// The events in their order, except that undecided and harmless ones come last.
+    var eventsByStatus: [Event] {
+        events.filter { $0.status != .ok && $0.status != .unknown } + events.filter { $0.status == .unknown }
+            + events.filter { $0.status == .ok }
+    }
+
+    /// The number of lines with each status. CLOSE is left out unless it occurs.
+    var statusCounts: [(status: Status, count: Int)] {
+        let close: [(Status, Int)] = counts.close > 0 ? [(.close, counts.close)] : []
+        return [(.down, counts.down), (.warn, counts.warn)] + close + [(.ok, counts.ok), (.unknown, counts.unknown)]
+    }
+
+    var sizeNote: String {
+        "\(Phrase.count(masters, "master")) and \(Phrase.count(servers - masters, "replica")) on "
+            + "\(Phrase.count(machines, workerNoun))."
+    }
+
+    /// The meaning of the labels that occur.
+    var legend: String {
+        let statuses = statusCounts.filter { $0.count > 0 }.map { "\($0.status.label): \($0.status.meaning)." }
+        let hasStar = events.contains { $0.label.hasSuffix("*") }
+        return (statuses + (hasStar ? ["*: undecided."] : [])).joined(separator: " ")
+    }
+
+    /// The first capacity limit.
+    var growthNote: Note {
+        guard let growth else {
+            return Note(status: .unknown, text: "capacity: the number of keys is unknown; add --set demand.keys=2M")
+        }
+        return Note(status: growth.status, text: "capacity: the first limit is the \(growth.what), \(growth.distance)")
+    }
+
+    /// The downtime in a year, and how long the cluster has a single point of failure.
+    var yearNote: String? {
+        guard let year else { return nil }
+        return "About \(YearFormat.time(minutes: year.downtimeMinutes)) of downtime "
+            + "(\(YearFormat.availability(year.availability)) available). \(exposureNote(year))"
+    }
+
+    func exposureNote(_ year: YearSummary) -> String {
+        let hasZones = (zones?.count ?? 0) > 1
+        let zone = year.zoneExposure.flatMap { hasZones ? ", and some zone for \(YearFormat.percent($0))" : nil } ?? ""
+        return "Some \(workerNoun) is a single point of failure for \(YearFormat.percent(year.workerExposure)) of the "
+            + "year\(zone)."
+    }
+
+    /// The recovery time of each client library.
+    var applicationNote: String? {
+        guard !applications.isEmpty else { return nil }
+        let times = applications.sorted { ($0.back.p50 ?? .infinity) < ($1.back.p50 ?? .infinity) }.map { row in
+            "\(row.client) \(row.back.p50 == nil ? "over 3 min" : Event.time(row.back.p50))"
+        }
+        return "Time until clients write again if a master hangs: \(times.joined(separator: ", "))."
+    }
+
+    /// Verdicts that no event shows, such as that of a zone whose name is unknown.
+    var verdictNotes: [Note] {
+        (verdicts ?? []).compactMap { kind in
+            // Results of earlier releases have no status.
+            let status = kind.status ?? (kind.verdict.verdict == .fails ? .warn : .unknown)
+            return kind.remark.map { Note(status: status, text: $0) }
+        }
+    }
+
+    /// The facts that are assumed to be normal, and the command that checks them.
+    var assumptionNote: (text: String, command: String?)? {
+        guard let assumed, !assumed.isEmpty else { return nil }
+        let text = "Assumptions that could change a verdict: \(assumed.map(\.text).joined(separator: "; "))."
+        return (text, assumed.lazy.compactMap(\.command).first)
+    }
+
+    /// The number of runs behind the figures, and what was not simulated.
+    var methodNote: String {
+        func range(_ counts: [Int]) -> String? {
+            guard let least = counts.min(), let most = counts.max() else { return nil }
+            return least == most ? "\(most)" : "\(least) to \(most)"
+        }
+        let counts = events.map(\.downtime.count)
+        guard let runs = range(counts) else { return "Nothing was simulated." }
+        let withFix = range(events.compactMap { $0.fix?.downtime.count }).map { " (\($0) with fixes)" } ?? ""
+        var sentences = ["Forecast from \(runs) \(runs == "1" ? "run" : "runs") per event\(withFix)."]
+        if events.contains(where: { $0.ends == .alone && $0.downtime.count < 100 }) {
+            sentences.append("Below 100 runs, p99 is about the longest run.")
+        }
+        let skipped = events.filter { ($0.notSimulated ?? 0) > 0 }
+            .map { "\($0.alike - ($0.notSimulated ?? 0)) of \($0.alike) for \"\($0.words)\"" }
+        if !skipped.isEmpty { sentences.append("Among similar faults, only \(Phrase.list(skipped)) were simulated.") }
+        if guesses > 0 { sentences.append("Latencies are estimates.") }
+        return sentences.joined(separator: " ")
+    }
+}
+
+extension ClusterOverview.Growth {
+    var status: ClusterOverview.Status { (factor ?? 1) < 1 ? .warn : .ok }
+
+    /// "at 1.8x today's workload (in 7.4 months)"
+    var distance: String {
+        let when = months.map { "in \(Phrase.small($0)) months" } ?? "no growth set"
+        return "at \(Phrase.small(factor ?? 1))x today's workload (\(status == .warn ? "exceeded already" : when))"
+    }
+}
+
+extension ClusterOverview.Objective {
+    var status: ClusterOverview.Status { verdict.status }
+
+    /// "99.95 % is missed"
+    var summary: String {
+        let outcome =
+            switch verdict {
+            case .passed: "met"
+            case .failed: "missed"
+            case .undecided: "undecided"
+            }
+        return "\(YearFormat.target(target)) is \(outcome)"
+    }
+
+    var sentence: String { "\(summary): \(found)." }
+}
+
+extension OverviewResult.Condition.Outcome {
+    var status: ClusterOverview.Status {
+        switch self {
+        case .passed: .ok
+        case .failed: .down
+        case .undecided: .unknown
+        }
+    }
+}
+
+extension YearSummary {
+    static let minutesPerYear = 365.25 * 24 * 60
+
+    var availability: Double { 1 - downtimeMinutes / Self.minutesPerYear }
+}

@@ -1,0 +1,82 @@
+package import Results
+import Wording
+
+/// A cluster on one screen: its events with the worst first, the fixes, and the assumptions. Verdicts are ASCII words,
+/// so that the text means the same without colour.
+package struct OverviewScreen {
+    private let cluster: ClusterOverview
+    private let width: Int
+    private let patch: String?
+
+    /// - Parameters:
+    ///   - width: characters per line.
+    ///   - patch: the folder to which the fixes are written.
+    package init(_ cluster: ClusterOverview, width: Int, patch: String? = nil) {
+        (self.cluster, self.patch) = (cluster, patch)
+        self.width = min(max(width, 60), 110)
+    }
+
+    package var lines: [StyledLine] {
+        let heading = missingEvidence + paragraph("\(cluster.name): \(cluster.headline)", .strong) + [counts]
+        let table = EventTable(events: cluster.eventsByStatus, width: width).lines
+        let parts = [heading, table + notes + paragraph(cluster.legend, .muted), forecasts, fixes, basis]
+        return Array(parts.filter { !$0.isEmpty }.joined(separator: [StyledLine()]))
+    }
+
+    static func whereFilesAre(_ patch: String?) -> String {
+        patch.map { "The files are in \(Phrase.shellQuoted($0))." } ?? "To write the fixes as files, add --patch fix"
+    }
+
+    private func paragraph(_ text: String, _ style: StyledLine.Style = .plain) -> [StyledLine] {
+        StyledLine.paragraph(text, style, width: width)
+    }
+
+    private func labelled(_ label: StyledLine, _ text: String, indent: Int = EventTable.labelWidth) -> [StyledLine] {
+        StyledLine.paragraph(text, label: label, indent: indent, width: width)
+    }
+
+    private var missingEvidence: [StyledLine] {
+        (cluster.missing ?? []).flatMap { gap in
+            let text = "Unknown: \(gap.text).\(gap.command == nil ? "" : " To find out:")"
+            // A command is never wrapped, so that it can be copied.
+            let command = gap.command.map { [StyledLine("  \($0)")] } ?? []
+            return labelled(StyledLine("*", .unknown), text, indent: 2) + command
+        }
+    }
+
+    private var counts: StyledLine {
+        let counts = cluster.statusCounts.map { status, count in
+            StyledLine("\(count) \(status.rawValue.uppercased())", count > 0 ? status.style : .plain)
+        }
+        return counts.dropFirst().reduce(counts[0]) { $0 + StyledLine(", ") + $1 } + StyledLine(". \(cluster.sizeNote)")
+    }
+
+    private var notes: [StyledLine] {
+        (cluster.verdictNotes + [cluster.growthNote]).flatMap { note in
+            labelled(StyledLine(note.status.label, note.status.style), note.text)
+        }
+    }
+
+    private var forecasts: [StyledLine] {
+        let year = cluster.yearNote.map { labelled(StyledLine("YEAR", .strong), "\($0) More: rehearse availability") }
+        let objective = cluster.slo.map { labelled(StyledLine("SLO", $0.status.style), $0.sentence) }
+        let clients = cluster.applicationNote.map { labelled(StyledLine("APP", .strong), $0) }
+        return [year, objective, clients].flatMap { $0 ?? [] }
+    }
+
+    private var fixes: [StyledLine] {
+        guard !cluster.fixes.isEmpty else { return [] }
+        let steps = cluster.fixes.flatMap { labelled(StyledLine("[\($0.id)]", .good), $0.sentences, indent: 4) }
+        let hasFigures = cluster.events.contains { $0.fixColumn != nil }
+        let note = hasFigures ? " (WITH FIX is the downtime with all of them, and the one that helps)" : ""
+        return [StyledLine("FIXES", .strong) + StyledLine(note, .muted)] + steps + paragraph(Self.whereFilesAre(patch))
+    }
+
+    private var basis: [StyledLine] {
+        let assumptions = cluster.assumptionNote.map { note in
+            paragraph(note.text) + (note.command.map { [StyledLine("To check the live servers: \($0)")] } ?? [])
+        }
+        let method = "\(cluster.methodNote) For a page to send, add --report FILE.html; for every number, -o json"
+        return (assumptions ?? []) + paragraph(method, .muted)
+    }
+}

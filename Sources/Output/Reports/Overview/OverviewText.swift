@@ -1,0 +1,65 @@
+package import Results
+import Wording
+
+/// `rehearse.overview/v1` on a terminal: the screen of one cluster, or a line for each of several.
+package struct OverviewText {
+    private let result: OverviewResult
+    private let width: Int
+
+    package init(_ result: OverviewResult, width: Int) {
+        self.result = result
+        self.width = width
+    }
+
+    package var lines: [StyledLine] {
+        guard result.clusters.count == 1 else { return several + gate }
+        return OverviewScreen(result.clusters[0], width: width, patch: result.patch).lines + gate
+    }
+
+    private var several: [StyledLine] {
+        let clusters = result.clusters
+        let longest = clusters.map(\.name.count).max() ?? 0
+        let rows = clusters.sorted { $0.counts.down > $1.counts.down }.map { cluster in
+            let label = cluster.status.label
+            return StyledLine(label, cluster.status.style) + .blanks(EventTable.labelWidth - label.count)
+                + StyledLine(cluster.name, .strong) + .blanks(longest - cluster.name.count)
+                + StyledLine("  \(cluster.counts.down) DOWN, \(cluster.counts.warn) WARN  \(cluster.headline)")
+        }
+        let count = clusters.count { $0.counts.down > 0 }
+        let hint = "To see one in full, add --set environment.redis.statefulSet=NAME"
+        return [StyledLine("\(clusters.count) clusters: \(count) with DOWN. \(hint)")] + rows
+    }
+
+    /// The conditions, their limits and their results. The word FAILED appears only here.
+    private var gate: [StyledLine] {
+        guard let conditions = result.gate?.conditions, !conditions.isEmpty else { return [] }
+        let failed = conditions.count { $0.verdict == .failed }
+        let undecided = conditions.count { $0.verdict == .undecided }
+        let summary =
+            "\(failed) of \(Phrase.count(conditions.count, "condition")) failed"
+            + (undecided > 0 ? ", \(undecided) undecided" : "")
+        return [StyledLine()] + conditions.flatMap(lines) + [StyledLine(summary, .strong)]
+    }
+
+    private func lines(of condition: OverviewResult.Condition) -> [StyledLine] {
+        let columns = (result.clusters.count > 1 ? [condition.cluster] : []) + [condition.id, condition.found]
+        var commands: [String] = []
+        for case let command? in (condition.needs ?? []).map(\.command) where !commands.contains(command) {
+            commands.append(command)
+        }
+        let line =
+            StyledLine(condition.verdict.rawValue, condition.verdict.status.style)
+            + StyledLine("  \(columns.joined(separator: "  "))   allowed: \(condition.allowed)")
+        return [line] + commands.map { StyledLine("  to decide: \($0)") }
+    }
+}
+
+extension ClusterOverview {
+    /// The worst status of its events. Unknown capacity does not count.
+    var status: Status {
+        if counts.down > 0 { return .down }
+        if counts.warn > 0 { return .warn }
+        let isUndecided = !complete || events.contains { $0.status == .unknown } || !verdictNotes.isEmpty
+        return isUndecided ? .unknown : .ok
+    }
+}

@@ -1,0 +1,61 @@
+extension ClusterOverview {
+    /// The servers on each worker, for a picture.
+    package struct Topology: Codable, Sendable {
+        package struct Worker: Codable, Sendable {
+            package var name: String
+            /// The zone or rack with its kind, such as "zone a"; nil if it is unknown.
+            package var zone: String?
+            package var servers: [ServerPlacement.Server]
+
+            package init(name: String, zone: String?, servers: [ServerPlacement.Server]) {
+                self.name = name
+                self.zone = zone
+                self.servers = servers
+            }
+        }
+
+        /// False if the input does not show the placement. The workers then have the most likely one.
+        package var observed: Bool
+        package var workers: [Worker]
+
+        package init(observed: Bool, workers: [Worker]) {
+            self.observed = observed
+            self.workers = workers
+        }
+    }
+
+    /// The availability objective of `--slo` or of a gate, and whether the forecast meets it.
+    package struct Objective: Codable, Sendable {
+        /// A fraction.
+        package var target: Double
+        package var verdict: OverviewResult.Condition.Outcome
+        package var found: String
+        /// The mean availability; nil if the cluster does not work today.
+        package var availability: RateRange?
+
+        package init(
+            target: Double, verdict: OverviewResult.Condition.Outcome, found: String, availability: RateRange?
+        ) {
+            self.target = target
+            self.verdict = verdict
+            self.found = found
+            self.availability = availability
+        }
+    }
+
+    /// The run of an event with the median downtime, step by step. The fields are those of a timeline.
+    package struct Example: Codable, Sendable {
+        package var horizon: Double
+        /// Nil if writes don't resume.
+        package var downtime: Double?
+        package var story: [StoryEvent]
+        package var scene: Scene
+
+        package init(horizon: Double, downtime: Double?, story: [StoryEvent], scene: Scene) {
+            self.horizon = horizon
+            self.downtime = downtime
+            self.story = story
+            self.scene = scene
+        }
+    }
+}

@@ -1,0 +1,62 @@
+import Foundation
+import Testing
+
+@Suite("The overview in a terminal", .enabled(if: FileManager.default.isExecutableFile(atPath: "/usr/bin/tmux")))
+struct TerminalTests {
+    /// Runs a command in a tmux server of its own, and returns the final screen with its colours.
+    ///
+    /// - Parameter cue: a text on the screen at which Ctrl-C is pressed.
+    private func screen(_ command: String, columns: Int, interruptAt cue: String? = nil) throws -> String {
+        let scratch = try Scratch()
+        let interruption = cue.map { "await '\($0)'; t send-keys C-c" } ?? ""
+        let script = """
+            t() { tmux -S \(scratch.url.path)/socket -f /dev/null "$@"; }
+            await() { until t capture-pane -p | grep -q "$1" || ((SECONDS > 250)); do sleep 0.1; done; }
+            unset NO_COLOR COLUMNS TMUX
+            t new-session -d -x \(columns) -y 80 bash -c 'trap : INT; \(command); echo "status $?"; sleep 300'
+            \(interruption)
+            await '^status'; t capture-pane -p -e; t kill-server
+            """
+        return try Tool.shell(script).output
+    }
+
+    @Test(
+        "The answer replaces the first verdicts and the progress, in colour and without wrapping", arguments: [80, 120])
+    func answer(columns: Int) throws {
+        let styled = try screen("$REHEARSE \(Tool.twoNodes) --runs 4 --no-advice", columns: columns)
+        let plain = styled.replacing(/\e\[[0-9;]*m/, with: "")
+        #expect(plain.hasPrefix("redis-app: if any worker dies") && plain.contains("status 0"), "\(plain)")
+        #expect(!plain.contains("first verdicts") && !plain.contains("step "), "\(plain)")
+        #expect(styled.contains("31mDOWN") && styled.contains("33mWARN"))
+        #expect(plain.contains(/DOWN +any worker dies +lose-worker +until you act/), "\(plain)")
+        let limit = columns < 100 ? "is over the limit of 15 s" : "LIMIT"
+        #expect(plain.contains(limit) && plain.contains("DOWN: writes stay stopped."), "\(plain)")
+        #expect(plain.split(separator: "\n").allSatisfy { $0.count <= min(columns, 110) })
+    }
+
+    @Test("NO_COLOR and pipes get no escape sequences", arguments: ["NO_COLOR=1 $REHEARSE %", "$REHEARSE % | cat"])
+    func noColour(command: String) throws {
+        let text = try screen(command.replacing("%", with: "\(Tool.sixProcesses) --runs 2 --no-advice"), columns: 120)
+        #expect(text.contains("kill-master") && !text.contains("\u{1b}"), "\(text)")
+    }
+
+    @Test("After Ctrl-C every event is listed, and none that was not simulated is OK")
+    func interrupted() throws {
+        let styled = try screen("$REHEARSE \(Tool.twoNodes) --runs 100000", columns: 80, interruptAt: "step 1 of")
+        let plain = styled.replacing(/\e\[[0-9;]*m/, with: "")
+        #expect(plain.hasPrefix("redis-app: interrupted") && plain.contains("status 130"), "\(plain)")
+        #expect(plain.contains("DOWN  a worker dies: ") && plain.contains("?     a worker is drained: not simulated"))
+        #expect(plain.contains(" 0 OK, ") && !plain.contains("first verdicts"), "\(plain)")
+    }
+
+    @Test("--help fits one screen, and has the README's commands for a dump")
+    func help() throws {
+        let help = try Tool.run("--help").output
+        let lines = help.split(separator: "\n", omittingEmptySubsequences: false)
+        #expect(lines.count <= 24 && lines.allSatisfy { $0.count <= 80 })
+        let readme = try #require(ReadmeTests.pages.first { $0.path == "README.md" })
+        let commands = readme.code.filter { $0.contains("nodes.txt") || $0.contains("> cluster.yaml") }
+        #expect(commands.count == 3)
+        for command in commands { #expect(help.replacing(/\\\n +/, with: "").contains(command), "\(command)") }
+    }
+}
