@@ -4,7 +4,7 @@ REHEARSE := .build/release/rehearse
 # Makes it an error to import a module that the target does not declare.
 CHECKED  := --explicit-target-dependency-import-check error
 
-REPORTS  := failover advice availability placement timeout restart maintenance storage slow-storage capacity live
+REPORTS  := overview failover advice availability placement timeout restart maintenance storage slow-storage capacity live
 
 .PHONY: run build test test-build quick answers soak reports $(REPORTS:%=%-report) capacity-checks servers lint python-lint
 .PHONY: bench bench-overview bench-watch
@@ -103,6 +103,7 @@ soak: dependencies
 ## Builds the reports under reports/ and their index. An existing result is rendered without simulating it again.
 reports: $(REPORTS:%=%-report) reports/README.md
 
+overview-report:    reports/overview.html
 failover-report:    reports/failover.html
 advice-report:      reports/advice.html
 availability-report: reports/availability.html
@@ -116,6 +117,8 @@ capacity-report:    reports/capacity.html
 live-report:        reports/live.html
 
 # The command for each report.
+# An overview keeps the runs to replay only if it writes a page.
+asks_overview     = models/two-nodes-six-pods --slo 99.95% --report $(RESULTS)/overview.html --quiet
 asks_failover    := run models/two-nodes-six-pods --scenario delete-pod --sensitivity --quiet
 asks_advice      := advise models/two-nodes-six-pods --quiet
 asks_availability := availability models/two-nodes-six-pods --slo 99.95% --quiet
@@ -124,7 +127,7 @@ asks_timeout     := tradeoff models/two-nodes-six-pods --quiet
 asks_restart     := restart models/two-nodes-six-pods --quiet
 asks_maintenance := maintenance models/two-nodes-six-pods --quiet
 storage_statistics := --statistic probabilities.promoted --statistic 'outage.anySlot p50' \
-                      --statistic 'writesLost mean' --replications 300 --quiet
+                      --statistic 'writesLost mean' --runs 300 --quiet
 asks_storage     := sweep models/two-nodes-six-pods --scenario nfs-stall --vary scenario.servers=all,one \
                     --vary environment.load=0,60 --vary scenario.for=2s,5s,7s,10s,30s,60s $(storage_statistics)
 asks_slow-storage := sweep models/two-nodes-six-pods --scenario nfs-slow --vary scenario.servers=all,one \

@@ -4,7 +4,7 @@ import Testing
 /// A stand-in for helm prints the values files as its manifests, with a Secret that differs in each run.
 @Suite("--chart")
 struct ChartTests {
-    private static let helm = """
+    static let helm = """
         #!/bin/sh
         echo "$*" >> calls
         test -f chart/error && { cat chart/error >&2; exit 1; }

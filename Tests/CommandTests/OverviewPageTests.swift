@@ -11,7 +11,10 @@ struct OverviewPageTests {
         #expect(result.status == 0, "\(result.errors)")
         let page = try String(contentsOfFile: file, encoding: .utf8)
         let headings = page.matches(of: /<h2>([^<]*)</).map { String($0.1) }
-        let top = ["Availability in a year", "Topology", "Events", "Fixes", "Capacity", "Clients", "Method"]
+        let top = [
+            "Availability in a year", "Topology", "Events", "Problems in the input", "Fixes", "Capacity", "Clients",
+            "Method",
+        ]
         #expect(headings == top + ["Reproduce", "Assumptions", "Limitations", "Validation"])
         #expect(page.contains("99.99 % is missed") && page.ranges(of: "class=\"worker down\"").count == 2)
         let cluster = try #require((try result.object()["clusters"] as? [[String: Any]])?.first)
@@ -26,6 +29,19 @@ struct OverviewPageTests {
         let again = scratch.url.appending(path: "again.html").path
         #expect(try Tool.run("report", try scratch.write("page.json", result.output), "-o", again).status == 0)
         #expect(try String(contentsOfFile: again, encoding: .utf8) == page)
+    }
+
+    @Test("The banner is not green if a gate fails, or if a loss that the gate skips is fatal")
+    func banner() throws {
+        let scratch = try Scratch()
+        let file = scratch.url.appending(path: "page.html").path
+        for (limit, status, tone) in [("1h", 0, "warn"), ("1s", 2, "down")] {
+            let result = try Tool.run(
+                Tool.twoNodes, "--fail-on", "kill-master:\(limit)", "--no-advice", "--report", file)
+            let page = try String(contentsOfFile: file, encoding: .utf8)
+            #expect(result.status == status && page.contains("class=\"verdict \(tone)\""))
+            #expect(page.contains("only the gate's events were simulated") && page.contains("--no-advice"))
+        }
     }
 
     @Test("Names stay text")

@@ -2,7 +2,7 @@ import Foundation
 import Testing
 
 /// Checks the README and the pages under docs/: commands work as printed, and links resolve.
-@Suite("The pages' claims")
+@Suite("The README and the docs")
 struct ReadmeTests {
     struct Page: Sendable, CustomTestStringConvertible {
         /// Relative to the package's directory.
@@ -58,7 +58,7 @@ struct ReadmeTests {
     }()
 
     /// The lines of the pages' code blocks that run the tool on a shipped model, from the subcommand on. Commands on
-    /// `cluster.yaml` get a dump of that name. `models/mine` and addresses refer to the reader's own cluster.
+    /// `cluster.yaml` get a dump of that name. Addresses refer to the reader's own cluster.
     static let commands: [String] = {
         var found: [String] = []
         for line in pages.flatMap(\.code) {
@@ -66,8 +66,10 @@ struct ReadmeTests {
             // Drop the trailing comment.
             let command = line[call.range.upperBound...].split(separator: "#")[0].split(separator: " ")
                 .joined(separator: " ")
-            let hasModel = [" models/", " cluster.yaml", " my.yaml"].contains(where: command.contains)
-            let isOurs = hasModel && !command.contains(" models/mine") && !command.contains(":6379")
+            let hasModel = [" models/", " cluster.yaml", " my.yaml"].contains(where: " \(command)".contains)
+            // The test of the tutorial runs the commands that read a patch.
+            let readsPatch = command.contains(" fix") && !command.contains("--patch")
+            let isOurs = hasModel && !readsPatch && !command.contains(":6379")
             if isOurs, !found.contains(command) { found.append(command) }
         }
         return found
@@ -94,6 +96,9 @@ struct ReadmeTests {
             case "run": (" --replications 2", command.contains("--expect") ? [3] : [0])
             case "tradeoff": (" --replications 2 --timeouts 5s", [0])
             case "rare": (" --round 100 --max-replications 100", [0, 3])
+            // The overview, whose gates may fail.
+            case _ where name.contains(where: "./".contains):
+                (" --replications 2", command.contains("--fail-on") || command.contains("--policy") ? [0, 2, 3] : [0])
             case _ where ReadmeTests.replicating.contains(name): (" --replications 2", [0])
             default: ("", [0])
             }
@@ -152,7 +157,7 @@ struct ReadmeTests {
         }
     }
 
-    @Test("What results say of what is not modelled is what the manual says", arguments: ["run-pod", "capacity"])
+    @Test("Results and the manual list the same limitations", arguments: ["run-pod", "capacity"])
     func bounds(answer: String) throws {
         let page = try #require(ReadmeTests.pages.first { $0.path == "docs/accuracy.md" })
         let text = page.lines.joined(separator: " ").replacing(/\ +/, with: " ")
@@ -169,7 +174,7 @@ struct ReadmeTests {
         return object.reduce(into: Set(object.keys)) { $0.formUnion(keys(of: $1.value)) }
     }
 
-    @Test("Every target is on the map")
+    @Test("The architecture page lists every target")
     func map() throws {
         let page = try #require(ReadmeTests.pages.first { $0.path == "docs/architecture.md" })
         func names(in folder: String) throws -> [String] {

@@ -81,7 +81,7 @@ package struct Outcome: Sendable, Equatable {
         case podStuck = "a pod is stuck"
         case storageAway = "storage is unavailable"
         case busy = "a server's event loop can't keep up: process.tickCost or packetCost is too high"
-        case addressesLost = "the addresses changed at once, so some servers can't find the others"
+        case addressesLost = "the servers got new addresses at the same time, so some can't find the others"
         case cutOff = "a part of the cluster is cut off from the rest"
         case outOfMemory = "a server is OOM-killed each time it has loaded its data"
         case awaitsNames = "a start script waits for the DNS name of a pod that is not up"

@@ -171,7 +171,7 @@ extension CapacityModel {
     /// The consequence for a master that can't write its files.
     private var fullDiskConsequence: String {
         if model.conf.appendOnly, model.conf.appendFsync == .always {
-            return "its master exits, because of appendfsync always"
+            return "the master exits, because appendfsync is set to always"
         }
         if model.conf.appendOnly || model.conf.stopsWritesOnSaveError {
             return "its master refuses writes (MISCONF) and stays master: no replica takes over"

@@ -38,7 +38,7 @@ struct DiffCommand: ParsableCommand {
             "Exit with 2 if anything gets worse, and with 3 if that is undecided.", valueName: "worse"))
     var failOn: Threshold?
 
-    @Flag(help: "Assume nothing: if a side does not show the servers' health and settings, its verdicts are undecided.")
+    @Flag(help: "Assume nothing: if either input lacks the servers' health or settings, its verdicts are undecided.")
     var strict = false
 
     @Flag(help: "Accepted for symmetry with rehearse CLUSTER: diff never simulates fixes.")

@@ -83,7 +83,7 @@ struct OverviewCommand: ParsableCommand {
         var survey = OverviewSurvey(
             options: options, scope: scope, gate: conditions, isStrict: gate.strict, counts: try gate.eventCounts(),
             clients: clients, objective: slo.flatMap(AvailabilityTarget.fraction),
-            keepsExamples: try options.output.reporting.file.map(ReportWriter.Form.init) == .html)
+            keepsExamples: try options.output.reporting.file.map(ReportWriter.Form.init) == .html, arguments: arguments)
         if patch.folder != nil, survey.choices.count > 1 {
             throw ValidationError("--patch writes one cluster's files: add --set environment.redis.statefulSet=NAME")
         }
@@ -105,6 +105,15 @@ struct OverviewCommand: ParsableCommand {
             throw ExitCode(Interruption.exitStatus)
         }
         try Gate.check(reports.flatMap(\.conditions))
+    }
+
+    private var arguments: [String] {
+        let runs = options.hasRequestedRuns ? "\(options.replications)" : nil
+        let values: [(option: String, value: String?)] =
+            [("--slo", slo), ("--fail-on", gate.failOn), ("--policy", gate.policy), ("--counts", gate.counts)]
+            + [("--runs", runs), ("--precision", precision)] + clients.map { ("--client", $0) }
+        let flags = (gate.strict ? ["--strict"] : []) + (noAdvice ? ["--no-advice"] : [])
+        return values.flatMap { option, value in value.map { [option, $0] } ?? [] } + flags
     }
 
     private func show(_ result: OverviewResult) throws {

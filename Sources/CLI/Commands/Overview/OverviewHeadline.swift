@@ -43,10 +43,17 @@ struct OverviewHeadline {
         }
         let count = [1: "this event", 2: "both events"][events.count] ?? "all \(events.count) events"
         let prefix = events.lazy.map(condition).first { !$0.isEmpty } ?? ""
-        let zones = study.verdict(of: .loseZone).needs.contains(.zones) ? "; the loss of a zone is undecided" : ""
+        let zones = placementCaveat
         guard events.contains(where: { $0.status == .warn }) else { return "\(prefix)survives \(count)\(zones)" }
         return "\(prefix)writes resume by themselves after \(count); longest downtime: \(first.words) "
             + "(\(Phrase.duration(first.result.downtime.p50.value)))\(zones)"
+    }
+
+    /// A loss that is not survived or not decided, although no event shows it.
+    private var placementCaveat: String {
+        if remark(on: .loseWorker) != nil { return "; but all servers are on one host" }
+        if study.verdict(of: .loseZone).needs.contains(.zones) { return "; the loss of a zone is undecided" }
+        return remark(on: .loseZone) == nil ? "" : "; but all servers are in one zone"
     }
 
     /// The rules find a harm in some of the scheduler's placements that no run has sampled.

@@ -25,12 +25,15 @@ struct OverviewReport {
     var year: YearForecast?
     /// The gate's availability targets, and the forecast that they are compared with.
     var availability: (targets: [Double], study: AvailabilityStudy?) = ([], nil)
+    var problems: [Finding] = []
     /// The availability objective, a fraction.
     var objective: Double?
     /// A run of each of the first events, for the page.
     var examples: [ClusterOverview.Example] = []
     /// The kinds of event that are still to be simulated.
     var pending: [FaultKind] = []
+    /// Only the events of the gate are simulated.
+    var isGateOnly = false
     var isComplete = false
 
     var conditions: [OverviewResult.Condition] {
@@ -67,7 +70,8 @@ struct OverviewReport {
         let losses = WorkerLosses(state, [.loseWorker, .loseZone].flatMap { study.results[$0] ?? [] })
         let needs = Set(study.events.flatMap(\.verdict.needs))
         var overview = ClusterOverview(
-            name: cluster, headline: headline.text, platform: state.kubernetes == nil ? .processes : .kubernetes,
+            name: cluster, headline: headline.text + (isGateOnly ? " (only the gate's events were simulated)" : ""),
+            platform: state.kubernetes == nil ? .processes : .kubernetes,
             roles: envelope.header.roles ?? RoleSource(source: model.evidence.roles.source.rawValue),
             counts: counts(kinds), masters: model.shape.masters, servers: model.shape.nodes,
             machines: state.usableWorkers.count, events: study.events.map(event), fixes: study.plan.fixes(state),
@@ -78,6 +82,7 @@ struct OverviewReport {
             missing: evidence.joined(MissingEvidence.allCases.filter(needs.contains)), assumed: assumptions,
             crashDowntime: crashDowntime, year: year.map(YearSummary.init))
         for (index, example) in examples.enumerated() { overview.events[index].example = example }
+        overview.problems = problems.isEmpty ? nil : problems.map { "\($0.object): \($0.headline)" }
         overview.slo = objective.map(judge)
         overview.topology = ClusterOverview.Topology(state)
         overview.limits = limits.isEmpty ? nil : limits.nearest.map(ClusterOverview.Growth.init)
@@ -93,10 +98,11 @@ struct OverviewReport {
     }
 
     private func counts(_ kinds: [ClusterOverview.Kind]) -> ClusterOverview.Counts {
-        // The capacity line counts only while it is unknown.
+        // The capacity line counts unless it is OK.
+        let capacity = limits.mostUrgent.map { ClusterOverview.Growth($0).status } ?? .unknown
         let statuses =
             study.events.map { ClusterOverview.Status($0.status) } + kinds.compactMap(\.status)
-            + (limits.isEmpty ? [.unknown] : [])
+            + (capacity == .ok ? [] : [capacity])
         func count(_ status: ClusterOverview.Status) -> Int { statuses.count { $0 == status } }
         return .init(
             down: count(.down), warn: count(.warn), close: count(.close), ok: count(.ok), unknown: count(.unknown))

@@ -3,6 +3,7 @@ import Assessment
 import Availability
 import Capacity
 import Clients
+import Findings
 import ModelFile
 import Results
 import Survival
@@ -31,6 +32,8 @@ struct OverviewSurvey {
     var objective: Double?
     /// Whether to keep a run of each event, for a page.
     var keepsExamples = false
+    /// The options that affect the result, for the command that reproduces it.
+    var arguments: [String] = []
 
     private static let defaultClients = ["jedis", "go-redis", "lettuce", "node-redis"]
 
@@ -71,6 +74,8 @@ struct OverviewSurvey {
             var report = OverviewReport(
                 loaded: loaded, name: name, envelope: envelope, limits: limits,
                 study: OverviewStudy(Assessment(state, effort)))
+            if scope == .everything { report.problems = loaded.findings.filter { $0.severity == .problem } }
+            report.isGateOnly = scope == .gate
             report.isComplete = (try? complete(&report, overrides)) != nil
             return report
         }
@@ -151,7 +156,7 @@ struct OverviewSurvey {
         let passed = isComplete && conditions.allSatisfy { $0.verdict == .passed }
         return OverviewResult(
             header: ResultHeader(format: OverviewResult.format, version: Rehearse.version),
-            command: ResultEnvelope.command("overview", options.system.paths, options.system.overrides),
+            command: ResultEnvelope.command("overview", options.system.paths + arguments, options.system.overrides),
             seed: UInt64(options.random.seed),
             replications: reports.map(\.study.assessment.effort.replications).min() ?? options.replications,
             complete: isComplete, answer: clusters.map { "\($0.name): \($0.headline)." }.joined(separator: " "),

@@ -50,7 +50,8 @@ struct CapturedClientError {
         let instead: String
     }
 
-    private static let kubectl = "kubectl get nodes,pods,sts,pvc,pv,sc,svc,cm,pdb -n NAMESPACE -o yaml | rehearse run -"
+    private static let kubectl =
+        "kubectl get nodes,pods,sts,pvc,pv,sc,svc,cm,pdb,cj -n NAMESPACE -o yaml | rehearse run -"
 
     /// Specific entries come before general ones.
     private static let table = [

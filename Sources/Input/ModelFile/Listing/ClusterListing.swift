@@ -89,7 +89,8 @@ struct ClusterListing {
                 instead: "keep the lines of one of them")
         } else if slots == nil {
             log.error(
-                at: place, "slots with two masters", "one server's CLUSTER NODES gives each slot to one master",
+                at: place, "some slots are listed under two masters",
+                "one server's CLUSTER NODES gives each slot to one master",
                 instead: "paste the output of one server, unchanged")
         } else {
             log.error(

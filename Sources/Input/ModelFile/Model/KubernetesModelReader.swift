@@ -290,7 +290,7 @@ struct KubernetesModelReader {
         guard sets.count > 1 else {
             notes.assume(
                 sets.reference,
-                "it runs Redis; redis: {statefulSet: NAME} in environment.yaml selects a different one")
+                "assumed to run Redis; to choose another, add --set environment.redis.statefulSet=NAME")
             return
         }
         notes.assume(

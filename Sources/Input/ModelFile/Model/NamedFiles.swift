@@ -147,7 +147,7 @@ extension ModelDirectory {
             "a model consists of Kubernetes objects, CLUSTER NODES output, redis.conf, or Rehearse's own files",
             instead:
                 "pipe one in: redis-cli cluster nodes | rehearse run -, or "
-                + "kubectl get nodes,pods,sts,pvc,pv,sc,svc,cm,pdb -o yaml | rehearse run -"
+                + "kubectl get nodes,pods,sts,pvc,pv,sc,svc,cm,pdb,cj -o yaml | rehearse run -"
                 + (documents.first?.entries == nil ? "" : "; for Helm values, write --chart PATH -f FILE"))
     }
 

@@ -114,7 +114,7 @@ struct ProcessModelReader {
             at: listing.place, "these addresses look like pod IPs",
             "CLUSTER NODES does not show which pods share a worker",
             instead:
-                "run kubectl get nodes,pods,sts,pvc,pv,sc,svc,cm,pdb -n NAMESPACE -o yaml > cluster.yaml, and pass "
+                "run kubectl get nodes,pods,sts,pvc,pv,sc,svc,cm,pdb,cj -n NAMESPACE -o yaml > cluster.yaml, and pass "
                 + "that file too; if each address is a host, add --set cluster.addresses=hosts"
         )
     }
@@ -244,7 +244,7 @@ struct ProcessModelReader {
         if file.hosts.count > 1, file.hosts.allSatisfy({ $0.processes == nil }) {
             evidence.placement = .unknown
             notes.warn(
-                at: file.hosts[0].place, "the hosts are not named by the addresses in CLUSTER NODES",
+                at: file.hosts[0].place, "the host names don't match the addresses in CLUSTER NODES",
                 "each server's host is unknown, so the servers are spread automatically",
                 instead: "name the hosts \(Self.few(listed.hosts))")
         } else if splitsAddress || pairs.count != Set(placement).count && !file.hostsFollowNodeIDs {

@@ -13,14 +13,17 @@ enum DashboardStyle {
         .tiles,.events,.limits,.worker ul{list-style:none;margin:0;padding:0}
         .tiles{display:grid;grid-template-columns:repeat(auto-fit,minmax(9rem,1fr));gap:.75rem;margin:1rem 0}
         .tiles li{background:var(--panel);border-top:4px solid var(--tone);border-radius:10px;padding:.6rem .9rem}
-        .tiles b{display:block;color:var(--tone);font-size:1.3rem}
+        .tiles b{display:block;color:var(--tone);font-size:clamp(1.05rem,2.5vw,1.3rem)}
         .tiles span{color:var(--muted);font-size:.85rem}
         .cards{display:flex;flex-wrap:wrap;gap:.75rem;margin-top:1rem}
         .card{flex:1 1 17rem;min-width:0;background:var(--panel);border-radius:14px;padding:1rem 1.2rem}
         .card+.card{flex:3 1 30rem}
         .card h2{margin:0 0 .6rem;font-size:1rem}
         .dashboard .figure{font-size:2.4rem;line-height:1.1;font-weight:700;color:var(--tone);margin-bottom:.8rem}
-        .ticks{display:flex;justify-content:space-between;color:var(--muted);font-size:.75rem;margin:.3rem 0 .8rem}
+        .ticks{display:grid;grid-template-columns:1fr 2fr 2fr 2fr 1fr;text-align:center;color:var(--muted);\
+        font-size:.75rem;margin:.3rem 0 .8rem}
+        .ticks>*{min-width:0}.ticks>:first-child{text-align:left}.ticks>:last-child{direction:rtl;text-align:right}
+        .card code{white-space:nowrap}
         .track{display:block;position:relative;height:.8rem;border-radius:4px;background:var(--grid)}
         .track i{display:block;height:100%;min-width:3px;border-radius:4px;background:var(--tone)}
         .track .endless{background:repeating-linear-gradient(120deg,var(--tone) 0 8px,transparent 8px 11px)}
@@ -48,7 +51,8 @@ enum DashboardStyle {
         margin:.25rem 0}
         .bar>span:first-child{color:var(--muted)}
         .limits .bar{display:block}
-        .events summary{color:var(--first)}
+        .replay .places{grid-template-columns:repeat(auto-fit,minmax(min(100%,12rem),1fr))}
+        .dashboard summary{color:var(--first)}
         .fixes{padding-left:1.4rem}
         .fixes>li{margin-bottom:1rem}
         .fixes>li::marker{font-weight:700}

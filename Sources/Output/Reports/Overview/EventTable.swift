@@ -29,7 +29,8 @@ struct EventTable {
         var lines = [row(StyledLine(), columns.map { StyledLine($0.heading, .strong) }, in: columns)]
         for (index, event) in events.enumerated() {
             lines.append(row(StyledLine(event.label, event.status.style), columns.map { $0.cells[index] }, in: columns))
-            let clauses = (isWide ? [] : [event.limitClause]) + [event.explanation, subjects(event, names[index])]
+            let clauses =
+                (isWide ? [] : [event.limitClause]) + [event.explanation, event.subjectClause(beside: names[index])]
             let explanation = clauses.compactMap(\.self).joined(separator: "; ")
             lines += StyledLine.paragraph(explanation, .muted, indent: Self.labelWidth + 2, width: width)
         }
@@ -63,13 +64,5 @@ struct EventTable {
             start += column.width + Self.gap
         }
         return line
-    }
-
-    /// The workers or zones whose loss is fatal, unless the table already names them.
-    private func subjects(_ event: ClusterOverview.Event, _ name: String) -> String? {
-        guard !event.subjects.allSatisfy(name.contains), event.subjects.count < event.of, event.ends != .alone else {
-            return nil
-        }
-        return "applies to \(event.subjects.joined(separator: ", "))"
     }
 }

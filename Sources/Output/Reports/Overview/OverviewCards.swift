@@ -28,7 +28,8 @@ struct AvailabilityCard {
 
     private var objective: String {
         guard let slo = cluster.slo else {
-            return Markup.text("p", class: "muted", "No SLO was given. To compare with one, add --slo 99.95%")
+            let hint = ["No SLO was given. To compare with one, add", Markup.text("code", "--slo 99.95%")]
+            return Markup.element("p", class: "muted", hint)
         }
         let allowed = YearFormat.time(minutes: (1 - slo.target) * YearSummary.minutesPerYear)
         return Markup.statusLine(slo.status, label: "SLO", "\(slo.summary): it allows \(allowed) of downtime.")
@@ -63,7 +64,7 @@ struct TopologyCard {
             return box("area", name, loss: cluster.zones?.first { $0.name == name }, [workers])
         }
         let key = "Masters are filled and replicas outlined, each with its shard number. FATAL: losing it stops writes."
-        let placement = topology.observed ? "" : " The input has no placement, so this is the most likely one."
+        let placement = topology.observed ? "" : " The input has no placement, so this is one example."
         let parts = [
             Markup.text("h2", "Topology"), Markup.element("div", class: "areas", zones),
             Markup.text("p", class: "muted", key + placement),
@@ -93,7 +94,11 @@ struct TopologyCard {
         case .survives: nil
         case .undecided, nil: (.unknown, loss.survival < 0.5 ? "FATAL?" : "UNKNOWN")
         case .fails where loss.survival <= 0: (.down, "FATAL")
-        case .fails where loss.survival < 1: (.down, "FATAL in \(YearFormat.percent(1 - loss.survival))")
+        case .fails where loss.survival < 1:
+            (
+                .down,
+                "FATAL in \(YearFormat.percent(1 - loss.survival)) of \(cluster.topology?.observed == true ? "runs" : "placements")"
+            )
         case .fails: (.warn, "AT RISK")
         }
     }

@@ -19,12 +19,13 @@ private struct ClusterDashboard {
 
     var markup: String {
         let top = [AvailabilityCard(cluster: cluster).markup, TopologyCard(cluster: cluster).markup]
-        let events = EventList(cluster: cluster, id: "\(result.clusters.firstIndex { $0.name == cluster.name } ?? 0)")
+        let events = EventBars(cluster: cluster, id: "\(result.clusters.firstIndex { $0.name == cluster.name } ?? 0)")
         return Markup.element(
             "div", class: "dashboard",
             [
                 heading, unknowns, tiles, gate, Markup.element("div", class: "cards", top),
-                section("Events", [events.markup]), section("Fixes", fixes), section("Capacity", capacity),
+                section("Events", [events.markup]), section("Problems in the input", problems), section("Fixes", fixes),
+                section("Capacity", capacity),
                 section("Clients", [cluster.applicationNote.map { Markup.text("p", $0) } ?? ""]),
                 section("Method", method),
             ])
@@ -38,11 +39,31 @@ private struct ClusterDashboard {
 
     private var heading: String {
         Markup.element(
-            "header", class: "verdict \(cluster.status.rawValue)",
+            "header", class: "verdict \(status.rawValue)",
             [
                 Markup.text("p", class: "subject", "\(cluster.name): \(cluster.sizeNote)"),
                 Markup.text("h1", cluster.headline.capitalizedFirst),
+                misses.isEmpty ? "" : Markup.text("p", misses.joined(separator: " ")),
             ])
+    }
+
+    private var conditions: [OverviewResult.Condition] {
+        (result.gate?.conditions ?? []).filter { $0.cluster == cluster.name }
+    }
+
+    /// The worst of the events, the gate and the SLO.
+    private var status: ClusterOverview.Status {
+        let all = [cluster.status] + conditions.map(\.verdict.status) + [cluster.slo?.status].compactMap(\.self)
+        return ClusterOverview.Status.allCases.last(where: all.contains) ?? .unknown
+    }
+
+    /// A sentence for each goal that is not met.
+    private var misses: [String] {
+        let gate = conditions.filter { $0.verdict != .passed }.map { condition in
+            "The gate on \(condition.id) \(condition.verdict == .failed ? "failed" : "is undecided")."
+        }
+        guard let slo = cluster.slo, slo.verdict != .passed else { return gate }
+        return gate + ["The SLO of \(slo.summary)."]
     }
 
     private var unknowns: String {
@@ -65,26 +86,39 @@ private struct ClusterDashboard {
     }
 
     private var gate: String {
-        let conditions = (result.gate?.conditions ?? []).filter { $0.cluster == cluster.name }.map { condition in
+        let lines = conditions.map { condition in
             let text = "\(condition.id): \(condition.found) (allowed: \(condition.allowed))"
             return Markup.statusLine(condition.verdict.status, label: condition.verdict.rawValue.uppercased(), text)
         }
-        return section("Gate", conditions)
+        return section("Gate", lines)
     }
 
     // MARK: Fixes and capacity
+
+    private var problems: [String] {
+        guard let problems = cluster.problems else { return [] }
+        let items = problems.map { Markup.text("li", $0) }
+        return [Markup.element("ul", items), Markup.text("p", class: "muted", "rehearse check explains each of them.")]
+    }
 
     private var fixes: [String] {
         guard !cluster.fixes.isEmpty else { return [] }
         let steps = cluster.fixes.map { fix in
             let notes = fix.notes.isEmpty ? "" : Markup.text("p", fix.notes.joined(separator: " "))
-            return Markup.element("li", [Markup.text("b", fix.title), notes, Markup.code(fix.apply)])
+            return Markup.element("li", [Markup.text("b", fix.title), notes, Self.foldedIfLong(fix.apply)])
         }
+        let unfixed = cluster.unfixedNote.map { Markup.text("p", $0) } ?? ""
         let files =
             result.patch == nil
             ? [Markup.text("p", "To write all fixes as files:"), Markup.code(["\(result.command) --patch fix"])]
             : [Markup.text("p", OverviewScreen.whereFilesAre(result.patch))]
-        return [Markup.element("ol", class: "fixes", steps)] + files
+        return [Markup.element("ol", class: "fixes", steps), unfixed] + files
+    }
+
+    private static func foldedIfLong(_ lines: [String]) -> String {
+        guard lines.count > 8 else { return Markup.code(lines) }
+        return Markup.element(
+            "details", [Markup.text("summary", "The change (\(lines.count) lines)"), Markup.code(lines)])
     }
 
     private var capacity: [String] {

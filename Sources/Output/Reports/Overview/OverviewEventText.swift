@@ -43,7 +43,7 @@ extension ClusterOverview.Event {
     /// Compares the p99 with the limit; nil if it is well below the limit, or unbounded.
     var limitClause: String? {
         guard ends == .alone, let tail = downtime.p99, tail > 0.9 * limit else { return nil }
-        return "p99 \(tailText) is \(tail > limit ? "over" : "near") the limit of \(limitText)"
+        return "the p99 of \(tailText) is \(tail > limit ? "over" : "near") the limit of \(limitText)"
     }
 
     /// The action that ends the downtime, or the state that the event leaves; nil if there is nothing to say.
@@ -53,6 +53,13 @@ extension ClusterOverview.Event {
         guard then != nil, ends == .afterAction else { return text }
         let delay = delayAfterAction.map { " (writes resume \(Self.time($0)) later)" } ?? ""
         return "to recover, \(text)\(delay)"
+    }
+
+    /// The zones, or the workers whose loss is fatal; nil if the event's name has them, or if it applies to all.
+    func subjectClause(beside name: String) -> String? {
+        let matters = ends != .alone || id == "lose-zone"
+        guard matters, subjects.count < of, !subjects.allSatisfy(name.contains) else { return nil }
+        return "applies to \(subjects.joined(separator: ", "))"
     }
 
     /// Nil if writes resume at once, or if downtime that begins after the fault is shorter than the operator's delay.

@@ -32,7 +32,7 @@ extension ClusterOverview {
     var legend: String {
         let statuses = statusCounts.filter { $0.count > 0 }.map { "\($0.status.label): \($0.status.meaning)." }
         let hasStar = events.contains { $0.label.hasSuffix("*") }
-        return (statuses + (hasStar ? ["*: undecided."] : [])).joined(separator: " ")
+        return (statuses + (hasStar ? ["*: undecided, and could be worse."] : [])).joined(separator: " ")
     }
 
     /// The first capacity limit.
@@ -53,8 +53,9 @@ extension ClusterOverview {
     func exposureNote(_ year: YearSummary) -> String {
         let hasZones = (zones?.count ?? 0) > 1
         let zone = year.zoneExposure.flatMap { hasZones ? ", and some zone for \(YearFormat.percent($0))" : nil } ?? ""
+        let caveat = missing?.isEmpty == false ? " The unknown facts above could change these figures." : ""
         return "Some \(workerNoun) is a single point of failure for \(YearFormat.percent(year.workerExposure)) of the "
-            + "year\(zone)."
+            + "year\(zone).\(caveat)"
     }
 
     /// The recovery time of each client library.
@@ -64,6 +65,19 @@ extension ClusterOverview {
             "\(row.client) \(row.back.p50 == nil ? "over 3 min" : Event.time(row.back.p50))"
         }
         return "Time until clients write again if a master hangs: \(times.joined(separator: ", "))."
+    }
+
+    /// The first of the problems that `check` finds. Some of them affect no event.
+    var problemNote: String? {
+        guard let problems, let first = problems.first else { return nil }
+        let which = problems.count == 1 ? "" : ", of which the first is"
+        return "\(Phrase.count(problems.count, "problem")) in the input\(which) in \(first). More: rehearse check"
+    }
+
+    /// The events that stop writes and that no fix helps with; nil if there are none, or no fixes at all.
+    var unfixedNote: String? {
+        let unfixed = events.filter { $0.status == .down && $0.fix == nil }.map(\.words)
+        return fixes.isEmpty || unfixed.isEmpty ? nil : "No fix was found for: \(unfixed.joined(separator: "; "))."
     }
 
     /// Verdicts that no event shows, such as that of a zone whose name is unknown.
@@ -104,7 +118,6 @@ extension ClusterOverview {
 }
 
 extension ClusterOverview.Growth {
-    var status: ClusterOverview.Status { (factor ?? 1) < 1 ? .warn : .ok }
 
     /// "at 1.8x today's workload (in 7.4 months)"
     var distance: String {

@@ -40,7 +40,7 @@ extension OverviewResult: Reportable {
             (cluster.verdictNotes + [cluster.growthNote]).map { "\($0.text.capitalizedFirst)." }
             + [
                 cluster.yearNote.map { "In a year: \($0)" }, cluster.slo.map { "The SLO of \($0.sentence)" },
-                cluster.applicationNote,
+                cluster.applicationNote, cluster.problemNote,
             ].compactMap(\.self)
         let method = [cluster.assumptionNote?.text, cluster.methodNote].compactMap(\.self)
         let table = Report.Block.table(

@@ -61,15 +61,17 @@ package struct OverviewScreen {
         let year = cluster.yearNote.map { labelled(StyledLine("YEAR", .strong), "\($0) More: rehearse availability") }
         let objective = cluster.slo.map { labelled(StyledLine("SLO", $0.status.style), $0.sentence) }
         let clients = cluster.applicationNote.map { labelled(StyledLine("APP", .strong), $0) }
-        return [year, objective, clients].flatMap { $0 ?? [] }
+        let problems = cluster.problemNote.map { labelled(StyledLine("CHECK", .warning), $0) }
+        return [problems, year, objective, clients].flatMap { $0 ?? [] }
     }
 
     private var fixes: [StyledLine] {
         guard !cluster.fixes.isEmpty else { return [] }
         let steps = cluster.fixes.flatMap { labelled(StyledLine("[\($0.id)]", .good), $0.sentences, indent: 4) }
         let hasFigures = cluster.events.contains { $0.fixColumn != nil }
-        let note = hasFigures ? " (WITH FIX is the downtime with all of them, and the one that helps)" : ""
-        return [StyledLine("FIXES", .strong) + StyledLine(note, .muted)] + steps + paragraph(Self.whereFilesAre(patch))
+        let note = hasFigures ? " (WITH FIX: the fix that helps, and the downtime after all fixes)" : ""
+        return [StyledLine("FIXES", .strong) + StyledLine(note, .muted)] + steps + paragraph(cluster.unfixedNote ?? "")
+            + paragraph(Self.whereFilesAre(patch))
     }
 
     private var basis: [StyledLine] {

@@ -38,7 +38,9 @@ package struct OverviewText {
         let summary =
             "\(failed) of \(Phrase.count(conditions.count, "condition")) failed"
             + (undecided > 0 ? ", \(undecided) undecided" : "")
-        return [StyledLine()] + conditions.flatMap(lines) + [StyledLine(summary, .strong)]
+        return [StyledLine(), StyledLine("GATE, with its own limits", .strong)] + conditions.flatMap(lines) + [
+            StyledLine(summary, .strong)
+        ]
     }
 
     private func lines(of condition: OverviewResult.Condition) -> [StyledLine] {
@@ -59,7 +61,10 @@ extension ClusterOverview {
     var status: Status {
         if counts.down > 0 { return .down }
         if counts.warn > 0 { return .warn }
-        let isUndecided = !complete || events.contains { $0.status == .unknown } || !verdictNotes.isEmpty
+        // A gate simulates only its own events, but the rules give a verdict for the others too.
+        let others = (verdicts ?? []).map(\.verdict.verdict)
+        if others.contains(.fails) { return .warn }
+        let isUndecided = !complete || events.contains { $0.status == .unknown } || others.contains(.undecided)
         return isUndecided ? .unknown : .ok
     }
 }

@@ -44,10 +44,10 @@ extension ClusterOverview.Status {
     var meaning: String {
         switch self {
         case .down: "writes stay stopped"
-        case .warn: "over the limit, or damage remains"
+        case .warn: "too slow, or damage remains"
         case .close: "near the limit"
-        case .ok: "within the limit"
-        case .unknown: "input missing"
+        case .ok: "in time"
+        case .unknown: "not known"
         }
     }
 

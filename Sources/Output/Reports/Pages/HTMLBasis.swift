@@ -41,9 +41,9 @@ extension HTMLPage {
         let others = assumptions.filter { !$0.isGuess && !$0.isDecision }
         var parts: [String] = []
         if decisions.count <= HTMLPage.maxDecisions {
-            parts += decisions.map { "<p>Assumed, because the files don't say: \(Markup.escaped($0.value)).</p>" }
+            parts += decisions.map { "<p>\(Markup.escaped("\($0.subject.capitalizedFirst): \($0.value)")).</p>" }
         } else {
-            parts += folded(decisions, "Not specified in the files (\(decisions.count))")
+            parts += folded(decisions, "Inferred from the input (\(decisions.count))")
         }
         parts +=
             guesses.isEmpty

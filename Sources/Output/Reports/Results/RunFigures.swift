@@ -108,7 +108,7 @@ struct RunFigures {
         (.electionStarted, .promoted, "voting"), (.promoted, .healed, "propagation of the new master"),
     ]
     private static let itself = "no failover: the master returns and accepts writes again"
-    private static let endless = "downtime until the end of the run"
+    private static let endless = "still down when the run ended"
 
     var cases: Report.Picture? {
         let cases = result.cases

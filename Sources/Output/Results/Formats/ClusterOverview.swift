@@ -209,6 +209,8 @@ package struct ClusterOverview: Codable, Sendable {
     /// The 5th and 95th percentile of the downtime when a master crashes.
     @OmittedIfNil package var crashDowntime: Bounds?
     @OmittedIfNil package var year: YearSummary?
+    /// The problems that `check` finds in the input.
+    @OmittedIfNil package var problems: [String]?
     @OmittedIfNil package var slo: Objective?
     @OmittedIfNil package var topology: Topology?
     /// The nearest capacity limits, of which `growth` is the most urgent.

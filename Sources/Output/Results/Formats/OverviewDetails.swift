@@ -59,3 +59,12 @@ extension ClusterOverview {
         }
     }
 }
+
+extension ClusterOverview.Growth {
+    /// WARN if the limit is exceeded, and CLOSE if it is less than 10 % or one month away.
+    package var status: ClusterOverview.Status {
+        guard let factor else { return .ok }
+        if factor < 1 { return .warn }
+        return factor < 1.1 || (months ?? .infinity) < 1 ? .close : .ok
+    }
+}

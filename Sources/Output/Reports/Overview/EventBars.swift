@@ -2,7 +2,7 @@ import Results
 import Wording
 
 /// The events of an overview in HTML, each with its downtime as bars and a run to replay.
-struct EventList {
+struct EventBars {
     private typealias Event = ClusterOverview.Event
 
     let cluster: ClusterOverview
@@ -17,7 +17,7 @@ struct EventList {
 
     var markup: String {
         let note =
-            "Bars show the median time in which some keys can't be written. The tick is the limit: 1 s for "
+            "Each bar is the median write downtime. The vertical mark is the default limit: 1 s for "
             + "maintenance, and 3 node timeouts for a failure."
         let rows = cluster.eventsByStatus.enumerated().map { row($1, id: "\(id)-\($0)") }
         let others = cluster.verdictNotes.map { Markup.statusLine($0.status, $0.text.capitalizedFirst) }
@@ -31,9 +31,12 @@ struct EventList {
             Markup.badge(event.status, label: label), Markup.text("b", event.words.capitalizedFirst),
             Markup.text("code", event.id),
         ]
-        let undecided = event.isUndecided ? "undecided, because the input does not show enough" : nil
-        let clauses = [event.limitClause, event.explanation, undecided].compactMap(\.self)
-        let explanation = clauses.isEmpty ? "" : Markup.text("p", class: "muted", clauses.joined(separator: "; "))
+        let undecided = event.isUndecided ? "undecided: with the missing input, it could be worse" : nil
+        let clauses = [event.limitClause, event.explanation, event.subjectClause(beside: event.words), undecided]
+            .compactMap(\.self)
+        let explanation =
+            clauses.isEmpty
+            ? "" : Markup.text("p", class: "muted", "\(clauses.joined(separator: "; ").capitalizedFirst).")
         let text = Markup.element("div", [Markup.element("p", class: "status", title), explanation])
         let summary = Markup.element("div", class: "event", [text, Markup.element("div", bars(event))])
         return Markup.element("li", [summary, recovery(event), replay(event, id: id)])
