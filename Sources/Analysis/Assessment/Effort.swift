@@ -8,7 +8,7 @@ package import SystemModel
 /// A run depends only on the model, the scenario, the seed and its number, and results come in the order of the
 /// numbers, so any number of threads gives the same answer.
 package struct Effort: Sendable {
-    /// Runs per case.
+    /// Runs per scenario.
     package private(set) var replications: Int
     /// The user asked for this number of runs, so sampling does not stop earlier.
     package let isFixed: Bool
@@ -22,7 +22,7 @@ package struct Effort: Sendable {
     private final class Counter: Sendable { let value = Atomic<Int>(0) }
 
     /// - Parameters:
-    ///   - replications: the runs per case, at least 1.
+    ///   - replications: the runs per scenario, at least 1.
     ///   - workers: threads, at least 1.
     ///   - shouldStop: asked before each run.
     ///   - onProgress: called with the number of runs finished so far, on the thread that started them.
@@ -40,7 +40,7 @@ package struct Effort: Sendable {
 
     package var isInterrupted: Bool { shouldStop() }
 
-    /// The outcomes of a case's runs; nil if interrupted.
+    /// The outcomes of a scenario's runs; nil if interrupted.
     package func outcomes(_ model: SystemModel, _ scenario: Scenario, count: Int? = nil) -> [Outcome]? {
         map(model, scenario, count: count) { simulation, index in simulation.replicate(index) }
     }
@@ -64,21 +64,21 @@ package struct Effort: Sendable {
         guard var outcomes = outcomes(model, scenario) else { return nil }
         var longer = scenario
         longer.horizon = model.standardHorizon + (scenario.timeline.last?.at ?? 0)
-        let open = outcomes.indices.filter { !outcomes[$0].recovered }
-        guard !open.isEmpty, longer.horizon > scenario.horizon else { return outcomes }
-        func again(_ numbers: [Int]) -> [Outcome]? {
+        let unrecovered = outcomes.indices.filter { !outcomes[$0].recovered }
+        guard !unrecovered.isEmpty, longer.horizon > scenario.horizon else { return outcomes }
+        func rerun(_ numbers: [Int]) -> [Outcome]? {
             map(model, longer, numbers: numbers) { simulation, index in simulation.replicate(index) }
         }
         // A few runs show whether waiting changes anything: most permanent losses stay permanent.
         let looks = SampleSize(model).looks
-        guard let first = again(Array(open.prefix(looks))) else { return nil }
+        guard let first = rerun(Array(unrecovered.prefix(looks))) else { return nil }
         guard first.contains(where: \.recovered) else { return outcomes }
-        guard let rest = again(Array(open.dropFirst(looks))) else { return nil }
-        for (index, outcome) in zip(open, first + rest) { outcomes[index] = outcome }
+        guard let rest = rerun(Array(unrecovered.dropFirst(looks))) else { return nil }
+        for (index, outcome) in zip(unrecovered, first + rest) { outcomes[index] = outcome }
         return outcomes
     }
 
-    /// A copy with at most this many runs per case.
+    /// A copy with at most this many runs per scenario.
     package func limited(to most: Int) -> Effort { with(replications: min(replications, most)) }
 
     package func with(replications: Int) -> Effort {
@@ -97,7 +97,7 @@ package struct Effort: Sendable {
         map(model, scenario, numbers: Array(0..<max(1, count ?? replications)), body)
     }
 
-    /// The same for the given run numbers.
+    /// The result of `body` for each of the given run numbers; nil if interrupted.
     package func map<Result: Sendable>(
         _ model: SystemModel, _ scenario: Scenario, numbers: [Int],
         _ body: @escaping @Sendable (ClusterSimulation, Int) -> Result
@@ -113,7 +113,7 @@ package struct Effort: Sendable {
         package init(scenario: Int, run: Int) { (self.scenario, self.run) = (scenario, run) }
     }
 
-    /// The same for runs of several scenarios, in the order of the jobs.
+    /// The result of `body` for runs of several scenarios, in the order of the jobs; nil if interrupted.
     package func map<Result: Sendable>(
         _ model: SystemModel, _ scenarios: [Scenario], jobs: [Job],
         _ body: @escaping @Sendable (ClusterSimulation, Int) -> Result

@@ -4,7 +4,7 @@ package import Runbook
 package import SystemModel
 import Wording
 
-/// The workers and the roles of a design: as files for the gate, and as steps that bring them about.
+/// The workers and the roles of a design: as files for the gate to check, and as setup steps.
 package struct PlannedSite {
     private let design: ClusterDesign
     private let name: String
@@ -46,13 +46,13 @@ package struct PlannedSite {
     package func environment(statefulSet: String) -> Fragment {
         let situation = layout.situation
         let seats = situation.masters + situation.replicas
-        let follows = situation.replicas.compactMap { seat in situation.shards.firstIndex { $0.contains(seat) } }
+        let replicaShards = situation.replicas.compactMap { seat in situation.shards.firstIndex { $0.contains(seat) } }
         let placement = seats.enumerated().map { pod, seat in
             Fragment.Entry("\(statefulSet)-\(pod)", .string(situation.machines[seat] ?? ""))
         }
         let shape: [Fragment.Entry] = [
             .init("masters", .plain("\(layout.shards)")), .init("replicasPerMaster", .plain("\(layout.replicas)")),
-            .init("follows", .list(follows.map { .plain("\($0)") })),
+            .init("follows", .list(replicaShards.map { .plain("\($0)") })),
         ]
         return ["cluster": .map(shape), "kubernetes": ["placement": .map(placement)]]
     }
@@ -71,7 +71,7 @@ package struct PlannedSite {
         return Step(script: ["require_pool " + words.map(Phrase.shellQuoted).joined(separator: " ")])
     }
 
-    /// The first argument of `assign_roles`: the zone, the worker and the master's line for each seat.
+    /// The first argument of `assign_roles`: `zone:worker:master` for each server, all numbered from 1.
     package var rolePlan: String {
         let shards = layout.situation.shards
         return layout.seats.enumerated().map { seat, worker in
@@ -80,7 +80,9 @@ package struct PlannedSite {
         }.joined(separator: " ")
     }
 
-    /// - Parameter createsCluster: false if the chart does that.
+    /// The steps that wait for the servers, create the cluster and assign the roles.
+    ///
+    /// - Parameter createsCluster: false if the chart creates the cluster.
     package func formation(of model: SystemModel, createsCluster: Bool) -> [Step] {
         let (shell, servers) = (ServerShell(model), 0..<layout.servers)
         let pods = servers.map { Phrase.shellQuoted(shell.target($0)) }.joined(separator: " ")

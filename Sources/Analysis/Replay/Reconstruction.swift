@@ -34,17 +34,17 @@ package struct Reconstruction: Sendable {
     ///   - held: the directives, or `engine`, that keep the base's value regardless of the recording (`--set`).
     package init(_ recording: Recording, base: SystemModel, held: Set<String> = []) throws(ReplayError) {
         var first = FirstViews(recording)
-        let cast = try InitialRoles(&first)
+        let roles = try InitialRoles(&first)
         var caveats = first.caveats
-        names = cast.names
+        names = roles.names
         begins = first.latest
         var model = base
-        model.shape = ClusterShape(masters: cast.masters, attachments: cast.attachments)
-        model.initialState = cast.initialState(first, &caveats)
-        let lost = cast.names.enumerated().filter { first.withoutMaster.contains($0.element) }
+        model.shape = ClusterShape(masters: roles.masters, attachments: roles.attachments)
+        model.initialState = roles.initialState(first, &caveats)
+        let unlinked = roles.names.enumerated().filter { first.withoutMaster.contains($0.element) }
         model.servers = ServerRecords()
-        for (server, _) in lost { model.servers[server].report(.cannotTakeOver(.linkDown), from: .server) }
-        model.deployment = .processes(cast.deployment(first, base: base.deployment))
+        for (server, _) in unlinked { model.servers[server].report(.cannotTakeOver(.linkDown), from: .server) }
+        model.deployment = .processes(roles.deployment(first, base: base.deployment))
         var configuration = RecordedConfiguration(base: base, held: held)
         configuration.read(first.servers, &caveats)
         configuration.estimateTimeout(recording, &caveats)
@@ -87,7 +87,7 @@ struct FirstViews {
     private(set) var currentEpoch: UInt64?
     private(set) var latest: Int64 = 0
     private(set) var caveats: [String] = []
-    /// Replicas that first reported no link to their masters and no full resync in progress.
+    /// Replicas whose first status shows no link to their master and no full resync in progress.
     private(set) var withoutMaster: Set<NodeName> = []
     /// Replicas that had a link. If they lose it later, the fault is the cause.
     private var linked: Set<NodeName> = []
@@ -96,29 +96,31 @@ struct FirstViews {
 
     /// First views arrive within this time of the very first one, µs. A node that answers later has joined, or was
     /// down.
-    private static let gathering: Int64 = 3_000_000
+    private static let firstViewWindow: Int64 = 3_000_000
 
     init(_ recording: Recording) {
-        var known = Set<NodeName>()
-        var asked = Set<NodeName>()
-        var told = Set<NodeName>()
+        var seenObservers = Set<NodeName>()
+        var seenServers = Set<NodeName>()
+        var epochReporters = Set<NodeName>()
         var start: Int64?
         for entry in recording.entries {
             switch entry {
             case .view(let seen):
                 let begun = start ?? seen.interval.before
                 start = begun
-                guard seen.interval.before.microsecondsLater(than: begun) <= FirstViews.gathering,
-                    known.insert(seen.observer).inserted
+                guard seen.interval.before.microsecondsLater(than: begun) <= FirstViews.firstViewWindow,
+                    seenObservers.insert(seen.observer).inserted
                 else { continue }
                 views.append((seen.observer, seen.interval, seen.view))
                 latest = max(latest, seen.interval.before)
             case .server(let server):
-                if asked.insert(server.id).inserted { servers.append(server) }
+                if seenServers.insert(server.id).inserted { servers.append(server) }
             case .status(let status):
                 let epoch = status.fields.first { $0.name == "cluster_current_epoch" }.flatMap { UInt64($0.value) }
-                if let epoch, told.insert(status.observer).inserted { currentEpoch = max(currentEpoch ?? 0, epoch) }
-                learnLink(status, begun: start)
+                if let epoch, epochReporters.insert(status.observer).inserted {
+                    currentEpoch = max(currentEpoch ?? 0, epoch)
+                }
+                recordLinkStatus(status, begun: start)
             case .note(let note):
                 if cutOff.isEmpty, note.recordedAction == .cut { cutOff = Set(note.targets) }
             case .change, .silence: break
@@ -126,10 +128,10 @@ struct FirstViews {
         }
     }
 
-    private mutating func learnLink(_ status: ObservedStatus, begun: Int64?) {
+    private mutating func recordLinkStatus(_ status: ObservedStatus, begun: Int64?) {
         func value(_ name: String) -> String? { status.fields.first { $0.name == name }?.value }
         guard let link = value("master_link_status") else { return }
-        let isFirst = status.interval.before.microsecondsLater(than: begun ?? 0) <= FirstViews.gathering
+        let isFirst = status.interval.before.microsecondsLater(than: begun ?? 0) <= FirstViews.firstViewWindow
         if link == "up" {
             // It was already syncing, so it counts as linked whenever it finishes.
             withoutMaster.remove(status.observer)

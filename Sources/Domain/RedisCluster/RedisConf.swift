@@ -1,5 +1,5 @@
 /// The directives of redis.conf that change what is modelled, with 7.0.15's defaults (config.c);
-/// `EngineVersion` has those of others.
+/// `EngineVersion` has the defaults of other versions.
 ///
 /// Times are milliseconds unless the name says seconds, as in redis.conf.
 package struct RedisConf: Sendable, Equatable {
@@ -42,7 +42,7 @@ package struct RedisConf: Sendable, Equatable {
     package var disklessLoad = DisklessLoad.disabled
     /// `repl-rdb-channel`: a diskless full resync uses a separate connection.
     package var usesRDBChannel = false
-    /// `rdb-del-sync-files`: a server that persists nothing keeps no file of a synchronisation.
+    /// `rdb-del-sync-files`: a server without persistence deletes the RDB files used for replication.
     package var deletesSyncFiles = false
     package var minReplicasToWrite: Int = 0
     /// `min-replicas-max-lag`, s.
@@ -103,11 +103,11 @@ extension RedisConf {
         set { replicaFailover = newValue ? .never : .stands }
     }
 
-    /// How old the last pong of a peer may be before it is pinged, ms.
+    /// The age of a peer's last pong beyond which the peer is pinged, ms.
     @inline(__always)
     package var maxPongAge: Int64 { pingInterval > 0 ? pingInterval : nodeTimeout / 2 }
 
-    /// `save ""` is false: then no RDB is written at shutdown.
+    /// Whether any save point is set. With `save ""` there is none, and no RDB is written at shutdown.
     package var savePoints: Bool {
         get { !snapshotRules.isEmpty }
         set { snapshotRules = newValue ? SavePoint.usual : [] }

@@ -1,7 +1,7 @@
-/// A stream of uniforms: xoshiro256++ (Blackman & Vigna), 32 bytes of state, a value.
+/// A uniform random number generator: xoshiro256++ (Blackman & Vigna), as a value type with 32 bytes of state.
 ///
 /// One stream belongs to one (run, purpose, entity), so that a change in one component's draws affects no other's:
-/// common random numbers need no bookkeeping. Copying a stream copies its future.
+/// common random numbers need no bookkeeping. A copy of a stream produces the same numbers as the original.
 @frozen
 public struct RandomStream: Sendable, Equatable {
     @usableFromInline var s0: UInt64

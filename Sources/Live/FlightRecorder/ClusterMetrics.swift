@@ -4,53 +4,53 @@ import RedisCluster
 /// The table of metrics from which both text formats are generated.
 package enum ClusterMetrics {
     /// The cluster size from which per-server series are omitted unless requested.
-    private static let many = 100
+    private static let largeClusterSize = 100
 
-    package static func all(_ history: ClusterHistory, at now: Int64, _ facts: RecorderStatus) -> [Metric] {
+    package static func all(_ history: ClusterHistory, at now: Int64, _ status: RecorderStatus) -> [Metric] {
         let groups = [
-            [build(facts)], visibility(history.liveState, facts), servers(history.liveState, facts),
-            shards(history, now, facts), survival(facts.shownSurvival), forecasts(facts), incidents(facts),
-            process(facts),
+            [build(status)], visibility(history.liveState, status), servers(history.liveState, status),
+            shards(history, now, status), survival(status.shownSurvival), forecasts(status), incidents(status),
+            process(status),
         ]
         return groups.flatMap(\.self)
     }
 
-    private static func build(_ facts: RecorderStatus) -> Metric {
-        let labels = [Metric.Label("version", facts.version), Metric.Label("revision", facts.revision)]
+    private static func build(_ status: RecorderStatus) -> Metric {
+        let labels = [Metric.Label("version", status.version), Metric.Label("revision", status.revision)]
         return Metric("rehearse_build", kind: .info, "Version and revision of Rehearse.", [Metric.Sample(labels, 1)])
     }
 
     private static func flag(_ isSet: Bool) -> [Metric.Sample] { [Metric.Sample([], isSet ? 1 : 0)] }
 
     /// These series distinguish a recorder that sees nothing from a healthy cluster.
-    private static func visibility(_ liveState: LiveClusterState, _ facts: RecorderStatus) -> [Metric] {
+    private static func visibility(_ liveState: LiveClusterState, _ status: RecorderStatus) -> [Metric] {
         let answering = liveState.servers.values.count(where: \.answers)
-        let shards = facts.shownShards(of: liveState)
+        let shards = status.shownShards(of: liveState)
         return [
             Metric(
                 "rehearse_recorder_ready", "Whether the recorder is ready; /-/ready gives the reason if not.",
-                flag(facts.reasonNotReady(liveState) == nil)),
+                flag(status.reasonNotReady(liveState) == nil)),
             Metric(
                 "rehearse_servers_answering", "Servers that answer the recorder.",
-                facts.isBehind ? [] : [Metric.Sample([], Double(answering))]),
+                status.isBehind ? [] : [Metric.Sample([], Double(answering))]),
             Metric(
                 "rehearse_cluster_observed", "Whether the recorder knows the write status of every shard.",
                 flag(!shards.isEmpty && !shards.contains { $0.writes == .unknown })),
         ]
     }
 
-    private static func servers(_ liveState: LiveClusterState, _ facts: RecorderStatus) -> [Metric] {
-        guard !facts.isBehind else { return [] }
+    private static func servers(_ liveState: LiveClusterState, _ status: RecorderStatus) -> [Metric] {
+        guard !status.isBehind else { return [] }
         let views = Metric(
             "rehearse_cluster_views", "Distinct views of slot ownership among the servers; 1 is healthy.",
             liveState.views > 0 ? [Metric.Sample([], Double(liveState.views))] : [])
-        guard facts.wantsServers || liveState.servers.count < many else { return [views] }
+        guard status.wantsServers || liveState.servers.count < largeClusterSize else { return [views] }
         let masters = Set(liveState.shards.map(\.master))
-        let rows = liveState.servers.keys.map { (labels: labels(of: $0, liveState, facts), id: $0) }
+        let rows = liveState.servers.keys.map { (labels: labels(of: $0, liveState, status), id: $0) }
             .sorted { ($0.labels[0].value, $0.id) < ($1.labels[0].value, $1.id) }
         // While one node replaces another, two IDs at one address would give a duplicate series.
-        var known = Set<String>()
-        let unique = rows.filter { known.insert($0.labels[0].value).inserted }
+        var seenAddresses = Set<String>()
+        let unique = rows.filter { seenAddresses.insert($0.labels[0].value).inserted }
         return [
             Metric(
                 "rehearse_server_up", "Whether the server answers the recorder.",
@@ -63,19 +63,19 @@ package enum ClusterMetrics {
     }
 
     private static func labels(
-        of id: NodeName, _ liveState: LiveClusterState, _ facts: RecorderStatus
+        of id: NodeName, _ liveState: LiveClusterState, _ status: RecorderStatus
     ) -> [Metric.Label] {
         let found = liveState.servers[id]?.found
         return [
             Metric.Label("server", liveState.address(of: id) ?? liveState.name(of: id)),
-            Metric.Label("namespace", facts.namespace ?? ""), Metric.Label("pod", found?.pod ?? ""),
+            Metric.Label("namespace", status.namespace ?? ""), Metric.Label("pod", found?.pod ?? ""),
             Metric.Label("node", found?.worker ?? ""),
         ].filter { !$0.value.isEmpty }
     }
 
-    private static func shards(_ history: ClusterHistory, _ now: Int64, _ facts: RecorderStatus) -> [Metric] {
+    private static func shards(_ history: ClusterHistory, _ now: Int64, _ status: RecorderStatus) -> [Metric] {
         func label(_ shard: Int) -> [Metric.Label] { [Metric.Label("shard", "\(shard)")] }
-        let shards = facts.shownShards(of: history.liveState).filter { $0.writes != .unknown }
+        let shards = status.shownShards(of: history.liveState).filter { $0.writes != .unknown }
         return [
             Metric(
                 "rehearse_cluster_unassigned_slots", "Slots that no master owns.",
@@ -118,11 +118,11 @@ package enum ClusterMetrics {
         ]
     }
 
-    private static func forecasts(_ facts: RecorderStatus) -> [Metric] {
+    private static func forecasts(_ status: RecorderStatus) -> [Metric] {
         let isCurrent = Metric(
             "rehearse_forecast_current", "Whether the simulated forecast reflects the current cluster.",
-            flag(facts.currentForecast != nil))
-        guard let forecast = facts.forecast else { return [isCurrent] }
+            flag(status.currentForecast != nil))
+        guard let forecast = status.forecast else { return [isCurrent] }
         return [
             isCurrent,
             Metric(
@@ -143,34 +143,34 @@ package enum ClusterMetrics {
         ]
     }
 
-    private static func incidents(_ facts: RecorderStatus) -> [Metric] {
+    private static func incidents(_ status: RecorderStatus) -> [Metric] {
         [
             Metric(
                 "rehearse_incidents", kind: .counter, "Recorded incidents, by whether they matched the forecast.",
                 ["agrees", "disagrees", "undecided"].map {
-                    Metric.Sample([Metric.Label("verdict", $0)], Double(facts.incidents[$0] ?? 0))
+                    Metric.Sample([Metric.Label("verdict", $0)], Double(status.incidents[$0] ?? 0))
                 }),
             Metric(
                 "rehearse_recordings_bytes", unit: "bytes", "Size of all stored recordings.",
-                [Metric.Sample([], Double(facts.recordingsBytes))]),
+                [Metric.Sample([], Double(status.recordingsBytes))]),
             Metric(
                 "rehearse_recording_errors", kind: .counter, "Failed writes to recordings.",
-                [Metric.Sample([], Double(facts.recordingErrors))]),
+                [Metric.Sample([], Double(status.recordingErrors))]),
         ]
     }
 
-    private static func process(_ facts: RecorderStatus) -> [Metric] {
+    private static func process(_ status: RecorderStatus) -> [Metric] {
         func sample(_ value: Double?) -> [Metric.Sample] { value.map { [Metric.Sample([], $0)] } ?? [] }
         return [
             Metric(
                 "process_cpu_seconds", kind: .counter, unit: "seconds", "User and system time of the recorder.",
-                sample(facts.cpuSeconds)),
+                sample(status.cpuSeconds)),
             Metric(
                 "process_resident_memory_bytes", unit: "bytes", "Resident memory of the recorder.",
-                sample(facts.residentBytes)),
+                sample(status.residentBytes)),
             Metric(
                 "process_start_time_seconds", unit: "seconds", "Start time of the recorder since the Unix epoch.",
-                sample(facts.startSeconds)),
+                sample(status.startSeconds)),
         ]
     }
 }

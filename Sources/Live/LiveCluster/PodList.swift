@@ -30,7 +30,9 @@ struct PodList: Decodable {
     static func observations(_ json: Data) throws -> [PodObservation] {
         try JSONDecoder().decode(PodList.self, from: json).items.map { item in
             let addresses = (item.status?.podIPs ?? []).compactMap(\.ip)
-            let phase = item.metadata.deletionTimestamp == nil ? item.status?.phase ?? "Unknown" : "Terminating"
+            let isTerminating = item.metadata.deletionTimestamp != nil
+            let reportedPhase = item.status?.phase ?? "Unknown"
+            let phase = isTerminating ? "Terminating" : reportedPhase
             return PodObservation(
                 name: item.metadata.name, worker: item.spec?.nodeName, phase: phase,
                 addresses: addresses.isEmpty ? [item.status?.podIP].compactMap { $0 } : addresses)

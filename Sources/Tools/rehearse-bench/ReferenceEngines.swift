@@ -1,7 +1,7 @@
 import Foundation
 import Randomness
 
-/// Rival engines from PyPI that run the same events as ours: Cimba (C) and SimPy (Python).
+/// Other simulation engines from PyPI that run the same benchmark as ours: Cimba (C) and SimPy (Python).
 ///
 /// They live in a virtual environment under `.build-bench`, with the numbers both sides share: the table of increments
 /// and SimPy's draws. Each run is a process of its own that times its own loop by thread CPU time.
@@ -40,7 +40,7 @@ struct ReferenceEngines {
         try words.withUnsafeBytes { Data($0) }.write(to: draws)
     }
 
-    /// Versions of the two, as installed.
+    /// The installed versions of Cimba and SimPy.
     func versions() throws -> String {
         let names = Engine.allCases.map { "\"\($0.rawValue)\"" }.joined(separator: ", ")
         let list = "n + ' ' + m.version(n.lower()) for n in [\(names)]"
@@ -73,7 +73,7 @@ struct ReferenceEngines {
         process.standardOutput = out
         process.standardError = err
         try process.run()
-        // Both pipes are small enough here for their buffers: a few lines each.
+        // Reading the pipes in turn can't deadlock: each gets a few lines, which fit in its buffer.
         let text = try out.fileHandleForReading.readToEnd() ?? Data()
         let errorOutput = try err.fileHandleForReading.readToEnd() ?? Data()
         process.waitUntilExit()

@@ -1,6 +1,6 @@
 import Foundation
 
-/// The loads to try, as fractions of the highest on a logarithmic scale. Each is less than 1 % above the previous one.
+/// A logarithmic scale of loads to try, from `highest` / 2048 to `highest`. Neighbouring loads differ by under 1 %.
 struct LoadScale {
     let highest: Double
 
@@ -23,6 +23,7 @@ struct LoadScale {
         // Invariant: `low` is met and `high` is not. This is assumed for steps beyond the ends of the scale.
         var (low, high) = (-1, Self.steps + 1)
         if let guess {
+            // Move away from `guess` in doubling strides until the result changes.
             var (step, width) = (guess, 1)
             let goesUp = isMet(load(guess))
             while low < step, step < high {

@@ -4,10 +4,10 @@ import Reports
 /// lists, tables, fenced code, and inline code, bold and links.
 struct GuidePage {
     private let lines: [Substring]
-    private var next = 0
+    private var lineIndex = 0
     private var page: Roff
 
-    /// The opening text, if the title does not cover it.
+    /// The heading of the first section; nil to use the title of the Markdown page.
     private let opening: String?
 
     /// Appends the text to a page that already has its name, or to a command's page.
@@ -25,8 +25,8 @@ struct GuidePage {
     }
 
     private mutating func read() {
-        while next < lines.count {
-            let line = lines[next]
+        while lineIndex < lines.count {
+            let line = lines[lineIndex]
             if line.hasPrefix("```") {
                 readCode(isShell: line == "```")
             } else if line.hasPrefix("#") {
@@ -36,7 +36,7 @@ struct GuidePage {
             } else if Self.marker(of: line) != nil {
                 readList()
             } else if line.isEmpty {
-                next += 1
+                lineIndex += 1
             } else {
                 page.paragraph(MarkedText(joined { !$0.isEmpty && !$0.hasPrefix("```") }).roff)
             }
@@ -52,17 +52,17 @@ struct GuidePage {
         case 2: page.section(title)
         default: page.subsection(title)
         }
-        next += 1
+        lineIndex += 1
     }
 
     private mutating func readCode(isShell: Bool) {
-        next += 1
+        lineIndex += 1
         var block: [String] = []
-        while next < lines.count, !lines[next].hasPrefix("```") {
-            block.append(String(lines[next]))
-            next += 1
+        while lineIndex < lines.count, !lines[lineIndex].hasPrefix("```") {
+            block.append(String(lines[lineIndex]))
+            lineIndex += 1
         }
-        next += 1
+        lineIndex += 1
         page.verbatim(ManualWidth.fitted(block, isShell: isShell), indent: ManualWidth.indent)
     }
 
@@ -71,24 +71,24 @@ struct GuidePage {
         line.prefixMatch(of: #/- |\d+\. /#)?.output
     }
 
-    /// A table of contents is useful only where its links can be followed.
+    /// Skips a list of links within the page (a table of contents), because a man page can't follow them.
     private mutating func readList() {
-        var items: [(sign: String, text: String)] = []
-        while next < lines.count, let marker = Self.marker(of: lines[next]) {
+        var items: [(bullet: String, text: String)] = []
+        while lineIndex < lines.count, let marker = Self.marker(of: lines[lineIndex]) {
             let text = joined { $0.hasPrefix(" ") }.dropFirst(marker.count)
             items.append((marker == "- " ? "\\(bu" : String(marker.dropLast()), String(text)))
         }
         guard !items.allSatisfy({ $0.text.contains("](#") }) else { return }
-        for item in items { page.listItem(item.sign, MarkedText(item.text).roff) }
+        for item in items { page.listItem(item.bullet, MarkedText(item.text).roff) }
     }
 
     /// Joins the line with its continuation lines.
-    private mutating func joined(while belongs: (Substring) -> Bool) -> String {
-        var text = String(lines[next])
-        next += 1
-        while next < lines.count, belongs(lines[next]) {
-            text += " " + lines[next].drop { $0 == " " }
-            next += 1
+    private mutating func joined(while isContinuation: (Substring) -> Bool) -> String {
+        var text = String(lines[lineIndex])
+        lineIndex += 1
+        while lineIndex < lines.count, isContinuation(lines[lineIndex]) {
+            text += " " + lines[lineIndex].drop { $0 == " " }
+            lineIndex += 1
         }
         return text
     }
@@ -97,9 +97,9 @@ struct GuidePage {
 
     private mutating func readTable() {
         var rows: [[String]] = []
-        while next < lines.count, lines[next].hasPrefix("|") {
-            rows.append(Self.cells(of: lines[next]))
-            next += 1
+        while lineIndex < lines.count, lines[lineIndex].hasPrefix("|") {
+            rows.append(Self.cells(of: lines[lineIndex]))
+            lineIndex += 1
         }
         let header = rows.removeFirst()
         let rule = rows.removeFirst()
@@ -125,9 +125,9 @@ struct GuidePage {
     private static func cells(of line: Substring) -> [String] {
         var cells = [""]
         var isCode = false
-        for sign in line.dropFirst() {
-            if sign == "`" { isCode.toggle() }
-            if sign == "|", !isCode { cells.append("") } else { cells[cells.count - 1].append(sign) }
+        for character in line.dropFirst() {
+            if character == "`" { isCode.toggle() }
+            if character == "|", !isCode { cells.append("") } else { cells[cells.count - 1].append(character) }
         }
         return cells.dropLast().map { cell in
             String(cell.drop { $0 == " " }.reversed().drop { $0 == " " }.reversed())

@@ -6,7 +6,7 @@
 struct InterPodAffinityFilter {
     private let pod: Pod
     private let version: KubernetesVersion
-    private let hasTerms: Bool
+    private let hasAffinityTerms: Bool
     /// Topologies that hold a pod matching all of the incoming pod's required affinity terms, for each term.
     private var affinity: [Topology] = []
     /// Topologies that the incoming pod must avoid because of its own terms.
@@ -26,7 +26,7 @@ struct InterPodAffinityFilter {
         self.version = version
         let wanted = pod.spec.affinity.pod.required
         let unwanted = pod.spec.affinity.podAnti.required
-        hasTerms = !wanted.isEmpty
+        hasAffinityTerms = !wanted.isEmpty
         for node in snapshot.nodes {
             for resident in node.pods {
                 // An existing pod counts for affinity only if it matches every term.
@@ -51,27 +51,27 @@ struct InterPodAffinityFilter {
     }
 
     func reasons(on node: NodeSnapshot) -> [String] {
-        let near = satisfiesAffinity(node.node)
-        let far = !avoidedByOwnTerms.contains { $0.contains(node.node) }
-        let isAllowed = !avoidedByExistingPods.contains { $0.contains(node.node) }
+        let meetsAffinity = satisfiesAffinity(node.node)
+        let meetsAntiAffinity = !avoidedByOwnTerms.contains { $0.contains(node.node) }
+        let meetsExistingAntiAffinity = !avoidedByExistingPods.contains { $0.contains(node.node) }
         switch version {
         case .v117:
             // One reason per node. Existing pods' terms are checked first, and a failed affinity rule, which no
             // eviction can fix, is reported before the general reason.
-            if !isAllowed { return ["node(s) didn't match pod affinity/anti-affinity"] }
-            if !near { return ["node(s) didn't match pod affinity rules"] }
-            return far ? [] : ["node(s) didn't match pod affinity/anti-affinity"]
+            if !meetsExistingAntiAffinity { return ["node(s) didn't match pod affinity/anti-affinity"] }
+            if !meetsAffinity { return ["node(s) didn't match pod affinity rules"] }
+            return meetsAntiAffinity ? [] : ["node(s) didn't match pod affinity/anti-affinity"]
         case .current:
-            if !near { return ["node(s) didn't match pod affinity rules"] }
-            if !far { return ["node(s) didn't match pod anti-affinity rules"] }
-            return isAllowed ? [] : ["node(s) didn't satisfy existing pods anti-affinity rules"]
+            if !meetsAffinity { return ["node(s) didn't match pod affinity rules"] }
+            if !meetsAntiAffinity { return ["node(s) didn't match pod anti-affinity rules"] }
+            return meetsExistingAntiAffinity ? [] : ["node(s) didn't satisfy existing pods anti-affinity rules"]
         }
     }
 
     private func satisfiesAffinity(_ node: KubernetesNode) -> Bool {
-        guard hasTerms else { return true }
+        guard hasAffinityTerms else { return true }
         let terms = pod.spec.affinity.pod.required
-        let hasKeys = terms.allSatisfy { node.labels[$0.topologyKey] != nil }
+        let hasTopologyLabels = terms.allSatisfy { node.labels[$0.topologyKey] != nil }
         let matches = terms.allSatisfy { term in
             guard let value = node.labels[term.topologyKey] else { return false }
             return affinity.contains(Topology(key: term.topologyKey, value: value))
@@ -80,6 +80,6 @@ struct InterPodAffinityFilter {
         // The first pod of a group with affinity to itself may go anywhere. Current releases still require the node
         // labels.
         let isFirst = affinity.isEmpty && terms.allSatisfy { $0.matches(pod, ofOwnerIn: pod.namespace) }
-        return isFirst && (hasKeys || version == .v117)
+        return isFirst && (hasTopologyLabels || version == .v117)
     }
 }

@@ -12,7 +12,7 @@ package struct ImageVersion {
         var origin: ServerVersion?
     }
 
-    /// Nil if the name gives none.
+    /// Redis or Valkey; nil if the image name mentions neither.
     package private(set) var product: ServerVersion.Product?
     private(set) var otherProduct: OtherProduct?
     /// The server's version as written in the tag: `7.2.4`, or `7`. Nil if the tag gives none.
@@ -30,30 +30,30 @@ package struct ImageVersion {
     private static let modules = ["falkordb", "rejson", "redisearch", "redisgraph", "redistimeseries", "redismod"]
 
     /// Numbers outside this range are dates, builds, or versions of something else.
-    private static let plausible = 3...20
+    private static let plausibleMajors = 3...20
 
     package init(of image: String) {
         let reference = image.lowercased().prefix { $0 != "@" }
         var path = reference.split(separator: "/").map(String.init)
-        let last = (path.popLast() ?? "").split(separator: ":", maxSplits: 1).map(String.init)
+        let nameAndTag = (path.popLast() ?? "").split(separator: ":", maxSplits: 1).map(String.init)
         // Ignore the registry's host name, which does not identify the image.
         if let host = path.first, host.contains(where: { $0 == "." || $0 == ":" }) { path.removeFirst() }
-        let names = [last.first ?? ""] + path.reversed()
+        let names = [nameAndTag.first ?? ""] + path.reversed()
         otherProduct = Self.otherProducts.first { word, _ in names.contains { $0.contains(word) } }?.value
         if otherProduct != nil { return }
         product = names.lazy.compactMap(Self.product).first
         isStack = names[0].hasPrefix("redis-stack")
         if Self.modules.contains(where: names[0].contains) {
             product = .redis
-        } else if let product, let major = Self.major(in: names[0], behind: product) {
+        } else if let product, let major = Self.major(in: names[0], after: product) {
             // In `rhel9/redis-7:1-25`, the tag is the version of the image, not of the server.
             written = major
-        } else if last.count == 2 {
-            written = Self.version(in: last[1])
+        } else if nameAndTag.count == 2 {
+            written = Self.version(in: nameAndTag[1])
         }
     }
 
-    private static func major(in name: String, behind product: ServerVersion.Product) -> String? {
+    private static func major(in name: String, after product: ServerVersion.Product) -> String? {
         let start = product.rawValue + "-"
         guard name.hasPrefix(start) else { return nil }
         let rest = name.dropFirst(start.count)
@@ -69,7 +69,7 @@ package struct ImageVersion {
     static func version(in text: String) -> String? {
         let numbers = text.drop { $0 == "v" }.prefix { $0.isASCII && ($0.isNumber || $0 == ".") }
         let parts = numbers.split(separator: ".")
-        guard let major = parts.first.flatMap({ Int($0) }), plausible.contains(major) else { return nil }
+        guard let major = parts.first.flatMap({ Int($0) }), plausibleMajors.contains(major) else { return nil }
         return parts.joined(separator: ".")
     }
 

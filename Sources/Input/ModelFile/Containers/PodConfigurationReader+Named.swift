@@ -13,9 +13,9 @@ extension PodConfigurationReader {
         conf.isLiteral = true
         conf.read(file)
         conf.isLiteral = false
-        for place in mounted.conf.given where RedisDirective.named(place.name)?.isOfPlace == true {
-            guard !conf.given.contains(where: { $0.name == place.name }) else { continue }
-            conf.takePodPath(place.name, place.value, at: place.place, origin: place.origin)
+        for directive in mounted.conf.given where RedisDirective.named(directive.name)?.isOfPlace == true {
+            guard !conf.given.contains(where: { $0.name == directive.name }) else { continue }
+            conf.takePodPath(directive.name, directive.value, at: directive.place, origin: directive.origin)
         }
         assume("\(file.path) is used instead of the configuration in the manifests, because it is on the command line")
         return true

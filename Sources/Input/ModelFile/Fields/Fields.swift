@@ -8,10 +8,11 @@ final class Fields {
     let noun: String
     let log: DiagnosticLog
     private let entries: [YAMLNode.Entry]
-    private var asked: [String] = []
+    /// The keys that readers asked for, from which suggestions are taken.
+    private var knownKeys: [String] = []
     /// The index of each key, as written and as normalised.
     private var positions: [String: Int] = [:]
-    private var alike: [String: Int] = [:]
+    private var normalisedPositions: [String: Int] = [:]
     /// The keys that were read, as written, by their normalised form.
     private var found: [String: String] = [:]
 
@@ -29,15 +30,15 @@ final class Fields {
         self.entries = entries
         for (index, entry) in entries.enumerated().reversed() {
             positions[entry.key] = index
-            alike[Spelling.plain(entry.key)] = index
+            normalisedPositions[Spelling.plain(entry.key)] = index
         }
     }
 
     /// The entry for a key. If several match, the exact spelling wins.
     private func entry(_ key: String) -> YAMLNode.Entry? {
-        if !asked.contains(key) { asked.append(key) }
+        if !knownKeys.contains(key) { knownKeys.append(key) }
         let plain = Spelling.plain(key)
-        guard let position = positions[key] ?? alike[plain] else { return nil }
+        guard let position = positions[key] ?? normalisedPositions[plain] else { return nil }
         found[plain] = entries[position].key
         return entries[position]
     }
@@ -68,9 +69,9 @@ final class Fields {
     }
 
     /// The keys in canonical spelling: `restartAfter` for `restart-after` or `Restart after`.
-    var keys: [String] { entries.map { Fields.joined($0.key) } }
+    var keys: [String] { entries.map { Fields.camelCased($0.key) } }
 
-    private static func joined(_ key: String) -> String {
+    private static func camelCased(_ key: String) -> String {
         let words = key.split { " -_".contains($0) }.map { word in
             word.contains { $0.isLowercase } ? String(word) : word.lowercased()
         }
@@ -97,7 +98,7 @@ final class Fields {
             log.error(
                 at: entry.keyPlace, "unknown key \"\(key)\" in \(noun)",
                 "it may be misspelt, and would have no effect",
-                instead: Suggestion.sentence(for: entry.key, among: asked, noun: "key"))
+                instead: Suggestion.sentence(for: entry.key, among: knownKeys, noun: "key"))
         }
     }
 }

@@ -16,15 +16,15 @@ struct UnrenderedManifests {
     static func chart(in folder: String, _ chart: YAMLNode?, _ tree: FileTree) -> UnrenderedManifests {
         let directory = tree.path(folder)
         let path = ShellArgument.quoted(directory)
-        let needsOthers =
+        let lacksDependencies =
             chart?["dependencies"]?.elements?.isEmpty == false && !SourceFile.exists(directory + "/charts")
-        let first = needsOthers ? "helm dependency build \(path) && " : ""
+        let buildCommand = lacksDependencies ? "helm dependency build \(path) && " : ""
         return UnrenderedManifests(
             name: "Helm chart \(directory)",
             refusal: Diagnostic(
                 at: .start(of: directory + "/Chart.yaml"), "a Helm chart that is not rendered",
                 "its templates need its values to become manifests",
-                instead: "run \(first)rehearse --chart \(path) -f VALUES.yaml; for an installed release, "
+                instead: "run \(buildCommand)rehearse --chart \(path) -f VALUES.yaml; for an installed release, "
                     + "helm get manifest RELEASE prints the manifests"))
     }
 
@@ -107,12 +107,12 @@ extension ModelDirectory {
     /// Refuses unrendered manifests that are passed with a dump, because the result would describe only the dump.
     func refuseUnrendered(beside objects: EditableObjects, _ log: DiagnosticLog) {
         guard let source = unrendered.first, !objects.workloads.isEmpty else { return }
-        let isOfDump = objects.workloads.allSatisfy { workload in
+        let areAllFromDump = objects.workloads.allSatisfy { workload in
             let isInFolder = isFolder && workload.node.place.file?.hasPrefix(path + "/") == true
             let isLive = objects.listed.contains { $0.isLive && $0.node.place == workload.node.place }
             let isReplaced = overlay.replacements.contains { $0.key.isWorkload && $0.key.name == workload.name }
             return isLive && !isInFolder && !isReplaced
         }
-        if isOfDump { log.add(source.refusal) }
+        if areAllFromDump { log.add(source.refusal) }
     }
 }

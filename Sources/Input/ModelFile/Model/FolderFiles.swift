@@ -42,8 +42,8 @@ extension ModelDirectory {
     mutating func readBesideManifests(_ log: DiagnosticLog) {
         guard !isSearched else { return }
         let own = Self.ownNames(in: path)
-        let there = (try? FileManager.default.contentsOfDirectory(atPath: path)) ?? []
-        let names = there.filter { !$0.hasPrefix(".") && !own.contains($0) }.sorted()
+        let entries = (try? FileManager.default.contentsOfDirectory(atPath: path)) ?? []
+        let names = entries.filter { !$0.hasPrefix(".") && !own.contains($0) }.sorted()
         for name in names.prefix(Self.fileLimit) where Self.mayHoldText(name) {
             let path = "\(self.path)/\(name)"
             guard let file = try? SourceFile.read(path) else { continue }
@@ -65,24 +65,28 @@ extension ModelDirectory {
 
     /// Returns the files that can't be read as they are, because a kustomization changes them.
     private mutating func readKustomizations(_ tree: FileTree, _ log: DiagnosticLog) -> Set<String> {
-        var others: [Kustomization] = []
+        var all: [Kustomization] = []
         for file in tree.files where Kustomization.names.contains(Self.name(of: file).lowercased()) {
-            others.append(Kustomization(documents(at: tree.path(file), log).first, at: file, tree))
+            all.append(Kustomization(documents(at: tree.path(file), log).first, at: file, tree))
             recordSkipped(tree.path(file))
         }
-        var read = Set(others.map(\.file))
-        var changing = others.filter(\.needsRendering)
-        let own = changing
-        others.removeAll(where: \.needsRendering)
+        let toRender = all.filter(\.needsRendering)
+        // A kustomization that is included by one that needs rendering can't be read as it is either.
+        var changing = toRender
+        var others = all.filter { !$0.needsRendering }
         while let index = others.firstIndex(where: { other in changing.contains { $0.includes(other.file) } }) {
             changing.append(others.remove(at: index))
         }
-        let outer = own.filter { one in !own.contains { $0.file != one.file && $0.includes(one.file) } }
-        if let first = outer.first ?? own.first {
-            skipUnrendered(.kustomization(first.file, in: outer.isEmpty ? [first.folder] : outer.map(\.folder), tree))
+        let outermost = toRender.filter { one in
+            !toRender.contains { $0.file != one.file && $0.includes(one.file) }
         }
-        read.formUnion(tree.files.filter { file in changing.contains { $0.includes(file) } })
-        return read
+        if let first = outermost.first ?? toRender.first {
+            let folders = outermost.isEmpty ? [first.folder] : outermost.map(\.folder)
+            skipUnrendered(.kustomization(first.file, in: folders, tree))
+        }
+        var excluded = Set(all.map(\.file))
+        excluded.formUnion(tree.files.filter { file in changing.contains { $0.includes(file) } })
+        return excluded
     }
 
     private mutating func readManifest(_ file: String, _ tree: FileTree, _ log: DiagnosticLog) {
@@ -90,7 +94,8 @@ extension ModelDirectory {
         if hasManifests, Self.name(of: file) == "redis.conf" { return addConfiguration(at: path, log) }
         guard Self.isYAML(file) || Self.isClearly(manifest: path) else {
             guard Self.mayHoldText(file), let text = try? SourceFile.read(path), takeText(text) else {
-                return hasManifests ? recordSkipped(path) : ()
+                if hasManifests { recordSkipped(path) }
+                return
             }
             return
         }
@@ -134,16 +139,20 @@ extension ModelDirectory {
 
     /// Splits an array, such as the output of `jq .items`, into its objects.
     static func apart(_ documents: [YAMLNode]) -> [YAMLNode] {
-        documents.flatMap { document in
-            document.elements.flatMap { $0.allSatisfy { $0.entries != nil } ? $0 : nil } ?? [document]
+        documents.flatMap { document -> [YAMLNode] in
+            guard let elements = document.elements, elements.allSatisfy({ $0.entries != nil }) else {
+                return [document]
+            }
+            return elements
         }
     }
 
     /// Whether a document is meant for Kubernetes, even if it has a typo.
     static func isObject(_ document: YAMLNode) -> Bool {
         if let elements = document.elements { return !elements.isEmpty && elements.allSatisfy(isObject) }
-        return document["kind"] != nil || document["apiVersion"] != nil || document["items"] != nil
-            || document["metadata"] != nil && document["spec"] != nil
+        let hasObjectKey = document["kind"] != nil || document["apiVersion"] != nil || document["items"] != nil
+        let hasObjectBody = document["metadata"] != nil && document["spec"] != nil
+        return hasObjectKey || hasObjectBody
     }
 
     /// Decides by the file name: programs, images and web pages are not opened.

@@ -8,19 +8,19 @@ struct AdminCommandReader {
     let targets: TargetReader
     let log: DiagnosticLog
 
-    private var isFirst: Bool { targets.earlier.isEmpty }
+    private var isFirstStep: Bool { targets.earlier.isEmpty }
 
     /// `replicate: {process: 5, of: process/0}`
     func replicate(_ fields: Fields) -> Action? {
         let master = fields.require("of", "replicate needs the new master", instead: "add of: \(example)")
-        guard let target = targets.read(fields), let master, let other = partner(master, "of") else { return nil }
+        guard let target = targets.read(fields), let master, let other = singleServer(master, "of") else { return nil }
         guard !selectsMasters(target) else {
             log.error(
                 at: fields.node.place, "replicate sent to a master", "a master refuses this while it has slots",
                 instead: "write role: replica, or move its slots away first with moveSlots")
             return nil
         }
-        guard isMaster(other, master, "only a master can have replicas"), areApart(target, other, master) else {
+        guard isMaster(other, master, "only a master can have replicas"), areDistinct(target, other, master) else {
             return nil
         }
         return .replicate(target, of: other)
@@ -32,8 +32,8 @@ struct AdminCommandReader {
         guard let target = targets.read(fields) else { return nil }
         guard let node else { return .forget(target, by: .all) }
         guard let others = targets.alone(node) else { return nil }
-        if let gone = extent.processes(of: target), let recipients = extent.processes(of: others),
-            recipients.isSubset(of: gone)
+        if let forgotten = extent.processes(of: target), let recipients = extent.processes(of: others),
+            recipients.isSubset(of: forgotten)
         {
             log.error(
                 at: node.place, "forget sent to the server itself", "no server can forget itself",
@@ -61,7 +61,7 @@ struct AdminCommandReader {
         let node = fields.take("with")
         guard let target = targets.read(fields) else { return nil }
         guard let node else { return .meet(target, with: .masters(count: 1)) }
-        guard let member = partner(node, "with"), areApart(target, member, node) else { return nil }
+        guard let member = singleServer(node, "with"), areDistinct(target, member, node) else { return nil }
         return .meet(target, with: member)
     }
 
@@ -76,9 +76,9 @@ struct AdminCommandReader {
             count = Scalars.count(slots, "slots", in: 1...SlotLayout.slotCount, log)
             guard count != nil else { return nil }
         }
-        guard let from, let to, let duration, let source = targets.alone(from), let target = partner(to, "to"),
+        guard let from, let to, let duration, let source = targets.alone(from), let target = singleServer(to, "to"),
             isMaster(source, from, "only masters have slots"), isMaster(target, to, "only masters have slots"),
-            source == .all || areApart(source, target, to)
+            source == .all || areDistinct(source, target, to)
         else { return nil }
         return .moveSlots(from: source, to: target, count: count, duration: duration)
     }
@@ -90,7 +90,7 @@ struct AdminCommandReader {
     }
 
     /// A target that must be exactly one server.
-    private func partner(_ node: YAMLNode, _ key: String) -> Target? {
+    private func singleServer(_ node: YAMLNode, _ key: String) -> Target? {
         guard let target = targets.alone(node) else { return nil }
         switch target {
         case .process, .pod, .masters(count: 1), .replicas(count: 1), .sameAs, .successorOf: return target
@@ -106,17 +106,17 @@ struct AdminCommandReader {
     private func selectsMasters(_ target: Target) -> Bool {
         switch target {
         case .masters, .successorOf: true
-        default: isFirst && extent.isMastersOnly(target)
+        default: isFirstStep && extent.isMastersOnly(target)
         }
     }
 
     private func isMaster(_ target: Target, _ node: YAMLNode, _ why: String) -> Bool {
-        guard targets.selectsReplicas(target, isFirst: isFirst) else { return true }
+        guard targets.selectsReplicas(target, isFirst: isFirstStep) else { return true }
         log.error(at: node.place, "\(node.displayName), which is a replica", why, instead: "name a master")
         return false
     }
 
-    private func areApart(_ target: Target, _ other: Target, _ node: YAMLNode) -> Bool {
+    private func areDistinct(_ target: Target, _ other: Target, _ node: YAMLNode) -> Bool {
         guard let shared = extent.overlap(target, other) else { return true }
         log.error(
             at: node.place, "\(shared) on both sides", "a server can't be both",

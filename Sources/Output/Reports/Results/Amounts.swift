@@ -36,12 +36,13 @@ enum Amounts {
     }
 
     /// Amounts below this count as zero for display.
-    private static let tiny = 0.0005
+    private static let displayedAsZeroBelow = 0.0005
 
     /// An amount with its interval, if that adds information: "2 (1.6 to 2.7)".
     static func amount(_ estimate: EstimateValue) -> String {
         let value = Phrase.small(estimate.value ?? .infinity)
-        guard let low = estimate.interval?.low, let high = estimate.interval?.high, low < high, high >= tiny
+        guard let low = estimate.interval?.low, let high = estimate.interval?.high, low < high,
+            high >= displayedAsZeroBelow
         else { return value }
         return "\(value) (\(Phrase.small(max(0, low))) to \(Phrase.small(high)))"
     }
@@ -54,12 +55,13 @@ enum Amounts {
 
     /// Describes what a cluster still lacks although it serves all its slots again.
     static func stillMissing(_ aftermath: AftermathShares) -> String {
-        let shares = [
+        let shares: [(label: String, fraction: Double)] = [
             (ResidualRiskText.withoutKeys, aftermath.withoutKeys?.value ?? 0),
             (ResidualRiskText.withoutReplica, aftermath.withoutReplica.value ?? 0),
             (ResidualRiskText.withoutPod, aftermath.withoutPod.value ?? 0),
         ]
-        return shares.filter { $0.1 > 0 }.map { "\($0.0): \(Phrase.percent($0.1))" }.joined(separator: ", ")
+        return shares.filter { $0.fraction > 0 }.map { "\($0.label): \(Phrase.percent($0.fraction))" }
+            .joined(separator: ", ")
     }
 
     /// Milliseconds as scenario files write them: "70s", "10min".

@@ -9,16 +9,16 @@ struct InterventionSection {
     /// Empty if there are no commands.
     func section(_ heading: String) -> Report.Section {
         guard let action else { return Report.Section("", []) }
-        let outage = action.outage.p50.map { ", \(Amounts.duration($0)) after the fault" } ?? ""
-        let share = action.recovered.value ?? 0
-        let often = share > 0.995 ? "" : " in \(Phrase.percent(share)) of runs"
+        let recoveryTime = action.outage.p50.map { ", \(Amounts.duration($0)) after the fault" } ?? ""
+        let recovered = action.recovered.value ?? 0
+        let frequency = recovered > 0.995 ? "" : " in \(Phrase.percent(recovered)) of runs"
         let risk = action.risk.map { " \($0)" } ?? ""
         return Report.Section(
             heading,
             [
                 .paragraph(
                     "\(action.title). If you do that one minute after the fault, all slots accept writes "
-                        + "again\(often)\(outage).\(risk)"),
+                        + "again\(frequency)\(recoveryTime).\(risk)"),
                 .code(action.commands),
             ])
     }

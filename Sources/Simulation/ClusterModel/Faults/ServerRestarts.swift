@@ -8,7 +8,7 @@ struct ServerRestarts {
         case waiting
         /// CLUSTER FAILOVER was sent to one of its replicas.
         case handingOver
-        /// SIGTERM was sent; it may be back.
+        /// SIGTERM was sent. The server may be running again, but does not serve yet.
         case restarting
         case done
     }
@@ -17,30 +17,30 @@ struct ServerRestarts {
     fileprivate var step: Int?
     /// When the first rolling restart ended, ns after the fault; nil if none has.
     fileprivate(set) var ended: Int64?
-    /// Steps that wait for it to end.
-    fileprivate var later: [Int] = []
+    /// Timeline steps that wait for the current rolling restart to end.
+    fileprivate var queuedSteps: [Int] = []
     fileprivate var turns: [Turn]
     /// When the turn began, ns.
-    fileprivate var since: [Int64]
+    fileprivate var turnStarts: [Int64]
     /// When the server was last seen alive, ns.
-    fileprivate var seen: [Int64]
+    fileprivate var lastSeenAlive: [Int64]
     /// The generation of the process being stopped.
-    fileprivate var lives: [UInt32]
-    /// A master without slots, which will have none afterwards either.
+    fileprivate var stoppedGenerations: [UInt32]
+    /// Whether the server was a master without slots when it was stopped. It will have none afterwards either.
     fileprivate var wereEmpty: [Bool]
 
     init(processes: Int) {
         turns = Array(repeating: .waiting, count: processes)
-        since = Array(repeating: 0, count: processes)
-        seen = since
+        turnStarts = Array(repeating: 0, count: processes)
+        lastSeenAlive = turnStarts
         wereEmpty = Array(repeating: false, count: processes)
-        lives = Array(repeating: 0, count: processes)
+        stoppedGenerations = Array(repeating: 0, count: processes)
     }
 
     mutating func reset() {
         step = nil
         ended = nil
-        later = []
+        queuedSteps = []
         resetState()
     }
 
@@ -68,7 +68,7 @@ extension ClusterSimulation {
 
     func beginRestarts(_ step: Int) {
         guard faults.restarts.step == nil else {
-            faults.restarts.later.append(step)
+            faults.restarts.queuedSteps.append(step)
             return
         }
         faults.restarts.resetState()
@@ -83,12 +83,13 @@ extension ClusterSimulation {
         for p in 0..<count where faults.restarts.isUnderWay(p) { advanceRestart(p, downtime) }
         // Fail over one master at a time. Replicas that request votes together use the same epoch, in which each master
         // has one vote (clusterSendFailoverAuthIfNeeded), so most of them would fail.
-        let isFree = !faults.restarts.turns.contains(.handingOver)
-        let free = isFree ? atOnce - (0..<count).count { faults.restarts.isUnderWay($0) } : 0
-        for p in next(free) {
+        let mayStartMore = !faults.restarts.turns.contains(.handingOver)
+        let underWay = (0..<count).count { faults.restarts.isUnderWay($0) }
+        let free = mayStartMore ? atOnce - underWay : 0
+        for p in serversToRestart(atMost: free) {
             faults.expectMasters()
             faults.setVictim(p, wasMaster: nodes[p].isMaster)
-            faults.restarts.since[p] = events.now
+            faults.restarts.turnStarts[p] = events.now
             if handsOver, nodes[p].isMaster {
                 if askForTakeover(of: p, .plain) {
                     faults.restarts.turns[p] = .handingOver
@@ -109,21 +110,22 @@ extension ClusterSimulation {
 
     private func advanceRestart(_ p: Int, _ downtime: Int64) {
         if processes[p].isAlive {
-            faults.restarts.seen[p] = events.now
+            faults.restarts.lastSeenAlive[p] = events.now
         } else if faults.restarts.turns[p] == .handingOver
-            || events.now - faults.restarts.seen[p] > downtime + 2 * ServerRestarts.pollInterval
+            || events.now - faults.restarts.lastSeenAlive[p] > downtime + 2 * ServerRestarts.pollInterval
         {
             // Something else has stopped the server permanently.
             faults.restarts.turns[p] = .done
         }
         switch faults.restarts.turns[p] {
         case .handingOver:
-            let isLate = events.now - faults.restarts.since[p] >= ServerRestarts.waitLimit
+            let isLate = events.now - faults.restarts.turnStarts[p] >= ServerRestarts.waitLimit
             if isLate, nodes[p].isMaster { note(p, "no replica has taken over: it is stopped anyway") }
             if isLate || nodes[p].isReplica { stop(p, downtime) }
         case .restarting:
-            let serves = servesAgain(p) || faults.restarts.wereEmpty[p] && processes[p].state == .running
-            guard processes[p].generation != faults.restarts.lives[p], serves else { return }
+            let isEmptyAndRunning = faults.restarts.wereEmpty[p] && processes[p].state == .running
+            let serves = servesAgain(p) || isEmptyAndRunning
+            guard processes[p].generation != faults.restarts.stoppedGenerations[p], serves else { return }
             faults.restarts.turns[p] = .done
             faults.setVictim(p, false)
         case .waiting, .done: break
@@ -132,28 +134,29 @@ extension ClusterSimulation {
 
     private func stop(_ p: Int, _ downtime: Int64) {
         faults.restarts.turns[p] = .restarting
-        faults.restarts.lives[p] = processes[p].generation
-        faults.restarts.seen[p] = events.now
+        faults.restarts.stoppedGenerations[p] = processes[p].generation
+        faults.restarts.lastSeenAlive[p] = events.now
         faults.restarts.wereEmpty[p] = nodes[p].isMaster && !nodes[p].table.peers[0].ownsSlots
         terminate(p)
         scheduleReturn(p, after: downtime, newAddress: false)
     }
 
     /// The next servers to restart; masters only once no replica is waiting.
-    private func next(_ free: Int) -> [Int] {
+    private func serversToRestart(atMost free: Int) -> [Int] {
         let waiting = (0..<count).filter { faults.restarts.turns[$0] == .waiting && processes[$0].state == .running }
         let replicas = waiting.filter { nodes[$0].isReplica }
-        var busy = (0..<count).filter { faults.restarts.isUnderWay($0) }.map(head(of:))
+        var busyShards = (0..<count).filter { faults.restarts.isUnderWay($0) }.map(shardMaster(of:))
         var chosen: [Int] = []
-        for p in replicas.isEmpty ? waiting : replicas where chosen.count < free && !busy.contains(head(of: p)) {
-            busy.append(head(of: p))
+        let candidates = replicas.isEmpty ? waiting : replicas
+        for p in candidates where chosen.count < free && !busyShards.contains(shardMaster(of: p)) {
+            busyShards.append(shardMaster(of: p))
             chosen.append(p)
         }
         return chosen
     }
 
     /// The master of a server's shard, as the server sees it.
-    private func head(of p: Int) -> Int {
+    private func shardMaster(of p: Int) -> Int {
         guard nodes[p].isReplica, nodes[p].master != noPeer else { return p }
         return recorder.process(of: nodes[p].table.peers[Int(nodes[p].master)].id, count: count)
     }
@@ -166,8 +169,8 @@ extension ClusterSimulation {
         faults.restarts.step = nil
         if faults.restarts.ended == nil { faults.restarts.ended = events.now - faultTime }
         note(-1, "all servers have been restarted")
-        if let next = faults.restarts.later.first {
-            faults.restarts.later.removeFirst()
+        if let next = faults.restarts.queuedSteps.first {
+            faults.restarts.queuedSteps.removeFirst()
             return beginRestarts(next)
         }
         let timeline = scenario?.timeline ?? []

@@ -20,9 +20,11 @@ extension ClusterSimulation {
         var length = 40 + address.ip.utf8.count + digits(address.port) + digits(address.port + 10_000) + 10
         length += flagsLength(peer.flags) + (peer.master == noPeer ? 1 : 40)
         length += digits(peer.pingSent) + digits(pongReceived)
+        // A replica is listed with the config epoch of its master.
         let source = peer.isReplica && peer.master != noPeer ? nodes[p].table.peers[Int(peer.master)] : peer
         length += digits(source.configEpoch)
-        length += peer.link == .none && !peer.flags.has(.myself) ? "disconnected".utf8.count : "connected".utf8.count
+        let isDisconnected = peer.link == .none && !peer.flags.has(.myself)
+        length += isDisconnected ? "disconnected".utf8.count : "connected".utf8.count
         return length + slotsLength(peer.slots)
     }
 
@@ -36,13 +38,13 @@ extension ClusterSimulation {
     private func slotsLength(_ set: SlotSetID) -> Int {
         let (parts, order) = (bus.slots.layout.parts, bus.slots.layout.order)
         var length = 0
-        var inside = false
+        var ownsPrevious = false
         for (place, part) in order.enumerated() {
             let owned = bus.slots.contains(set, part)
-            if owned, !inside { length += 1 + digits(parts[part].lowerBound) }
-            let ends = owned && (place + 1 == order.count || !bus.slots.contains(set, order[place + 1]))
-            if ends { length += 1 + digits(parts[part].upperBound) }
-            inside = owned
+            if owned, !ownsPrevious { length += 1 + digits(parts[part].lowerBound) }
+            let endsRange = owned && (place + 1 == order.count || !bus.slots.contains(set, order[place + 1]))
+            if endsRange { length += 1 + digits(parts[part].upperBound) }
+            ownsPrevious = owned
         }
         return length
     }
