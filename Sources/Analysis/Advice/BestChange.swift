@@ -43,9 +43,10 @@ package struct BestChange: Sendable {
         let helpful = changes.filter { $0.measure.effect == .better }
         return helpful.dropFirst().reduce(helpful.first) { best, change in
             guard let best else { return change }
-            let gain = best.measure.after.value - change.measure.after.value
+            let decrease = best.measure.after.value - change.measure.after.value
             let margin = change.measure.unit == .duration ? Measure.negligible : 0
-            return (change.measure.isBetterWhenSmaller ? gain : -gain) > margin ? change : best
+            let gain = change.measure.isBetterWhenSmaller ? decrease : -decrease
+            return gain > margin ? change : best
         }
     }
 }

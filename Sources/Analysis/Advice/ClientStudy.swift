@@ -47,9 +47,16 @@ package struct ClientStudy: Sendable {
                 pairs: pairs, seed: seed, replication: index, start: -ClientStudy.lead, pause: pause)
             let outcome = simulation.replicate(index, observedBy: &watch, from: -ClientStudy.lead)
             let last = simulation.recorder.servingChanges.last { $0.time > 0 && $0.process >= 0 }?.time ?? 0
-            let servers = outcome.unservedAtHorizon ? Double.infinity : outcome.anySlotUnserved == 0 ? 0 : Double(last)
+            let recoveryTime: Double
+            if outcome.unservedAtHorizon {
+                recoveryTime = .infinity
+            } else if outcome.anySlotUnserved == 0 {
+                recoveryTime = 0
+            } else {
+                recoveryTime = Double(last)
+            }
             let remains = index < EndState.looks ? reader.sentence(simulation, outcome) : nil
-            return RunSummary(back: watch.back(by: scenario.horizon), servers: servers, remains: remains)
+            return RunSummary(back: watch.back(by: scenario.horizon), servers: recoveryTime, remains: remains)
         }
         guard let results else {
             rows = []

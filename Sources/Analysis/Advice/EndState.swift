@@ -172,11 +172,15 @@ struct EndStateReader: Sendable {
         for place in places { if let place, !machines.contains(place) { machines.append(place) } }
         let names = servers.map(faults.name(of:))
         let replicas = names.dropFirst()
-        let who =
-            replicas.isEmpty
-            ? "\(names[0]) has no replica"
-            : "\(names[0]) and its \(replicas.count == 1 ? "only replica" : "replicas") "
+        let who: String
+        if replicas.isEmpty {
+            who = "\(names[0]) has no replica"
+        } else {
+            let noun = replicas.count == 1 ? "only replica" : "replicas"
+            who =
+                "\(names[0]) and its \(noun) "
                 + "\(EndStateReader.list(Array(replicas))) were \(together(machines, servers.count))"
+        }
         let until = [awaitedWorkersText(of: shards, simulation), rescue(of: shards[0], simulation, alive)].compactMap(
             \.self)
         let ends = until.isEmpty ? "" : " until \(EndStateReader.list(until, "or"))"
@@ -347,6 +351,8 @@ struct EndStateReader: Sendable {
     }
 
     private func shortened(_ names: [String]) -> String {
-        names.count > 4 ? "\(names.count) \(faults.isKubernetes ? "workers" : "hosts")" : EndStateReader.list(names)
+        guard names.count > 4 else { return EndStateReader.list(names) }
+        let noun = faults.isKubernetes ? "workers" : "hosts"
+        return "\(names.count) \(noun)"
     }
 }

@@ -115,6 +115,14 @@ package struct MaintenanceStudy: Sendable {
         else { return nil }
         let pods = 0..<model.shape.nodes
         let isStuck = results.allSatisfy { $0.isDone || $0.isOver }
+        let end: End
+        if goal.replacesNoPod {
+            end = .nobodyReplaced
+        } else if done.count > 0 {
+            end = .done
+        } else {
+            end = isStuck ? .never : .underWay
+        }
         return Row(
             work: work, anySlot: anySlot, worstSlot: worst,
             byPod: pods.compactMap { pod in Summary(results.map { $0.byPod[pod] })?.meanEstimate() },
@@ -122,7 +130,7 @@ package struct MaintenanceStudy: Sendable {
             aftermath: aftermath, done: done,
             length: goal.replacesNoPod ? nil : Durations(results.map { $0.doneAt.map(Double.init) ?? .infinity }),
             remains: EndState(results.map(\.remains)),
-            end: goal.replacesNoPod ? .nobodyReplaced : done.count > 0 ? .done : isStuck ? .never : .underWay,
+            end: end,
             evictsNoPod: goal.isDrain && results.allSatisfy { $0.outcome.victims.isEmpty && $0.isDone },
             drift: Drift(results.map(\.situations), in: ClusterState(model)))
     }

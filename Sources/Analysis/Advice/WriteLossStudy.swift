@@ -112,12 +112,11 @@ package struct WriteLossStudy: Sendable {
         }
         let shards = (0..<model.shape.masters).map { [$0] + model.shape.replicas(of: $0) }
         let canBeLost = isGone && !StandardFaults(model).hasNFS
-        return Share(
-            outcomes.count { outcome in
-                outcome.missing.contains(.keys)
-                    || canBeLost && shards.contains { $0.allSatisfy(outcome.victims.contains) }
-            },
-            of: outcomes.count)
+        func losesShard(_ outcome: Outcome) -> Bool {
+            if outcome.missing.contains(.keys) { return true }
+            return canBeLost && shards.contains { $0.allSatisfy(outcome.victims.contains) }
+        }
+        return Share(outcomes.count(where: losesShard), of: outcomes.count)
     }
 
     private static func row(

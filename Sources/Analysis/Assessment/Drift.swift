@@ -81,10 +81,12 @@ extension ClusterState {
         guard model.environment.operations.failback != nil, allowsFailback else { return situation }
         let indices = situation.machines.map { $0.flatMap(workers.firstIndex) ?? -1 }
         guard situation.masters.allSatisfy({ indices[$0] >= 0 }) else { return situation }
+        func canFailOver(_ replica: Int) -> Bool {
+            indices[replica] >= 0 && !servers[replica].conf.value.replicaNoFailover
+        }
+        let shards = situation.shards.map { shard in shard.filter { $0 == shard[0] || canFailOver($0) } }
         let plan = FailbackPlan(
-            shards: situation.shards.map { shard in
-                shard.filter { $0 == shard[0] || indices[$0] >= 0 && !servers[$0].conf.value.replicaNoFailover }
-            }, masters: situation.masters, workerOfServer: indices,
+            shards: shards, masters: situation.masters, workerOfServer: indices,
             zoneOfWorker: workers.map { worker in zones.firstIndex { $0.machines.contains(worker) } ?? -1 })
         return plan.promotions.reduce(situation) { $0.promoting($1) }
     }

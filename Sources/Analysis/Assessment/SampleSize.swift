@@ -14,6 +14,14 @@ package struct SampleSize: Sendable {
     package var isLarge: Bool { servers >= Self.large }
     package var isHuge: Bool { servers > 120 }
 
+    private enum Tier { case small, medium, large, huge }
+
+    private var tier: Tier {
+        if isHuge { return .huge }
+        if isLarge { return .large }
+        return servers <= 12 ? .small : .medium
+    }
+
     /// The default number of runs per fault, at most. A median needs six to have an interval.
     package var replications: Int {
         if isHuge { return 3 }
@@ -21,19 +29,49 @@ package struct SampleSize: Sendable {
     }
 
     /// Runs per fault before sampling may stop early.
-    var minRuns: Int { min(replications, servers <= 12 ? 48 : isLarge ? 12 : 24) }
+    var minRuns: Int {
+        switch tier {
+        case .small: min(replications, 48)
+        case .medium: min(replications, 24)
+        case .large, .huge: min(replications, 12)
+        }
+    }
 
     /// Runs of a rolling restart, each of which restarts every server.
-    var rollingRestarts: Int { isHuge ? 1 : isLarge ? 6 : replications }
+    var rollingRestarts: Int {
+        switch tier {
+        case .small, .medium: replications
+        case .large: 6
+        case .huge: 1
+        }
+    }
 
     /// Runs of an upgrade, each of which drains every worker.
-    var upgrades: Int { isLarge ? 1 : servers <= 12 ? 12 : 6 }
+    var upgrades: Int {
+        switch tier {
+        case .small: 12
+        case .medium: 6
+        case .large, .huge: 1
+        }
+    }
 
     /// Runs that are watched to the end, to see whether anything changes after the cluster has settled.
-    package var looks: Int { isHuge ? 1 : isLarge ? 2 : 4 }
+    package var looks: Int {
+        switch tier {
+        case .small, .medium: 4
+        case .large: 2
+        case .huge: 1
+        }
+    }
 
     /// Runs per fault when a change is compared with the cluster as it is.
-    package var comparisons: Int { isHuge ? 2 : isLarge ? 4 : 12 }
+    package var comparisons: Int {
+        switch tier {
+        case .small, .medium: 12
+        case .large: 4
+        case .huge: 2
+        }
+    }
 
     /// Runs per fault behind a figure that says what a change achieves.
     package var runsWithFix: Int { isHuge ? comparisons : 2 * comparisons }
@@ -46,7 +84,12 @@ package struct SampleSize: Sendable {
 
     /// Servers whose loss `advise` lists one by one, spread evenly over all.
     package var lostServers: [Int] {
-        let count = isHuge ? 2 : isLarge ? 12 : servers
+        let count: Int =
+            switch tier {
+            case .small, .medium: servers
+            case .large: 12
+            case .huge: 2
+            }
         return (0..<count).map { $0 * servers / count }
     }
 }

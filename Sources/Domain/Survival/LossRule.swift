@@ -18,13 +18,13 @@ extension ClusterState {
             let members = shard.filter { !isLost($0) && isLinked($0, in: situation) }
             let candidates = candidates(of: shard, in: situation, isLost)
             guard !candidates.isEmpty else {
-                harms.append(shard.contains { !isLost($0) && isElectableWithStaleData($0) } ? .keysLost : .shardLost)
+                let hasStaleCandidate = shard.contains { !isLost($0) && isElectableWithStaleData($0) }
+                harms.append(hasStaleCandidate ? .keysLost : .shardLost)
                 continue
             }
             let replacesMaster = !candidates.contains(number)
-            if candidates.contains(where: { servers[$0].writeRefusal.value != nil })
-                || replacesMaster && hasBlockedImporter(of: number, isLost)
-            {
+            let mayRefuseWrites = candidates.contains { servers[$0].writeRefusal.value != nil }
+            if mayRefuseWrites || (replacesMaster && hasBlockedImporter(of: number, isLost)) {
                 harms.append(.writesRefused)
             }
             let (replicas, needed) = (members.count - 1, candidates.map(replicasNeeded).max() ?? 0)

@@ -85,11 +85,19 @@ extension [JudgedProposal] {
     var bestFirst: [JudgedProposal] {
         func rank(_ judged: JudgedProposal) -> [Double] {
             func gain(_ measures: [Measure]) -> Double { measures.reduce(0) { $0 + $1.gain } }
-            return [
-                judged.isAdvised ? 0 : judged.verdict == .useless ? 1 : 2, judged.proposal.kind.isFundamental ? 0 : 1,
-                -gain(judged.measures.filter(\.affectsSurvival)), judged.verdict == .costs ? 1 : 0,
-                -gain(judged.measures.filter { $0.unit == .duration }),
-            ]
+            let verdictRank: Double
+            if judged.isAdvised {
+                verdictRank = 0
+            } else if judged.verdict == .useless {
+                verdictRank = 1
+            } else {
+                verdictRank = 2
+            }
+            let kindRank: Double = judged.proposal.kind.isFundamental ? 0 : 1
+            let survivalGain = gain(judged.measures.filter(\.affectsSurvival))
+            let costRank: Double = judged.verdict == .costs ? 1 : 0
+            let downtimeGain = gain(judged.measures.filter { $0.unit == .duration })
+            return [verdictRank, kindRank, -survivalGain, costRank, -downtimeGain]
         }
         return enumerated().map { (rank: rank($0.element) + [Double($0.offset)], element: $0.element) }
             .sorted { $0.rank.lexicographicallyPrecedes($1.rank) }.map(\.element)

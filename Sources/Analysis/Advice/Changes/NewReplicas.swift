@@ -37,11 +37,16 @@ struct NewReplicas {
             return (one == other, !(zones[one] ?? []).isDisjoint(with: zones[other] ?? []))
         }
         // A shared zone costs less than a shared worker, whatever the probabilities.
+        func sharingCost(_ new: Int, _ master: Int, _ places: [Placement]) -> Int {
+            let shared = meet(new, master, places)
+            let workerCost = shared.machine ? 20 : 0
+            let zoneCost = shared.zone ? 1 : 0
+            return workerCost + zoneCost
+        }
         let costs = (0..<masters).map { new in
             (0..<masters).map { master in
                 places.reduce(0) { sum, draw in
-                    let met = meet(new, master, draw.places)
-                    return sum + draw.weight * ((met.machine ? 20 : 0) + (met.zone ? 1 : 0))
+                    sum + draw.weight * sharingCost(new, master, draw.places)
                 }
             }
         }
@@ -49,15 +54,14 @@ struct NewReplicas {
         let step = deployment.roster.sets.count == masters ? 0 : 1
         let inTurn = (0..<masters).map { ($0 + step) % masters }
         let pairs = cordons.isEmpty ? NewReplicas.cheapest(costs, from: inTurn) : inTurn
-        func meetings(_ places: [Placement]) -> Int {
+        func totalCost(_ places: [Placement]) -> Int {
             pairs.enumerated().reduce(0) { sum, pair in
-                let met = meet(pair.offset, pair.element, places)
-                return sum + (met.machine ? 20 : 0) + (met.zone ? 1 : 0)
+                sum + sharingCost(pair.offset, pair.element, places)
             }
         }
         // The advice reports the likeliest placement, not a lucky one.
         guard let likeliest = places.first?.places else { return nil }
-        let isApart = meetings(likeliest) == 0
+        let isApart = totalCost(likeliest) == 0
         mayShareWithMasters = places.contains { draw in
             pairs.enumerated().contains {
                 let met = meet($0.offset, $0.element, draw.places)

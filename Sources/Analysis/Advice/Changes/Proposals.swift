@@ -35,11 +35,16 @@ struct Proposals {
         let repairs = [reconnectedServers ?? runningServers, workingReplicas, finishedMigrations, acceptedWrites]
             .compactMap(\.self)
         // Replicas are not rearranged or added while some can't take their roles.
-        let placing =
-            repairs.isEmpty
-            ? roleProposals + [zoneSpread, setPerShard, requiredAntiAffinity].compactMap(\.self) + anotherWorker
-                + [lacksPods ? nil : anotherReplica].compactMap(\.self)
-            : repairs + (finishedMigrations == nil ? roleProposals.filter { $0.kind == .mastersElsewhere } : [])
+        var placing: [Proposal] = repairs
+        if repairs.isEmpty {
+            placing += roleProposals
+            let spreading = [zoneSpread, setPerShard, requiredAntiAffinity].compactMap(\.self)
+            placing += spreading
+            placing += anotherWorker
+            if !lacksPods, let replica = anotherReplica { placing.append(replica) }
+        } else if finishedMigrations == nil {
+            placing += roleProposals.filter { $0.kind == .mastersElsewhere }
+        }
         return [repair, failoverAllowed, PerPodClaims(model, homes)?.proposal(reader)].compactMap(\.self) + placing
             + [handOver, dataBeforeNext, disruptionBudget, safeDrain, spareWorker].compactMap(\.self)
             + [lazyFlush, minReplicas, processor?.proposal].compactMap(\.self)

@@ -32,8 +32,11 @@ struct FailbackManifests {
         let mayNeedPassword =
             login.password == nil && !login.client.lacksPassword && !model.evidence.unreadConfiguration.isEmpty
         let unknown = "if the servers have a password, set REDISCLI_AUTH in CronJob \(name) from a Secret"
-        return (login.client.lacksPassword ? [.manual(password)] : []) + (mayNeedPassword ? [.note(unknown)] : [])
-            + (login.client.lacksCertificates ? [.manual(certificates)] : [])
+        var steps: [Step] = []
+        if login.client.lacksPassword { steps.append(.manual(password)) }
+        if mayNeedPassword { steps.append(.note(unknown)) }
+        if login.client.lacksCertificates { steps.append(.manual(certificates)) }
+        return steps
     }
 
     var objects: [Fragment] {

@@ -96,7 +96,9 @@ struct EventGrouping {
             case .outOfMemory: "is OOM-killed"
             }
         guard faults.count == total else { return words("master", verb, faults, total: total, isLast: isLast) }
-        return what == .deletePod ? "a master's pod \(verb)" : "\(isKubernetes ? "server" : "master") \(verb)"
+        if what == .deletePod { return "a master's pod \(verb)" }
+        let noun = isKubernetes ? "server" : "master"
+        return "\(noun) \(verb)"
     }
 
     private func words(_ noun: String, _ verb: String, _ faults: [Fault], total: Int, isLast: Bool) -> String {

@@ -46,7 +46,8 @@ struct DiffCommand: ParsableCommand {
 
     func validate() throws {
         let words = options.system.words
-        guard words.count == 2 || words.count == 1 && !on.isEmpty else {
+        let comparesWithDump = words.count == 1 && !on.isEmpty
+        guard words.count == 2 || comparesWithDump else {
             throw ValidationError(
                 "expected two clusters: rehearse diff OLD NEW. Pass the files of a dump with --on FILE")
         }
