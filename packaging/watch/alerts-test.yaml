@@ -65,20 +65,20 @@ tests:
           - exp_labels: {severity: warning, job: orders}
             exp_annotations:
               summary: "orders: the recorder can't see the whole cluster"
-              description: "It can't ask some master, list the pods or import the cluster, or it is short of CPU. Its status page gives the reason."
+              description: "It can't query a master, list the pods or import the cluster, or it is short of CPU. Its status page gives the reason."
       - eval_time: 16m
         alertname: RedisNodeLossFatal
         exp_alerts: &RedisNodeLossFatal
           - exp_labels: {severity: warning, job: orders, instance: a, node: worker-1}
             exp_annotations:
-              summary: "orders: losing worker-1 would stop writes until someone helps"
+              summary: "orders: losing worker-1 would stop writes until someone intervenes"
               description: "With the current roles, the cluster would not recover from the loss of worker-1 by itself. Do not drain or restart it. The recorder's status page lists the fixes."
       - eval_time: 16m
         alertname: RedisSurvivalUnknown
         exp_alerts: &RedisSurvivalUnknown
           - exp_labels: {severity: warning, job: orders, instance: a}
             exp_annotations:
-              summary: "orders: it is unknown which losses the cluster survives"
+              summary: "orders: the effect of losing a worker or zone is unknown"
               description: "Some worker or zone has no survival ratio, so RedisNodeLossFatal can't fire for it. The recorder's status page says what is missing."
       - eval_time: 31m
         alertname: RedisForecastStale
@@ -86,13 +86,13 @@ tests:
           - exp_labels: {severity: warning, job: orders, instance: a}
             exp_annotations:
               summary: "orders: the forecast is missing or out of date"
-              description: "Failover times, growth and fixes are not about the cluster as it is now. Look at the recorder's log. Survival ratios don't depend on the forecast."
+              description: "Failover times, growth and fixes may not match the current cluster. Check the recorder's log. Survival ratios don't depend on the forecast."
       - eval_time: 11m
         alertname: RedisShardWithoutReplica
         exp_alerts: &RedisShardWithoutReplica
           - exp_labels: {severity: warning, job: orders, instance: a, shard: "2"}
             exp_annotations:
-              summary: "orders: shard 2 has no replica that could take over"
+              summary: "orders: shard 2 has no replica that can be promoted"
               description: "If its master is lost now, its keys are gone until the master returns. Look for a replica that is down, is loading, repeats a full resync, or has cluster-replica-no-failover set."
       - eval_time: 6m
         alertname: RedisSlotsUnassigned
@@ -107,27 +107,27 @@ tests:
           - exp_labels: {severity: warning, job: orders, instance: a}
             exp_annotations:
               summary: "orders: servers disagree on who owns the slots"
-              description: "2 different views for over two minutes. Clients may write to a master that was replaced. Look for a cut network or a server that was not told to forget another."
+              description: "2 different views for over two minutes. Clients may write to a master that was replaced. Look for a network partition, or a server that missed a CLUSTER FORGET."
       - eval_time: 30m
         alertname: RedisFailsOverRepeatedly
         exp_alerts: &RedisFailsOverRepeatedly
           - exp_labels: {severity: warning, job: orders, instance: a}
             exp_annotations:
               summary: "orders: 3 failovers within an hour"
-              description: "They were not manual failovers. Usually a worker or its storage stalls for longer than cluster-node-timeout. The recordings of these incidents show which server fell silent first."
+              description: "These failovers were automatic. Usually a worker or its storage stalls for longer than cluster-node-timeout. The recordings of these incidents show which server stopped responding first."
       - eval_time: 70m
         alertname: RedisFillsSoon
         exp_alerts: &RedisFillsSoon
           - exp_labels: {severity: warning, job: orders, instance: a, resource: memory}
             exp_annotations:
-              summary: "orders: memory is full in 1d 22h 50m 0s"
-              description: "At the growth of the last days. Then writes are refused or keys evicted, as maxmemory-policy says."
+              summary: "orders: memory will be full in 1d 22h 50m 0s"
+              description: "This estimate is based on the growth of the last few days. Writes will then be refused or keys evicted, depending on maxmemory-policy."
       - eval_time: 10m
         alertname: RedisForecastMissed
         exp_alerts: &RedisForecastMissed
           - exp_labels: {severity: info, job: orders, instance: a}
             exp_annotations:
-              summary: "orders: an incident did not go as forecast"
+              summary: "orders: an incident did not match the forecast"
               description: "The forecast failover times may be wrong too. The incident's page names the change to the model that fits best."
       - eval_time: 20m
         alertname: RedisNotRecorded
@@ -135,7 +135,7 @@ tests:
           - exp_labels: {severity: warning, job: orders, instance: a}
             exp_annotations:
               summary: "orders: incidents are not being recorded"
-              description: "The recorder can't write. Look at its log and at the free space of its volume. The cluster itself may be healthy."
+              description: "The recorder can't write. Check its log and the free space on its volume. The cluster itself may be healthy."
 
   - name: An outage keeps firing while the recorder restarts under another address and is blind, until it sees writes
     interval: 1m
@@ -153,7 +153,7 @@ tests:
         exp_alerts: &RedisShardTakesNoWrites
           - exp_labels: {severity: critical, job: orders, shard: "2"}
             exp_annotations:
-              summary: "orders: shard 2 takes no writes"
+              summary: "orders: shard 2 refuses writes"
               description: "Some of its slots have refused writes for over a minute. The recorder's status page shows whether the master is unavailable or answers NOREPLICAS, OOM or MISCONF."
       - {eval_time: 10m, alertname: RedisShardTakesNoWrites, exp_alerts: *RedisShardTakesNoWrites}
       - {eval_time: 19m, alertname: RedisShardTakesNoWrites, exp_alerts: *RedisShardTakesNoWrites}
@@ -210,7 +210,7 @@ tests:
           - exp_labels: {severity: critical, job: orders}
             exp_annotations:
               summary: "orders: the recorder is down"
-              description: "It can't be scraped, or its textfile is more than 15 minutes old. No other alert about this cluster can begin until it is back."
+              description: "It can't be scraped, or its textfile is more than 15 minutes old. No other alert about this cluster can start firing until it is back."
       - {eval_time: 60m, alertname: RedisRecorderDown, exp_alerts: *RedisRecorderDown}
 
   - name: An upgrade of the recorder

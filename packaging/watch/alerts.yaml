@@ -18,7 +18,7 @@ groups:
     for: 1m
     labels: {severity: critical}
     annotations:
-      summary: "{{ $labels.job }}: shard {{ $labels.shard }} takes no writes"
+      summary: "{{ $labels.job }}: shard {{ $labels.shard }} refuses writes"
       description: "Some of its slots have refused writes for over a minute. The recorder's status page shows whether the master is unavailable or answers NOREPLICAS, OOM or MISCONF."
   - alert: RedisClusterUnreachable
     expr: |
@@ -41,7 +41,7 @@ groups:
     labels: {severity: critical}
     annotations:
       summary: "{{ $labels.job }}: the recorder is down"
-      description: "It can't be scraped, or its textfile is more than 15 minutes old. No other alert about this cluster can begin until it is back."
+      description: "It can't be scraped, or its textfile is more than 15 minutes old. No other alert about this cluster can start firing until it is back."
   - alert: RedisRecorderBlind
     expr: |
       (min by (job, namespace) (rehearse_recorder_ready) == 0 or min by (job, namespace) (rehearse_cluster_observed) == 0)
@@ -50,20 +50,20 @@ groups:
     labels: {severity: warning}
     annotations:
       summary: "{{ $labels.job }}: the recorder can't see the whole cluster"
-      description: "It can't ask some master, list the pods or import the cluster, or it is short of CPU. Its status page gives the reason."
+      description: "It can't query a master, list the pods or import the cluster, or it is short of CPU. Its status page gives the reason."
   - alert: RedisNodeLossFatal
     expr: rehearse_node_loss_survival_ratio < 0.5
     for: 15m
     labels: {severity: warning}
     annotations:
-      summary: "{{ $labels.job }}: losing {{ $labels.node }} would stop writes until someone helps"
+      summary: "{{ $labels.job }}: losing {{ $labels.node }} would stop writes until someone intervenes"
       description: "With the current roles, the cluster would not recover from the loss of {{ $labels.node }} by itself. Do not drain or restart it. The recorder's status page lists the fixes."
   - alert: RedisSurvivalUnknown
     expr: rehearse_survival_known == 0 unless on (job, namespace) rehearse_servers_answering == 0
     for: 15m
     labels: {severity: warning}
     annotations:
-      summary: "{{ $labels.job }}: it is unknown which losses the cluster survives"
+      summary: "{{ $labels.job }}: the effect of losing a worker or zone is unknown"
       description: "Some worker or zone has no survival ratio, so RedisNodeLossFatal can't fire for it. The recorder's status page says what is missing."
   - alert: RedisForecastStale
     expr: rehearse_forecast_current == 0 or time() - rehearse_forecast_timestamp_seconds > 2 * 86400
@@ -71,13 +71,13 @@ groups:
     labels: {severity: warning}
     annotations:
       summary: "{{ $labels.job }}: the forecast is missing or out of date"
-      description: "Failover times, growth and fixes are not about the cluster as it is now. Look at the recorder's log. Survival ratios don't depend on the forecast."
+      description: "Failover times, growth and fixes may not match the current cluster. Check the recorder's log. Survival ratios don't depend on the forecast."
   - alert: RedisShardWithoutReplica
     expr: rehearse_shard_replicas_in_sync == 0
     for: 10m
     labels: {severity: warning}
     annotations:
-      summary: "{{ $labels.job }}: shard {{ $labels.shard }} has no replica that could take over"
+      summary: "{{ $labels.job }}: shard {{ $labels.shard }} has no replica that can be promoted"
       description: "If its master is lost now, its keys are gone until the master returns. Look for a replica that is down, is loading, repeats a full resync, or has cluster-replica-no-failover set."
   - alert: RedisSlotsUnassigned
     expr: rehearse_cluster_unassigned_slots > 0
@@ -92,7 +92,7 @@ groups:
     labels: {severity: warning}
     annotations:
       summary: "{{ $labels.job }}: servers disagree on who owns the slots"
-      description: "{{ $value }} different views for over two minutes. Clients may write to a master that was replaced. Look for a cut network or a server that was not told to forget another."
+      description: "{{ $value }} different views for over two minutes. Clients may write to a master that was replaced. Look for a network partition, or a server that missed a CLUSTER FORGET."
   # increase() extrapolates, so two elections can count as more than two. The second part counts across restarts.
   - alert: RedisFailsOverRepeatedly
     expr: |
@@ -106,19 +106,19 @@ groups:
     labels: {severity: warning}
     annotations:
       summary: "{{ $labels.job }}: {{ $value }} failovers within an hour"
-      description: "They were not manual failovers. Usually a worker or its storage stalls for longer than cluster-node-timeout. The recordings of these incidents show which server fell silent first."
+      description: "These failovers were automatic. Usually a worker or its storage stalls for longer than cluster-node-timeout. The recordings of these incidents show which server stopped responding first."
   - alert: RedisFillsSoon
     expr: rehearse_exhaustion_timestamp_seconds - time() < 3 * 86400
     for: 1h
     labels: {severity: warning}
     annotations:
-      summary: "{{ $labels.job }}: {{ $labels.resource }} is full in {{ $value | humanizeDuration }}"
-      description: "At the growth of the last days. Then writes are refused or keys evicted, as maxmemory-policy says."
+      summary: "{{ $labels.job }}: {{ $labels.resource }} will be full in {{ $value | humanizeDuration }}"
+      description: "This estimate is based on the growth of the last few days. Writes will then be refused or keys evicted, depending on maxmemory-policy."
   - alert: RedisForecastMissed
     expr: sum without (verdict) (increase(rehearse_incidents_total{verdict="disagrees"}[1h])) > 0
     labels: {severity: info}
     annotations:
-      summary: "{{ $labels.job }}: an incident did not go as forecast"
+      summary: "{{ $labels.job }}: an incident did not match the forecast"
       description: "The forecast failover times may be wrong too. The incident's page names the change to the model that fits best."
   - alert: RedisNotRecorded
     expr: increase(rehearse_recording_errors_total[15m]) > 0
@@ -126,4 +126,4 @@ groups:
     labels: {severity: warning}
     annotations:
       summary: "{{ $labels.job }}: incidents are not being recorded"
-      description: "The recorder can't write. Look at its log and at the free space of its volume. The cluster itself may be healthy."
+      description: "The recorder can't write. Check its log and the free space on its volume. The cluster itself may be healthy."
