@@ -125,7 +125,7 @@ import Testing
         #expect(parallel.contains("redis-0") && !parallel.contains("OrderedReady"), "\(parallel)")
         let ordered = try sentence(try ThreeZones(policy: "OrderedReady").load().model)
         #expect(
-            ordered.hasSuffix("before redis-0 is Ready (podManagementPolicy: OrderedReady)."), "\(ordered)")
+            ordered.hasSuffix("until redis-0 is Ready (podManagementPolicy: OrderedReady)."), "\(ordered)")
     }
 
     @Test func nothingRemainsWhereAllIsWell() throws {

@@ -26,7 +26,7 @@ struct AdviseTests {
     func minReplicas() throws {
         let text = try advise("models/two-hosts", "--set", "min-replicas-to-write=1", "--replications", "10")
         #expect(text.contains("if b dies, a master refuses writes"))
-        #expect(text.contains("writes are refused: a master has fewer replicas than min-replicas-to-write asks for"))
+        #expect(text.contains("writes are refused: a master has fewer replicas than min-replicas-to-write requires"))
         #expect(text.contains("min-replicas-to-write 0 instead of 1: it helps"))
     }
 

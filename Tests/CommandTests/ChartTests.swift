@@ -28,7 +28,7 @@ struct ChartTests {
         #expect(
             try first.object()["command"] as? String
                 == "rehearse run --chart chart --values v.yaml --namespace shop --scenario kill-master "
-                + "--replications 2 --seed 1")
+                + "--runs 2 --seed 1")
         #expect(
             try run("cat calls", in: scratch).output
                 == "template --values=v.yaml --skip-tests --namespace=shop -- chart\n")

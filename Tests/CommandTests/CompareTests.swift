@@ -22,7 +22,7 @@ struct CompareTests {
             trap '' XFSZ
             "$REHEARSE" compare $HOST model --scenario x --set cluster-node-timeout=1000 \\
                 --set cluster.replicas-per-master=0 -o r.jsonl >shown 2>errors & TOOL=$!
-            until grep -q 'Ctrl-C ends it' shown; do kill -0 $TOOL || { cat errors; exit 9; }; sleep 0.05; done
+            until grep -q 'Press Ctrl-C to stop' shown; do kill -0 $TOOL || { cat errors; exit 9; }; sleep 0.05; done
             \(lines)
             """)
     }

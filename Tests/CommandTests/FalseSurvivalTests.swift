@@ -22,7 +22,7 @@ struct FalseSurvivalTests {
         let result = try Tool.run([dump, "--fail-on", "lose-worker:1h", "--seed", "2"] + Self.few(3))
         let text = result.output.split(whereSeparator: \.isWhitespace).joined(separator: " ")
         #expect(result.status == 2 && text.contains("% of the placements"), "\(result.output)")
-        #expect(!text.contains("writes come back by themselves") && !text.contains("survives all"))
+        #expect(!text.contains("writes resume by themselves") && !text.contains("survives all"))
     }
 
     @Test("Without CLUSTER NODES no event is OK, but failures are still reported")
@@ -31,7 +31,7 @@ struct FalseSurvivalTests {
         let dump = try scratch.write("dump.yaml", ClusterDump(workers: 6).text)
         let open = try Tool.run([dump, "--fail-on", "kill-master"] + Self.few(2))
         #expect(
-            open.status == 3 && open.output.contains("\n?     undecided") && !open.output.contains("\nOK  "),
+            open.status == 3 && open.output.contains("\n?     server crashes") && !open.output.contains("\nOK  "),
             "\(open.output)")
         #expect(try Tool.run([dump, "--fail-on", "kill-master:1s"] + Self.few(2)).status == 2)
     }

@@ -124,7 +124,7 @@ struct PatchFolderTests {
             rehearse \(command) dump.yaml nodes.txt --replications 2 --patch fix | tr '\\n' ' '
             sh fix/commands.sh; echo "status $?"
             """, files: ["dump.yaml": ClusterDump(workers: 2).text, "nodes.txt": ClusterDump.roles()])
-        #expect(result.output.contains("The files are in fix.") && !result.output.contains("To get the files"))
+        #expect(result.output.contains("The files are in fix.") && !result.output.contains("To write the fixes"))
         #expect(result.output.contains("MANUAL STEP: add worker") && result.output.hasSuffix("status 1\n"), "\(result)")
     }
 

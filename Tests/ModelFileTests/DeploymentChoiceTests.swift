@@ -59,7 +59,7 @@ struct DeploymentChoiceTests {
         let model = try ScratchModel(copyOf: "two-nodes-six-pods")
         try model.replace("mountPath: \"/var/lib/redis\"", by: "mountPath: \"\(path)\"", in: "kubernetes/redis.yaml")
         #expect(try deployment(model).dataOnNFS)
-        #expect(try !model.read().findings.contains { $0.sentence.contains("is on no volume") })
+        #expect(try !model.read().findings.contains { $0.sentence.contains("holds a server's identity") })
     }
 
     /// The NFS server of a volume that Redis can't claim belongs to another application.

@@ -126,7 +126,7 @@ struct EngineTests {
     /// are used.
     @Test func whatIsTakenForWhatIsSaidOnce() throws {
         let exact = try said("redis:7-alpine")
-        #expect(exact.engine == .redis74 && exact.assumed == ["redis:7.4, as image redis:7-alpine says"])
+        #expect(exact.engine == .redis74 && exact.assumed == ["redis:7.4, according to image redis:7-alpine"])
         #expect(exact.warnings == [] && exact.findings == [])
         let newer = try said("redis:19.2")
         let newest = try #require(Engine.newest(of: .redis))

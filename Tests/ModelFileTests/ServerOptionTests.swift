@@ -93,7 +93,7 @@ struct ServerOptionTests {
             "redis-server, /conf/redis.conf, --cluster-node-timeout 15000, --port $(IP), --hz 20"
         ).read()
         #expect(loaded.model.conf.nodeTimeout == 15_000 && loaded.model.conf.hz == 20)
-        #expect(loaded.assumed.contains { $0.text.hasPrefix("--port $(IP) is left out") })
+        #expect(loaded.assumed.contains { $0.text.hasPrefix("--port $(IP) is ignored") })
     }
 
     /// The server parses the file name as a second value of the option.

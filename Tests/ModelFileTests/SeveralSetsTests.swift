@@ -30,7 +30,7 @@ struct SeveralSetsTests {
         #expect(loaded.warnings.isEmpty)
         let assumed = loaded.assumed.map { "\($0.subject): \($0.text)" }
         #expect(assumed.contains { $0.hasPrefix("statefulset/redis-leader, redis-follower: they run one cluster") })
-        #expect(assumed.contains { $0.contains("as role: leader and role: follower tell") })
+        #expect(assumed.contains { $0.contains("judging by role: leader and role: follower") })
         #expect(assumed.contains { $0.contains("redis-follower-0 follows redis-leader-0") })
     }
 
@@ -41,7 +41,7 @@ struct SeveralSetsTests {
         try model.replace(", role: leader", by: "", in: "kubernetes/redis.yaml")
         let loaded = try model.read()
         #expect(try pods(loaded) == SeveralSetsTests.leaders + SeveralSetsTests.followers)
-        #expect(loaded.assumed.contains { $0.text.contains("as redis-leader and redis-follower tell") })
+        #expect(loaded.assumed.contains { $0.text.contains("judging by redis-leader and redis-follower") })
     }
 
     @Test("An operator's role labels on the pods override the initial roles")
@@ -102,7 +102,7 @@ struct SeveralSetsTests {
         let loaded = try servers({ "s\($0)" }, labels).read()
         #expect(try pods(loaded) == (0..<6).map { "s\($0)-0" } && loaded.model.shape.pairing == [0, 1, 2])
         #expect(!loaded.warnings.contains { $0.why == "the files don't specify this" })
-        #expect(loaded.assumed.contains { $0.text.contains("as shard-index and node-index tell") })
+        #expect(loaded.assumed.contains { $0.text.contains("judging by shard-index and node-index") })
         // After a failover, the pods' labels identify the master.
         let roles = (0..<6).map { index in
             "kind: Pod\nmetadata: {name: s\(index)-0, annotations: {valkey.io/role: "

@@ -23,7 +23,8 @@ struct WarningTests {
         #expect(try warnings("six-processes", "environment.nfs.rtt=5ms").first?.contains("local disks") == true)
         #expect(try warnings("six-on-nfs", "environment.disk.sync=5ms").first?.contains("on NFS") == true)
         #expect(
-            try warnings("six-processes", "environment.kubernetesTimings.podStart=5s").first?.contains("bare") == true)
+            try warnings("six-processes", "environment.kubernetesTimings.podStart=5s").first?.contains(
+                "don't run on Kubernetes") == true)
         #expect(try warnings("six-on-nfs", "environment.nfs.rtt=5ms", "cluster-node-timeout=2000") == [])
         let disturbances = ["storageStall=5s": "local disks", "networkLossesPerMonth=5": "one host"]
         for (setting, reason) in disturbances {

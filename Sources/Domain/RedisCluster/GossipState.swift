@@ -40,7 +40,8 @@ struct GossipState: BitwiseCopyable {
     }
 }
 
-/// Flags used only in a `GossipState`: they decide whether its node is gossiped and whether a gossiped pong is accepted.
+/// Flags used only in a `GossipState`: they decide whether its node is gossiped and whether a gossiped pong is
+/// accepted.
 extension NodeFlags {
     /// There is no outbound link to it.
     static let unlinked = NodeFlags(rawValue: 4096)

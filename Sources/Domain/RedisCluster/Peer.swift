@@ -1,7 +1,7 @@
 /// One entry of a node's table (clusterNode, cluster.h): what this node knows of another, or of itself.
 ///
-/// The fields that gossip uses are in its `GossipState`, and rarely set times are in `RareTimestamps`. A cluster of 2,000 nodes
-/// has four million entries, and every packet reads one, so each fits in a cache line.
+/// The fields that gossip uses are in its `GossipState`, and rarely set times are in `RareTimestamps`. A cluster of
+/// 2,000 nodes has four million entries, and every packet reads one, so each fits in a cache line.
 package struct Peer: Sendable, BitwiseCopyable {
     /// Only the table changes it, since it indexes peers by it; see `NodeTable.move`.
     package internal(set) var contact: Contact

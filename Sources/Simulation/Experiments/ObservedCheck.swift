@@ -8,8 +8,8 @@ package struct ObservedCheck: Sendable {
 
     /// The forecast for the observation's subject.
     package enum Prediction: Sendable {
-        /// Quantiles over all runs, infinite if the event never happened or ended. With probability `centralFraction`, the
-        /// band contains the median of as many trials as were observed.
+        /// Quantiles over all runs, infinite if the event never happened or ended. With probability `centralFraction`,
+        /// the band contains the median of as many trials as were observed.
         case quantiles(p5: Double, p50: Double, p95: Double, band: Interval)
         /// The event's probability with its 95 % interval.
         case probability(Estimate)

@@ -19,7 +19,8 @@ extension ServerSet {
             Finding(
                 .warning, object,
                 "NFS may block its servers for \(Self.text(longest)) while it waits for a lost NFS client, but their "
-                    + "liveness probe tolerates only \(Self.text(probe.failureWindow)): the kubelet stops servers that are "
+                    + "liveness probe tolerates only \(Self.text(probe.failureWindow)): "
+                    + "the kubelet stops servers that are "
                     + "only waiting",
                 advice: "set failureThreshold: \(failures) in the livenessProbe")
         ]

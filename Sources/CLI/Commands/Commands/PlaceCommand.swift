@@ -140,7 +140,8 @@ struct PlaceCommand: ParsableCommand {
             (objects.pods + [pod]).contains(where: \.spec.needsNamespaces)
         {
             Console.error(
-                "warning: an affinity selects namespaces by labels, and \(ObjectsFile.displayName(path)) has no Namespace: "
+                "warning: an affinity selects namespaces by labels, and "
+                    + "\(ObjectsFile.displayName(path)) has no Namespace: "
                     + "assuming that it selects none; add the output of kubectl get ns -o yaml")
         }
         if let owner = objects.missingController(of: pod, version) {

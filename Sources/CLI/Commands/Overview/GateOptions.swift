@@ -8,7 +8,8 @@ struct GateOptions: ParsableArguments {
         name: .customLong("fail-on"),
         help: ArgumentHelp(
             "Exit with 2 if one of these events is not survived or exceeds its limit. Comma-separated, each with "
-                + "an optional downtime limit, as in lose-worker:15s,drain. availability:99.95% sets a goal for the year.",
+                + "an optional downtime limit, as in lose-worker:15s,drain. "
+                + "availability:99.95% sets a goal for the year.",
             valueName: "events"))
     var failOn: String?
 

@@ -26,7 +26,8 @@ enum Console {
         return Int(size.ws_col)
     }
 
-    /// Results have colours and bold headings only on a terminal, and only if NO_COLOR is not set (https://no-color.org).
+    /// Results have colours and bold headings only on a terminal, and only if NO_COLOR is not set
+    /// (https://no-color.org).
     static let resultsAreStyled: Bool = {
         let environment = ProcessInfo.processInfo.environment
         let refused = environment["NO_COLOR"].map { !$0.isEmpty } ?? false

@@ -48,7 +48,8 @@ struct UnrenderedManifests {
             refusal: Diagnostic(
                 at: place, "a template that is not rendered", "only helm fills in {{ }}",
                 instead:
-                    "run helm template NAME CHART > \(ShellArgument.quoted(unusedFileName("rendered", tree))), with the "
+                    "run helm template NAME CHART > \(ShellArgument.quoted(unusedFileName("rendered", tree))), "
+                    + "with the "
                     + "directory of its chart as CHART"
             ))
     }

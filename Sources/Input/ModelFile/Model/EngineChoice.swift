@@ -28,7 +28,8 @@ struct EngineChoice {
             guard otherProduct.origin != nil else {
                 log.error(
                     at: place, image,
-                    "\(otherProduct.name) has neither the cluster bus nor the elections of Redis Cluster, so the forecasts "
+                    "\(otherProduct.name) has neither the cluster bus nor the elections of Redis Cluster, "
+                        + "so the forecasts "
                         + "would not apply to it",
                     instead: "name the StatefulSet that runs Redis or Valkey: redis: {statefulSet: NAME} under spec in "
                         + "environment.yaml")

@@ -101,7 +101,7 @@ package enum ModelReader {
                 log.error(
                     at: override.place, "the path \(path.joined(separator: "."))",
                     "it goes through a value that is not a mapping",
-                    instead: "name the value itself")
+                    instead: "use the path of the value itself")
             }
         }
         return root

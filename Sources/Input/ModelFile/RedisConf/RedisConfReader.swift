@@ -6,21 +6,6 @@ import SystemModel
 /// Builds the configuration of the servers from a redis.conf, command-line options and `--set`, later ones winning.
 /// A source never overrides one of higher precedence; see `Origin`.
 struct RedisConfReader {
-    /// A directive that was given.
-    struct Given {
-        var name: String
-        var value: String
-        var place: Place
-        /// The name of its source in listings: `redis.conf`, `ConfigMap redis`, `--set`.
-        var origin: String
-        var source: Origin
-        /// The location that an edit would change. A server's reply can't be edited, so for a reply this is the
-        /// overridden line.
-        var editablePlace: Place?
-        /// The value in the files, even if a server's answer or `--set` overrides it.
-        var writtenValue: String?
-    }
-
     /// The kind of input that is being read.
     var source = Origin.manifest
     /// The source that describes the whole configuration, with defaults for the directives that it omits.

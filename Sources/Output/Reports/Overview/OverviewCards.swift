@@ -89,6 +89,8 @@ struct TopologyCard {
         return Markup.element("div", class: "\(kind) \(mark?.status.rawValue ?? "none")", [title] + parts)
     }
 
+    private var sample: String { cluster.topology?.observed == true ? "runs" : "placements" }
+
     private func mark(_ loss: ClusterOverview.Loss) -> (status: ClusterOverview.Status, label: String)? {
         switch loss.verdict.verdict {
         case .survives: nil
@@ -97,7 +99,7 @@ struct TopologyCard {
         case .fails where loss.survival < 1:
             (
                 .down,
-                "FATAL in \(YearFormat.percent(1 - loss.survival)) of \(cluster.topology?.observed == true ? "runs" : "placements")"
+                "FATAL in \(YearFormat.percent(1 - loss.survival)) of \(sample)"
             )
         case .fails: (.warn, "AT RISK")
         }

@@ -58,7 +58,8 @@ struct StoryHeadline {
         guard !missing.isEmpty else { return "the cluster does not recover" }
         return missing.count == playback.ending.slots.count
             ? "no slot accepts writes any more"
-            : "\(ClusterScene.displayName(missing.map { playback.ending.slots[$0] }).lowercasedFirst) no writes any more"
+            : ClusterScene.displayName(missing.map { playback.ending.slots[$0] }).lowercasedFirst
+                + " no writes any more"
     }
 }
 

@@ -42,7 +42,8 @@ struct SharedDirectories {
             guard sets.reduce(0, { $0 + $1.replicas }) > 1 else { return nil }
             return Finding(
                 .problem, "persistentvolumeclaim/\(claim)",
-                "all pods of \(sets.displayName) keep the AOF and snapshots in one directory there: after a restart, each "
+                "all pods of \(sets.displayName) keep the AOF and snapshots in one directory there: "
+                    + "after a restart, each "
                     + "loads data that the others wrote; this is not simulated",
                 advice: "give each its own directory: --dir /data/$(POD_NAME), or subPathExpr")
         }
