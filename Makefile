@@ -124,7 +124,7 @@ asks_advice      := advise models/two-nodes-six-pods --quiet
 asks_availability := availability models/two-nodes-six-pods --slo 99.95% --quiet
 asks_placement   := place models/two-nodes-six-pods
 asks_timeout     := tradeoff models/two-nodes-six-pods --quiet
-asks_restart     := restart models/two-nodes-six-pods --quiet
+asks_restart     := restart models/two-nodes-six-pods --runs 1000 --quiet
 asks_maintenance := maintenance models/two-nodes-six-pods --quiet
 storage_statistics := --statistic probabilities.promoted --statistic 'outage.anySlot p50' \
                       --statistic 'writesLost mean' --runs 300 --quiet

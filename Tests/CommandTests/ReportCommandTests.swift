@@ -19,7 +19,7 @@ struct ReportCommandTests {
         #expect(report.status == 0 && report.output.isEmpty, "\(report.errors)")
         let text = try String(contentsOfFile: direct, encoding: .utf8)
         #expect(text == (try String(contentsOfFile: later, encoding: .utf8)))
-        #expect(text.contains("rehearse run models/six-processes --scenario kill-master --replications 4 --seed 1"))
+        #expect(text.contains("rehearse run models/six-processes --scenario kill-master --runs 4 --seed 1"))
         // Samples are not shown, and the thread count does not affect the result.
         let sampled = try Tool.run(
             ReportCommandTests.forecast + ["-o", "json", "--samples", "--jobs", "2", "--report", later] + drawn)

@@ -27,6 +27,12 @@ struct SharedWorkTests {
         #expect(alone.status == 1 && alone.errors.contains("of 2 parts this one is missing: 2"), "\(alone.errors)")
     }
 
+    @Test("A part that an earlier release wrote with a built-in scenario still merges")
+    func oldPart() throws {
+        let merged = try Tool.run("merge", "Tests/OldPart/lose-power.jsonl")
+        #expect(merged.status == 0 && merged.output.contains("2 alternatives"), "\(merged.errors)")
+    }
+
     @Test("Merged parts of a rare event equal a single machine's result")
     func rareParts() throws {
         let scratch = try Scratch()

@@ -13,9 +13,11 @@ struct TerminalTests {
             t() { tmux -S \(scratch.url.path)/socket -f /dev/null "$@"; }
             await() { until t capture-pane -p | grep -q "$1" || ((SECONDS > 250)); do sleep 0.1; done; }
             unset NO_COLOR COLUMNS TMUX
-            t new-session -d -x \(columns) -y 80 bash -c 'trap : INT; \(command); echo "status $?"; sleep 300'
+            t new-session -d -x \(columns) -y 80 bash -c 'trap : INT; \(command); echo "status $?"; read'
             \(interruption)
-            await '^status'; t capture-pane -p -e; t kill-server
+            await '^status'; t capture-pane -p -e
+            # The test runner blocks SIGTERM, on which kill-server relies.
+            kill -9 $(t display-message -p '#{pane_pid} #{pid}')
             """
         return try Tool.shell(script).output
     }
@@ -27,7 +29,7 @@ struct TerminalTests {
         let plain = styled.replacing(/\e\[[0-9;]*m/, with: "")
         #expect(plain.hasPrefix("redis-app: if any worker dies") && plain.contains("status 0"), "\(plain)")
         #expect(!plain.contains("first verdicts") && !plain.contains("step "), "\(plain)")
-        #expect(styled.contains("31mDOWN") && styled.contains("33mWARN"))
+        #expect(styled.contains(/31m(\e\[[0-9;]*m)*DOWN/) && styled.contains(/33m(\e\[[0-9;]*m)*WARN/), "\(styled)")
         #expect(plain.contains(/DOWN +any worker dies +lose-worker +until you act/), "\(plain)")
         let limit = columns < 100 ? "is over the limit of 15 s" : "LIMIT"
         #expect(plain.contains(limit) && plain.contains("DOWN: writes stay stopped."), "\(plain)")

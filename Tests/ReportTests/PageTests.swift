@@ -10,12 +10,11 @@ struct PageTests {
     func order() throws {
         let page = try HTMLPage(ReportBuilder.reports(of: [Samples.forecast()]), gnuplot: nil).text()
         let parts = [
-            "What of small?", "Write downtime is 7.00 s (95 %: 6.90 to 7.10 s)", "Reproduce",
-            "rehearse run small", "00ff", "Assumptions", "One number behind this is a guess",
-            "environment.nfs.commit", "environment.nfs.lease", "Limitations", "Memory.",
-            "Validation", "Not validated against your cluster.", "Outcome",
+            "What of small?", "Write downtime is 7.00 s (95 %: 6.90 to 7.10 s)", "Outcome",
             "Write downtime: at least one slot refuses writes for", "a pod is stuck", "Failover stages",
-            "Server placement", "Sensitivity",
+            "Server placement", "Sensitivity", "Reproduce", "rehearse run small", "00ff", "Assumptions",
+            "Estimates that were not measured (1)", "environment.nfs.commit", "environment.nfs.lease", "Limitations",
+            "Memory.", "Validation", "Not validated against your cluster.",
         ]
         var rest = page[...]
         for part in parts {
@@ -230,8 +229,8 @@ struct TruthfulPageTests {
                 "assumptions": [{"subject": "cluster", "value": "b follows a", "source": "open", "kind": "reader"},
                 """)
         let page = try HTMLPage(ReportBuilder.reports(of: [try Samples.result(text)]), gnuplot: nil).text()
-        let decision = try #require(page.range(of: "<p>Left open by the files, and so assumed: b follows a.</p>"))
-        #expect(decision.upperBound < (try #require(page.range(of: "One number behind this is a guess"))).lowerBound)
+        let decision = try #require(page.range(of: "<p>Cluster: b follows a.</p>"))
+        #expect(decision.upperBound < (try #require(page.range(of: "Estimates that were not measured"))).lowerBound)
     }
 
     @Test("Long tables are folded, short ones are not")

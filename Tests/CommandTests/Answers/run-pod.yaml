@@ -681,7 +681,7 @@ placement:
   unplaced: 0
 related:
   -
-    question: "What if only the server's process crashes, and its container is started again?"
+    question: "What if only the server process crashes and its container restarts?"
     command: "rehearse restart models/two-nodes-six-pods"
 remains: null
 work: null
@@ -735,7 +735,7 @@ end:
         value: 0.95
         interval: [0.834961, 0.986179]
 bestChange:
-  title: "A preStop hook that hands over to a replica first (CLUSTER FAILOVER), at the price of more downtime during the worst drain (24.30 s instead of 19.23 s)"
+  title: "Add a preStop hook that fails over to a replica first (CLUSTER FAILOVER), at the cost of more downtime during the worst drain (24.30 s instead of 19.23 s)"
   measure: "some slot takes no writes, p50"
   unit: "ms"
   before:
@@ -744,7 +744,7 @@ bestChange:
   after:
     value: 144.610512
     interval: [66.385695, 173.34736]
-  apply: ["# applying this restarts every pod once, still without the hook: about 25 s of downtime; masters may change", "# if the servers have a password: set REDISCLI_AUTH in the container's env, or redis-cli gets NOAUTH", "# in the StatefulSet's spec.template.spec.containers, beside the image", "lifecycle:", "  preStop:", "    exec:", "      command:", "        - sh", "        - -c", "        - |", "          role() { redis-cli ROLE | head -n 1; }", "          fail() { echo \"preStop: no handover: $1\" | tee /dev/termination-log /proc/1/fd/1; exit 1; }", "          hand_over() (", "            role=$(role)", "            [ \"$role\" != slave ] || exit 0", "            [ \"$role\" = master ] || fail \"ROLE answered: $role\"", "            replica=$(redis-cli INFO replication | tr -d '\\r' |", "              sed -n 's/^slave[0-9]*:ip=\\(.*\\),port=\\(.*\\),state=online.*/-h \\1 -p \\2/p' | head -n 1)", "            [ -n \"$replica\" ] || fail 'no replica is in sync'", "            reply=$(timeout 2 redis-cli $replica CLUSTER FAILOVER)", "            [ \"$reply\" = OK ] || fail \"the replica answered: ${reply:-nothing}\"", "            for turn in $(seq 100); do [ \"$(role)\" != slave ] || exit 0; sleep 0.1; done", "            fail 'the replica did not take over'", "          )", "          hand_over"]
+  apply: ["# applying this restarts every pod once (the hook is not active yet): about 25 s of downtime; masters may change", "# if the servers have a password: set REDISCLI_AUTH in the container's env, or redis-cli gets NOAUTH", "# in the StatefulSet's spec.template.spec.containers, next to the image", "lifecycle:", "  preStop:", "    exec:", "      command:", "        - sh", "        - -c", "        - |", "          role() { redis-cli ROLE | head -n 1; }", "          fail() { echo \"preStop: no handover: $1\" | tee /dev/termination-log /proc/1/fd/1; exit 1; }", "          hand_over() (", "            role=$(role)", "            [ \"$role\" != slave ] || exit 0", "            [ \"$role\" = master ] || fail \"ROLE answered: $role\"", "            replica=$(redis-cli INFO replication | tr -d '\\r' |", "              sed -n 's/^slave[0-9]*:ip=\\(.*\\),port=\\(.*\\),state=online.*/-h \\1 -p \\2/p' | head -n 1)", "            [ -n \"$replica\" ] || fail 'no replica is in sync'", "            reply=$(timeout 2 redis-cli $replica CLUSTER FAILOVER)", "            [ \"$reply\" = OK ] || fail \"the replica answered: ${reply:-nothing}\"", "            for turn in $(seq 100); do [ \"$(role)\" != slave ] || exit 0; sleep 0.1; done", "            fail 'the replica did not take over'", "          )", "          hand_over"]
   outage: 144.611
   picture:
     machines:
@@ -1086,7 +1086,7 @@ keys:
   count: 150000
   writesPerSecond: 200
   shards: 3
-command: "rehearse run models/two-nodes-six-pods --scenario delete-pod --replications 40 --seed 1"
+command: "rehearse run models/two-nodes-six-pods --scenario delete-pod --runs 40 --seed 1"
 inputs:
   digest: "019504da45e1596a86fc6408b7381ab887639816d05e070bf024b949d5ff22ae"
   files:
@@ -1288,7 +1288,7 @@ assumptions:
     kind: "default"
   -
     subject: "cluster"
-    value: "replicas follow masters in turn: redis-app-3 follows redis-app-0, redis-app-4 follows redis-app-1, redis-app-5 follows redis-app-2; if CLUSTER NODES says otherwise, write follows: [0, 1, 2] under cluster, with each one's master"
+    value: "replicas follow masters in turn: redis-app-3 follows redis-app-0, redis-app-4 follows redis-app-1, redis-app-5 follows redis-app-2; if CLUSTER NODES says otherwise, write follows: [0, 1, 2] under cluster, with each replica's master"
     source: "the files leave it open"
     kind: "reader"
   -
@@ -1401,7 +1401,7 @@ assumptions:
     value: "0.0"
     source: "the reference was idle during its drill"
     kind: "stated"
-notModelled: ["The steps of a resharding, and atomic slot migration: keys take their time, and then all slots change hands at once.", "Servers that Valkey 8.1 and later add again by themselves after CLUSTER RESET or FORGET.", "Preemption of pods, limits on the number of volumes of a worker, evictions by the kubelet, and autoscaling of workers.", "Memory: a server is OOM-killed only where the scenario says so (outOfMemory). Forks stop a server only in tradeoff and advise, for as long as environment.disturbances says.", "Replicas that are disconnected by client-output-buffer-limit.", "CPU that other pods of the worker use, unless environment.process.busyNeighbours says how much.", "Bandwidth, and packet loss other than a complete cut.", "NFS: freezes where round trips take a second and more are too short, and a SIGKILL after the AOF was rewritten is simulated as if it had not been.", "Releases after Valkey 9.2 and Redis 8.12."]
+notModelled: ["The individual steps of a resharding, and atomic slot migration: moving the keys takes time, and then all slots change owner at once.", "Servers that Valkey 8.1 and later re-add automatically after CLUSTER RESET or FORGET.", "Pod preemption, per-worker volume limits, kubelet evictions and cluster autoscaling.", "Memory: a server is OOM-killed only if the scenario says so (outOfMemory). Fork pauses are simulated only in tradeoff and advise, with the durations in environment.disturbances.", "Replicas that are disconnected by client-output-buffer-limit.", "CPU use by other pods on the worker, unless environment.process.busyNeighbours is set.", "Bandwidth, and packet loss other than a complete cut.", "NFS: freezes are underestimated if round trips take 1 s or more, and a SIGKILL after an AOF rewrite is simulated as if there had been no rewrite.", "Releases after Valkey 9.2 and Redis 8.12."]
 validation:
   status: "not validated against your cluster"
-  evidence: ["The protocol was held against milestones of 192 trials of real Redis 7.0.15 clusters on loopback (SIGKILL, SIGSTOP, SIGTERM of one master; node timeout 5 s): at the 1 % level no milestone's times can be told from the simulated ones (the test of Kolmogorov and Smirnov).", "Seventy-two trials or more of each of seven faults on Redis 7.0.15 and on Valkey 9.1 are held against it transition by transition in the report simulated against live (reports/live.html), disagreements included.", "The scheduler of Kubernetes v1.17 passes upstream's own cases. Kubelets and controllers were held against a real Kubernetes 1.20: of 157 deleted and 27 killed masters no stage's times can be told from the simulated ones at the 1 % level. On Kubernetes 1.34, the median downtime of these faults was within 0.3 s of the forecast.", "What storage on NFS does to a server follows measurements of Redis 7.0.15 on a real NFS server.", "Record yours (rehearse record) and hold the simulation against it (rehearse replay) before you rely on a number."]
+  evidence: ["The protocol was validated against 192 trials on real Redis 7.0.15 clusters on loopback (SIGKILL, SIGSTOP or SIGTERM of one master; node timeout 5 s): no milestone's times differ significantly from the simulated ones (Kolmogorov-Smirnov test, 1 % level).", "The validation report (reports/live.html) compares every state transition with at least 72 trials of each of 7 faults on Redis 7.0.15 and on Valkey 9.1, and lists the disagreements.", "The Kubernetes v1.17 scheduler passes the upstream test cases. Kubelets and controllers were validated on Kubernetes 1.20: with 157 deleted and 27 killed masters, no stage's times differ significantly from the simulated ones (1 % level). On Kubernetes 1.34, the median downtime of these faults was within 0.3 s of the forecast.", "The effects of NFS storage are based on measurements of Redis 7.0.15 on a real NFS server.", "Before you rely on a number, record your own cluster (rehearse record) and validate the simulation against it (rehearse replay)."]

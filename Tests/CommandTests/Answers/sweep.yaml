@@ -140,17 +140,17 @@ assumptions:
   -
     subject: "environment.process.loading"
     value: "0s"
-    source: "guess (the dataset is taken to be empty: demand.yaml tells its size)"
+    source: "guess (the dataset is assumed to be empty: set its size in demand.yaml)"
     kind: "guess"
   -
     subject: "environment.process.fullCopy"
     value: "0s"
-    source: "guess (the dataset is taken to be empty: demand.yaml tells its size)"
+    source: "guess (the dataset is assumed to be empty: set its size in demand.yaml)"
     kind: "guess"
   -
     subject: "environment.process.emptying"
     value: "0s"
-    source: "guess (the dataset is taken to be empty: demand.yaml tells its size)"
+    source: "guess (the dataset is assumed to be empty: set its size in demand.yaml)"
     kind: "guess"
   -
     subject: "environment.disk.sync"
@@ -184,7 +184,7 @@ assumptions:
     kind: "default"
   -
     subject: "dataset"
-    value: "it is assumed to be empty, so a server is back as soon as it starts; demand.yaml gives its size, or environment.process.loading its loading time"
+    value: "it is assumed to be empty, so a server is back as soon as it starts; set its size in demand.yaml, or its loading time with environment.process.loading"
     source: "the files leave it open"
     kind: "reader"
   -
@@ -222,7 +222,7 @@ assumptions:
     value: "0.0"
     source: "the measured clusters were idle"
     kind: "stated"
-notModelled: ["The steps of a resharding, and atomic slot migration: keys take their time, and then all slots change hands at once.", "Servers that Valkey 8.1 and later add again by themselves after CLUSTER RESET or FORGET.", "Preemption of pods, limits on the number of volumes of a worker, evictions by the kubelet, and autoscaling of workers.", "Memory: a server is OOM-killed only where the scenario says so (outOfMemory). Forks stop a server only in tradeoff and advise, for as long as environment.disturbances says.", "Replicas that are disconnected by client-output-buffer-limit.", "CPU that other pods of the worker use, unless environment.process.busyNeighbours says how much.", "Bandwidth, and packet loss other than a complete cut.", "NFS: freezes where round trips take a second and more are too short, and a SIGKILL after the AOF was rewritten is simulated as if it had not been.", "Releases after Valkey 9.2 and Redis 8.12."]
+notModelled: ["The individual steps of a resharding, and atomic slot migration: moving the keys takes time, and then all slots change owner at once.", "Servers that Valkey 8.1 and later re-add automatically after CLUSTER RESET or FORGET.", "Pod preemption, per-worker volume limits, kubelet evictions and cluster autoscaling.", "Memory: a server is OOM-killed only if the scenario says so (outOfMemory). Fork pauses are simulated only in tradeoff and advise, with the durations in environment.disturbances.", "Replicas that are disconnected by client-output-buffer-limit.", "CPU use by other pods on the worker, unless environment.process.busyNeighbours is set.", "Bandwidth, and packet loss other than a complete cut.", "NFS: freezes are underestimated if round trips take 1 s or more, and a SIGKILL after an AOF rewrite is simulated as if there had been no rewrite.", "Releases after Valkey 9.2 and Redis 8.12."]
 validation:
   status: "not validated against your cluster"
-  evidence: ["The protocol was held against milestones of 192 trials of real Redis 7.0.15 clusters on loopback (SIGKILL, SIGSTOP, SIGTERM of one master; node timeout 5 s): at the 1 % level no milestone's times can be told from the simulated ones (the test of Kolmogorov and Smirnov).", "Seventy-two trials or more of each of seven faults on Redis 7.0.15 and on Valkey 9.1 are held against it transition by transition in the report simulated against live (reports/live.html), disagreements included.", "Record yours (rehearse record) and hold the simulation against it (rehearse replay) before you rely on a number."]
+  evidence: ["The protocol was validated against 192 trials on real Redis 7.0.15 clusters on loopback (SIGKILL, SIGSTOP or SIGTERM of one master; node timeout 5 s): no milestone's times differ significantly from the simulated ones (Kolmogorov-Smirnov test, 1 % level).", "The validation report (reports/live.html) compares every state transition with at least 72 trials of each of 7 faults on Redis 7.0.15 and on Valkey 9.1, and lists the disagreements.", "Before you rely on a number, record your own cluster (rehearse record) and validate the simulation against it (rehearse replay)."]

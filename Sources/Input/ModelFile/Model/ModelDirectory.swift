@@ -265,6 +265,7 @@ struct ScenarioFile: Sendable {
     }
 
     /// A built-in scenario. Its text is made when it is needed, because a default may be costly to find.
+    /// The text is part of the input digest: rewording it would make saved journals and parts unusable.
     init(builtIn name: String, text: @escaping @Sendable () -> String) {
         let path = "built-in/\(name).yaml"
         (self.name, self.path, isBuiltIn) = (name, path, true)

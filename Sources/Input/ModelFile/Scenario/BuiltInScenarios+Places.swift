@@ -26,7 +26,7 @@ extension BuiltInScenarios {
             "\(what) loses power. Which slots survive, and what comes back?\(taken)",
             parameters: [
                 "\(kind): {type: \(kind), default: \(StarterEnvironment.quoted(riskiest(of: places).name)), "
-                    + "description: \(isHalf ? "the \(kind) that loses half of its workers or hosts" : "the \(kind)")}",
+                    + "description: \(isHalf ? "which one loses half of its machines" : "the \(kind)")}",
                 "for: {type: duration, default: forever, description: how long it is down}",
             ], steps: ["crash: {\(kind): $\(kind), \(isHalf ? "share: 50%, " : "")for: $for}"])
     }
@@ -46,20 +46,19 @@ extension BuiltInScenarios {
     var restartOfServers: ScenarioFile {
         let count = max(1, model.shape.nodes / 20)
         var parameters = [
-            "at-once: {type: count, default: \(count), description: 'servers restarted at a time, at most one per "
-                + "shard'}",
-            "restart: {type: duration, default: 3s, description: time from a server's exit to its restart}",
+            "at-once: {type: count, default: \(count), description: 'how many at a time, never two of a shard'}",
+            "restart: {type: duration, default: 3s, description: from a server's exit to its start}",
         ]
         var step = "atOnce: $at-once, restartAfter: $restart"
         // A handover needs replicas.
         if model.shape.isReplicated {
             parameters.append(
-                "failover: {type: boolean, default: true, description: masters hand over first (CLUSTER FAILOVER)}")
+                "failover: {type: boolean, default: true, description: masters first hand over (CLUSTER FAILOVER)}")
             step += ", failover: $failover"
         }
         return file(
             "rolling-restart",
-            "All servers are restarted in turn, replicas first. How long are slots without a master?",
+            "All servers are restarted in turn, replicas first. How long are slots without a master meanwhile?",
             parameters: parameters, steps: ["rollingRestart: {\(step)}"])
     }
 }

@@ -12,18 +12,18 @@ extension BuiltInScenarios {
                 : file(
                     "restart-all", "All servers are restarted at once. \(ending)",
                     parameters: [
-                        "restart: {type: duration, default: 3s, description: time from a server's exit to its restart}"
+                        "restart: {type: duration, default: 3s, description: from a server's exit to its start}"
                     ],
                     steps: ["terminate: {target: all, restartAfter: $restart}"]),
             file(
-                "lose-power", "All \(names.isKubernetes ? "workers" : "hosts") lose power at once. \(ending)",
+                "lose-power", "All machines lose power at once. \(ending)",
                 parameters: ["for: {type: duration, default: 5min, description: how long the power is off}"],
                 steps: ["crash: {node: all, for: $for}"]),
         ]
         files.append(
             file(
                 "full-disk", "A master's volume is full: it refuses writes, and stays master. For how long?",
-                parameters: ["for: {type: duration, default: 5min, description: time until space is freed}"],
+                parameters: ["for: {type: duration, default: 5min, description: until space is freed}"],
                 steps: ["fillDisk: {role: master, for: $for}"]))
         if names.isKubernetes {
             files.append(

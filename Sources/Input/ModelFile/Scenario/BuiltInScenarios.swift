@@ -73,7 +73,7 @@ struct BuiltInScenarios {
                 steps: ["delete: {role: master}"]),
             file(
                 "rolling-restart",
-                "kubectl rollout restart replaces all pods. How long are slots without a master?",
+                "kubectl rollout restart replaces all pods. How long are slots without a master meanwhile?",
                 steps: ["rollout: restart"]),
         ]
             + workerScenarioFile(
@@ -96,10 +96,10 @@ struct BuiltInScenarios {
                 parameters: [strategy], steps: ["upgrade: {node: all, strategy: $strategy}"]),
             file(
                 "spot-interruption",
-                "A worker is drained and shut down at a deadline, as for a spot instance or by Karpenter. Does the "
-                    + "drain finish in time?",
+                "A worker is drained and shut down at a deadline, as for a spot instance or by Karpenter. Is it empty "
+                    + "in time?",
                 parameters: [
-                    "node: {type: node, default: \(worker), description: the worker}",
+                    "node: {type: node, default: \(worker), description: which one}",
                     "deadline: {type: duration, default: \(notice), description: when it is shut down}",
                 ], steps: ["drain: {node: $node}"],
                 later: Intervention(name: "deadline", description: "", verb: "crash: {node: $node}")),
@@ -141,7 +141,7 @@ struct BuiltInScenarios {
         file(
             Self.nameOfMassFailure, "Several masters are killed at once. When are all slots served again?",
             parameters: [
-                "count: {type: count, default: \(max(2, model.shape.masters / 10)), description: the number of masters}"
+                "count: {type: count, default: \(max(2, model.shape.masters / 10)), description: how many of them}"
             ],
             steps: ["kill: {role: master, count: $count}"])
     }
@@ -155,7 +155,7 @@ struct BuiltInScenarios {
         return file(
             "out-of-memory",
             names.isKubernetes
-                ? "A master exceeds its container's memory limit. Is its replica promoted?"
+                ? "A master needs more memory than its container may have. Is its replica promoted?"
                 : "A master is OOM-killed by the kernel. Is its replica promoted?",
             parameters: names.isKubernetes ? [when] : [when, restart],
             steps: ["outOfMemory: {role: master, when: $when\(names.isKubernetes ? "" : ", restartAfter: $restart")}"])
@@ -179,8 +179,7 @@ struct BuiltInScenarios {
     }
 
     private var uncordon: Intervention {
-        Intervention(
-            name: "uncordon", description: "when the worker accepts pods again", verb: "uncordon: {node: $node}")
+        Intervention(name: "uncordon", description: "when the worker takes pods again", verb: "uncordon: {node: $node}")
     }
 
     private static let force = Intervention(
@@ -198,8 +197,7 @@ struct BuiltInScenarios {
             file(
                 "nfs-stall", "NFS stops answering for a while. Is a replica promoted, and how long do writes wait?",
                 parameters: [
-                    "servers: {type: choice, choices: [all, one], default: all, description: the servers whose "
-                        + "volumes hang}",
+                    "servers: {type: choice, choices: [all, one], default: all, description: whose volumes hang}",
                     "for: {type: duration, default: 30s, description: how long they hang}",
                 ], steps: ["nfs: {kind: stall, target: $servers, for: $for}"])
         ]
@@ -221,8 +219,7 @@ struct BuiltInScenarios {
         let steps = ["\(verb): {node: $node\(lasts ? ", for: $for" : "")}"]
         let scenario = ScenarioFile(builtIn: name) { [model, parameters] in
             let node = lasts ? Self.workerToFail(of: model, otherwise: machine) : machine
-            let which =
-                "node: {type: node, default: \(StarterEnvironment.quoted(node)), description: the worker or host}"
+            let which = "node: {type: node, default: \(StarterEnvironment.quoted(node)), description: which one}"
             return Self.text(name, question, parameters: [which] + parameters, steps: steps, later: intervention)
         }
         return [scenario]

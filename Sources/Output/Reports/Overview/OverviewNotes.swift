@@ -70,8 +70,8 @@ extension ClusterOverview {
     /// The first of the problems that `check` finds. Some of them affect no event.
     var problemNote: String? {
         guard let problems, let first = problems.first else { return nil }
-        let which = problems.count == 1 ? "" : ", of which the first is"
-        return "\(Phrase.count(problems.count, "problem")) in the input\(which) in \(first). More: rehearse check"
+        let lead = problems.count == 1 ? "1 problem" : "First of \(problems.count) problems"
+        return "\(lead) in the input, at \(first). More: rehearse check"
     }
 
     /// The events that stop writes and that no fix helps with; nil if there are none, or no fixes at all.

@@ -31,6 +31,7 @@ extension HTMLPage {
         thead th{color:var(--muted);font-weight:600;border-bottom-color:var(--muted)}
         .n{text-align:right}
         td.n{white-space:nowrap}
+        @media screen and (max-width:40rem){td:nth-child(n+5):last-child:not(.n){min-width:14rem}}
         figure{margin:1.5rem 0;break-inside:avoid}
         figcaption span{display:block;color:var(--muted);font-size:.9rem}
         figure svg{width:100%;height:auto;display:block;margin-top:.5rem}

@@ -63,7 +63,7 @@ struct TradeoffPage {
         marks += CurveLabels(places, x: axes.0, y: axes.1).marks(
             points.map { point in
                 let text = Amounts.setting(point.timeout * 1e3)
-                if point.timeout == knee?.timeout { return ("\(text): best trade-off", .alert) }
+                if point.timeout == knee?.timeout { return ("\(text): best", .alert) }
                 return isPresent(point) ? ("\(text): current", .text) : (text, .muted)
             })
         if let index = points.firstIndex(where: { $0.timeout == knee?.timeout }) {

@@ -363,8 +363,7 @@ extension Network {
         while let message = connections.nextHeld(on: id) { bus.release(message) }
     }
 
-    /// A process is gone. With `closesSockets` its kernel closes every socket; without (power loss) no peer is
-    /// notified.
+    /// A process is gone. Its kernel closes every socket if `closesSockets`; after a power loss no peer is notified.
     mutating func closeAll(
         of p: Int, closesSockets: Bool, at time: Int64, _ events: inout EventList<Event>, _ bus: inout ClusterBus
     ) {
