@@ -201,7 +201,7 @@ struct WatchSession: Sendable {
             log.say(.info, "recording incidents")
             if isResuming { watchState.save("the recorder was started again") }
             if let shard = watchState.history.liveState.shards.first(where: \.isDown) {
-                watchState.save("shard \(shard.number) takes no writes")
+                watchState.save("shard \(shard.number) refuses writes")
             }
         }
         if isWanted.take() { watchState.save("somebody asked for it") }

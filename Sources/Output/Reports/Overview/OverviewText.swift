@@ -57,7 +57,7 @@ package struct OverviewText {
 }
 
 extension ClusterOverview {
-    /// The worst status of its events. Unknown capacity does not count.
+    /// The worst status of its lines, and of the verdicts that no line shows. Unknown capacity does not count.
     var status: Status {
         if counts.down > 0 { return .down }
         if counts.warn > 0 { return .warn }
