@@ -4,7 +4,7 @@ import Statistics
 package import Survival
 import SystemModel
 
-/// The result of `advise`: the outcome of every single failure, and each possible change with its effect.
+/// The result of `advise`: the outcome of every single failure, and the plan with the effect of each step.
 package struct AdviceStudy {
     /// One simulated fault.
     package struct FaultRow: Sendable {
@@ -24,19 +24,22 @@ package struct AdviceStudy {
     package private(set) var faults: [FaultRow] = []
     /// Nil if interrupted before they were simulated.
     package private(set) var losses: WorkerLosses?
-    package private(set) var plan = AdvicePlan()
+    package private(set) var plan: Plan?
+    /// The plan's steps with their figures.
+    package private(set) var steps: [(alone: JudgedProposal, inPlan: JudgedProposal)] = []
+    package private(set) var offers: [JudgedProposal] = []
     /// The operator's action after the worst worker loss; nil if no loss is fatal, or if nothing helps.
     package private(set) var rescue: (machine: String, intervention: Intervention)?
     package private(set) var isComplete = false
 
-    package init(_ advisor: Advisor) {
-        state = advisor.before.state
+    package init(_ planner: Planner) {
+        state = planner.today.state
         table = SafetyTable(state)
-        isComplete = (try? complete(advisor)) != nil
+        isComplete = (try? complete(planner)) != nil
     }
 
-    private mutating func complete(_ advisor: Advisor) throws(Interrupted) {
-        let assessment = advisor.before
+    private mutating func complete(_ planner: Planner) throws(Interrupted) {
+        let assessment = planner.today
         let (model, standard) = (assessment.model, StandardFaults(assessment.model))
         var results = try assessment.results(of: .loseWorker)
         if !assessment.state.domains.isEmpty { results += try assessment.results(of: .loseZone) }
@@ -51,7 +54,11 @@ package struct AdviceStudy {
                 insteadOf: worst.survived.value, most: SampleSize(model).comparisons, assessment.effort
             ).map { (worst.name, $0) }
         }
-        plan = try advisor.plan(judgingAll: true)
+        let plan = try planner.plan()
+        var steps = steps
+        for index in plan.steps.indices { steps.append(try planner.judge(step: index, of: plan)) }
+        (self.plan, self.steps) = (plan, steps)
+        offers = try planner.judgeOffers(of: plan)
     }
 
     private mutating func addServersAndStorage(_ assessment: Assessment) throws(Interrupted) {

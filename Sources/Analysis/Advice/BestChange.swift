@@ -5,19 +5,15 @@ package import SystemModel
 /// The change that most improves a command's main figure, with the simulated figure before and after.
 package struct BestChange: Sendable {
     /// The recommendation, as a headline.
-    package internal(set) var title: String
+    package let title: String
     /// The figure that the question is about.
     package let measure: Measure
     /// Commands or YAML, as they are typed.
-    package internal(set) var apply: [String]
+    package let apply: [String]
     /// The command that gives details, such as trade-offs; nil if the output already has them.
     package let command: String?
     /// Set if the change was simulated on the question's own scenario.
     package var trial: Trial?
-    /// The measure that the change makes worse.
-    package var price: Measure?
-    /// The change itself, if it is a change of the model.
-    package var proposal: Proposal?
 
     /// The scenario with the change applied: the run with the median downtime.
     package struct Trial: Sendable {

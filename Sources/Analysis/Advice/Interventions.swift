@@ -22,6 +22,10 @@ package struct Intervention: Sendable {
     package let outage: Durations
     /// The setting that adds this remedy to the same scenario.
     package let setting: String?
+
+    static let riskOfMeeting =
+        "Risk: a replica may be elected in place of its master. It then lacks the master's last writes before the "
+        + "outage, and those of the first seconds after the repair."
 }
 
 /// Finds a remedy for lasting downtime: force-deleting pods, uncordoning a worker, or CLUSTER FAILOVER TAKEOVER.
@@ -132,7 +136,7 @@ package struct InterventionSearch {
         return Candidate(
             title: "Run CLUSTER MEET with the new addresses",
             actions: [.meet(.union(others.map { .process($0) }), with: .process(0))],
-            commands: shell.reconnection.flatMap(\.shown), risk: nil)
+            commands: shell.reconnection.flatMap(\.shown), risk: Intervention.riskOfMeeting)
     }
 
     /// Workers that don't come back.

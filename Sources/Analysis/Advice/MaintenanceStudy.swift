@@ -4,7 +4,7 @@ import DiscreteEvent
 import Experiments
 import Kubernetes
 package import Statistics
-import Survival
+package import Survival
 package import SystemModel
 
 /// The downtime of rolling restarts and drains: in total, in the worst shard and per pod. Each is simulated with and
@@ -56,8 +56,6 @@ package struct MaintenanceStudy: Sendable {
 
     package let rows: [Row]
     package let pods: [String]
-    /// The best change for the restart or, if nothing helps that, for the drains.
-    package let bestChange: BestChange?
     package let isComplete: Bool
 
     package static func cases(_ model: SystemModel) -> [Case] {
@@ -80,7 +78,7 @@ package struct MaintenanceStudy: Sendable {
     }
 
     /// The model's servers must be pods.
-    package init(_ model: SystemModel, reader: ChangeReader? = nil, _ effort: Effort) {
+    package init(_ model: SystemModel, _ effort: Effort) {
         let cases = MaintenanceStudy.cases(model)
         var rows: [Row] = []
         for work in cases {
@@ -91,10 +89,6 @@ package struct MaintenanceStudy: Sendable {
         let faults = StandardFaults(model)
         pods = (0..<model.shape.nodes).map(faults.name(of:))
         isComplete = rows.count == cases.count
-        let changes = MaintenanceChanges(rows, Advisor(Assessment(ClusterState(model), effort), reader: reader), reader)
-        bestChange =
-            isComplete
-            ? try? changes.bestForRestart() ?? changes.bestForWorstDrain() ?? changes.bestForPendingPods() : nil
     }
 
     package static func row(_ model: SystemModel, _ work: Case, _ effort: Effort) -> Row? {
@@ -212,5 +206,34 @@ extension KubernetesDeployment {
         stops.allSatisfy { stop in
             stop.hook.contains { if case .failover = $0 { true } else { false } }
         }
+    }
+}
+
+extension MaintenanceStudy {
+    /// The events of the overview that the study is about.
+    package static let events: Set<FaultKind> = [.deletePod, .rollingRestart, .drain, .upgradeWorkers]
+
+    /// The downtime of a rolling restart before and after a plan or, if that stays the same, of the worst other work.
+    package func effect(of plan: Plan, _ effort: Effort) -> Measure? {
+        let plain = rows.filter { !$0.work.failoverFirst && !$0.work.hasBudget && $0.end == .done }
+        let restart = plain.first { $0.work.work == .rollingRestart }
+        // The order of evictions decides a drain's downtime, so its median may show nothing.
+        let worst = plain.filter { $0.work.work != .rollingRestart }.max { $0.anySlot.p90.value < $1.anySlot.p90.value }
+        let measures = [restart, worst].compactMap(\.self).lazy.compactMap { before -> Measure? in
+            guard let after = Self.row(plan.after.model, before.work, effort) else { return nil }
+            let isRestart = before.work.work == .rollingRestart
+            let quantile: KeyPath<Durations, Estimate> = isRestart ? \.p50 : \.p90
+            return Measure(
+                name:
+                    "some slot takes no writes during \(isRestart ? "a rolling restart, p50" : "the \(before.work.work.name), p90")",
+                unit: .duration, isBetterWhenSmaller: true, before: before.anySlot[keyPath: quantile],
+                after: after.anySlot[keyPath: quantile])
+        }
+        var first: Measure?
+        for measure in measures {
+            if measure.effect == .better { return measure }
+            first = first ?? measure
+        }
+        return first
     }
 }

@@ -127,13 +127,3 @@ package struct RestartRace: Sendable {
         return Estimate(value: value, interval: Interval(low: low, high: high))
     }
 }
-
-extension RestartRace {
-    /// The change that shortens the downtime most when a master's pod is deleted, or its process is killed.
-    package static func bestChange(
-        _ model: SystemModel, reader: ChangeReader? = nil, _ effort: Effort
-    ) -> BestChange? {
-        let fault = StandardFaults(model).lose(.masters(count: 1), named: "a master")
-        return ChangeSearch(model, fault, reader: reader, effort)?.best(effort)
-    }
-}

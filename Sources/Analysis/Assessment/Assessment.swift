@@ -9,13 +9,15 @@ package import SystemModel
 package final class Assessment {
     package let state: ClusterState
     package let effort: Effort
-    private let store: TrialStore
+    private let ownStore: TrialStore
+    /// The stores of other models, for the faults on which the difference has no effect.
+    private var sharedStores: [FaultKind: TrialStore] = [:]
     private var knownClasses: [FaultKind: [FaultClass]] = [:]
 
     package init(_ state: ClusterState, _ effort: Effort) {
         self.state = state
         self.effort = effort
-        store = TrialStore(state.model, effort)
+        ownStore = TrialStore(state.model, effort)
     }
 
     package var model: SystemModel { state.model }
@@ -25,10 +27,15 @@ package final class Assessment {
         Assessment(ClusterState(changed, isStrict: state.isStrict), effort)
     }
 
+    /// Takes the runs of one kind of fault from a model with the same servers, in which that fault has the same course.
+    package func share(_ kind: FaultKind, with other: Assessment) { sharedStores[kind] = other.store(of: kind) }
+
+    private func store(of kind: FaultKind) -> TrialStore { sharedStores[kind] ?? ownStore }
+
+    private func known(_ faults: FaultClass) -> [Trial] { store(of: faults.simulated[0].kind).known(faults.simulated) }
+
     /// The downtime that an event may take unless a gate sets another limit, ns.
-    package func defaultLimit(of kind: FaultKind) -> Double {
-        kind.isPlanned ? 1e9 : 3 * Double(model.conf.nodeTimeout) * 1e6
-    }
+    package func defaultLimit(of kind: FaultKind) -> Double { kind.defaultLimit(in: model) }
 
     func classes(of kind: FaultKind) -> [FaultClass] {
         let classes = knownClasses[kind] ?? state.classes(of: kind)
@@ -37,12 +44,12 @@ package final class Assessment {
     }
 
     func trials(of faults: FaultClass, count: Int) throws(Interrupted) -> [Trial] {
-        try store.trials(of: faults.simulated, count: count)
+        try store(of: faults.simulated[0].kind).trials(of: faults.simulated, count: count)
     }
 
     /// The first runs of one fault.
     package func trials(of fault: Fault, count: Int) throws(Interrupted) -> [Trial] {
-        try store.trials(of: [fault], count: count)
+        try store(of: fault.kind).trials(of: [fault], count: count)
     }
 
     /// The results of a kind of fault, each sampled until it is known well enough to show. Empty if the cluster has no
@@ -65,13 +72,13 @@ package final class Assessment {
 
     /// The results from the runs that exist already.
     package func knownResults(of kind: FaultKind) -> [FaultResult] {
-        classes(of: kind).flatMap { separate($0, store.known($0.simulated)) }
+        classes(of: kind).flatMap { separate($0, known($0)) }
     }
 
     /// The run with the median downtime, and a simulation that repeats it.
     package func medianRun(of result: FaultResult) -> (simulation: ClusterSimulation, run: Int) {
         let median = result.trials.sorted { $0.downtime < $1.downtime }[result.trials.count / 2]
-        return (store.simulation(repeating: median), median.outcome.replication)
+        return (store(of: median.fault.kind).simulation(repeating: median), median.outcome.replication)
     }
 
     // MARK: Sampling
@@ -91,7 +98,7 @@ package final class Assessment {
         let size = SampleSize(model)
         let most = maxRuns(of: faults, wanted: effort.replications)
         // A gate may have made more runs, and the screen should not contradict it.
-        let least = max(store.known(faults.simulated).count, effort.isFixed ? most : coverage(of: faults))
+        let least = max(known(faults).count, effort.isFixed ? most : coverage(of: faults))
         var found = try trials(of: faults, count: max(least, min(most, 2 * size.looks)))
         if isSettledFailure(faults, found) { return found }
         found = try trials(of: faults, count: max(least, min(most, size.minRuns)))
@@ -144,6 +151,13 @@ package final class Assessment {
             let simulated = group.trials.harm.map(SimulatedResult.failed) ?? .passed
             return FaultResult(group.members, verdict(of: group.members, simulated), group.trials)
         }
+    }
+}
+
+extension FaultKind {
+    /// In ns.
+    package func defaultLimit(in model: SystemModel) -> Double {
+        isPlanned ? 1e9 : 3 * Double(model.conf.nodeTimeout) * 1e6
     }
 }
 

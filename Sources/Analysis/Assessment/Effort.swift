@@ -11,7 +11,7 @@ package struct Effort: Sendable {
     /// Runs per scenario.
     package private(set) var replications: Int
     /// The user asked for this number of runs, so sampling does not stop earlier.
-    package let isFixed: Bool
+    package private(set) var isFixed: Bool
     package let seed: UInt64
     private let workers: Int
     private let shouldStop: @Sendable () -> Bool
@@ -80,6 +80,13 @@ package struct Effort: Sendable {
 
     /// A copy with at most this many runs per scenario.
     package func limited(to most: Int) -> Effort { with(replications: min(replications, most)) }
+
+    /// A copy that stops sampling once a result is precise enough.
+    package func adaptive(upTo most: Int) -> Effort {
+        var effort = with(replications: most)
+        effort.isFixed = false
+        return effort
+    }
 
     package func with(replications: Int) -> Effort {
         var effort = self

@@ -76,12 +76,6 @@ package struct SampleSize: Sendable {
     /// Runs per fault behind a figure that says what a change achieves.
     package var runsWithFix: Int { isHuge ? comparisons : 2 * comparisons }
 
-    /// Whether other node timeouts are tried by default; `tradeoff` always tries them.
-    package var triesTimeouts: Bool { !isLarge }
-
-    /// The most changes to stack; users rarely apply more than three at once.
-    package var steps: Int { isLarge ? 1 : 3 }
-
     /// Servers whose loss `advise` lists one by one, spread evenly over all.
     package var lostServers: [Int] {
         let count: Int =

@@ -17,7 +17,7 @@ extension ServerShell {
     }
 
     /// A step that calls a function of the script with some servers, and then other words.
-    private func step(_ function: String, _ servers: [Int], _ words: String? = nil, shown: [String] = []) -> Step {
+    func step(_ function: String, _ servers: [Int], _ words: String? = nil, shown: [String] = []) -> Step {
         let line = ([function] + servers.map(handle) + [words].compactMap(\.self)).joined(separator: " ")
         return Step(shown: shown, script: [line], questions: servers.compactMap(question(for:)))
     }
@@ -156,19 +156,5 @@ extension ServerShell {
     /// Corrects pairs that were chosen before the scheduler placed the replicas.
     package func keepApart(_ pairs: [(server: Int, master: Int)]) -> Step {
         step("keep_apart", [], quoted(pairs.map { "\(name(of: $0.server))=\(name(of: $0.master))" }))
-    }
-
-    /// Steps that are right only if pods are on these workers. Otherwise the script skips them, and says so.
-    ///
-    /// - Parameter areEssential: the forecast depends on them, so the script ends with status 3 if it skips them.
-    package func ifPlaced(_ places: [(server: Int, worker: String)], _ steps: [Step], areEssential: Bool = true)
-        -> [Step]
-    {
-        guard !steps.isEmpty, !places.isEmpty else { return steps }
-        let pairs = places.filter { target($0.server) == name(of: $0.server) }.map {
-            "\(name(of: $0.server))=\($0.worker)"
-        }
-        let body = steps.flatMap(\.script).map { "  \($0)" } + (areEssential ? ["else", "  status=3"] : [])
-        return [Step(shown: steps.flatMap(\.shown), script: ["if placed \(quoted(pairs)); then"] + body + ["fi"])]
     }
 }

@@ -8,6 +8,8 @@ package struct Step: Sendable, Equatable {
         case scaling
         /// The later steps need the changed files, so these are applied here.
         case applyingFiles
+        /// It assumes the places that a rollout gives the pods. The script chooses its commands by the real places.
+        case afterRollout
     }
 
     /// A value that the script asks for before it first needs it.

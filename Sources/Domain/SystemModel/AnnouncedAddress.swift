@@ -6,4 +6,6 @@ package enum AnnouncedAddress: Sendable, Equatable {
     case workerAddress
     /// A stable address for the pod's name, such as that of a per-pod Service; nil if only the pods know it.
     case fixed(String?)
+    /// The pod's DNS name under a headless Service. Peers resolve it again for each connection.
+    case podName(needsReadiness: Bool)
 }

@@ -19,6 +19,8 @@ package struct KubernetesDeployment: Sendable {
     package var ports: [Int]?
     /// Before a server starts, its script writes the others' new addresses into nodes.conf.
     package var refreshesPeers = false
+    /// Every pod has the postStart hook that finds its peers' new addresses through a headless Service.
+    package var hasRejoinHook = false
     /// Nil if no operator manages the servers, or none whose actions are simulated.
     package var clusterOperator: ClusterOperator?
     /// Nil if a server starts without waiting for the other pods.

@@ -26,7 +26,7 @@ package struct CPUProposal: Sendable {
             change.map { "\(name).cpu \(Self.text($0.then)) instead of \($0.now > 0 ? Self.text($0.now) : "none")" }
         }
         return Proposal(
-            kind: .moreProcessor, title: changes.joined(separator: ", and "), model: model, files: files, steps: room)
+            kind: .moreProcessor, title: changes.joined(separator: ", and "), files: files, steps: room)
     }
 
     private static func text(_ milli: Int) -> String { milli % 1000 == 0 ? "\(milli / 1000)" : "\(milli)m" }

@@ -7,22 +7,10 @@ import Wording
 
 /// Changes that keep workers and zones safe to lose while roles and pods drift.
 extension Proposals {
-    /// The cheapest first.
-    var driftProposals: [Proposal] {
-        guard model.shape.isReplicated, state.situations.likeliest.shards.count > 2 else { return [] }
-        let job = FailbackProposal(state)
-        let apart = state.usableWorkers.count >= model.shape.nodes ? requiredAntiAffinity : nil
-        let more = workerPerPod
-        let withJob = [apart, hostnameSpread].map { $0.map { job?.added(to: $0) ?? $0 } }
-        let all = [apart, job?.proposal] + withJob + [more, more.flatMap { job?.added(to: $0) }]
-        var titles = Set<String>()
-        return all.compactMap(\.self).filter { titles.insert($0.title).inserted }
-    }
-
     private static let hostname = "kubernetes.io/hostname"
 
     /// A drained pod waits for its own worker, because that worker counts as the emptiest even while it is cordoned.
-    private var hostnameSpread: Proposal? {
+    var hostnameSpread: Proposal? {
         guard let roster, let deployment = faults.deployment, deployment.version == .current,
             !isSpread(roster, over: Self.hostname), state.usableWorkers.count > 2
         else { return nil }
@@ -46,24 +34,16 @@ extension Proposals {
                 set.template.spec.affinity.node.required = [NodeSelectorTerm(matchExpressions: exclusion)]
             }
         }
-        // Uneven pods move in the rollout, and some may then share a worker with their master.
-        let rolledOut = changed.rolledOut
-        let settled = Situations(rolledOut).likeliest
-        let apart =
-            situations.isKnown && !settled.machines.contains(nil)
-            ? Rearrangement(separating: settled, domains: faults.domains) : nil
         return Proposal(
-            kind: .hostnameSpread,
-            title: "Keep pods on their workers with a topology spread constraint"
-                + (apart == nil ? "" : ", and reassign replicas"),
-            model: apart.map { rolledOut.placed($0.result) } ?? rolledOut, files: FileChange(edits),
-            steps: pairsAfterRollout(apart))
+            kind: .hostnameSpread, title: "Keep pods on their workers with a topology spread constraint",
+            layout: changed.rolledOut, files: FileChange(edits))
     }
 
     /// With one pod per worker, no assignment of roles makes a worker fatal.
-    private var workerPerPod: Proposal? {
+    var workerPerPod: Proposal? {
         let missing = model.shape.nodes - state.usableWorkers.count
-        guard let placement = faults.deployment.map(\.placement), (1...6).contains(missing) else { return nil }
+        guard let placement = faults.deployment.map(\.placement), (1...6).contains(missing), !state.assumesWorkers
+        else { return nil }
         var (grown, names): (SystemModel, [String]) = (model, [])
         for _ in 0..<missing {
             names.append(newWorker(besides: names))
@@ -78,7 +58,7 @@ extension Proposals {
             kind: .workerPerPod,
             title:
                 "Add \(Phrase.count(missing, "worker")) and required anti-affinity, so that each worker has one pod",
-            model: apart.model, files: apart.files, steps: names.map { join($0, in: grown) } + [.applyingFiles])
+            layout: apart.layout, files: apart.files, steps: names.map { join($0, in: grown) })
     }
 }
 

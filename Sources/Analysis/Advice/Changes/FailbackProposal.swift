@@ -6,7 +6,6 @@ import SystemModel
 
 /// A job that moves master roles back: a CronJob on Kubernetes, or else a script for cron.
 struct FailbackProposal {
-    private let model: SystemModel
     private let files: FileChange
     private let steps: [Step]
     private var settings: [String] = []
@@ -15,7 +14,7 @@ struct FailbackProposal {
 
     /// Nil if there is such a job already, or if it would never find the cluster healthy.
     init?(_ state: ClusterState) {
-        model = state.model
+        let model = state.model
         guard model.environment.operations.failback == nil, model.shape.isReplicated, state.allowsFailback else {
             return nil
         }
@@ -41,22 +40,8 @@ struct FailbackProposal {
     }
 
     var proposal: Proposal {
-        var proposal = Proposal(
-            kind: .failback, title: "Add a \(Self.words)", model: Self.withJob(model), files: files, steps: steps)
+        var proposal = Proposal(kind: .failback, title: "Add a \(Self.words)", files: files, steps: steps)
         proposal.settings = settings
         return proposal
-    }
-
-    /// Combines another change with the job.
-    func added(to other: Proposal) -> Proposal {
-        var proposal = Proposal(
-            kind: other.kind, title: "\(other.title), and add a \(Self.words)", model: Self.withJob(other.model),
-            files: other.files + files, steps: other.steps + steps, names: other.names, condition: other.condition)
-        (proposal.filesAfterSteps, proposal.settings) = (other.filesAfterSteps, other.settings + settings)
-        return proposal
-    }
-
-    private static func withJob(_ model: SystemModel) -> SystemModel {
-        model.configured { $0.environment.operations.failback = .advised }
     }
 }

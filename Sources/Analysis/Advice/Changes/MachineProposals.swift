@@ -7,13 +7,13 @@ import Wording
 
 /// More workers.
 extension Proposals {
-    var anotherWorker: [Proposal] {
+    var anotherWorker: Proposal? {
         // With two zones, one always holds the majority.
         let zones = faults.domains.filter { $0.key == faults.domains.first?.key }
         let zone = zones.count == 2 ? zones.first : zoneOfTwoWorkers
         // An existing worker that is empty is cheaper than a new one.
-        if zones.count != 2, let empty = emptyWorker { return [empty] }
-        guard faults.isKubernetes, faults.machines.count < 3 || zone != nil else { return [] }
+        if zones.count != 2, let empty = emptyWorker { return empty }
+        guard faults.isKubernetes, faults.machines.count < 3 || zone != nil else { return nil }
         let name = newWorker(besides: [])
         let grown = model.withAnotherWorker(named: name, alone: zone?.key)
         let place = zone.map { " in a third \($0.kind)" } ?? ""
@@ -21,33 +21,18 @@ extension Proposals {
         // Running pods stay where they are; only deleted ones can move to the new worker.
         if situations.isKnown {
             let one = relocation(to: name, "Add worker \(name)\(place)", in: grown, [join])
-            guard let one, let zone, one.model.strandsPods else { return [one].compactMap(\.self) }
+            guard let one, let zone, one.layout?.strandsPods == true else { return one }
             // If pods must be spread evenly, a new domain needs room for its share of them.
             let second = newWorker(besides: [name])
             let larger = grown.withAnotherWorker(named: second, alone: zone.key)
             let two = relocation(
                 to: name, "Add workers \(name) and \(second)\(place)", in: larger,
                 [join, self.join(second, place)])
-            return [two ?? one]
+            return two ?? one
         }
-        var proposals = [
-            Proposal(
-                kind: .anotherWorker, title: "Add worker \(name)\(place) before the pods are created",
-                model: grown, steps: [join])
-        ]
-        let settled = Situations(grown).likeliest
-        guard !settled.machines.contains(nil) else { return proposals }
-        if let apart = Rearrangement(separating: settled, domains: StandardFaults(grown).domains) {
-            proposals.append(
-                Proposal(
-                    kind: .anotherWorkerThenReplicas,
-                    title: "Add worker \(name)\(place), then reassign replicas to masters on other workers",
-                    model: grown.placed(apart.result),
-                    steps: [join, .manual("create the pods"), .hint("example for \(placementText(settled)):")]
-                        + ifPlaced(as: settled, shell.replicate(moves: apart.moves)),
-                    names: names(in: apart.result)))
-        }
-        return proposals
+        return Proposal(
+            kind: .anotherWorker, title: "Add worker \(name)\(place) before the pods are created", layout: grown,
+            steps: [join])
     }
 
     /// One of the zones, if there are two workers in separate zones. Such zones are not fault domains yet, but a third
@@ -132,7 +117,7 @@ extension Proposals {
         }
         let named = pods.count > 4 ? "\(pods.count) replicas" : Phrase.list(pods)
         return Proposal(
-            kind: .anotherWorker, title: "\(title) and move \(named) there", model: grown.placed(plan.result),
+            kind: .anotherWorker, title: "\(title) and move \(named) there", layout: grown.placed(plan.result),
             steps: steps, names: names(in: plan.result))
     }
 
@@ -157,7 +142,7 @@ extension Proposals {
         return fullest.flatMap(spareWorker)
     }
 
-    func spareWorker(for worker: String) -> Proposal? {
+    private func spareWorker(for worker: String) -> Proposal? {
         guard let deployment = faults.deployment,
             var node = deployment.objects.nodes.first(where: { $0.name == worker })
         else { return nil }
@@ -175,7 +160,7 @@ extension Proposals {
             model.deployment = .kubernetes(deployment)
         }
         return Proposal(
-            kind: .spareWorker, title: "Add a spare worker like \(worker)\(place)", model: changed,
+            kind: .spareWorker, title: "Add a spare worker like \(worker)\(place)", layout: changed,
             steps: [
                 .manual("add a worker like \(worker)\(place), so that the pods and their volumes have somewhere to go")
             ])

@@ -43,10 +43,10 @@ struct PerPodClaims {
         return ["data", "redis-data"].first { !taken.contains($0) } ?? "nodes-conf"
     }
 
-    func proposal(_ reader: ChangeReader?) -> Proposal {
+    var proposal: Proposal {
         Proposal(
             kind: .ownClaims, title: "Add a PersistentVolumeClaim per pod, so that nodes.conf survives a restart",
-            model: reader?(files).model ?? changed, files: files, steps: steps)
+            layout: changed, files: files, steps: steps)
     }
 
     // MARK: File changes

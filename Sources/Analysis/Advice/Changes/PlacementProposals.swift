@@ -10,15 +10,18 @@ extension Proposals {
         roster.map { PodAffinityTerm(labelSelector: $0.selector, topologyKey: "kubernetes.io/hostname") }
     }
 
+    /// If the input has no workers, they are assumed to be as many as the rules need.
+    var hasWorkerForEachPod: Bool { state.usableWorkers.count >= model.shape.nodes || state.assumesWorkers }
+
     var requiredAntiAffinity: Proposal? {
         guard let term = antiAffinity, let roster,
             roster.sets.allSatisfy({ $0.template.spec.affinity.podAnti.required.isEmpty })
         else { return nil }
-        let files = FileChange([.pod([.init("affinity", Self.required(term))])])
-        let changed = model(with: files, or: model.changingSets { $0.template.spec.affinity.podAnti.required = [term] })
         return Proposal(
             kind: .requiredAntiAffinity, title: "Add required anti-affinity, so that no two pods share a worker",
-            model: changed.rolledOut, files: files)
+            layout: model.changingSets { $0.template.spec.affinity.podAnti.required = [term] }.rolledOut,
+            files: FileChange([.pod([.init("affinity", Self.required(term))])]),
+            condition: state.assumesWorkers ? "This needs at least \(model.shape.nodes) workers." : nil)
     }
 
     static func required(_ term: PodAffinityTerm) -> Fragment {
@@ -26,55 +29,11 @@ extension Proposals {
         let rule: Fragment = ["topologyKey": .string(term.topologyKey), "labelSelector": selector]
         return ["podAntiAffinity": ["requiredDuringSchedulingIgnoredDuringExecution": [rule]]]
     }
+}
 
-    /// One StatefulSet per shard. Only then can Kubernetes rules distinguish one master's replica from another's.
-    var setPerShard: Proposal? {
-        let workers = faults.machines
-        // A running cluster is not recreated: its replicas can follow other masters instead.
-        guard let roster, !situations.isKnown, roster.sets.count == 1, workers.count > 1,
-            model.shape.isReplicated,
-            canLoseShard(to: state.workers.map { [$0] } + state.domains.map(\.machines))
-        else { return nil }
-        var machines = [String?](repeating: nil, count: model.shape.nodes)
-        for master in 0..<model.shape.masters {
-            for (place, server) in ([master] + model.shape.replicas(of: master)).enumerated() {
-                machines[server] = workers[(master + place) % workers.count]
-            }
-        }
-        let zones = zonesForShards
-        let situation = zones.isEmpty ? Situation(machines: machines, shape: model.shape) : spread(over: zones)
-        let name = roster.sets[0].name
-        let term = PodAffinityTerm(
-            labelSelector: LabelSelector(matchLabels: ["shard": "N"]),
-            topologyKey: zones.first?.key ?? "kubernetes.io/hostname")
-        let label: Fragment = ["shard": "N"]
-        let template: Fragment = ["metadata": ["labels": label], "spec": ["affinity": Self.required(term)]]
-        let set: Fragment = [
-            "metadata": ["name": .string("\(name)-shard-N")],
-            "spec": [
-                "replicas": .plain("\(model.shape.replicasPerMaster + 1)"), "selector": ["matchLabels": label],
-                "template": template,
-            ],
-        ]
-        return Proposal(
-            kind: .setPerShard, title: "Use one StatefulSet per shard, each with required anti-affinity",
-            model: model.placed(situation),
-            steps: [
-                .manual(
-                    "for a new cluster: replace \(name) with \(model.shape.masters) StatefulSets like it, "
-                        + "with N from 0 to "
-                        + "\(model.shape.masters - 1), and change or add this in each", details: set.yaml())
-            ], names: namesByShard(name))
-    }
-
-    /// A shard's pods are numbered within their own set.
-    private func namesByShard(_ set: String) -> [String] {
-        (0..<model.shape.nodes).map { server in
-            let shard = model.shape.master(of: server) ?? server
-            let place = ([shard] + model.shape.replicas(of: shard)).firstIndex(of: server) ?? 0
-            return "\(set)-shard-\(shard)-\(place)"
-        }
-    }
+extension ClusterState {
+    /// The input has neither workers nor pods.
+    var assumesWorkers: Bool { !situations.isKnown && !model.evidence.workers.isKnown }
 }
 
 extension SystemModel {

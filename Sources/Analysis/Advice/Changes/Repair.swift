@@ -16,7 +16,7 @@ struct Repair {
             }
         }
         let step = Step.manual("change the manifests by hand, and apply them", details: defect.lines)
-        proposal = Proposal(kind: .connection, title: defect.remedy, model: repaired, steps: [step])
+        proposal = Proposal(kind: .connection, title: defect.remedy, layout: repaired, steps: [step])
     }
 }
 

@@ -10,8 +10,8 @@ import Wording
 extension Proposals {
     var anotherReplica: Proposal? {
         let replicas = model.shape.replicasPerMaster
-        let isWanted = replicas > 0 && model.conf.minReplicasToWrite >= replicas
-        guard isWanted || canLoseShard(to: state.workers.map { [$0] }) else { return nil }
+        // A third replica is only worth its memory if masters need two to accept writes.
+        guard replicas < 2 || model.conf.minReplicasToWrite >= replicas else { return nil }
         // A second pod of a Deployment would share the first one's claim.
         guard roster?.sets.contains(where: { $0.controller == .deployment }) != true else { return nil }
         let (larger, workers) = withRoom(model.withAnotherReplica())
@@ -40,7 +40,7 @@ extension Proposals {
             }
             steps.append(
                 .note(
-                    "kubectl get pods -o wide: if a new pod shares a worker with its master, run rehearse advise again")
+                    "kubectl get pods -o wide: if a new pod shares a worker with its master, run rehearse again")
             )
         }
         steps += shell.replicate(moves: apart?.moves.filter { !news.contains($0.replica) } ?? [])
@@ -54,7 +54,7 @@ extension Proposals {
             default: ", on \(workers.count) more workers"
             }
         var proposal = Proposal(
-            kind: .anotherReplica, title: "\(title) for each master\(place)", model: changed, steps: steps,
+            kind: .anotherReplica, title: "\(title) for each master\(place)", layout: changed, steps: steps,
             names: chosen.map { chosen in
                 let faults = StandardFaults(settled)
                 return chosen.serversByPosition(in: settled.shape).map { $0.map(faults.name(of:)) ?? "" }

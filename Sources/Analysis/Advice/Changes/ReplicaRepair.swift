@@ -14,7 +14,7 @@ extension Proposals {
         guard !broken.isEmpty else { return nil }
         var repaired = model
         for server in broken { repaired.servers[server].health = Fact(.ready, .option) }
-        let next = "when all replicas are in sync, run rehearse advise again"
+        let next = "go on when all replicas are in sync"
         guard faults.isKubernetes else {
             return running(
                 broken, in: repaired, steps: [.manual("fix the errors logged by \(displayName(broken)); \(next)")])
@@ -33,7 +33,7 @@ extension Proposals {
         let after = ways.max { fatal($0) < fatal($1) }.flatMap { $0 == whole ? nil : $0 }
         return Proposal(
             kind: .connection, title: "Get \(displayName(servers)) running again",
-            model: after.map(repaired.placed) ?? repaired,
+            layout: after.map(repaired.placed) ?? repaired,
             steps: steps, names: after.map(names(in:)))
     }
 
@@ -77,8 +77,8 @@ extension Proposals {
         let role = impaired.count == 1 ? "an eligible replica" : "eligible replicas"
         return Proposal(
             kind: .connection, title: "Make \(displayName(impaired.keys.sorted())) \(role) for failover",
-            model: apart.map { repaired.placed($0.result) } ?? repaired,
-            steps: steps + [.note("when all replicas are in sync, run rehearse advise again")],
+            layout: apart.map { repaired.placed($0.result) } ?? repaired,
+            steps: steps,
             names: apart.map { names(in: $0.result) })
     }
 

@@ -3,7 +3,7 @@ package import Runbook
 import Survival
 package import SystemModel
 
-/// The advised scheduling rules, hook, probe and failback job, for a cluster that does not exist yet.
+/// The advised scheduling rules, hooks, probe and failback job, for a cluster that does not exist yet.
 package struct Safeguards {
     package let change: FileChange
     /// Steps for the user, if the failback job can't log in by itself.
@@ -40,6 +40,7 @@ package struct Safeguards {
         }
         if spreadsOverZones { change.edits.append(spread(over: Self.zoneKey)) }
         if model.shape.isReplicated { change = change + SyncProbe.change(for: model) + FailoverHook.change(for: model) }
+        change.edits += proposals.rejoin?.files.edits ?? []
         let job = hasFailback ? FailbackProposal(proposals.state)?.proposal : nil
         self.change = change + (job?.files ?? FileChange())
         manualSteps = job?.steps ?? []

@@ -13,7 +13,7 @@ extension Proposals {
         var repaired = model
         for master in importers { repaired.servers[master].importsFrom = Fact([], .option) }
         return Proposal(
-            kind: .connection, title: "Finish the slot migration to \(displayName(importers))", model: repaired,
+            kind: .connection, title: "Finish the slot migration to \(displayName(importers))", layout: repaired,
             steps: [
                 .manual("check that no resharding is running: the next command moves the remaining keys"),
                 shell.finishMigrations(from: first),
@@ -36,7 +36,7 @@ extension Proposals {
         let steps =
             (full.isEmpty ? [] : raisingMaxmemory(of: full))
             + unsaved.map { Step.manual("check the log of \(faults.name(of: $0)) to see why saves fail, and fix it") }
-        return Proposal(kind: .connection, title: title, model: repaired, steps: steps)
+        return Proposal(kind: .connection, title: title, layout: repaired, steps: steps)
     }
 
     private func raisingMaxmemory(of servers: [Int]) -> [Step] {
@@ -51,7 +51,7 @@ extension Proposals {
         repaired.evidence.hasStaleAddresses = false
         for server in 0..<model.shape.nodes { repaired.servers[server].health = Fact(.ready, .option) }
         return Proposal(
-            kind: .connection, title: "Run CLUSTER MEET with the new addresses", model: repaired,
-            steps: shell.reconnection)
+            kind: .connection, title: "Run CLUSTER MEET with the new addresses", layout: repaired,
+            steps: shell.reconnection, condition: Intervention.riskOfMeeting)
     }
 }

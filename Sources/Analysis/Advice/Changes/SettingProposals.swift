@@ -20,7 +20,9 @@ extension Proposals {
 
     var failoverAllowed: Proposal? {
         guard model.shape.isReplicated, model.conf.replicaNoFailover else { return nil }
-        return setting(.connection, "cluster-replica-no-failover", "no", title: "cluster-replica-no-failover no")
+        let name = "cluster-replica-no-failover"
+        return setting(
+            .connection, name, "no", title: "\(name) no", layout: model.configured { $0.setEverywhere(name, to: "no") })
     }
 
     /// A replica with many keys is unresponsive while it frees them before a full resync, unless another thread does
@@ -42,12 +44,15 @@ extension Proposals {
     }
 
     /// CONFIG SET changes the running servers, and the files keep the value after a restart.
-    private func setting(
-        _ kind: Proposal.Kind, _ name: String, _ value: String, title: String, _ remarks: [Step] = []
+    func setting(
+        _ kind: Proposal.Kind, _ name: String, _ value: String, title: String, layout: SystemModel? = nil,
+        _ remarks: [Step] = []
     ) -> Proposal {
-        let steps = remarks + (0..<model.shape.nodes).map { shell.configure($0, name, value) }
-        return Proposal(
-            kind: kind, title: title, model: model.configured { $0.setEverywhere(name, to: value) },
-            files: FileChange([.directive(name: shell.cli.name(ofDirective: name), value: value)]), steps: steps)
+        let directive = shell.cli.name(ofDirective: name)
+        var proposal = Proposal(
+            kind: kind, title: title, layout: layout, files: FileChange([.directive(name: directive, value: value)]),
+            steps: remarks + (0..<model.shape.nodes).map { shell.configure($0, name, value) })
+        proposal.settings = ["\(directive)=\(value)"]
+        return proposal
     }
 }

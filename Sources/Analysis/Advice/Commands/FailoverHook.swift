@@ -57,13 +57,4 @@ extension SystemModel {
         let sets = deployment.roster.sets
         return "\(sets.count == 1 ? "the" : "each") \(sets[0].controller.rawValue)'s spec.template"
     }
-
-    /// A copy with a failover hook in every pod.
-    var handingOver: SystemModel {
-        configured { model in
-            guard case .kubernetes(var deployment) = model.deployment else { return }
-            for index in deployment.stops.indices { deployment.stops[index].hook = ContainerStop.handover }
-            model.deployment = .kubernetes(deployment)
-        }
-    }
 }

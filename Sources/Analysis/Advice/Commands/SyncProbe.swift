@@ -1,4 +1,3 @@
-import Assessment
 import Kubernetes
 import Runbook
 package import SystemModel
@@ -37,20 +36,4 @@ enum SyncProbe {
 extension KubernetesDeployment {
     /// No replica is Ready before it is in sync.
     package var waitsForSync: Bool { containers.allSatisfy { $0.readinessProbe?.waitsForLink == true } }
-}
-
-extension SystemModel {
-    /// A copy with the probe in every pod.
-    var waitingForSync: SystemModel {
-        configured { model in
-            guard case .kubernetes(var deployment) = model.deployment else { return }
-            for index in deployment.containers.indices {
-                var probe =
-                    deployment.containers[index].readinessProbe ?? ReadinessProbe(periodSeconds: FileChange.probePeriod)
-                (probe.waitsForLink, probe.passesWithoutMaster, probe.passesWhileLoading) = (true, true, false)
-                deployment.containers[index].readinessProbe = probe
-            }
-            model.deployment = .kubernetes(deployment)
-        }
-    }
 }

@@ -1,4 +1,5 @@
 package import Assessment
+import ClusterModel
 import Statistics
 package import Survival
 import SystemModel
@@ -7,9 +8,9 @@ import SystemModel
 package struct OverviewEvent: Sendable {
     /// The word that leads the line.
     package enum Status: String, Sendable, CaseIterable {
-        /// Writes don't resume by themselves.
+        /// In some runs, writes don't resume by themselves or keys are lost.
         case down
-        /// Writes resume late or not always, or something stays missing.
+        /// Writes resume late or damage remains, and the user can do something about it.
         case warn
         /// The simulation found nothing wrong, but the input does not show all that the result depends on.
         case unknown
@@ -47,23 +48,75 @@ package struct OverviewEvent: Sendable {
 
     package var kind: FaultKind { result.kind }
 
-    package var status: Status {
-        if result.isDown { return .down }
-        if let harm = verdict.harm { return harm.stopsWrites && result.endless == 0 ? .down : .warn }
-        let (tail, aftermath) = (result.downtime.p99.value, result.aftermath)
-        // A frozen server is expected to stay missing, so that alone is no reason to warn.
-        let isMissing = kind != .freeze && (aftermath.withoutReplica.value > 0.5 || aftermath.withoutPod.value > 0.5)
-        if result.trials.contains(where: { $0.harm != nil }) || tail > 1.1 * limit || isMissing { return .warn }
+    /// The reason why an event is DOWN or WARN, the worst first.
+    package enum Problem: Sendable, Equatable {
+        case stopsWrites, losesKeys, neverRecovers
+        case hangs
+        /// The 99th percentile of the downtime, ns, is over the limit.
+        case slow(Double)
+        /// A replica or a pod stays missing, although its worker is there.
+        case leavesServerMissing
+        /// The loss of a worker or zone is fatal afterwards.
+        case drifts(FaultKind)
+
+        package var isDown: Bool { self == .stopsWrites || self == .losesKeys || self == .neverRecovers }
+    }
+
+    /// - Parameter explicitLimit: ns; nil for the default limit.
+    package func problem(within explicitLimit: Double? = nil) -> Problem? {
+        let harms = [verdict.harm, result.trials.harm].compactMap(\.self)
+        if result.endless > 0 || harms.contains(where: \.stopsWrites) { return .stopsWrites }
+        if harms.contains(.keysLost) { return .losesKeys }
+        if harms.contains(.noRecovery) { return .neverRecovers }
+        if harms.contains(.hangs) { return .hangs }
+        let tail = result.downtime.p99.value
+        if let explicitLimit {
+            if tail > explicitLimit { return .slow(tail) }
+        } else if tail > limit, !isSlowByNature {
+            return .slow(tail)
+        }
+        if leavesServerMissing { return .leavesServerMissing }
         // Failures can't be avoided, but maintenance should leave the cluster as safe as it was.
-        if kind.isPlanned, drift?.isLasting == true { return .warn }
+        if kind.isPlanned, let drift, drift.isLasting { return .drifts(drift.kind) }
+        return nil
+    }
+
+    /// The downtime is over the default limit for a reason that no change removes.
+    package var isSlowByNature: Bool {
+        guard result.downtime.p99.value > limit else { return false }
+        switch kind {
+        // No replica can take over, so writes wait for the pods, their data and DNS.
+        case .restartAll: return true
+        // Each handover pauses one shard for a moment, and the total adds them all up.
+        case .rollingRestart, .upgradeWorkers, .drain, .spotInterruption:
+            return result.trials.allSatisfy { $0.outcome.worstSlotOutage <= limit }
+        default: return false
+        }
+    }
+
+    /// A server is expected to be missing while it is frozen, while its worker is away, or if nothing restarts it.
+    private var leavesServerMissing: Bool {
+        let (lacksReplica, lacksPod) = (
+            result.aftermath.withoutReplica.value > 0.5, result.aftermath.withoutPod.value > 0.5
+        )
+        switch kind {
+        case .loseWorker, .loseZone, .freeze, .spotInterruption, .crash: return false
+        case .drain: return lacksReplica && !lacksPod
+        case .restartAll, .rollingRestart, .storageStall, .upgradeWorkers, .deletePod, .outOfMemory:
+            return lacksReplica || lacksPod
+        }
+    }
+
+    package var status: Status {
+        if let problem = problem() { return problem.isDown ? .down : .warn }
         guard verdict.isSurvival else { return .unknown }
-        return tail > 0.9 * limit ? .close : .ok
+        return result.downtime.p99.value > 0.9 * limit && !isSlowByNature ? .close : .ok
     }
 
     fileprivate var severity: Int {
-        if status == .down { return 3 }
-        if result.hangs { return 2 }
-        return result.endless > 0 || verdict.harm != nil ? 1 : 0
+        if result.isDown { return 3 }
+        if status == .down { return 2 }
+        return result.hangs || verdict.harm != nil ? 1 : 0
     }
 }
 

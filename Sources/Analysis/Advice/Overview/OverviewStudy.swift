@@ -10,7 +10,6 @@ package struct OverviewStudy {
     package private(set) var events: [OverviewEvent] = []
     /// The results of each kind that was simulated.
     package private(set) var results: [FaultKind: [FaultResult]] = [:]
-    package private(set) var plan = AdvicePlan()
     package let assessment: Assessment
 
     package init(_ assessment: Assessment) { self.assessment = assessment }
@@ -49,77 +48,21 @@ package struct OverviewStudy {
         }
     }
 
-    /// Adds the advisor's plan, and each event's result with it.
-    package mutating func advise(by advisor: Advisor) throws(Interrupted) {
-        let plan = try advisor.plan()
-        // Another upgrade of a large cluster would take longer than all the other fixes together.
-        let fixable = events.indices.filter {
-            events[$0].kind != .upgradeWorkers || !SampleSize(assessment.model).isLarge
-        }
-        for index in fixable where events[index].result.hasRoomToImprove {
-            events[index].fix = try fix(events[index], plan.steps)
-        }
-        for index in fixable where events[index].fix == nil && events[index].drift?.isLasting == true {
-            events[index].fix = try fixOfDrift(events[index], plan.steps)
-        }
-        self.plan = plan
+    /// Adds each event's result after a plan.
+    package mutating func add(_ plan: Plan) {
+        for index in events.indices { events[index].fix = fix(of: events[index], in: plan) }
     }
 
-    /// The figures are those after the last step, because a later step may take back what an earlier one gained.
-    private func fix(_ event: OverviewEvent, _ steps: [JudgedProposal]) throws(Interrupted) -> OverviewEvent.Fix? {
-        // Only a change of the placement or of the settings helps with the rest, and these kinds show that already.
-        let isCompared = Comparison.kinds.contains(event.kind) || event.kind.isPlanned
-        guard let last = steps.last, isCompared || steps.contains(where: \.changesRestarts)
-        else { return nil }
-        let size = SampleSize(assessment.model)
-        let few = size.comparisons
-        guard let first = try result(of: event, in: last.after, runs: few), first.improves(on: event.result),
-            let final = try result(of: event, in: last.after, runs: size.runsWithFix), final.improves(on: event.result)
-        else { return nil }
-        var (credited, reached) = (steps.count, event.result)
-        for (index, step) in steps.enumerated() where reached.hasRoomToImprove {
-            guard let now = try result(of: event, in: step.after, runs: few), now.improves(on: reached) else {
-                continue
-            }
-            (credited, reached) = (index + 1, now)
-        }
-        return OverviewEvent.Fix(step: credited, result: final)
-    }
-
-    /// The step against drift, if no worker or zone stays fatal after the event once all steps are applied.
-    private func fixOfDrift(_ event: OverviewEvent, _ steps: [JudgedProposal]) throws(Interrupted) -> OverviewEvent.Fix?
-    {
-        guard let last = steps.last, let driftFix = steps.firstIndex(where: \.isDriftFix),
-            let final = try result(of: event, in: last.after, runs: SampleSize(assessment.model).comparisons),
-            final.trials.harm == nil, Drift(final.trials.map(\.situations), in: last.after.state)?.isLasting != true
-        else { return nil }
-        return OverviewEvent.Fix(step: driftFix + 1, result: final)
-    }
-
-    /// The worst result of an event's faults in a changed cluster.
-    private func result(of event: OverviewEvent, in changed: Assessment, runs: Int) throws(Interrupted) -> FaultResult?
-    {
-        let all = try changed.results(of: event.kind, runs: runs)
-        let own = all.filter { $0.faults.compactMap(changed.state.subject).contains(where: event.subjects.contains) }
+    /// Nil unless the plan makes the event better.
+    private func fix(of event: OverviewEvent, in plan: Plan) -> OverviewEvent.Fix? {
+        let all = plan.events.filter { $0.kind == event.kind }
+        let own = all.filter { $0.subjects.contains(where: event.subjects.contains) }
         // After a change of roles another worker may be the worst.
         let isWorstOfKind = events.first { $0.kind == event.kind }?.words == event.words
-        return isWorstOfKind || own.isEmpty ? all.worst : own.worst
-    }
-}
-
-extension JudgedProposal {
-    /// It may change how a server comes back after it has stopped.
-    fileprivate var changesRestarts: Bool { proposal.kind.isFundamental || proposal.kind == .anotherReplica }
-}
-
-extension FaultResult {
-    /// A downtime below one second is not worth reducing.
-    fileprivate var hasRoomToImprove: Bool { trials.harm != nil || downtime.p50.value > 1e9 }
-
-    /// A change counts as a fix only if the fault is survived with it in every run.
-    fileprivate func improves(on other: FaultResult) -> Bool {
-        guard verdict.harm == nil, trials.harm == nil else { return false }
-        let failed = Double(other.trials.count { $0.harm != nil }) / Double(other.trials.count)
-        return failed > 0.25 || downtime.p50.value < 0.7 * other.downtime.p50.value
+        guard let after = (isWorstOfKind || own.isEmpty ? all : own).first, let step = plan.step(curing: event.kind)
+        else { return nil }
+        let (now, then) = (plan.goal.problem(of: event), plan.goal.problem(of: after))
+        let isBetter = now != nil && then == nil || now?.isDown == true && then?.isDown == false
+        return isBetter ? OverviewEvent.Fix(step: step, result: after.result) : nil
     }
 }

@@ -32,6 +32,8 @@ struct AvailabilityCommand: ParsableCommand {
 
     @OptionGroup var gate: GateOptions
 
+    @OptionGroup var planning: PlanOptions
+
     @Option(
         help: ArgumentHelp("Years to simulate, 10 to 1000000. The default is up to 5000, fewer for large clusters."))
     var years: Int?
@@ -56,8 +58,10 @@ struct AvailabilityCommand: ParsableCommand {
     func run() throws {
         try options.system.refuseScenario()
         let conditions = try gate.read()
-        let loaded = try options.system.loadForSimulation()
-        let state = ClusterState(try gate.withCountedRates(loaded.modelWithWorkload), isStrict: gate.strict)
+        let request = try planning.request(gate: conditions, objective: slo.flatMap(AvailabilityTarget.fraction))
+        let (loaded, counts) = (try options.system.loadForSimulation(), try gate.eventCounts())
+        let reader = options.system.patchReader(of: loaded, counts: counts)
+        let state = ClusterState(loaded.model(withRates: counts), isStrict: gate.strict)
         guard state.hasYear else {
             Console.error(
                 "no forecast for a year: \(AvailabilityGate.obstacle(state)). Run rehearse CLUSTER to see the fix.")
@@ -66,7 +70,7 @@ struct AvailabilityCommand: ParsableCommand {
         }
         let options = options.withDefaultRuns(to: loaded.model)
         let report = options.study(total: nil) { effort in
-            try? self.report(loaded, Assessment(state, effort), conditions, options)
+            try? self.report(reader, Assessment(state, effort), conditions, request, options)
         }
         guard let report else {
             Console.error("interrupted before the forecast was complete")
@@ -75,7 +79,7 @@ struct AvailabilityCommand: ParsableCommand {
         var result = report.result
         result.patch = patch.folder
         try options.output.emit(result) { _, stream in stream.write(JUnit.text(of: result.gate?.conditions ?? [])) }
-        try patch.write(report.plan.steps.map(\.proposal), of: loaded, from: options.system)
+        try patch.write(report.plan?.plan.fixes ?? [], reader, from: options.system)
         try Gate.check(result.gate?.conditions ?? [])
     }
 
@@ -89,26 +93,27 @@ struct AvailabilityCommand: ParsableCommand {
     }
 
     private func report(
-        _ loaded: LoadedModel, _ assessment: Assessment, _ conditions: Gate, _ options: GateStudyOptions
+        _ reader: FilePatchReader, _ assessment: Assessment, _ conditions: Gate, _ request: PlanRequest,
+        _ options: GateStudyOptions
     ) throws(Interrupted) -> AvailabilityReport {
         let target = slo.flatMap(AvailabilityTarget.fraction)
         var report = AvailabilityReport(
-            study: try AvailabilityStudy(assessment, years: years), loaded: loaded, options: options,
+            study: try AvailabilityStudy(assessment, years: years), loaded: reader.loaded, options: options,
             arguments: arguments,
             target: target ?? conditions.availabilityTargets.max(), gate: conditions,
             requirements: try conditions.judge(assessment))
         guard !noAdvice else { return report }
-        let reader = options.system.changeReader(of: loaded)
-        report.plan = try Advisor(assessment, homes: loaded.homes, reader: reader, year: YearOutlook(assessment)).plan()
-        if let last = report.plan.steps.last, last.proposal.insteadOf == nil {
-            report.withFixes = try report.study.expected(afterChangeTo: last.after)
-        }
+        let plan = try Planner(assessment, goal: request.goal, reader: reader).plan()
+        if !plan.steps.isEmpty { report.withFixes = try report.study.expected(afterChangeTo: plan.after) }
+        report.plan = PlanReport(
+            plan: plan, today: assessment, reader: reader, conditions: request.conditions,
+            years: report.withFixes.map { (report.study.expected, $0) })
         return report
     }
 
     /// The options that affect the result, for the command that reproduces it.
     private var arguments: [String] {
         let pairs = [("--slo", slo), ("--years", years.map(String.init)), ("--counts", gate.counts)]
-        return pairs.flatMap { name, value in value.map { [name, $0] } ?? [] }
+        return pairs.flatMap { name, value in value.map { [name, $0] } ?? [] } + planning.arguments
     }
 }

@@ -17,7 +17,7 @@ struct AvailabilityReport {
     let target: Double?
     let gate: Gate
     let requirements: [RequirementResult]
-    var plan = AdvicePlan()
+    var plan: PlanReport?
     var withFixes: YearForecast?
 
     private var state: ClusterState { study.state }
@@ -35,7 +35,7 @@ struct AvailabilityReport {
             .conditions(requirements, targets: gate.availabilityTargets, year: study)
         var summary = options.summary(loaded, answer: words.headline, notes: words.notes(evidence), isComplete: true)
         summary.replications = study.runs
-        return AvailabilityResult(
+        var result = AvailabilityResult(
             header: envelope.header, study: summary, years: study.expected.years,
             exposure: .init(
                 worker: exposure(.loseWorker, \.workerExposure), zone: exposure(.loseZone, \.zoneExposure)),
@@ -46,10 +46,12 @@ struct AvailabilityReport {
             causes: causes, slo: objective, rates: rates, settings: words.settings,
             missing: evidence.joined(study.missingEvidence),
             safeLayout: state.layoutSafeUnderAllRoles.map { .init(places: $0.places, serversEach: $0.serversEach) },
-            fixes: plan.fixes(state), withFixes: improvement, typicalYear: timeline,
+            fixes: plan?.fixes ?? [], withFixes: improvement, typicalYear: timeline,
             gate: gate.isEmpty
                 ? nil : .init(passed: conditions.allSatisfy { $0.verdict == .passed }, conditions: conditions),
             provenance: envelope.provenance)
+        result.plan = plan?.summary
+        return result
     }
 
     private func range(_ figure: (YearForecast) -> Double) -> RateRange {

@@ -32,7 +32,8 @@ struct CapacityReport {
                 name: "limits that are reached", unit: .amount, isBetterWhenSmaller: true,
                 before: Estimate(exactly: Double(sizing.reached.count)),
                 after: Estimate(exactly: Double(sizing.unsolved.count)))
-            change = BestChange(title: resizing.title, measure: measure, apply: resizing.proposal.apply, command: nil)
+            let apply = resizing.proposal.instructions(for: plan.model.model)
+            change = BestChange(title: resizing.title, measure: measure, apply: apply, command: nil)
         }
         return BestChangeReport(best: change, modelPath: modelPath, overrides: overrides)
     }

@@ -43,9 +43,10 @@ struct Resizing {
         }
         let edits =
             containerEdits + directives.map { .directive(name: cli.name(ofDirective: $0.name), value: $0.value) }
-        return Proposal(
-            title: title, model: model.model, files: FileChange(edits), steps: manualSteps + [.applyingFiles] + settings
-        )
+        var proposal = Proposal(
+            kind: .moreMemory, title: title, files: FileChange(edits), steps: manualSteps + [.applyingFiles] + settings)
+        proposal.settings = directives.map { "\(cli.name(ofDirective: $0.name))=\($0.value)" }
+        return proposal
     }
 
     private var containerEdits: [FileChange.Edit] {

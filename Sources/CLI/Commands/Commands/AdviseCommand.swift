@@ -1,8 +1,6 @@
 import Advice
 import ArgumentParser
 import Assessment
-import Capacity
-import Dataset
 import ModelFile
 import Survival
 
@@ -20,33 +18,30 @@ struct AdviseCommand: ParsableCommand {
             worker, zone, rack and server, and the storage) is checked against the rules of Redis Cluster, and
             simulated.
 
-            Each possible fix is then simulated with the same faults: volume claims for files that are not persistent,
-            the placement of masters and replicas, the placement rule, an extra worker, an extra replica, the node
-            timeout, a PodDisruptionBudget, and more CPU for servers that load slowly. Fixes that help are listed first,
-            with the results before and after, and the commands or YAML to apply them.
+            It then shows the overview's plan in detail: each step with its figures before and after, and with the
+            commands or YAML that apply it. Changes with a trade-off, such as another node timeout, follow the plan.
             """.reflowed)
 
     @OptionGroup var options: StudyOptions
 
+    @OptionGroup var planning: PlanOptions
+
     @OptionGroup var patch: PatchOptions
 
     func run() throws {
+        let request = try planning.request()
         let loaded = try options.system.loadForSimulation()
         let options = options.withDefaultRuns(to: loaded.model)
-        let processor = loaded.withMoreCPU.map { changed in
-            CPUProposal(model: changed.model, limit: changed.rise.limit, request: changed.rise.request)
+        let reader = options.system.patchReader(of: loaded)
+        let (study, today) = options.study(total: nil) { effort in
+            let today = Assessment(ClusterState(loaded.modelWithWorkload), effort)
+            return (AdviceStudy(Planner(today, goal: request.goal, reader: reader)), today)
         }
-        let reader = options.system.changeReader(of: loaded)
-        let study = options.study(total: nil) { effort in
-            let assessment = Assessment(ClusterState(loaded.model), effort)
-            return AdviceStudy(
-                Advisor(
-                    assessment, homes: loaded.homes, processor: processor, reader: reader, year: YearOutlook(assessment)
-                ))
-        }
-        try patch.write(study.plan.steps.map(\.proposal), of: loaded, from: options.system)
-        try options.finish(
-            AdviceReport(model: loaded.model, study: study, options: options, loaded: loaded).result,
-            StudyEnd(isComplete: study.isComplete))
+        let plan = study.plan.map { PlanReport(plan: $0, today: today, reader: reader, conditions: request.conditions) }
+        if let plan { try patch.write(plan.plan.fixes, reader, from: options.system) }
+        let report = AdviceReport(
+            model: loaded.model, study: study, plan: plan, options: options, arguments: planning.arguments,
+            loaded: loaded)
+        try options.finish(report.result, StudyEnd(isComplete: study.isComplete))
     }
 }

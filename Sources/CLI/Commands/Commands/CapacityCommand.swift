@@ -93,10 +93,15 @@ struct CapacityCommand: ParsableCommand {
 
     @OptionGroup var connection: ConnectionArguments
 
+    @OptionGroup var steps: StepOptions
+
     @OptionGroup var patch: PatchOptions
 
     func validate() throws {
         if goal == nil { try system.validate() }
+        if !steps.isEmpty, goal == nil || system.words.isEmpty {
+            throw ValidationError("--with and --skip change a plan: add a cluster and --goal")
+        }
         if goal != nil, failOn != nil { throw ValidationError("--goal is already a gate: remove --fail-on") }
         if goal != nil, !from.isEmpty {
             throw ValidationError(
@@ -120,7 +125,8 @@ struct CapacityCommand: ParsableCommand {
     func run() throws {
         if let goal {
             return try GoalRequest(
-                text: goal, system: system, demandFile: demand, later: later, seed: random.seed, patch: patch
+                text: goal, system: system, demandFile: demand, later: later, seed: random.seed, steps: steps,
+                patch: patch
             ).run(output)
         }
         try system.renderChart()
@@ -146,7 +152,7 @@ struct CapacityCommand: ParsableCommand {
         result.patch = patch.folder
         try output.emit(result) { _, stream in stream.write(JUnit.text(of: conditions)) }
         try patch.write(
-            [report.resizing?.proposal].compactMap(\.self), of: loaded, from: system,
+            [report.resizing?.proposal].compactMap(\.self), system.patchReader(of: loaded), from: system,
             preview: .init(command: "capacity", options: workloadOptions))
         if !plan.isComplete {
             Console.error("interrupted: the results under load and for the largest load are incomplete")

@@ -23,6 +23,8 @@ struct MaintenanceCommand: ParsableCommand {
 
     @OptionGroup var options: StudyOptions
 
+    @OptionGroup var steps: StepOptions
+
     @OptionGroup var patch: PatchOptions
 
     func run() throws {
@@ -36,13 +38,17 @@ struct MaintenanceCommand: ParsableCommand {
             ])
         }
         let options = options.withDefaultRuns(to: loaded.model)
-        let reader = options.system.changeReader(of: loaded)
-        let study = options.study(total: nil) {
-            MaintenanceStudy(loaded.model, reader: reader, $0)
+        let (reader, goal) = (options.system.patchReader(of: loaded), try steps.goal())
+        let (study, plan, best) = options.study(total: nil) { effort in
+            let study = MaintenanceStudy(loaded.model, effort)
+            let plan = PartialPlan(
+                for: MaintenanceStudy.events, reader, goal: goal, isWritten: patch.folder != nil, effort)?.plan
+            let effect = plan.flatMap { $0.steps.isEmpty ? nil : study.effect(of: $0, effort) }
+            return (study, plan, plan.flatMap { plan in effect.map { BestChange(plan, measure: $0, reader) } })
         }
-        try patch.write([study.bestChange?.proposal].compactMap(\.self), of: loaded, from: options.system)
+        if let plan { try patch.write(plan.fixes, reader, from: options.system) }
         try options.finish(
-            MaintenanceReport(study: study, options: options, loaded: loaded).result,
-            StudyEnd(isComplete: study.isComplete))
+            MaintenanceReport(study: study, best: best, options: options, loaded: loaded).result,
+            StudyEnd(isComplete: study.isComplete && plan != nil))
     }
 }

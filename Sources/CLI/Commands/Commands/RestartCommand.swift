@@ -1,5 +1,6 @@
 import Advice
 import ArgumentParser
+import Assessment
 import ModelFile
 import RedisCluster
 import SystemModel
@@ -32,15 +33,25 @@ struct RestartCommand: ParsableCommand {
         let timeout = loaded.model.conf.nodeTimeout * 1_000_000
         let multiples = [2, 4, 6, 8, 9, 10, 11, 12, 13, 14, 16, 20]
         let asked = times?.values ?? multiples.map { timeout / 10 * Int64($0) }
-        let reader = options.system.changeReader(of: loaded)
         let total = RestartRace.replications(times: asked, each: options.replications)
         let (race, best) = options.study(total: total) { effort in
             let race = RestartRace(loaded.model, times: asked, effort)
-            return (race, race.isComplete ? RestartRace.bestChange(loaded.model, reader: reader, effort) : nil)
+            return (race, race.isComplete ? change(for: loaded, effort) : nil)
         }
         let arguments = times.map { ["--times", $0.defaultValueDescription] } ?? []
         try options.finish(
             RestartReport(race: race, options: options, loaded: loaded, arguments: arguments, best: best).result,
             StudyEnd(isComplete: race.isComplete))
+    }
+
+    /// The part of the plan for a master's pod that is deleted, or for its process that is killed.
+    private func change(for loaded: LoadedModel, _ effort: Effort) -> BestChange? {
+        let fault = StandardFaults(loaded.model).lose(.masters(count: 1), named: "a master")
+        guard effort.replications >= ScenarioEffect.leastRuns,
+            let before = effort.limited(to: 40).outcomes(loaded.model, fault)
+        else { return nil }
+        let reader = options.system.patchReader(of: loaded)
+        return PartialPlan(for: fault.events(in: loaded.model), reader, goal: PlanGoal(), isWritten: false, effort)?
+            .change(to: fault, before: before.map(ScenarioEffect.End.init), effort)
     }
 }

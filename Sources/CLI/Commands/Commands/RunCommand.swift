@@ -9,6 +9,7 @@ import Quantities
 import Reports
 import Results
 import Statistics
+import Survival
 import SystemModel
 import Wording
 
@@ -50,6 +51,8 @@ struct RunCommand: ParsableCommand {
 
     @OptionGroup var reporting: ReportOptions
 
+    @OptionGroup var steps: StepOptions
+
     @OptionGroup var patch: PatchOptions
 
     func validate() throws {
@@ -82,7 +85,7 @@ struct RunCommand: ParsableCommand {
             sensitivity: try examined(table, scenario, of: loaded))
         (report.keys, report.writes) = (loaded.demand?.keys.value, loaded.demand?.writes.value)
         if let looks { examineRuns(&report, loaded, scenario, looks) }
-        try patch.write([report.best?.proposal].compactMap(\.self), of: loaded, from: system)
+        if looks != nil || patch.folder != nil { try addPlan(to: &report, loaded, scenario) }
         if output.format == .junit {
             let stream = ResultStream()
             stream.write(JUnit.text([("\(loaded.model.name) \(scenario.name)", verdicts)]))
@@ -116,31 +119,47 @@ struct RunCommand: ParsableCommand {
     /// No picture is drawn for more servers than this.
     private static let maxDrawnServers = 60
 
-    /// Finds the problems that remain at the end and examines two runs, mostly from recorded data. Then finds the best
-    /// fix with some additional runs.
+    /// Finds the problems that remain at the end and examines two runs, mostly from recorded data.
     private func examineRuns(
         _ report: inout ForecastReport, _ loaded: LoadedModel, _ scenario: Scenario, _ looks: RunEndDetails
     ) {
         let (model, table) = (loaded.model, report.table)
-        let rows = (0..<min(table.count, RunCommand.looks)).map { table[$0] }
         report.remains = looks.remains
         report.end = looks.endings
         report.drift = looks.drift
         report.cases = ExampleRun.all(of: table, model, scenario, seed: UInt64(seed), known: looks.unserved)
         report.work = looks.restart ?? MaintenanceDuration(model, scenario, most: table.count, effort)
-        let ends = rows.map { row in
-            ChangeSearch.End(
-                hasRecovered: row.recovered, isFullyRecovered: row.recovered && row.missing.isEmpty,
-                outage: row.unservedAtHorizon ? .infinity : Double(row.anySlotUnserved))
-        }
-        let reader = system.changeReader(of: loaded)
-        report.best = ChangeSearch(model, scenario, before: ends, homes: loaded.homes, reader: reader).best(effort)
         report.intervention = InterventionSearch(model, scenario).best(
             insteadOf: report.forecast.recovered.value, most: table.count / 4, effort)
         if let median = report.cases.first, model.shape.nodes <= RunCommand.maxDrawnServers {
             let simulation = ClusterSimulation(model: model, scenario: scenario, seed: UInt64(seed))
             report.picture = StoryScene(of: median.replication, in: simulation).picture
         }
+    }
+
+    /// Adds the part of the cluster's plan that the scenario needs, and writes it if asked to.
+    private func addPlan(to report: inout ForecastReport, _ loaded: LoadedModel, _ scenario: Scenario) throws {
+        let ends = (0..<min(report.table.count, RunCommand.looks)).map { run in
+            let row = report.table[run]
+            return ScenarioEffect.End(
+                hasRecovered: row.recovered, isFullyRecovered: row.recovered && row.missing.isEmpty,
+                outage: row.unservedAtHorizon ? .infinity : Double(row.anySlotUnserved))
+        }
+        let events = scenario.events(in: loaded.model)
+        let limit = events.map { $0.defaultLimit(in: loaded.model) }.min() ?? .infinity
+        // Planning simulates every event, so it is skipped unless this one has a problem, or the user asks for it.
+        let hasProblem =
+            ends.count >= ScenarioEffect.leastRuns && ends.contains { !$0.hasRecovered || $0.outage > limit }
+            && !events.isEmpty && !SampleSize(loaded.model).isHuge
+        guard hasProblem || patch.folder != nil || !steps.isEmpty else { return }
+        let reader = FilePatchReader(loaded, system.rereader()) { [name = scenario.name] in
+            $0.withLayout(forScenario: name).modelWithWorkload
+        }
+        guard
+            let part = PartialPlan(for: events, reader, goal: try steps.goal(), isWritten: patch.folder != nil, effort)
+        else { return }
+        report.best = part.change(to: scenario, before: ends, effort)
+        try patch.write(part.plan.fixes, reader, from: system)
     }
 
     /// The envelope lists everything that affects the numbers, which excludes threads and output formats.

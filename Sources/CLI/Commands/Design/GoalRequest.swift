@@ -19,6 +19,7 @@ struct GoalRequest {
     /// `--in`, as it was given.
     let later: String?
     let seed: Int
+    let steps: StepOptions
     let patch: PatchOptions
 
     var months: Double? { later.flatMap(MonthsArgument.init)?.months }
@@ -26,7 +27,7 @@ struct GoalRequest {
     /// The options that repeat the answer, after those of the model.
     var arguments: [String] {
         let pairs = [("--demand", demandFile), ("--in", later), ("--goal", text), ("--seed", "\(seed)")]
-        return pairs.flatMap { name, value in value.map { [name, $0] } ?? [] }
+        return pairs.flatMap { name, value in value.map { [name, $0] } ?? [] } + steps.arguments
     }
 
     func run(_ output: OutputOptions<some OutputFormats>) throws {

@@ -4,13 +4,13 @@ import Assessment
 import Dataset
 import Design
 import ModelFile
-import RedisCluster
+import Reports
 import Results
 import Survival
 import SystemModel
 import Wording
 
-/// `capacity --goal` with a cluster: the least of the advisor's changes with which it passes the gate.
+/// `capacity --goal` with a cluster: the plan for that goal, proven by the gate with a new seed.
 struct SmallestChange {
     private let request: GoalRequest
     private let loaded: LoadedModel
@@ -48,65 +48,53 @@ struct SmallestChange {
             answer.result.notes += Self.drift(of: model)
             return answer
         }
-        var rejections = [Rejection("as it is", shortfall)]
         // No change can make up for missing input.
         let lacksInput = shortfall.isUndecided && shortfall.cause == .other
-        var queue =
-            lacksInput ? [] : try sequences(for: model) + withShorterTimeouts(.init(unchanged: model), shortfall)
-        while let index = queue.indices.min(by: { queue[$0].size.lexicographicallyPrecedes(queue[$1].size) }) {
-            let sequence = queue.remove(at: index)
-            guard let missed = try gate.screen(sequence.model) ?? prove(sequence, &gate, &answer) else {
-                answer.result.rejected = Self.listed(rejections)
+        var obstacle = Rejection("as it is", shortfall)
+        if !lacksInput, let plan = try plan(for: model) {
+            guard let missed = try prove(plan, &gate, &answer) else {
+                answer.result.rejected = [.init(obstacle)] + Self.rejections(in: plan)
                 return answer
             }
-            rejections.append(Rejection("with " + sequence.proposals.map(Self.name).joined(separator: "; "), missed))
-            queue += withShorterTimeouts(sequence, missed, after: queue)
+            obstacle = Rejection("with " + plan.plan.fixes.map { "\"\($0.title)\"" }.joined(separator: "; "), missed)
+            answer.result.rejected = [.init(obstacle)]
+            answer.result.notes += plan.summary.left.map { "\($0.finding.capitalizedFirst). \($0.reason)" }
         }
-        let obstacle = rejections[rejections.count - 1]
         answer.refuse(because: obstacle)
         answer.result.answer =
             lacksInput
             ? "The input is not enough to decide \(shortfall.condition) for \(model.name)."
-            : "No advised change makes \(model.name) meet \(obstacle.condition ?? shortfall.condition). "
+            : "No plan makes \(model.name) meet \(obstacle.condition ?? shortfall.condition). "
                 + "Leave out the model to design a new cluster."
         answer.result.gate = OverviewResult.Gate(passed: false, conditions: today.conditions)
-        answer.result.rejected = Array(Self.listed(rejections).dropFirst())
         return answer
     }
 
-    /// Leaves out the changes that make no difference to the gate.
-    private static func listed(_ rejections: [Rejection]) -> [DesignResult.Rejection] {
-        var reasons = Set<String>()
-        return rejections.filter { reasons.insert($0.reason).inserted }.map { .init($0) }
+    /// Nil if it has no steps.
+    private func plan(for model: SystemModel) throws -> PlanReport? {
+        var wishes = PlanRequest(goal: try request.steps.goal())
+        wishes.replaceGoal(by: gate.gate)
+        let today = Assessment(ClusterState(model), gate.effort(for: model, seed: gate.seed))
+        let reader = system.patchReader(of: loaded)
+        let plan = try Planner(today, goal: wishes.goal, reader: reader).plan()
+        return plan.steps.isEmpty ? nil : PlanReport(plan: plan, today: today, reader: reader)
     }
 
-    private static func name(of proposal: Proposal) -> String { "\"\(proposal.title)\"" }
-
-    private func sequences(for model: SystemModel) throws -> [ChangeSequence] {
-        let assessment = Assessment(ClusterState(model), gate.effort(for: model, seed: gate.seed))
-        let advisor = Advisor(
-            assessment, homes: loaded.homes, reader: system.changeReader(of: loaded), year: YearOutlook(assessment))
-        return ChangeSequence.all(of: try advisor.plan(judgingAll: true), for: model)
-    }
-
-    /// The same changes with the next shorter node timeout, if an event was too slow and the queue lacks them.
-    private func withShorterTimeouts(
-        _ sequence: ChangeSequence, _ shortfall: Shortfall, after queue: [ChangeSequence] = []
-    ) -> [ChangeSequence] {
-        let goal = Goal(events: gate.gate.conditions.map { ($0.kind, $0.limit) })
-        let timeout = DesignSpace.defaultTimeouts.first {
-            $0 < sequence.model.conf.nodeTimeout && goal.rejection(ofNodeTimeout: $0) == nil
+    /// The plan without each of its steps.
+    private static func rejections(in report: PlanReport) -> [DesignResult.Rejection] {
+        let text = DeficitText(state: report.today.state)
+        return report.plan.steps.compactMap { step in
+            guard report.plan.steps.count > 1, let reason = step.reason else { return nil }
+            return .init(
+                subject: "without \(step.fix.kind.traits.id)", reason: text.clause(reason), condition: reason.id)
         }
-        guard shortfall.cause == .slowEvent, let next = timeout.map(sequence.with(nodeTimeout:)) else { return [] }
-        let titles = next.proposals.map(\.title)
-        return queue.contains { $0.proposals.map(\.title) == titles } ? [] : [next]
     }
 
     /// Writes the patch, reads the cluster with it, and runs the gate with a new seed. Returns nil if it passes.
-    private func prove(_ sequence: ChangeSequence, _ gate: inout GoalGate, _ answer: inout GoalOutput) throws
+    private func prove(_ plan: PlanReport, _ gate: inout GoalGate, _ answer: inout GoalOutput) throws
         -> Shortfall?
     {
-        let patch = try request.patch.contents(sequence.proposals, of: loaded, from: system)
+        let patch = try request.patch.contents(plan.plan.fixes, plan.reader, from: system)
         let files = patch.files + [gate.gate.policyFile]
         let changed = try PatchFolder.withTemporary(files) { folder in
             var texts: [String: String] = [:]
@@ -119,8 +107,8 @@ struct SmallestChange {
         guard proof.shortfall == nil else { return proof.shortfall }
         answer.accept(proof)
         answer.result.answer =
-            "\(loaded.model.name) meets the goal with \(Phrase.count(sequence.proposals.count, "change"))."
-        answer.result.changes = sequence.proposals.map { .init(title: $0.title, apply: $0.apply) }
+            "\(loaded.model.name) meets the goal with \(Phrase.count(plan.plan.steps.count, "change"))."
+        answer.result.changes = plan.fixes.map { .init(title: $0.title, apply: $0.apply) }
         answer.result.notes += Self.drift(of: changed.model)
         (answer.files, answer.instructions) = (files, patch.summary)
         return nil

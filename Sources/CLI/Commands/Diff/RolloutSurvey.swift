@@ -44,7 +44,7 @@ struct RolloutSurvey {
             sides.new.findings = (rollout?.findings ?? []) + refusals(of: applied)
             var diff = ClusterDiff(from: sides.old, to: sides.new)
             describe(rollout, of: applied, in: &diff)
-            if let rollout { addRisks(of: rollout, to: &diff, since: today) }
+            if let rollout { addRisks(of: rollout, to: &diff, since: today, baseline: baseline) }
             comparison.clusters.append(diff.result)
             reports = (reports.old + [before], reports.new + [after])
         }
@@ -92,23 +92,33 @@ struct RolloutSurvey {
         }
     }
 
-    /// Adds the losses that are survived today but may not be after the restart.
-    private func addRisks(of rollout: Rollout, to diff: inout ClusterDiff, since today: LoadedModel) {
+    /// Adds the losses that are survived today but may not be after the restart. If a restart without the change has
+    /// the same risk, it is only a note.
+    private func addRisks(of rollout: Rollout, to diff: inout ClusterDiff, since today: LoadedModel, baseline: Rollout?)
+    {
         let (now, then) = (ClusterState(today.model), ClusterState(rollout.after.model))
+        let unchanged = baseline.map { (state: ClusterState($0.after.model), probability: $0.probability) }
         for (kind, place) in [(FaultKind.loseWorker, "worker"), (.loseZone, "zone")] {
-            guard now.verdict(of: kind).isSurvival, !diff.isWorse(kind.rawValue) else { continue }
             let verdict = then.verdict(of: kind)
+            guard now.verdict(of: kind).isSurvival, !verdict.isSurvival, !diff.isWorse(kind.rawValue) else { continue }
             let rollouts = "\(Int((100 * rollout.probability).rounded())) % of rollouts"
-            if let harm = verdict.harm, rollout.probability >= 0.5 {
+            let doubt = verdict.harm == nil ? "that depends on the new roles" : "it is fatal in \(rollouts)"
+            let risk = "The loss of a \(place) is survived today. After the restart, \(doubt)."
+            let isOfAnyRestart = unchanged.map { old in
+                let severity = old.state.verdict(of: kind).severity
+                return severity > verdict.severity
+                    || severity == verdict.severity
+                        && (verdict.harm == nil || rollout.probability <= old.probability + 0.1)
+            }
+            if isOfAnyRestart == true {
+                diff.notes.append("\(risk) Any restart has that risk, with or without this change.")
+            } else if let harm = verdict.harm, rollout.probability >= 0.5 {
                 diff.changes.append(
                     DiffResult.Change(
                         id: kind.rawValue, words: "a \(place) dies", verdict: .worse, before: "survived today",
                         after: "\(harm.words), after \(rollouts)"))
-            } else if !verdict.isSurvival {
-                let doubt = verdict.harm == nil ? "that depends on the new roles" : "it is fatal in \(rollouts)"
-                diff.unknown.append(
-                    "The loss of a \(place) is survived today. After the restart, \(doubt). Run rehearse CLUSTER on "
-                        + "a new dump after the rollout.")
+            } else {
+                diff.unknown.append("\(risk) Run rehearse CLUSTER on a new dump after the rollout.")
             }
         }
     }

@@ -22,6 +22,9 @@ struct Gate {
     /// Each condition as it was given: `lose-worker:15s`.
     private(set) var texts: [String] = []
 
+    /// The risks that the policy file accepts, with their reasons. They don't change the gate's own conditions.
+    private(set) var accepted: [FaultKind: String] = [:]
+
     private var count: Int { conditions.count + availabilityTargets.count }
     var isEmpty: Bool { count == 0 }
 
@@ -46,9 +49,15 @@ struct Gate {
             // The file may be written as YAML: with document markers, as a list, or with quotes.
             let words = line.prefix { $0 != "#" }.filter { !"\"'".contains($0) }.drop { $0.isWhitespace || $0 == "-" }
             guard words.contains(where: { !$0.isWhitespace && $0 != "." }) else { continue }
-            try add(String(words), .file(file, line: index + 1, column: 1))
+            let place = Place.file(file, line: index + 1, column: 1)
+            if let risk = line.firstMatch(of: /^[\s"'-]*accept[:\s]\s*(.*?)(\s+#\s.*)?$/) {
+                let risk = try AcceptedRisk(String(risk.1), at: place, needsReason: true)
+                accepted[risk.kind] = risk.reason
+            } else {
+                try add(String(words), place)
+            }
         }
-        if count == before {
+        if count == before, accepted.isEmpty {
             throw ValidationError(
                 "--policy \(file): the file has no condition; write one per line, as in lose-worker: 15s")
         }
@@ -69,18 +78,22 @@ struct Gate {
         availabilityTargets.append(target)
     }
 
+    /// - Parameter others: further names that are valid in this place.
+    static func kind(named name: String, _ place: Place, among others: [String]) throws -> FaultKind {
+        if let kind = FaultKind(rawValue: name == "lose-host" ? "lose-worker" : name) { return kind }
+        let names = FaultKind.allCases.map(\.rawValue) + others
+        let hint = Suggestion.nearest(to: name, among: names).map { "did you mean \"\($0)\"? " } ?? ""
+        throw ModelError([
+            Diagnostic(
+                at: place, "no event \"\(PrintableText.line(of: name))\"",
+                "\(hint)events are named by the IDs that the overview shows",
+                instead: "write one or more of \(names.joined(separator: ", "))")
+        ])
+    }
+
     private static func condition(_ parts: [String], _ place: Place) throws -> Condition {
         let name = parts.first ?? ""
-        guard let kind = FaultKind(rawValue: name == "lose-host" ? "lose-worker" : name) else {
-            let names = FaultKind.allCases.map(\.rawValue) + [AvailabilityGate.id]
-            let hint = Suggestion.nearest(to: name, among: names).map { "did you mean \"\($0)\"? " } ?? ""
-            throw ModelError([
-                Diagnostic(
-                    at: place, "no event \"\(PrintableText.line(of: name))\"",
-                    "\(hint)a gate lists the events that must be survived, by the IDs that the overview shows",
-                    instead: "write one or more of \(names.joined(separator: ", "))")
-            ])
-        }
+        let kind = try kind(named: name, place, among: [AvailabilityGate.id])
         guard parts.count > 1 else { return Condition(kind: kind, limit: nil) }
         guard let limit = DurationText.nanoseconds(parts[1]) else {
             throw ModelError([

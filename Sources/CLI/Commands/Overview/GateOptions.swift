@@ -33,8 +33,4 @@ struct GateOptions: ParsableArguments {
     func read() throws -> Gate { try Gate(failOn, file: policy) }
 
     func eventCounts() throws -> EventCounts? { try counts.map(EventCounts.init(readingFrom:)) }
-
-    func withCountedRates(_ model: SystemModel) throws -> SystemModel {
-        try eventCounts().map(model.withRates) ?? model
-    }
 }

@@ -32,11 +32,13 @@ struct OverviewCommand: ParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "Compare the year's availability with an objective, such as 99.95%. This does not affect the exit status.",
+            "An availability objective, such as 99.95%, for the year and the plan. It does not affect the exit status.",
             valueName: "percent"))
     var slo: String?
 
     @OptionGroup var gate: GateOptions
+
+    @OptionGroup var planning: PlanOptions
 
     @Option(
         help: ArgumentHelp(
@@ -69,6 +71,9 @@ struct OverviewCommand: ParsableCommand {
         if noAdvice, patch.folder != nil {
             throw ValidationError("--patch writes the fixes, which --no-advice skips: give only one")
         }
+        if noAdvice, planning.conditions != nil || !planning.steps.isEmpty {
+            throw ValidationError("--goal, --with and --skip change the plan, which --no-advice skips: give only one")
+        }
         for name in clients where ClientBehaviour.preset(named: name) == nil {
             throw ValidationError("no client \"\(name)\": rehearse clients --help lists them")
         }
@@ -77,12 +82,14 @@ struct OverviewCommand: ParsableCommand {
     func run() throws {
         try options.system.refuseScenario()
         let conditions = try gate.read()
+        let objective = slo.flatMap(AvailabilityTarget.fraction)
+        let request = try planning.request(gate: conditions, objective: objective)
         try options.system.renderChart()
         let scopeWithoutAdvice: OverviewSurvey.Scope = conditions.isEmpty ? .events : .gate
         let scope = noAdvice ? scopeWithoutAdvice : .everything
         var survey = OverviewSurvey(
             options: options, scope: scope, gate: conditions, isStrict: gate.strict, counts: try gate.eventCounts(),
-            clients: clients, objective: slo.flatMap(AvailabilityTarget.fraction),
+            clients: clients, objective: objective, request: request,
             keepsExamples: try options.output.reporting.file.map(ReportWriter.Form.init) == .html, arguments: arguments)
         if patch.folder != nil, survey.choices.count > 1 {
             throw ValidationError("--patch writes one cluster's files: add --set environment.redis.statefulSet=NAME")
@@ -97,8 +104,8 @@ struct OverviewCommand: ParsableCommand {
         var result = survey.result(of: reports)
         result.patch = patch.folder
         try show(result)
-        if let only = reports.first, reports.count == 1 {
-            try patch.write(only.study.plan.steps.map(\.proposal), of: only.loaded, from: options.system)
+        if let plan = reports.first?.plan, reports.count == 1 {
+            try patch.write(plan.plan.fixes, plan.reader, from: options.system)
         }
         guard reports.allSatisfy(\.isComplete) else {
             Console.error("interrupted: the answer covers only what was simulated so far")
@@ -113,7 +120,7 @@ struct OverviewCommand: ParsableCommand {
             [("--slo", slo), ("--fail-on", gate.failOn), ("--policy", gate.policy), ("--counts", gate.counts)]
             + [("--runs", runs), ("--precision", precision)] + clients.map { ("--client", $0) }
         let flags = (gate.strict ? ["--strict"] : []) + (noAdvice ? ["--no-advice"] : [])
-        return values.flatMap { option, value in value.map { [option, $0] } ?? [] } + flags
+        return values.flatMap { option, value in value.map { [option, $0] } ?? [] } + planning.arguments + flags
     }
 
     private func show(_ result: OverviewResult) throws {

@@ -14,12 +14,20 @@ struct OverviewHeadline {
     /// The kinds of event that an interruption left unsimulated.
     let pending: [FaultKind]
 
+    /// The kinds of event whose risk the user accepts.
+    var accepted: Set<FaultKind> = []
+
     private var state: ClusterState { study.assessment.state }
+
+    /// The events that are not accepted risks, the worst first.
+    private var events: [OverviewEvent] {
+        study.events.filter { !accepted.contains($0.kind) || $0.status == .ok || $0.status == .close }
+    }
 
     /// A headline that could be the title of a ticket.
     var text: String {
         if let outage = CurrentDowntime(state) { return outage.clause }
-        if !pending.isEmpty, study.events.first?.status != .down {
+        if !pending.isEmpty, events.first?.status != .down {
             return "interrupted, with \(Phrase.count(pending.count, "kind")) of event not simulated"
         }
         let unowned = state.model.initialState.unownedSlots
@@ -27,9 +35,11 @@ struct OverviewHeadline {
     }
 
     private var worst: String {
-        let events = study.events
-        guard let first = events.first else { return "no event was simulated" }
-        if first.status == .down {
+        let events = events
+        guard let first = events.first else {
+            return study.events.isEmpty ? "no event was simulated" : "every event is an accepted risk"
+        }
+        if first.result.isDown || first.verdict.harm?.stopsWrites == true && first.result.endless == 0 {
             return "\(condition(first))if \(first.words), \(scope(first)) \(duration(first))\(extent(first))"
         }
         // Even if the median run recovers, up to half of the runs may not.
@@ -37,21 +47,32 @@ struct OverviewHeadline {
             return "\(condition(risky))if \(risky.words), \(scope(risky)) \(until(risky)) in "
                 + "\(Phrase.percent(risky.result.endless)) of runs"
         }
-        if let failed = events.first(where: { $0.verdict.harm != nil }), let harm = failed.verdict.harm {
+        if let failed = events.first(where: { $0.status == .down || $0.verdict.harm != nil }),
+            let harm = failed.verdict.harm ?? failed.result.trials.harm
+        {
             return harm == .hangs
-                ? "kubectl hangs if \(failed.kind.words(in: state))" : "if \(failed.words), \(failure(failed, harm))"
+                ? "kubectl hangs if \(failed.kind.words(in: state))"
+                : "\(condition(failed))if \(failed.words), \(failure(failed, harm))"
         }
-        let count = [1: "this event", 2: "both events"][events.count] ?? "all \(events.count) events"
+        let hasAccepted = events.count < study.events.count
+        let all = [1: "this event", 2: "both events"][events.count] ?? "all \(events.count) events"
+        let count =
+            hasAccepted ? "all events but the accepted \(study.events.count - events.count == 1 ? "one" : "ones")" : all
         let prefix = events.lazy.map(condition).first { !$0.isEmpty } ?? ""
         let zones = placementCaveat
-        guard events.contains(where: { $0.status == .warn }) else { return "\(prefix)survives \(count)\(zones)" }
-        return "\(prefix)writes resume by themselves after \(count); longest downtime: \(first.words) "
-            + "(\(Phrase.duration(first.result.downtime.p50.value)))\(zones)"
+        guard let warning = events.first(where: { $0.status == .warn }), let problem = warning.problem() else {
+            return "\(prefix)survives \(count)\(zones)"
+        }
+        return
+            "\(prefix)recovers by itself from \(count), but \(DeficitText(state: state).clause(.event(warning.kind, problem)))\(zones)"
     }
 
     /// A loss that is not survived or not decided, although no event shows it.
     private var placementCaveat: String {
-        if remark(on: .loseWorker) != nil { return "; but all servers are on one host" }
+        if remark(on: .loseWorker) != nil, !accepted.contains(.loseWorker) {
+            return "; but all servers are on one host"
+        }
+        if accepted.contains(.loseZone) { return "" }
         if study.verdict(of: .loseZone).needs.contains(.zones) { return "; the loss of a zone is undecided" }
         return remark(on: .loseZone) == nil ? "" : "; but all servers are in one zone"
     }
@@ -102,6 +123,11 @@ struct OverviewHeadline {
         if result.obstacle == .filesLost { return "a server comes back with a new node ID, and does not rejoin" }
         if let harm = event.verdict.harm { return harm == .noRecovery && result.isDown ? nil : failure(event, harm) }
         guard event.kind != .freeze else { return nil }
+        if event.isSlowByNature, event.problem() == nil {
+            return event.kind == .restartAll
+                ? "over the limit, but unavoidable: writes wait until the pods are back"
+                : "over the limit only as the sum of many handovers: each shard stays within it"
+        }
         if aftermath.withoutReplica.value > 0.5 { return "a shard has no replica in the meantime" }
         if aftermath.withoutPod.value > 0.5 { return "a pod stays Pending" }
         let restored = result.restoredAfter.flatMap { $0 > 60e9 && event.kind.isLasting ? $0 : nil }

@@ -26,6 +26,11 @@ struct OverviewReport {
     /// The gate's availability targets, and the forecast that they are compared with.
     var availability: (targets: [Double], study: AvailabilityStudy?) = ([], nil)
     var problems: [Finding] = []
+    var plan: PlanReport?
+    /// The user's reason for each accepted risk.
+    var accepted: [FaultKind: String] = [:]
+    /// The command for this cluster, without options.
+    var command = ""
     /// The availability objective, a fraction.
     var objective: Double?
     /// A run of each of the first events, for the page.
@@ -43,7 +48,9 @@ struct OverviewReport {
 
     private var model: SystemModel { loaded.model }
     private var state: ClusterState { study.assessment.state }
-    private var headline: OverviewHeadline { OverviewHeadline(study: study, pending: pending) }
+    private var headline: OverviewHeadline {
+        OverviewHeadline(study: study, pending: pending, accepted: Set(accepted.keys))
+    }
     var evidence: MissingEvidenceText {
         MissingEvidenceText(state: state, rolesCommand: envelope.header.roles?.command)
     }
@@ -74,7 +81,7 @@ struct OverviewReport {
             platform: state.kubernetes == nil ? .processes : .kubernetes,
             roles: envelope.header.roles ?? RoleSource(source: model.evidence.roles.source.rawValue),
             counts: counts(kinds), masters: model.shape.masters, servers: model.shape.nodes,
-            machines: state.usableWorkers.count, events: study.events.map(event), fixes: study.plan.fixes(state),
+            machines: state.usableWorkers.count, events: study.events.map(event), fixes: plan?.fixes ?? [],
             applications: applications.map { .init(client: $0.client.name, back: DurationSummary($0.back)) },
             growth: limits.mostUrgent.map(ClusterOverview.Growth.init), guesses: loaded.guessed.count,
             complete: isComplete,
@@ -86,7 +93,40 @@ struct OverviewReport {
         overview.slo = objective.map(judge)
         overview.topology = ClusterOverview.Topology(state)
         overview.limits = limits.isEmpty ? nil : limits.nearest.map(ClusterOverview.Growth.init)
+        overview.plan = plan?.summary
+        if isGreen(overview) {
+            overview.headline = "nothing left to fix: \(overview.headline)"
+            overview.keepGreen = gateCommand
+        }
         return overview
+    }
+
+    /// Everything was simulated and decided, and neither the events, the input nor a goal asks for a change.
+    private func isGreen(_ overview: ClusterOverview) -> Bool {
+        let isDecided = !study.events.contains { $0.status == .unknown && accepted[$0.kind] == nil }
+        return isComplete && isDecided && overview.counts.down + overview.counts.warn == 0 && problems.isEmpty
+            && overview.fixes.isEmpty && overview.plan?.meetsGoal == true && overview.slo?.verdict ?? .passed == .passed
+            && conditions.allSatisfy { $0.verdict == .passed } && CurrentDowntime(state) == nil
+            && model.initialState.unownedSlots == 0
+    }
+
+    /// A gate on every event that is not accepted.
+    private var gateCommand: String {
+        let conditions = FaultKind.allCases.filter { accepted[$0] == nil }.compactMap { kind -> String? in
+            guard let event = study.events.first(where: { $0.kind == kind }) else { return nil }
+            // A gate's many runs find a longer tail than the overview's few.
+            let tail = event.result.downtime.p99.value
+            guard event.status == .close || event.isSlowByNature || kind == .restartAll && 2 * tail > event.limit else {
+                return kind.rawValue
+            }
+            return "\(kind.rawValue):\(Int((2 * tail / 1e9).rounded(.up)))s"
+        }
+        return "\(command) --no-advice --fail-on \(conditions.joined(separator: ","))"
+    }
+
+    /// The user's reason if a risk is accepted. An outage that has already begun can't be accepted.
+    private func acceptance(of kind: FaultKind, _ status: ClusterOverview.Status?) -> String? {
+        [.down, .warn, .unknown].contains(status) && !state.isDownAlready ? accepted[kind] : nil
     }
 
     private func judge(objective target: Double) -> ClusterOverview.Objective {
@@ -100,20 +140,27 @@ struct OverviewReport {
     private func counts(_ kinds: [ClusterOverview.Kind]) -> ClusterOverview.Counts {
         // The capacity line counts unless it is OK.
         let capacity = limits.mostUrgent.map { ClusterOverview.Growth($0).status } ?? .unknown
-        let statuses =
-            study.events.map { ClusterOverview.Status($0.status) } + kinds.compactMap(\.status)
-            + (capacity == .ok ? [] : [capacity])
+        let lines: [(kind: FaultKind, status: ClusterOverview.Status)] =
+            study.events.map { (kind: $0.kind, status: ClusterOverview.Status($0.status)) }
+            + kinds.compactMap { line in FaultKind(rawValue: line.id).flatMap { kind in line.status.map { (kind, $0) } }
+            }
+        let open = lines.filter { acceptance(of: $0.kind, $0.status) == nil }.map(\.status)
+        let statuses = open + (capacity == .ok ? [] : [capacity])
         func count(_ status: ClusterOverview.Status) -> Int { statuses.count { $0 == status } }
-        return .init(
+        var counts = ClusterOverview.Counts(
             down: count(.down), warn: count(.warn), close: count(.close), ok: count(.ok), unknown: count(.unknown))
+        counts.accepted = open.count < lines.count ? lines.count - open.count : nil
+        return counts
     }
 
     private var kinds: [ClusterOverview.Kind] {
         FaultKind.allCases.filter { $0.applies(to: state) }.map { kind in
             let (verdict, remark) = (study.verdict(of: kind), headline.remark(on: kind))
-            return ClusterOverview.Kind(
+            var line = ClusterOverview.Kind(
                 id: kind.rawValue, verdict: VerdictValue(verdict), simulated: study.results[kind] != nil,
                 remark: remark, status: remark == nil ? nil : status(ofRemarkOn: kind, verdict))
+            line.accepted = acceptance(of: kind, line.status)
+            return line
         }
     }
 
@@ -129,7 +176,7 @@ struct OverviewReport {
                 step: fix.step, survived: ShareValue(fix.result.aftermath.recovered),
                 downtime: DurationSummary(fix.result.downtime))
         }
-        return ClusterOverview.Event(
+        var line = ClusterOverview.Event(
             id: event.kind.rawValue, words: event.words, subject: event.subjects.first, subjects: event.subjects,
             alike: max(1, event.subjects.count), of: event.total, status: .init(event.status),
             verdict: VerdictValue(event.verdict), survived: ShareValue(aftermath.recovered),
@@ -140,6 +187,8 @@ struct OverviewReport {
             then: event.rescue.map(OperatorAction.init), fix: fix, restoredAfter: result.restoredAfter?.inMilliseconds,
             notSimulated: event.notSimulated > 0 ? event.notSimulated : nil,
             consequence: headline.consequence(of: event), drift: event.drift.map { RoleDrift($0, model) })
+        line.accepted = acceptance(of: event.kind, line.status)
+        return line
     }
 
     private func loss(_ loss: WorkerLosses.Loss) -> ClusterOverview.Loss {

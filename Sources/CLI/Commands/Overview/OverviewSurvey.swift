@@ -30,6 +30,7 @@ struct OverviewSurvey {
     var clients: [String] = []
     /// The availability objective of `--slo`, a fraction.
     var objective: Double?
+    var request = PlanRequest()
     /// Whether to keep a run of each event, for a page.
     var keepsExamples = false
     /// The options that affect the result, for the command that reproduces it.
@@ -61,8 +62,8 @@ struct OverviewSurvey {
     /// - Parameter sets: the workloads that select one of several clusters.
     func report(of loaded: LoadedModel, sets: [String]?) -> OverviewReport {
         let overrides = overrides(choosing: sets)
-        let (limits, model) = (loaded.capacityLimits, loaded.modelWithWorkload)
-        let state = ClusterState(counts.map(model.withRates) ?? model, isStrict: isStrict)
+        let limits = loaded.capacityLimits
+        let state = ClusterState(loaded.model(withRates: counts), isStrict: isStrict)
         let size = SampleSize(loaded.model)
         let options = options.withDefaultRuns(to: loaded.model)
         let name = sets?.joined(separator: "+")
@@ -75,6 +76,8 @@ struct OverviewSurvey {
                 loaded: loaded, name: name, envelope: envelope, limits: limits,
                 study: OverviewStudy(Assessment(state, effort)))
             if scope == .everything { report.problems = loaded.findings.filter { $0.severity == .problem } }
+            report.accepted = request.accepted
+            report.command = ResultEnvelope.next("overview", options.system.paths, overrides)
             report.isGateOnly = scope == .gate
             report.isComplete = (try? complete(&report, overrides)) != nil
             return report
@@ -93,7 +96,7 @@ struct OverviewSurvey {
             case .availability, .year: "a year"
             case .events(let kind): kind.words(in: state)
             case .recoveries: "manual recovery"
-            case .fixes: "fixes"
+            case .fixes: "the plan"
             case .clients: "client libraries"
             case .examples: "replays for the page"
             }
@@ -130,13 +133,26 @@ struct OverviewSurvey {
                 report.pending.removeFirst()
             case .recoveries: try report.study.findInterventions()
             case .year: if report.year == nil { report.year = try outlook?.forecast() }
-            case .fixes:
-                let reader = options.system.changeReader(of: loaded, overrides: overrides)
-                try report.study.advise(by: Advisor(assessment, homes: loaded.homes, reader: reader, year: outlook))
+            case .fixes: try addPlan(to: &report, outlook, overrides)
             case .clients: report.applications = try applications(loaded.model, assessment.effort)
             case .examples: report.examples = report.study.events.map { .init(of: $0.result, in: assessment) }
             }
         }
+    }
+
+    private func addPlan(to report: inout OverviewReport, _ outlook: YearOutlook?, _ overrides: [String])
+        throws(Interrupted)
+    {
+        let reader = options.system.patchReader(of: report.loaded, overrides: overrides, counts: counts)
+        let today = report.study.assessment
+        let plan = try Planner(today, goal: request.goal, year: outlook, reader: reader).plan()
+        // Both years must come from the same method, or the savings would not add up.
+        let study = plan.steps.isEmpty ? nil : report.availability.study
+        let after = try study?.expected(afterChangeTo: plan.after) ?? plan.year
+        report.study.add(plan)
+        report.plan = PlanReport(
+            plan: plan, today: today, reader: reader, conditions: request.conditions,
+            years: report.year.flatMap { before in after.map { (before, $0) } })
     }
 
     private func applications(_ model: SystemModel, _ effort: Effort) throws(Interrupted) -> [ClientStudy.Row] {

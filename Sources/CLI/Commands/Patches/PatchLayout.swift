@@ -88,7 +88,9 @@ struct PatchLayout {
         if file == "<stdin>" { return loaded.isListing(file) ? "nodes.txt" : "cluster.yaml" }
         if let root = loaded.folder, file.hasPrefix(root + "/") { return String(file.dropFirst(root.count + 1)) }
         let name = file.split(separator: "/").last.map(String.init) ?? "cluster.yaml"
-        if ["commands.sh", PatchIndex.fileName].contains(name) { return "original-\(name)" }
+        if [PatchScript.name, PatchScript.recoveryName, PatchIndex.fileName].contains(name) {
+            return "original-\(name)"
+        }
         // In a folder, a listing is read only if it has such a name.
         return loaded.isListing(file) && name.contains(".") && !name.hasSuffix(".txt") ? "\(name).txt" : name
     }

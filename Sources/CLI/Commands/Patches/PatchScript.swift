@@ -3,36 +3,73 @@ import Foundation
 import Kubernetes
 import ModelFile
 import Runbook
+import Survival
 import SystemModel
 import Wording
 
-/// The commands.sh of a patch: the steps of each fix, and the commands that apply the files.
+/// The scripts of a patch: the steps of each fix, and the commands that apply the files.
 struct PatchScript {
     private typealias Section = (title: String, steps: [Step])
 
+    static let name = "commands.sh"
+    /// The script that ends a current outage. It restarts nothing, so that nobody waits for a rollout.
+    static let recoveryName = "recover.sh"
+
+    let method: RolloutMethod
+    private let recovery: [Proposal]
     private let proposals: [Proposal]
-    private let files: ChangedFiles
+    private let changed: ChangedFiles
     private let layout: PatchLayout
     private let loaded: LoadedModel
     private let chart: ChartSource?
     private let deployment: KubernetesDeployment?
+    /// The cluster after the commands.
+    private let after: SystemModel
 
-    init(_ proposals: [Proposal], _ files: ChangedFiles, _ layout: PatchLayout, model: LoadedModel, chart: ChartSource?)
-    {
-        (self.proposals, self.files, self.layout, loaded, self.chart) = (proposals, files, layout, model, chart)
+    init(_ fixes: [Proposal], _ files: ChangedFiles, _ layout: PatchLayout, model: LoadedModel, chart: ChartSource?) {
+        (changed, self.layout, loaded, self.chart) = (files, layout, model, chart)
         deployment = if case .kubernetes(let deployment) = model.model.deployment { deployment } else { nil }
+        after = fixes.compactMap(\.layout).last ?? model.model
+        method = RolloutMethod(fixes, of: model, changesValues: files.values != nil)
+        // The repairs come first in a plan. Those that follow the end of the outage can wait.
+        var count = 0
+        while count < fixes.count, fixes[count].kind == .connection, fixes[count].files.isEmpty,
+            ClusterState(fixes[..<count].last?.layout ?? model.model).isDownAlready
+        {
+            count += 1
+        }
+        (recovery, proposals) = (Array(fixes[..<count]), Array(fixes[count...]))
     }
 
-    var text: String {
-        var script = StepScript(loaded.model)
+    var endsOutage: Bool { !recovery.isEmpty }
+
+    var files: [PatchFolder.File] {
+        let check = endsOutage ? [("Check that the outage is over", [ServerShell(loaded.model).requireWritable])] : []
+        let commands = PatchFolder.File(path: Self.name, text: text(of: check + sections))
+        guard endsOutage else { return [commands] }
+        let repairs = recovery.map { fix in
+            (
+                fix.title,
+                [Step.note(fix.condition ?? "This step discards no write that a master still has.")] + fix.steps
+            )
+        }
+        return [
+            commands,
+            .init(path: Self.recoveryName, text: text(of: repairs, purpose: "Ends the outage without a restart")),
+        ]
+    }
+
+    private func text(of sections: [Section], purpose: String? = nil) -> String {
+        var script = StepScript(after)
         (script.namespace, script.kubectlOptions) = (namespace, Self.contextOptions(named: "--context"))
         script.asksForNamespace = loaded.isKustomized && !loaded.hasDump
+        script.purpose = purpose ?? script.purpose
         return script.text(of: withoutPlaceholderNames(sections).map { StepScript.Section($0.title, $0.steps) })
     }
 
     /// Without a release name, Helm renders the objects under made-up names, which no command may use.
     private func withoutPlaceholderNames(_ sections: [Section]) -> [Section] {
-        guard case .chart = files.owner, chart?.release == nil, !loaded.hasDump else { return sections }
+        guard case .chart = changed.owner, chart?.release == nil, !loaded.hasDump else { return sections }
         func isUsable(_ step: Step) -> Bool { !step.script.contains { $0.contains("release-name-") } }
         guard !sections.allSatisfy({ $0.steps.allSatisfy(isUsable) }) else { return sections }
         let warning = Step.manual(
@@ -58,51 +95,57 @@ struct PatchScript {
         }
     }
 
-    /// Steps name today's masters, and a rollout may change these. So the files come last, unless a step needs them.
+    /// The commands come first, because they name today's masters and cost no restart. The files come last, unless a
+    /// step needs them.
     private var sections: [Section] {
-        let isOfOperator = if case .resource = files.owner { true } else { false }
+        let isOfOperator = if case .resource = changed.owner { true } else { false }
         var sections: [Section] = []
         var isApplied = false
         for proposal in proposals {
             var steps: [Step] = []
-            for step in proposal.steps {
+            for step in proposal.steps where step.role != .afterRollout {
                 guard step.role == .applyingFiles || step.role == .scaling && isOfOperator else {
                     steps.append(step)
                     continue
                 }
-                if !isApplied { steps += application(reaching: proposal) }
+                if !isApplied { steps += application }
                 isApplied = true
             }
             sections.append((proposal.title, steps))
         }
-        guard !isApplied, let last = proposals.last else { return sections }
-        return sections + [("Apply the changed files", application(reaching: last))]
+        return sections + (isApplied ? [] : [("Apply the changed files", application)]) + [("Check the roles", roles)]
     }
 
     // MARK: Applying the files
 
     private func path(_ file: String) -> String { "\"$(dirname \"$0\")\"/\(Phrase.shellQuoted(file))" }
 
-    private func application(reaching proposal: Proposal) -> [Step] {
-        var steps = files.omissions.map {
+    private var application: [Step] {
+        var byHand = changed.omissions.map {
             Step.manual("set \($0.what) by hand, because \($0.why)", details: $0.lines)
         }
         if let name = layout.configuration {
-            steps.append(
+            byHand.append(
                 .manual("give every server the changed \(name) from this folder, or a restart undoes the change"))
         }
-        let commands = upgrade + deletions + layout.manifests.map(apply) + layout.patches.map(patch)
-        guard !commands.isEmpty else { return steps }
-        let caution = proposals.lazy.compactMap(\.caution).first
-        if let caution { steps.append(caution.hasPrefix("WARNING") ? .manual(caution) : .note(caution)) }
-        return steps + commands + rollout(restartsPods: caution != nil, reaching: proposal) + [.note(reminder)]
+        // A pod that restarts must find the new configuration.
+        let patches =
+            layout.patches.filter { $0.kind == "ConfigMap" } + layout.patches.filter { $0.kind != "ConfigMap" }
+        let commands = upgrade + deletions + layout.manifests.map(apply) + patches.map(patch)
+        let ending = commands.isEmpty ? [] : [Step.note(reminder)]
+        switch method {
+        case .none, .replacingServers: return byHand + commands + ending
+        case .controlled: return helmPartitionCheck + ServerShell(after).rollingOut(byHand + commands) + ending
+        case .losingFiles: return byHand + [.manual(method.sentence() ?? "")] + commands + waits + ending
+        case .byOperator, .uncontrolled: return byHand + [.note(method.sentence() ?? "")] + commands + waits + ending
+        }
     }
 
     private var reminder: String {
-        switch files.owner {
+        switch changed.owner {
         case .user: "make the same change wherever you keep the manifests, or the next deployment undoes it"
         case .chart: "pass the new values and patches to every later helm upgrade, or it undoes them"
-        case .resource: "make the same change wherever you keep \(files.owner.displayName)"
+        case .resource: "make the same change wherever you keep \(changed.owner.displayName)"
         }
     }
 
@@ -112,7 +155,7 @@ struct PatchScript {
             return Step(script: ["kubectl apply -f \(path(file))"])
         }
         // In the wrong namespace, kubectl would create a second cluster.
-        let set = deployment?.roster.sets.first.flatMap { files.recreated.isEmpty ? Self.resource($0) : nil }
+        let set = deployment?.roster.sets.first.flatMap { changed.recreated.isEmpty ? Self.resource($0) : nil }
         return Step(
             script: (set.map { ["kube get \(Phrase.shellQuoted($0))"] } ?? []) + ["kube apply -f \(path(file))"])
     }
@@ -124,7 +167,7 @@ struct PatchScript {
     /// kubectl can't add claims to a StatefulSet. Its pods keep running while it is created again.
     private var deletions: [Step] {
         let patched = layout.patches.map(\.name)
-        return files.recreated.filter { !patched.contains($0) && files.values == nil }.map(deletion)
+        return changed.recreated.filter { !patched.contains($0) && changed.values == nil }.map(deletion)
     }
 
     private func deletion(of set: String) -> Step {
@@ -133,22 +176,41 @@ struct PatchScript {
 
     private func patch(_ patch: PatchLayout.Patch) -> Step {
         let resource = Phrase.shellQuoted(patch.resource)
-        if patch.kind == "StatefulSet", files.recreated.contains(patch.name) {
+        if patch.kind == "StatefulSet", changed.recreated.contains(patch.name) {
             return Step(script: ["replace_set \(resource) \(path(patch.path))"])
         }
         let type = ["StatefulSet", "Deployment"].contains(patch.kind) ? "strategic" : "merge"
         return Step(script: ["kube patch \(resource) --type \(type) --patch-file \(path(patch.path))"])
     }
 
+    private var releaseName: (word: String, questions: [Step.Question])? {
+        guard changed.values != nil, case .chart(let owner) = changed.owner else { return nil }
+        // Without a name, helm template calls the release release-name.
+        guard let name = chart?.release ?? owner.release.flatMap({ $0 == "release-name" ? nil : $0 }) else {
+            return ("\"$RELEASE\"", [.init(variable: "RELEASE", prompt: "the name of the Helm release")])
+        }
+        return (Phrase.shellQuoted(name), [])
+    }
+
+    private var helmOptions: [String] {
+        ((namespace.map { ["-n", $0] } ?? []) + Self.contextOptions(named: "--kube-context")).map(Phrase.shellQuoted)
+    }
+
+    /// Tells `hold_rollouts` whether the release owns the field that it would set. It also asks all questions before
+    /// the rollout is held.
+    private var helmPartitionCheck: [Step] {
+        guard let release = releaseName else { return [] }
+        let query = (["helm", "get", "manifest", release.word] + helmOptions).joined(separator: " ")
+        let lines = ["manifest=$(\(query))", "case $manifest in *' partition: '*) helm_sets_partition=yes ;; esac"]
+        return [Step(script: lines, questions: upgrade.flatMap(\.questions))]
+    }
+
     /// `--reuse-values` keeps the release's values. The user's files would override what was given with `--set`.
     private var upgrade: [Step] {
-        guard files.values != nil, case .chart(let owner) = files.owner else { return [] }
+        guard let release = releaseName, case .chart(let owner) = changed.owner else { return [] }
         func absolute(_ path: String) -> String { Phrase.shellQuoted(URL(filePath: path).standardizedFileURL.path) }
-        var questions: [Step.Question] = []
-        // Without a name, helm template calls the release release-name.
-        let name = chart?.release ?? owner.release.flatMap { $0 == "release-name" ? nil : $0 }
-        if name == nil { questions.append(.init(variable: "RELEASE", prompt: "the name of the Helm release")) }
-        var words = ["helm", "upgrade", name.map(Phrase.shellQuoted) ?? "\"$RELEASE\""]
+        var questions = release.questions
+        var words = ["helm", "upgrade", release.word]
         if let chart {
             words.append(absolute(chart.chart))
         } else {
@@ -158,10 +220,8 @@ struct PatchScript {
                 ["\"$CHART\""]
                 + (owner.isSubchart ? [] : owner.version.map { ["--version", Phrase.shellQuoted($0)] } ?? [])
         }
-        words += ((namespace.map { ["-n", $0] } ?? []) + Self.contextOptions(named: "--kube-context")).map(
-            Phrase.shellQuoted)
-        words += ["--reuse-values", "-f", path(PatchIndex.valuesName)]
-        let orphans = files.recreated.filter { name in !layout.patches.contains { $0.name == name } }.map(deletion)
+        words += helmOptions + ["--reuse-values", "-f", path(PatchIndex.valuesName)]
+        let orphans = changed.recreated.filter { name in !layout.patches.contains { $0.name == name } }.map(deletion)
         let command = words.joined(separator: " ")
         let trial = orphans.isEmpty ? [] : ["\(command) --dry-run=server >/dev/null"]
         return [Step(script: trial, questions: questions)] + orphans + [Step(script: [command])]
@@ -169,13 +229,11 @@ struct PatchScript {
 
     // MARK: The rollout
 
-    private func rollout(restartsPods: Bool, reaching proposal: Proposal) -> [Step] {
-        // A chart may restart its pods for any change of its configuration. A StatefulSet with new claims replaces no
-        // pod.
-        guard let deployment, restartsPods || files.values != nil, files.recreated.isEmpty else { return [] }
-        if case .resource = files.owner { return [.manual("wait until the operator has replaced every pod")] }
-        let after = if case .kubernetes(let changed) = proposal.model.deployment { changed } else { deployment }
-        let waits = after.roster.sets.map { set -> Step in
+    /// Waits for a rollout that the script does not control.
+    private var waits: [Step] {
+        if case .resource = changed.owner { return [.manual("wait until the operator has replaced every pod")] }
+        guard case .kubernetes(let grown) = after.deployment else { return [] }
+        return grown.roster.sets.map { set -> Step in
             let name = Self.resource(set)
             guard set.rollsOutByItself else {
                 return .manual(
@@ -184,23 +242,20 @@ struct PatchScript {
             }
             return Step(script: ["await_rollout \(Phrase.shellQuoted(name)) \(max(1, set.replicas))"])
         }
-        return waits + restoringRoles(of: proposal, after)
     }
 
-    /// The rollout may have moved master roles, and the forecast is for the planned ones.
-    private func restoringRoles(of proposal: Proposal, _ after: KubernetesDeployment) -> [Step] {
-        let model = proposal.model
-        guard model.shape.isReplicated, loaded.model.evidence.roles.source != .assumed, proposal.insteadOf == nil,
-            let placement = after.placement, let workers = deployment?.objects.nodes.map(\.name)
-        else { return [] }
-        let shell = ServerShell(model)
-        // New workers have placeholder names. New replicas were assigned masters according to their placement.
-        let existing = Set(deployment?.roster.names ?? [])
-        let places = placement.enumerated().compactMap { server, worker -> (Int, String)? in
-            let matters = server < model.shape.masters || existing.contains(after.roster.name(of: server))
-            return worker.flatMap { matters && workers.contains($0) ? (server, $0) : nil }
-        }
-        return shell.ifPlaced(
-            places, (0..<model.shape.masters).map(shell.promote), areEssential: proposals.contains { $0.names != nil })
+    /// A rollout may move pods and roles. The script then makes the losses safe that some choice of roles makes safe in
+    /// the forecast, so it never leaves a fatal layout behind that it could avoid.
+    private var roles: [Step] {
+        let planned = proposals.flatMap(\.steps).filter { $0.role == .afterRollout }
+        guard method != .none, after.shape.isReplicated,
+            deployment?.roster.sets.allSatisfy({ $0.controller != .deployment }) == true
+        else { return planned }
+        let state = ClusterState(after)
+        let (now, zones) = (state.situations.likeliest, state.domains.filter { $0.key == Safeguards.zoneKey })
+        let best = Promotions(spreading: now, machines: state.workers, domains: zones)?.result ?? now
+        guard state.workers.allSatisfy({ best.losing(machine: $0).recovers }) else { return planned }
+        let coversZones = !zones.isEmpty && zones.allSatisfy { best.losing($0).recovers }
+        return [ServerShell(after).securing(coversZones ? ["worker", "zone"] : ["worker"])]
     }
 }

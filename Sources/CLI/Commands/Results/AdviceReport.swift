@@ -12,15 +12,15 @@ import Wording
 struct AdviceReport {
     let model: SystemModel
     let study: AdviceStudy
+    /// Nil if the study was interrupted.
+    let plan: PlanReport?
     let options: StudyOptions
+    let arguments: [String]
     let loaded: LoadedModel
 
     private var faults: StandardFaults { StandardFaults(model) }
     private var table: SafetyTable { study.table }
     private var state: ClusterState { study.state }
-
-    /// The first recommended change.
-    private var best: JudgedProposal? { study.plan.proposals.first(where: \.isAdvised) }
 
     /// The assumption about roles that the advice depends on.
     private var onlyIf: String? { RoleCondition(state).forAdvice }
@@ -29,15 +29,10 @@ struct AdviceReport {
 
     private var answer: String {
         let first = onlyIf.map { "If \($0), first" } ?? "First"
-        let advice = best.map { " \(first): \(lowered($0.proposal.title))\(price($0))." } ?? ""
+        let advice = study.plan?.fixes.first.map { " \(first): \(lowered($0.title))." } ?? ""
         guard let losses = study.losses else { return "Interrupted before every worker or host failure was simulated." }
         let text = WorkerLossesText(losses: losses, table: table)
         return lostIdentityText + (CurrentDowntime(state)?.sentence ?? text.verdict) + advice
-    }
-
-    private func price(_ judged: JudgedProposal) -> String {
-        judged.tradeOff.map { ", though \($0)" } ?? judged.tradeOffs.first.map { ", at the cost of \($0.tradeOffText)" }
-            ?? ""
     }
 
     /// Describes servers that come back with a new identity: the other results hold only until one of them restarts.
@@ -59,9 +54,9 @@ struct AdviceReport {
 /// The result's fields are described in docs/results.md.
 extension AdviceReport {
     var result: AdviseResult {
-        let envelope = options.envelope("advise", loaded)
+        let envelope = options.envelope("advise", loaded, arguments: arguments)
         let losses = study.losses
-        return AdviseResult(
+        var result = AdviseResult(
             header: envelope.header,
             study: options.summary(loaded, answer: answer, notes: [], isComplete: study.isComplete),
             dangerous: losses?.fatal.map(\.name) ?? [], survivesAnyMachine: losses?.anySurvived.finite(decimals: 6),
@@ -69,9 +64,11 @@ extension AdviceReport {
             survivesAnyZone: losses?.anyDomainSurvived?.finite(decimals: 6), placement: placement,
             machines: table.machines.map(safety), zones: table.domains.compactMap(zone),
             servers: table.servers.map(safety),
-            faults: study.faults.map(fault), proposals: study.plan.proposals.map(proposal), proposed: proposed,
+            faults: study.faults.map(fault), proposals: proposals, proposed: proposed,
             rescue: study.rescue.map { .init(machine: $0.machine, intervention: OperatorAction($0.intervention)) },
             provenance: envelope.provenance)
+        result.plan = plan?.summary
+        return result
     }
 
     private func servers(of situation: Situation, name: (Int) -> String?) -> [AssumedPlacement.Server] {
@@ -82,12 +79,13 @@ extension AdviceReport {
         }
     }
 
-    /// The placement after the first recommended change. Servers have names only if the change assigns each of them to
-    /// a worker.
+    /// The placement after the plan.
     private var proposed: AdviseResult.Proposed? {
-        guard let proposal = best?.proposal else { return nil }
-        let servers = servers(of: Situations(proposal.model).likeliest) { proposal.names?[$0] }
-        return AdviseResult.Proposed(title: proposal.title, servers: servers)
+        guard let plan = study.plan, let first = plan.fixes.first else { return nil }
+        let after = plan.after.state
+        let servers = servers(of: after.situations.likeliest) { after.situations.isKnown ? after.servers[$0].id : nil }
+        let others = plan.fixes.count > 1 ? ", and \(Phrase.count(plan.fixes.count - 1, "more step"))" : ""
+        return AdviseResult.Proposed(title: first.title + others, servers: servers)
     }
 
     /// The slot ranges, by shard index.
@@ -141,19 +139,28 @@ extension AdviceReport {
             why: row.obstacle)
     }
 
-    private func proposal(_ judged: JudgedProposal) -> ProposedChange {
-        let later = judged.step.flatMap { $0 > 1 ? study.plan.steps[$0 - 1] : nil }
-        return ProposedChange(alone: trial(judged), afterEarlierSteps: later.map(trial))
+    /// The plan's steps, and then the offers.
+    private var proposals: [ProposedChange] {
+        let steps = zip(study.steps, study.plan?.steps ?? []).enumerated().map { index, pair in
+            let (judged, benefit) = (pair.0, plan?.benefit(of: pair.1))
+            return ProposedChange(
+                alone: trial(judged.alone, step: index + 1, benefit: benefit),
+                afterEarlierSteps: study.steps.count > 1 ? trial(judged.inPlan, step: index + 1, benefit: benefit) : nil
+            )
+        }
+        return steps + study.offers.map { ProposedChange(alone: trial($0, step: nil, benefit: nil)) }
     }
 
-    private func trial(_ judged: JudgedProposal) -> ChangeTrial {
-        let sentences = [outlook(judged), judged.tradeOff.map { "Trade-off: \($0)." }, judged.proposal.condition]
-        return ChangeTrial(
-            kind: judged.proposal.kind.rawValue, title: judged.proposal.title, verdict: verdict(judged),
-            advised: judged.isAdvised, dangerous: judged.losses.fatal.map(\.name), step: judged.step,
-            problems: judged.problems, tradeOff: judged.tradeOff,
-            outlook: sentences.compactMap(\.self).joined(separator: " "),
-            reservation: reservation(judged), apply: judged.proposal.apply, measures: judged.measures.map(measure))
+    private func trial(_ judged: JudgedProposal, step: Int?, benefit: String?) -> ChangeTrial {
+        let fix = judged.proposal
+        var trial = ChangeTrial(
+            kind: fix.kind.rawValue, title: fix.title, verdict: verdict(judged), advised: step != nil,
+            dangerous: judged.losses.fatal.map(\.name), step: step, problems: judged.problems, tradeOff: nil,
+            outlook: [outlook(judged), fix.condition].compactMap(\.self).joined(separator: " "),
+            reservation: reservation(judged), apply: plan?.reader.instructions(for: fix) ?? [],
+            measures: judged.measures.map(measure))
+        (trial.key, trial.benefit) = (fix.kind.traits.id, benefit)
+        return trial
     }
 
     private func outlook(_ judged: JudgedProposal) -> String {
@@ -162,7 +169,7 @@ extension AdviceReport {
     }
 
     private func verdict(_ judged: JudgedProposal) -> String {
-        guard judged.isAdvised, let onlyIf else { return judged.verdict.rawValue }
+        guard [.helps, .costs].contains(judged.verdict), let onlyIf else { return judged.verdict.rawValue }
         return judged.verdict.conditional(onlyIf)
     }
 

@@ -14,7 +14,7 @@ struct BestChangeReport {
         guard let best else { return nil }
         let (unit, before, after) = best.measure.inResults
         return AdvisedChange(
-            title: best.title + (best.price.map { ", at the cost of \($0.tradeOffText)" } ?? ""),
+            title: best.title,
             measure: best.measure.name, unit: unit, before: before, after: after, apply: best.apply,
             command: best.command.map { ResultEnvelope.next($0, modelPath, overrides) })
     }

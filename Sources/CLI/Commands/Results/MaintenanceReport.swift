@@ -11,10 +11,11 @@ import Wording
 /// The result of `maintenance`.
 struct MaintenanceReport {
     let study: MaintenanceStudy
+    let best: BestChange?
     let options: StudyOptions
     let loaded: LoadedModel
 
-    private var ending: BestChangeReport { options.ending(study.bestChange) }
+    private var ending: BestChangeReport { options.ending(best) }
 
     private var notes: [String] {
         var notes = [

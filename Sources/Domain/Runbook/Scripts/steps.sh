@@ -234,18 +234,6 @@ keep_apart() (
   done
 )
 
-# placed POD=WORKER...
-placed() (
-  for pair; do
-    worker=$(worker_of "${pair%=*}") || worker=''
-    [ "$worker" != "${pair##*=}" ] || continue
-    printf 'SKIPPED: the steps for the roles expect %s on %s, but it is on %s.\n' \
-      "${pair%=*}" "${pair##*=}" "${worker:-no worker}"
-    printf 'The forecast of this fix may not hold. Run rehearse on the cluster again.\n'
-    exit 1
-  done
-)
-
 # save_set STATEFULSET: in case it is deleted, and its replacement is then rejected.
 save_set() (
   backup=$(mktemp)
@@ -270,6 +258,208 @@ replace_set() (
 # await_rollout WORKLOAD PODS
 await_rollout() {
   kube rollout status "$1" --timeout "$(($2 * ${WAIT_SECONDS:-600}))s"
+}
+
+require_writable() {
+  query "$1" CLUSTER INFO | grep -q cluster_state:ok || fail "the cluster is down: run recover.sh first"
+}
+
+field_of() { kube get "$1" -o "jsonpath={$2}"; }
+
+# pods_of STATEFULSET...: prints the pods of each, in the order of a rollout.
+pods_of() (
+  for set; do
+    count=$(field_of "statefulset/$set" .spec.replicas) first=$(field_of "statefulset/$set" .spec.ordinals.start)
+    while [ "$count" -gt 0 ]; do
+      count=$((count - 1))
+      printf '%s\n' "$set-$((${first:-0} + count))"
+    done
+  done
+)
+
+# set_partition STATEFULSET [NUMBER]: pods below that number keep their revision. Without a number, the field is given
+# back, so that no later helm upgrade or kubectl apply conflicts with this script.
+set_partition() (
+  [ "$(field_of "statefulset/$1" .spec.updateStrategy.type)" != OnDelete ] || exit 0
+  spec=${2:+", \"spec\": {\"updateStrategy\": {\"rollingUpdate\": {\"partition\": $2}}}"}
+  printf '{"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": "%s"}%s}' "$1" "$spec" |
+    kube apply --server-side --force-conflicts --field-manager rehearse -f - >/dev/null
+)
+
+# step_down POD: if it is a master, a replica that is in sync takes over.
+step_down() (
+  role=$(field "$1" replication role)
+  [ "$role" = master ] || exit 0
+  nodes=$(query "$1" CLUSTER NODES)
+  own=$(printf '%s\n' "$nodes" | awk '$3 ~ /myself/ { print $1 }')
+  heir=$(printf '%s\n' "$nodes" | awk -v own="$own" '$4 == own && $3 !~ /fail/ { print $1; exit }')
+  for pair in $pod_ids; do
+    [ "${pair#*=}" = "$heir" ] || continue
+    promote "${pair%=*}"
+    await "$1 is a replica" has_role "$1" slave
+    # Clients learn of the new master from the old one.
+    sleep 2
+    exit 0
+  done
+  say "$1 has no replica that can take over: its slots are down while it restarts"
+)
+
+# stop_early_rollouts STATEFULSET=GENERATION...: manifests that state a partition undo set_partition. The controller
+# then replaces the last pod at once, and this stops it before the next.
+stop_early_rollouts() (
+  for pair; do
+    state=$(kube get "statefulset/${pair%=*}" -o \
+      'jsonpath={.metadata.generation} {.spec.replicas} {.spec.updateStrategy.rollingUpdate.partition}') || continue
+    # shellcheck disable=SC2086 # The state is several words.
+    set -- $state
+    [ "$1" = "${pair#*=}" ] || [ "${3:-0}" != 0 ] || set_partition "${pair%=*}" "$(($2 - 1))"
+  done
+)
+
+# hold_rollouts STATEFULSET...: keeps the controller from replacing pods while the files are applied.
+hold_rollouts() {
+  held=$* pod_ids='' masters=' ' generations='' held_since=$(date +%s)
+  pods=$(pods_of "$@")
+  for pod in $pods; do
+    pod_ids="$pod_ids $pod=$(query "$pod" CLUSTER MYID)"
+    if has_role "$pod" master; then masters="$masters$pod "; else await_sync "$pod"; fi
+  done
+  step_down "$(printf '%s\n' "$pods" | head -n 1)"
+  for set; do
+    # Helm 4 refuses to change a field that another program has set.
+    [ "${helm_sets_partition:-}" ] || set_partition "$set" "$(field_of "statefulset/$set" .spec.replicas)"
+    generations="$generations $set=$(field_of "statefulset/$set" .metadata.generation)"
+  done
+  # shellcheck disable=SC2086 # The generations are several words.
+  while sleep 0.2; do stop_early_rollouts $generations || true; done &
+  guard=$!
+  trap 'kill "$guard" 2>/dev/null || true; say "the rollout of $held is paused by its partition: run this script again"' EXIT
+  trap 'exit 130' INT TERM
+}
+
+is_observed() (
+  state=$(kube get "statefulset/$1" -o 'jsonpath={.metadata.generation} {.status.observedGeneration}')
+  [ "${state% *}" = "${state#* }" ]
+)
+
+# is_updated STATEFULSET POD
+is_updated() {
+  [ "$(kube get pod "$2" -o 'jsonpath={.metadata.labels.controller-revision-hash}{.metadata.deletionTimestamp}')" = \
+    "$(field_of "statefulset/$1" .status.updateRevision)" ]
+}
+
+is_back() {
+  query "$1" CLUSTER INFO | grep -q cluster_state:ok && { has_role "$1" master || in_sync "$1"; } &&
+    [ "$(field_of "pod/$1" '.status.conditions[?(@.type=="Ready")].status')" = True ]
+}
+
+# replace_pod STATEFULSET POD INDEX
+replace_pod() (
+  if ! is_updated "$1" "$2" && [ -z "$(field_of "pod/$2" .metadata.deletionTimestamp)" ] && answers "$2" >/dev/null 2>&1
+  then
+    step_down "$2"
+    printf 'replacing %s\n' "$2"
+    [ "$(field_of "statefulset/$1" .spec.updateStrategy.type)" != OnDelete ] || kube delete pod "$2"
+  fi
+  set_partition "$1" "$3"
+  await "$2 is replaced (see: kubectl describe pod $2)" is_updated "$1" "$2"
+  await "$2 is Ready and in sync (see: kubectl describe pod $2)" is_back "$2"
+)
+
+# roll_out SECONDS: replaces the pods of the held StatefulSets one at a time, and gives each master its role back.
+# A master votes only once in SECONDS, two node timeouts, for the replicas of any one server.
+roll_out() {
+  kill "$guard"
+  wait "$guard" 2>/dev/null || true
+  # shellcheck disable=SC2086 # The generations are several words.
+  stop_early_rollouts $generations
+  for set in $held; do
+    await "the controller has seen the change of $set" is_observed "$set"
+    index=$(field_of "statefulset/$set" .spec.replicas)
+    for pod in $(pods_of "$set"); do
+      index=$((index - 1))
+      replace_pod "$set" "$pod" "$index"
+      case $masters in *" $pod "*) ;; *) continue ;; esac
+      while [ "$(date +%s)" -le $((held_since + $1)) ]; do sleep 1; done
+      promote "$pod"
+    done
+    set_partition "$set"
+  done
+  trap - EXIT
+}
+
+# layout_of POD...: prints "POD WORKER ZONE ID MASTER_ID" for each pod.
+layout_of() (
+  for pod; do
+    worker=$(worker_of "$pod")
+    zone=$(kubectl get node "$worker" -o 'jsonpath={.metadata.labels.topology\.kubernetes\.io/zone}')
+    ids=$(query "$pod" CLUSTER NODES | awk '$3 ~ /myself/ { print $1, ($4 == "-" ? $1 : $4) }')
+    printf '%s %s %s %s\n' "$pod" "$worker" "${zone:--}" "$ids"
+  done
+)
+
+# next_repair PLACES: reads the output of layout_of. Prints nothing if the cluster survives the loss of each of the
+# PLACES ("worker", "zone" or both), else the commands that get it closer to that, or "none".
+next_repair() {
+  awk -v places="$1" '
+    function danger(  i, key, kind, sum, masters, first, spread) {
+      for (kind = 2; kind <= 3; kind++) {
+        if (!index(places, kind == 2 ? "worker" : "zone")) continue
+        split("", masters); split("", first); split("", spread)
+        for (i = 1; i <= NR; i++) {
+          key = place[i, kind] == "-" ? place[i, 2] : place[i, kind]
+          if (leader[shard[i]] == i && ++masters[key] * 2 >= shards) sum++
+          if (!(shard[i] in first)) first[shard[i]] = key
+          if (first[shard[i]] != key) spread[shard[i]] = 1
+        }
+        for (key in first) if (!(key in spread)) sum++
+      }
+      return sum
+    }
+    function consider(commands,  now) { now = danger(); if (now < least) { least = now; best = commands } }
+    function swap(a, b,  kept) { kept = shard[a]; shard[a] = shard[b]; shard[b] = kept }
+    { pod[NR] = $1; place[NR, 2] = $2; place[NR, 3] = $3; shard[NR] = $5 }
+    $4 == $5 { leader[$5] = NR; shards++ }
+    END {
+      least = danger()
+      if (!least) exit
+      for (a = 1; a <= NR; a++) {
+        old = leader[shard[a]]; leader[shard[a]] = a; consider("promote " pod[a]); leader[shard[a]] = old
+      }
+      for (pass = 1; pass <= 2 && best == ""; pass++) for (a = 1; a <= NR; a++) for (b = a + 1; b <= NR; b++) {
+        one = leader[shard[a]]; other = leader[shard[b]]
+        if (one == a || other == b || one == other) continue
+        if (pass == 1) {
+          leader[shard[a]] = a; leader[shard[b]] = b
+          consider("promote " pod[a] "\npromote " pod[b])
+          leader[shard[a]] = one; leader[shard[b]] = other
+        } else {
+          swap(a, b)
+          consider("replicate " pod[a] " " pod[other] "\nreplicate " pod[b] " " pod[one] "\nawait_sync " pod[a] " " pod[b])
+          swap(a, b)
+        }
+      }
+      print best == "" ? "none" : best
+    }'
+}
+
+# secure_layout PLACES SECONDS POD...: the scheduler may have moved pods, so this assigns the roles for the workers that
+# they are on now. SECONDS is as for roll_out.
+secure_layout() {
+  places=$1 pause=$2
+  shift 2
+  while :; do
+    layout=$(layout_of "$@")
+    commands=$(printf '%s\n' "$layout" | next_repair "$places")
+    [ -n "$commands" ] || return 0
+    [ "$commands" != none ] || break
+    sleep "$pause"
+    eval "$commands"
+  done
+  printf 'SKIPPED: no change of roles makes the loss of each %s safe with the pods where they are now.\n' "$places"
+  printf 'The forecast of this plan does not hold. Run rehearse on the cluster again.\n'
+  # shellcheck disable=SC2034 # It is the exit status of the script.
+  status=3
 }
 
 # has_pool LABEL WORKERS ZONES: exactly that many workers have the label, evenly in that many zones. 1 is any zones.

@@ -9,6 +9,8 @@ package struct FileChange: Sendable, Equatable {
         case container([Fragment.Entry])
         /// A shell function for the server's preStop hook, which runs before the hook that the container has.
         case preStop(HookScript)
+        /// A shell function for the server's postStart hook, which runs before the hook that the container has.
+        case postStart(HookScript)
         /// A shell function for the server's readiness probe, which must pass in addition to the container's own check.
         case readiness(HookScript)
         /// Appends an item to a list in the pod spec.
@@ -45,7 +47,7 @@ package struct FileChange: Sendable, Equatable {
     package var restartsPods: Bool {
         edits.contains { edit in
             switch edit {
-            case .pod, .container, .preStop, .readiness, .podItem, .containerItem, .withoutVolume: true
+            case .pod, .container, .preStop, .postStart, .readiness, .podItem, .containerItem, .withoutVolume: true
             case .workload, .workloadItem, .object, .directive, .file: false
             case .only(_, let edit): FileChange([edit]).restartsPods
             }
@@ -76,9 +78,8 @@ extension FileChange {
             case .pod(let entries): lines += ["# in \(template).spec"] + Fragment.map(entries).yaml()
             case .container(let entries):
                 lines += ["# in \(template).spec.containers, next to the image"] + Fragment.map(entries).yaml()
-            case .preStop(let hook):
-                let lifecycle: Fragment = ["preStop": ["exec": ["command": hook.command()]]]
-                lines += FileChange([.container([.init("lifecycle", lifecycle)])]).lines(template: template)
+            case .preStop(let hook): lines += Self.lines(ofHook: "preStop", hook, template: template)
+            case .postStart(let hook): lines += Self.lines(ofHook: "postStart", hook, template: template)
             case .readiness(let script):
                 let probe = Fragment.map([.init("exec", ["command": script.command()])] + Self.probeTimings)
                 lines += FileChange([.container([.init("readinessProbe", probe)])]).lines(template: template)
@@ -96,5 +97,10 @@ extension FileChange {
             }
         }
         return lines
+    }
+
+    private static func lines(ofHook name: String, _ script: HookScript, template: String) -> [String] {
+        let lifecycle = Fragment.map([.init(name, ["exec": ["command": script.command()]])])
+        return FileChange([.container([.init("lifecycle", lifecycle)])]).lines(template: template)
     }
 }

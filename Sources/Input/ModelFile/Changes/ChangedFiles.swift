@@ -10,6 +10,8 @@ package struct ChangedFiles: Sendable {
         package let why: String
         /// How to make it by hand; empty if an operator would undo that.
         package let lines: [String]
+        /// A person can make it, and the patch is read back as if they had.
+        package let isPossible: Bool
     }
 
     package let owner: ManifestOwner
@@ -31,7 +33,7 @@ package struct ChangedFiles: Sendable {
     /// StatefulSets that must be deleted and created again, because their volumeClaimTemplates change.
     package private(set) var recreated: [String] = []
 
-    /// Edits made in the objects themselves, and edits made through chart values or a custom resource.
+    /// Edits made in the objects themselves, and edits made through chart values, a custom resource or by hand.
     private var direct: ObjectEditor
     private var indirect: ObjectEditor
     private var resourceSpec: Fragment?
@@ -48,7 +50,12 @@ package struct ChangedFiles: Sendable {
                 try add(part, rereader)
             } catch {
                 let lines = error.isFinal ? [] : FileChange(part.edits).lines(template: "the workload's spec.template")
-                omissions.append(Omission(what: part.displayName, why: error.reason, lines: lines))
+                let edited = error.isFinal ? nil : part.appliedByHand(to: indirect)
+                indirect = edited ?? indirect
+                // The running servers get a directive by CONFIG SET, whatever the files say.
+                let isPossible = edited != nil || part.setting == .directives && !error.isFinal
+                omissions.append(
+                    Omission(what: part.displayName, why: error.reason, lines: lines, isPossible: isPossible))
             }
         }
         if let patch = resourcePatch(resourceSpec) { patches.append(patch) }
@@ -256,7 +263,7 @@ package struct ChangedFiles: Sendable {
             )
         }
         let hasHook = direct.changed.contains { $0.patch.texts.contains { $0.contains("\"$@\" && exit") } }
-        if hasHook { lines.append("# keep your existing preStop hook: --patch writes one that runs both") }
+        if hasHook { lines.append("# keep your existing hook or probe: --patch writes one that runs both") }
         lines += directEdits.lines(template: template)
         lines += added.keys.sorted().map { "# --patch FOLDER writes FOLDER/\($0)" }
         return lines + omissions.flatMap { ["# by hand: \($0.why)"] + $0.lines }

@@ -5,7 +5,7 @@ import SystemModel
 struct KeyTable: Sendable {
     /// A kind of change.
     enum Setting: CaseIterable {
-        case hook, readiness, affinity, spread, resources, replicas, claims, directives, budget, objects
+        case hook, startHook, readiness, affinity, spread, resources, replicas, claims, directives, budget, objects
     }
 
     /// The value of a key.
@@ -17,7 +17,8 @@ struct KeyTable: Sendable {
         case difference
         /// The resource's existing list, plus the new items.
         case extendedList
-        case hookCommand
+        /// The command of the lifecycle hook with this name.
+        case hookCommand(String)
         case podCount
         case replicasPerMaster
         /// The lines of redis.conf that the user has in this key, which the rendering shows between two markers.
@@ -64,7 +65,8 @@ struct KeyTable: Sendable {
         let lines = Source.configurationLines(
             after: "# ignore-warnings ARM64-COW-BUG", until: nil, isMarkerOptional: false)
         return KeyTable(ways: [
-            .hook: [[Key("\(product).lifecycleHooks")]], .affinity: [[Key("\(product).affinity")]],
+            .hook: [[Key("\(product).lifecycleHooks")]], .startHook: [[Key("\(product).lifecycleHooks")]],
+            .affinity: [[Key("\(product).affinity")]],
             .readiness: [[Key("\(product).customReadinessProbe")]],
             .spread: [[Key("\(product).topologySpreadConstraints")]], .resources: [[Key("\(product).resources")]],
             .replicas: [[Key("cluster.nodes", .podCount), Key("cluster.replicas", .replicasPerMaster)]],
@@ -78,7 +80,7 @@ struct KeyTable: Sendable {
 
     /// Tested with redis 0.34.18. The chart has no key for the readiness probe's command.
     private static let cloudPirates = KeyTable(ways: [
-        .hook: [[Key("customScripts.preStop.enabled", on), Key("customScripts.preStop.command", .hookCommand)]],
+        .hook: [customScript("preStop")], .startHook: [customScript("postStart")],
         .affinity: [[Key("affinity")]], .spread: [[Key("topologySpreadConstraints")]], .resources: [[Key("resources")]],
         .replicas: [[Key("replicaCount", .podCount), Key("clusterReplicaCount", .replicasPerMaster)]],
         .claims: [[Key("persistence.enabled", on)]],
@@ -97,9 +99,14 @@ struct KeyTable: Sendable {
         .objects: [[Key("extraObjects")]],
     ])
 
+    private static func customScript(_ hook: String) -> [Key] {
+        [Key("customScripts.\(hook).enabled", on), Key("customScripts.\(hook).command", .hookCommand(hook))]
+    }
+
     /// Keys that many charts have. They are used only if Helm shows that they take effect.
     static let conventional = KeyTable(ways: [
-        .hook: [[Key("lifecycleHooks")], [Key("lifecycle")]], .affinity: [[Key("affinity")]],
+        .hook: [[Key("lifecycleHooks")], [Key("lifecycle")]],
+        .startHook: [[Key("lifecycleHooks")], [Key("lifecycle")]], .affinity: [[Key("affinity")]],
         .spread: [[Key("topologySpreadConstraints")]], .resources: [[Key("resources")]],
         .readiness: [[Key("customReadinessProbe")], [Key("readinessProbe")]],
         .replicas: [[Key("replicaCount", .podCount)], [Key("replicas", .podCount)]],
@@ -149,6 +156,7 @@ extension KeyTable.Setting {
         case .file: return nil
         case .only(_, let edit): self.init(edit)
         case .preStop: self = .hook
+        case .postStart: self = .startHook
         case .readiness: self = .readiness
         case .directive: self = .directives
         case .object(let object):
@@ -164,7 +172,7 @@ extension KeyTable.Setting {
     /// The path in a workload, or in the server's container if it has one key.
     var field: [String]? {
         switch self {
-        case .hook: ["lifecycle"]
+        case .hook, .startHook: ["lifecycle"]
         case .resources: ["resources"]
         case .affinity: ObjectEditor.podPath + ["affinity"]
         case .spread: ObjectEditor.podPath + ["topologySpreadConstraints"]

@@ -31,6 +31,8 @@ struct ObjectEditor {
     private(set) var added: [Fragment] = []
     /// The text of the redis.conf beside the manifests.
     private(set) var configuration: String?
+    /// An existing hook or probe is replaced by the new one, instead of running after it.
+    var replacesHandlers = false
 
     init(_ loaded: LoadedModel) {
         originals = loaded.editable
@@ -87,31 +89,33 @@ struct ObjectEditor {
         case .container(let entries): Self.set(entries, at: [], in: &containers[index])
         case .containerItem(let key, let item): Self.append(item, at: [key], in: &containers[index])
         case .preStop(let hook):
-            guard !originals.workloads[workload].hookFailsOverToSelf else {
+            guard replacesHandlers || !originals.workloads[workload].hookFailsOverToSelf else {
                 throw UnsafeEdit("the existing hook sends CLUSTER FAILOVER to its own server, and must be replaced")
             }
-            let path = ["lifecycle", "preStop"]
-            containers[index][at: path] = try Self.handler(hook, before: containers[index][at: path])
+            try setHook("preStop", hook, in: &containers[index])
+        case .postStart(let hook): try setHook("postStart", hook, in: &containers[index])
         case .readiness(let script):
             containers[index][at: ["readinessProbe"]] = try Self.probe(
-                script, before: containers[index]["readinessProbe"])
+                script, before: replacesHandlers ? nil : containers[index]["readinessProbe"])
         default: return
         }
         object[at: Self.podPath + ["containers"]] = .list(containers)
     }
 
     /// A hook has one handler, so the existing one becomes the last command of the new one.
-    private static func handler(_ hook: HookScript, before existing: Fragment?) throws(UnsafeEdit) -> Fragment {
-        if let existing, existing.runs(hook) { return existing }
+    private func setHook(_ name: String, _ hook: HookScript, in container: inout Fragment) throws(UnsafeEdit) {
+        let existing = replacesHandlers ? nil : container[at: ["lifecycle", name]]
+        if existing?.runs(hook) == true { return }
         var command: [Fragment] = []
         for entry in existing?.entries ?? [] where entry.value != .null {
             switch entry.key {
             case "exec": command = entry.value["command"]?.items ?? []
             case "sleep": command = ["sleep", .string(entry.value["seconds"]?.text ?? "0")]
-            default: throw UnsafeEdit("the container has a preStop hook of type \(entry.key), and can have only one")
+            default: throw UnsafeEdit("the container has a \(name) hook of type \(entry.key), and can have only one")
             }
         }
-        return ["exec": ["command": hook.command(then: command.map { .string($0.text ?? "") })]]
+        let combined = hook.command(then: command.map { .string($0.text ?? "") })
+        container[at: ["lifecycle", name]] = ["exec": ["command": combined]]
     }
 
     /// The existing probe keeps its timings, and its command runs after the script. The script makes a connection, so

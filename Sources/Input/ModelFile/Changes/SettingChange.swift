@@ -29,6 +29,7 @@ struct SettingChange {
     var displayName: String {
         switch setting {
         case .hook: "the preStop hook"
+        case .startHook: "the postStart hook"
         case .claims: "the volume claims"
         case .budget: "the PodDisruptionBudget"
         case .objects: "the new objects"
@@ -41,6 +42,16 @@ struct SettingChange {
         var editor = editor
         for edit in edits { try editor.apply(edit) }
         return editor
+    }
+
+    /// The objects after a person has made the edits, and has replaced any hook or probe that is in the way. Nil if
+    /// the input does not show where to make them.
+    func appliedByHand(to editor: ObjectEditor) -> ObjectEditor? {
+        var replacing = editor
+        replacing.replacesHandlers = true
+        guard var edited = try? applied(to: replacing) else { return nil }
+        edited.replacesHandlers = false
+        return edited
     }
 
     /// Whether a model that was loaded with new values or a patch contains the change.
@@ -106,7 +117,7 @@ struct SettingChange {
             let old = before?.items ?? []
             return .list(
                 (spec.map { $0[at: key.path]?.items ?? [] } ?? old) + (after?.items ?? []).dropFirst(old.count))
-        case .hookCommand: return after?[at: ["preStop", "exec", "command"]]
+        case .hookCommand(let hook): return after?[at: [hook, "exec", "command"]]
         case .podCount: return editor.workloads.count == 1 ? .plain("\(pods)") : nil
         case .replicasPerMaster: return .plain("\(pods / max(1, masters) - 1)")
         case .configurationLines, .directive, .directiveMap: return nil

@@ -33,8 +33,12 @@ struct AnnouncedAddressReader {
             read(known: ShellText.plain(written), &notes)
             return
         }
-        let field = FieldVariables(of: container, in: pods.choice.template(of: set)).field(in: written)
-        switch field {
+        let variables = FieldVariables(of: container, in: pods.choice.template(of: set))
+        if let domain = domain(afterPodNameIn: written, variables) {
+            read(domain: domain, pods, &notes)
+            return
+        }
+        switch variables.field(in: written) {
         case "status.hostIP":
             address = .workerAddress
             let ports = ["cluster-announce-port", "cluster-announce-bus-port", "cluster-port"]
@@ -112,6 +116,45 @@ struct AnnouncedAddressReader {
                     + "can reach at most one of them there",
                 advice: "announce each pod's own IP: --cluster-announce-ip $(POD_IP), from fieldRef status.podIP",
                 causing: .oneAddress))
+    }
+
+    /// The labels that follow the pod's name, if the value is the pod's DNS name under its StatefulSet's Service.
+    private func domain(afterPodNameIn written: String, _ variables: FieldVariables) -> [String]? {
+        let text = ShellText.plain(written).filter { !"\"'".contains($0) }
+        if text.wholeMatch(of: /(\$\(|`)hostname (-f|--fqdn)[)`]/) != nil {
+            return [set.serviceName, set.namespace, "svc", "cluster", "local"]
+        }
+        let labels = text.split(separator: ".").map(String.init)
+        guard labels.count > 1, labels[1] == set.serviceName, labels[0].hasPrefix("$") else { return nil }
+        let isPodName =
+            ShellText.name(in: labels[0]).lowercased() == "hostname"
+            || variables.field(in: labels[0]) == "metadata.name"
+        let domain = labels.dropFirst().map { variables.field(in: $0) == "metadata.namespace" ? set.namespace : $0 }
+        let full = [set.serviceName, set.namespace, "svc"]
+        let resolves = zip(domain, full).allSatisfy(==) && domain.allSatisfy { ShellText.isKnown($0) }
+        return isPodName && resolves ? domain : nil
+    }
+
+    /// The cluster bus has room for an address of this many characters (NET_IP_STR_LEN).
+    private static let longestAddress = 45
+
+    private mutating func read(domain: [String], _ pods: PodConfigurationReader, _ notes: inout Notes) {
+        let name = ([set.podName(ordinal: max(0, set.replicas - 1))] + domain).joined(separator: ".")
+        guard name.count <= Self.longestAddress else {
+            return notes.findings.append(
+                Finding(
+                    .problem, object,
+                    "its servers announce names such as \(PrintableText.line(of: name)), but cluster-announce-ip "
+                        + "holds only \(Self.longestAddress) characters: the other servers can't reach them",
+                    advice: "announce a shorter name, or the pod's IP", causing: .unreachableAddress))
+        }
+        guard pods.hasHeadlessService(named: set.serviceName) else {
+            return notes.assume(
+                Self.directive,
+                "the input has no headless Service \(PrintableText.line(of: set.serviceName)) for the announced DNS "
+                    + "names, so they are simulated as the pods' current addresses")
+        }
+        address = .podName(needsReadiness: pods.publishesUnreadyPods(service: set.serviceName) != true)
     }
 
     private func literal(_ text: String) -> Finding {

@@ -1,5 +1,6 @@
 import ContainerScripts
 import Kubernetes
+import Runbook
 import SavedText
 
 /// The commands of all containers in the manifests, including Jobs, Pods and `postStart` hooks.
@@ -102,7 +103,7 @@ struct ManifestScripts {
         }
         let own = (container.command + container.arguments, (node["args"] ?? node["command"] ?? node).place)
         let hook = node["lifecycle"]?["postStart"]?["exec"]?["command"]
-        let hooked = hook.map { ($0.elements?.compactMap(\.text) ?? [], $0.place) }
+        let hooked = hook.map { (RejoinScript.remainder(of: $0.elements?.compactMap(\.text) ?? []), $0.place) }
         let started = [own, hooked].compactMap { $0 }
         // The pods of one StatefulSet may behave differently depending on their names.
         let count = object.kind == "StatefulSet" ? object.node["spec"]?["replicas"]?.text.flatMap { Int($0) } ?? 1 : 0

@@ -107,14 +107,8 @@ extension PodConfigurationReader {
         let written = choice.manifests.objects.statefulSets.filter { $0.namespace == roster.namespace }
             .flatMap { set in (0..<set.replicas).map { set.podName(ordinal: $0) } }
         guard written.contains(where: Set(listed).contains) else { return nil }
-        var lookup = PeerLookup(unlistedPods: Set(written).subtracting(listed))
-        if let service = choice.manifests.source("Service", set.namespace, set.serviceName)?.node {
-            let annotation = "service.alpha.kubernetes.io/tolerate-unready-endpoints"
-            let fields = [
-                service["spec"]?["publishNotReadyAddresses"], service["metadata"]?["annotations"]?[annotation],
-            ]
-            lookup.needsReadiness = !fields.contains { $0?.kubectlBoolean == true }
-        }
-        return lookup
+        return PeerLookup(
+            unlistedPods: Set(written).subtracting(listed),
+            needsReadiness: publishesUnreadyPods(service: set.serviceName) == false)
     }
 }

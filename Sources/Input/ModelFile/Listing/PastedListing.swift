@@ -100,7 +100,8 @@ struct PastedListing {
 
     /// Whether a line has an ID, an address with a port, and flags.
     private static func isNode(_ line: Substring) -> Bool {
-        guard line.utf8.count > 60 else { return false }
+        // Splitting every long line of a manifest would take longer than parsing it.
+        guard line.utf8.count > 60, TextBytes.has(":", in: String(line)) else { return false }
         let words = words(of: line)
         guard words.count >= 8, isID(words[0]), words[1].contains(":") else { return false }
         return ["master", "slave", "replica", "noflags", "handshake", "noaddr"].contains { words[2].contains($0) }

@@ -90,6 +90,7 @@ struct KubernetesModelReader {
         structure.isHypothetical = file.isResized && (roles.source == .stated || directory.listing != nil)
         resolveHealth(deployment, shape, listed)
         describe(&deployment, pods)
+        deployment.hasRejoinHook = pods.allSatisfy { $0.hasRejoinHook(&notes) }
         readFailbackJob(deployment)
         readOperator(&deployment)
         notes.findings += deployment.sharedAddresses

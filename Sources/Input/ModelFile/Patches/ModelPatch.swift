@@ -15,7 +15,12 @@ package struct ModelPatch: Sendable {
     var areEquivalentsOfValues = false
     /// New texts of other files, by path.
     var texts: [String: String] = [:]
-    var outcome: PatchOutcome?
+    package var outcome: PatchOutcome?
+
+    /// It changes nothing but a chart's values.
+    package var hasOnlyValues: Bool {
+        (objects + patches + equivalentObjects + equivalentPatches).isEmpty && texts.isEmpty && outcome == nil
+    }
 
     /// The patch under evaluation.
     @TaskLocal static var tried: ModelPatch?

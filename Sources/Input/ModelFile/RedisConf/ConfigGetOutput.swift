@@ -11,6 +11,7 @@ enum ConfigGetOutput {
         if let first = file.text.first(where: { !$0.isWhitespace }), first == "{" || first == "[" {
             return ofJSON(file)
         }
+        guard !file.lines.contains(where: { $0.utf8.starts(with: "apiVersion:".utf8) }) else { return nil }
         var lines = Array(repeating: "", count: file.lines.count)
         var (known, others) = (0, 0)
         var index = 0

@@ -20,7 +20,12 @@ struct EventBars {
             "Each bar is the median write downtime. The vertical mark is the default limit: 1 s for "
             + "maintenance, and 3 node timeouts for a failure."
         let rows = cluster.eventsByStatus.enumerated().map { row($1, id: "\(id)-\($0)") }
-        let others = cluster.verdictNotes.map { Markup.statusLine($0.status, $0.text.capitalizedFirst) }
+        let others =
+            cluster.verdictNotes.map { note in
+                Markup.statusLine(
+                    note.isAccepted ? .unknown : note.status, label: note.isAccepted ? "ACCEPTED" : nil,
+                    note.text.capitalizedFirst)
+            } + cluster.sharedNotes.map { Markup.text("p", class: "muted", "Note on \($0).") }
         return ([Markup.text("p", class: "muted", note), Markup.element("ul", class: "events", rows)] + others)
             .joined(separator: "\n")
     }
@@ -28,12 +33,16 @@ struct EventBars {
     private func row(_ event: Event, id: String) -> String {
         let label = event.status == .unknown ? nil : event.label
         let title = [
-            Markup.badge(event.status, label: label), Markup.text("b", event.words.capitalizedFirst),
+            event.accepted == nil
+                ? Markup.badge(event.status, label: label) : Markup.badge(.unknown, label: "ACCEPTED"),
+            Markup.text("b", event.words.capitalizedFirst),
             Markup.text("code", event.id),
         ]
         let undecided = event.isUndecided ? "undecided: with the missing input, it could be worse" : nil
-        let clauses = [event.limitClause, event.explanation, event.subjectClause(beside: event.words), undecided]
-            .compactMap(\.self)
+        let clauses = [
+            event.limitClause, cluster.explanation(of: event), event.subjectClause(beside: event.words), undecided,
+        ]
+        .compactMap(\.self)
         let explanation =
             clauses.isEmpty
             ? "" : Markup.text("p", class: "muted", "\(clauses.joined(separator: "; ").capitalizedFirst).")
@@ -47,7 +56,9 @@ struct EventBars {
         let length = event.ends == .alone ? event.downtime.p50.map { $0 / scale } : nil
         let now = Markup.bar(length, event.status, label: "now", value: event.downtimeText, limit: limit)
         guard let fix = event.fix, let left = fix.downtime.p50 else { return [now] }
-        let status: ClusterOverview.Status = (fix.downtime.p99 ?? .infinity) > event.limit ? .warn : .ok
+        // Results of earlier releases have no plan, which says what is left.
+        let isLeft = cluster.plan?.left.contains { $0.id == event.id } ?? (fix.downtime.p99 ?? .infinity > event.limit)
+        let status: ClusterOverview.Status = isLeft ? .warn : .ok
         let value = "\(Event.time(left)) (fix \(fix.step))"
         return [now, Markup.bar(left / scale, status, label: "fixed", value: value, limit: limit)]
     }

@@ -11,8 +11,10 @@ struct EventTable {
         var width: Int { max(heading.count, cells.map(\.text.count).max() ?? 0) }
     }
 
-    let events: [ClusterOverview.Event]
+    let cluster: ClusterOverview
     let width: Int
+
+    private var events: [ClusterOverview.Event] { cluster.eventsByStatus }
 
     static let labelWidth = 6
     private static let gap = 2
@@ -28,9 +30,11 @@ struct EventTable {
         let columns = [Column(heading: "EVENT", cells: names.map { StyledLine($0) })] + figures
         var lines = [row(StyledLine(), columns.map { StyledLine($0.heading, .strong) }, in: columns)]
         for (index, event) in events.enumerated() {
-            lines.append(row(StyledLine(event.label, event.status.style), columns.map { $0.cells[index] }, in: columns))
+            lines.append(row(StyledLine(event.label, event.style), columns.map { $0.cells[index] }, in: columns))
             let clauses =
-                (isWide ? [] : [event.limitClause]) + [event.explanation, event.subjectClause(beside: names[index])]
+                (isWide ? [] : [event.limitClause]) + [
+                    cluster.explanation(of: event), event.subjectClause(beside: names[index]),
+                ]
             let explanation = clauses.compactMap(\.self).joined(separator: "; ")
             lines += StyledLine.paragraph(explanation, .muted, indent: Self.labelWidth + 2, width: width)
         }
@@ -43,7 +47,7 @@ struct EventTable {
         }
         var columns = [
             column("--fail-on ID", isNumber: false) { StyledLine($0.id) },
-            column("DOWNTIME p50") { StyledLine($0.downtimeText, $0.ends == .alone ? .plain : $0.status.style) },
+            column("DOWNTIME p50") { StyledLine($0.downtimeText, $0.ends == .alone ? .plain : $0.style) },
         ]
         if isWide {
             columns.append(column("p99") { StyledLine($0.tailText, $0.limitClause == nil ? .plain : .warning) })

@@ -21,9 +21,15 @@ struct AvailabilityCard {
         let parts = [
             title, Markup.text("p", class: "figure", YearFormat.availability(year.availability)), scale(year),
             objective,
-            Markup.text("p", downtime + cluster.exposureNote(year)),
+            Markup.text("p", downtime + cluster.exposureNote(year)), afterPlan,
         ]
         return Markup.element("section", class: "card \(status)", parts)
+    }
+
+    private var afterPlan: String {
+        guard let year = cluster.plan?.year, !cluster.fixes.isEmpty else { return "" }
+        let figures = "\(YearFormat.availability(year.availability)), \(YearFormat.time(minutes: year.downtimeMinutes))"
+        return Markup.element("p", [Markup.text("b", "After the plan:"), Markup.escaped("\(figures) of downtime.")])
     }
 
     private var objective: String {

@@ -24,7 +24,7 @@ private struct ClusterDashboard {
             "div", class: "dashboard",
             [
                 heading, unknowns, tiles, gate, Markup.element("div", class: "cards", top),
-                section("Events", [events.markup]), section("Problems in the input", problems), section("Fixes", fixes),
+                section("Events", [events.markup]), section("Problems in the input", problems), section("Plan", fixes),
                 section("Capacity", capacity),
                 section("Clients", [cluster.applicationNote.map { Markup.text("p", $0) } ?? ""]),
                 section("Method", method),
@@ -102,17 +102,18 @@ private struct ClusterDashboard {
     }
 
     private var fixes: [String] {
-        guard !cluster.fixes.isEmpty else { return [] }
+        let remarks = cluster.planNotes.map { Markup.text("p", $0) }
+        let gate = cluster.keepGreen.map { [Markup.text("p", "To keep it so, run this in CI:"), Markup.code([$0])] }
+        guard !cluster.fixes.isEmpty else { return remarks + (gate ?? []) }
         let steps = cluster.fixes.map { fix in
             let notes = fix.notes.isEmpty ? "" : Markup.text("p", fix.notes.joined(separator: " "))
-            return Markup.element("li", [Markup.text("b", fix.title), notes, Self.foldedIfLong(fix.apply)])
+            return Markup.element("li", [Markup.text("b", fix.heading), notes, Self.foldedIfLong(fix.apply)])
         }
-        let unfixed = cluster.unfixedNote.map { Markup.text("p", $0) } ?? ""
         let files =
             result.patch == nil
-            ? [Markup.text("p", "To write all fixes as files:"), Markup.code(["\(result.command) --patch fix"])]
+            ? [Markup.text("p", "To write the plan as files:"), Markup.code(["\(result.command) --patch fix"])]
             : [Markup.text("p", OverviewScreen.whereFilesAre(result.patch))]
-        return [Markup.element("ol", class: "fixes", steps), unfixed] + files
+        return [Markup.element("ol", class: "fixes", steps)] + remarks + files
     }
 
     private static func foldedIfLong(_ lines: [String]) -> String {

@@ -15,7 +15,14 @@ extension ClusterOverview.Event {
     var isUndecided: Bool { dependsOnRoles || verdict.verdict == .undecided }
 
     /// The label at the start of its line.
-    var label: String { status.label + (isUndecided && status != .unknown ? "*" : "") }
+    var label: String {
+        accepted == nil ? status.label + (isUndecided && status != .unknown ? "*" : "") : ClusterOverview.acceptedLabel
+    }
+
+    var style: StyledLine.Style { accepted == nil ? status.style : .muted }
+
+    /// The user has nothing to do about it.
+    var isHarmless: Bool { status != .down && status != .warn }
 
     /// Never says "never": such writes wait for an operator, or for the lost component to return.
     var downtimeColumns: (p50: String, p99: String) {
@@ -42,13 +49,13 @@ extension ClusterOverview.Event {
 
     /// Compares the p99 with the limit; nil if it is well below the limit, or unbounded.
     var limitClause: String? {
-        guard ends == .alone, let tail = downtime.p99, tail > 0.9 * limit else { return nil }
+        guard ends == .alone, status != .ok, let tail = downtime.p99, tail > 0.9 * limit else { return nil }
         return "the p99 of \(tailText) is \(tail > limit ? "over" : "near") the limit of \(limitText)"
     }
 
     /// The action that ends the downtime, or the state that the event leaves; nil if there is nothing to say.
     var explanation: String? {
-        let text = thenColumn
+        let text = isHarmless ? consequence ?? "" : thenColumn
         guard !text.isEmpty else { return nil }
         guard then != nil, ends == .afterAction else { return text }
         let delay = delayAfterAction.map { " (writes resume \(Self.time($0)) later)" } ?? ""
@@ -85,20 +92,5 @@ extension ClusterOverview.Event {
         }
         if let title = then?.title { return title.prefix(1).lowercased() + title.dropFirst() }
         return withoutKeys?.value ?? 0 > 0 ? ResidualRiskText.withoutKeys : ""
-    }
-}
-
-extension ClusterOverview.Fix {
-    /// The change, its trade-off and its condition.
-    var sentences: String { (["\(title)."] + notes).joined(separator: " ") }
-
-    var notes: [String] { [saving, price.map { "Trade-off: \($0)." }, condition].compactMap(\.self) }
-
-    /// A saving of a few seconds is within the noise.
-    private var saving: String? {
-        guard let saves, saves.minutesPerYear >= 0.1 else { return nil }
-        let others = saves.steps.filter { $0 != id }.map { "[\($0)]" }
-        let lead = others.isEmpty ? "Saves" : "With \(Phrase.list(others)), this saves"
-        return "\(lead) \(YearFormat.time(minutes: saves.minutesPerYear)) of downtime a year."
     }
 }

@@ -7,14 +7,59 @@ extension ClusterOverview {
     struct Note {
         let status: Status
         let text: String
+        var isAccepted = false
+
+        var label: String { isAccepted ? ClusterOverview.acceptedLabel : status.label }
+        var style: StyledLine.Style { isAccepted ? .muted : status.style }
     }
+
+    static let acceptedLabel = "KNOWN"
+
+    /// "accepted", with the user's reason.
+    static func acceptance(_ reason: String) -> String { reason.isEmpty ? "accepted" : "accepted: \(reason)" }
 
     var workerNoun: String { platform == .processes ? "host" : "worker" }
 
-    /// The events in their order, except that undecided and harmless ones come last.
+    /// The events in their order, except that accepted, undecided and harmless ones come last.
     var eventsByStatus: [Event] {
-        events.filter { $0.status != .ok && $0.status != .unknown } + events.filter { $0.status == .unknown }
-            + events.filter { $0.status == .ok }
+        func rank(_ event: Event) -> Int {
+            if event.accepted != nil { return 1 }
+            return [.unknown: 2, .ok: 3][event.status] ?? 0
+        }
+        return (0...3).flatMap { place in events.filter { rank($0) == place } }
+    }
+
+    /// The note of an event's own line; nil if it has none, or shares it with others.
+    func explanation(of event: Event) -> String? {
+        let own = event.isHarmless && repeatedNotes.contains { $0.text == event.explanation } ? nil : event.explanation
+        let parts = [event.accepted.map(Self.acceptance), own].compactMap(\.self)
+        return parts.isEmpty ? nil : parts.joined(separator: "; ")
+    }
+
+    private var repeatedNotes: [(text: String, ids: [String])] {
+        var notes: [(text: String, ids: [String])] = []
+        for event in events where event.isHarmless {
+            guard let text = event.explanation else { continue }
+            if let index = notes.firstIndex(where: { $0.text == text }) {
+                notes[index].ids.append(event.id)
+            } else {
+                notes.append((text, [event.id]))
+            }
+        }
+        return notes.filter { $0.ids.count > 1 }
+    }
+
+    /// The notes that several harmless events have, each said once.
+    var sharedNotes: [String] {
+        func list(_ ids: [String]) -> String {
+            ids.reduce(into: [String]()) { if !$0.contains($1) { $0.append($1) } }.joined(separator: ", ")
+        }
+        let drifting = events.filter { $0.isHarmless && $0.drift != nil }
+        let isLasting = drifting.contains { $0.drift?.lasting.value ?? 0 >= 0.2 }
+        let drift =
+            "afterwards some \(workerNoun) or zone may be a single point of failure"
+            + (isLasting ? "" : ", until the failback job runs")
+        return (repeatedNotes + (drifting.isEmpty ? [] : [(drift, drifting.map(\.id))])).map { "\(list($1)): \($0)" }
     }
 
     /// The number of lines with each status. CLOSE is left out unless it occurs.
@@ -32,7 +77,8 @@ extension ClusterOverview {
     var legend: String {
         let statuses = statusCounts.filter { $0.count > 0 }.map { "\($0.status.label): \($0.status.meaning)." }
         let hasStar = events.contains { $0.label.hasSuffix("*") }
-        return (statuses + (hasStar ? ["*: undecided, and could be worse."] : [])).joined(separator: " ")
+        let accepted = counts.accepted == nil ? [] : ["\(Self.acceptedLabel): an accepted risk."]
+        return (statuses + accepted + (hasStar ? ["*: undecided, and could be worse."] : [])).joined(separator: " ")
     }
 
     /// The first capacity limit.
@@ -74,18 +120,15 @@ extension ClusterOverview {
         return "\(lead) in the input, at \(first). More: rehearse check"
     }
 
-    /// The events that stop writes and that no fix helps with; nil if there are none, or no fixes at all.
-    var unfixedNote: String? {
-        let unfixed = events.filter { $0.status == .down && $0.fix == nil }.map(\.words)
-        return fixes.isEmpty || unfixed.isEmpty ? nil : "No fix was found for: \(unfixed.joined(separator: "; "))."
-    }
-
     /// Verdicts that no event shows, such as that of a zone whose name is unknown.
     var verdictNotes: [Note] {
         (verdicts ?? []).compactMap { kind in
             // Results of earlier releases have no status.
             let status = kind.status ?? (kind.verdict.verdict == .fails ? .warn : .unknown)
-            return kind.remark.map { Note(status: status, text: $0) }
+            let acceptance = kind.accepted.map { "; \(Self.acceptance($0))" }
+            return kind.remark.map {
+                Note(status: status, text: $0 + (acceptance ?? ""), isAccepted: acceptance != nil)
+            }
         }
     }
 

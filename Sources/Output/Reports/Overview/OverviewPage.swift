@@ -32,12 +32,15 @@ extension OverviewResult: Reportable {
     private func sections(_ cluster: ClusterOverview) -> [Report.Section] {
         let name = clusters.count > 1 ? "\(cluster.name): " : ""
         let rows = cluster.eventsByStatus.map { event -> [String] in
-            let status = event.status.rawValue.uppercased() + (event.isUndecided ? " *" : "")
+            let status =
+                (event.accepted == nil ? event.status.rawValue.uppercased() : "ACCEPTED")
+                + (event.isUndecided ? " *" : "")
             let figures = [event.downtimeText, event.tailText, event.limitText, event.fixColumn ?? ""]
-            return [status, event.words, event.id] + figures + [event.explanation ?? ""]
+            return [status, event.words, event.id] + figures + [cluster.explanation(of: event) ?? ""]
         }
         let notes =
             (cluster.verdictNotes + [cluster.growthNote]).map { "\($0.text.capitalizedFirst)." }
+            + cluster.sharedNotes.map { "Note on \($0)." }
             + [
                 cluster.yearNote.map { "In a year: \($0)" }, cluster.slo.map { "The SLO of \($0.sentence)" },
                 cluster.applicationNote, cluster.problemNote,
@@ -46,11 +49,12 @@ extension OverviewResult: Reportable {
         let table = Report.Block.table(
             ["", "event", "ID", "downtime, p50", "p99", "limit", "with fix", "notes"], rows, left: [0, 1, 2, 7])
         let fixes = cluster.fixes.flatMap { [Report.Block.paragraph("[\($0.id)] \($0.sentences)"), .code($0.apply)] }
+        let gate = cluster.keepGreen.map { [Report.Block.paragraph("To keep it so, run this in CI:"), .code([$0])] }
         return [
             Report.Section(
                 "\(name)Events",
                 [table] + (notes + method).map(Report.Block.paragraph)),
-            Report.Section("\(name)Fixes", fixes),
+            Report.Section("\(name)Plan", fixes + cluster.planNotes.map(Report.Block.paragraph) + (gate ?? [])),
         ]
     }
 

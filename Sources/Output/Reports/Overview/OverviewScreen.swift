@@ -17,14 +17,15 @@ package struct OverviewScreen {
     }
 
     package var lines: [StyledLine] {
-        let heading = missingEvidence + paragraph("\(cluster.name): \(cluster.headline)", .strong) + [counts]
-        let table = EventTable(events: cluster.eventsByStatus, width: width).lines
+        let style: StyledLine.Style = cluster.keepGreen == nil ? .strong : .good
+        let heading = missingEvidence + paragraph("\(cluster.name): \(cluster.headline)", style) + [counts]
+        let table = EventTable(cluster: cluster, width: width).lines
         let parts = [heading, table + notes + paragraph(cluster.legend, .muted), forecasts, fixes, basis]
         return Array(parts.filter { !$0.isEmpty }.joined(separator: [StyledLine()]))
     }
 
     static func whereFilesAre(_ patch: String?) -> String {
-        patch.map { "The files are in \(Phrase.shellQuoted($0))." } ?? "To write the fixes as files, add --patch fix"
+        patch.map { "The files are in \(Phrase.shellQuoted($0))." } ?? "To write the plan as files, add --patch fix."
     }
 
     private func paragraph(_ text: String, _ style: StyledLine.Style = .plain) -> [StyledLine] {
@@ -48,13 +49,15 @@ package struct OverviewScreen {
         let counts = cluster.statusCounts.map { status, count in
             StyledLine("\(count) \(status.rawValue.uppercased())", count > 0 ? status.style : .plain)
         }
-        return counts.dropFirst().reduce(counts[0]) { $0 + StyledLine(", ") + $1 } + StyledLine(". \(cluster.sizeNote)")
+        let accepted = cluster.counts.accepted.map { ", \($0) accepted" } ?? ""
+        return counts.dropFirst().reduce(counts[0]) { $0 + StyledLine(", ") + $1 }
+            + StyledLine("\(accepted). \(cluster.sizeNote)")
     }
 
     private var notes: [StyledLine] {
         (cluster.verdictNotes + [cluster.growthNote]).flatMap { note in
-            labelled(StyledLine(note.status.label, note.status.style), note.text)
-        }
+            labelled(StyledLine(note.label, note.style), note.text)
+        } + cluster.sharedNotes.flatMap { labelled(StyledLine("NOTE", .muted), $0) }
     }
 
     private var forecasts: [StyledLine] {
@@ -66,12 +69,16 @@ package struct OverviewScreen {
     }
 
     private var fixes: [StyledLine] {
-        guard !cluster.fixes.isEmpty else { return [] }
+        let notes = cluster.planNotes.flatMap { paragraph($0) }
+        // A command is never wrapped, so that it can be copied.
+        let gate = cluster.keepGreen.map { paragraph("To keep it so, run this in CI:") + [StyledLine("  \($0)")] } ?? []
+        guard !cluster.fixes.isEmpty else { return notes + gate }
         let steps = cluster.fixes.flatMap { labelled(StyledLine("[\($0.id)]", .good), $0.sentences, indent: 4) }
         let hasFigures = cluster.events.contains { $0.fixColumn != nil }
-        let note = hasFigures ? " (WITH FIX: the fix that helps, and the downtime after all fixes)" : ""
-        return [StyledLine("FIXES", .strong) + StyledLine(note, .muted)] + steps + paragraph(cluster.unfixedNote ?? "")
-            + paragraph(Self.whereFilesAre(patch))
+        let note = hasFigures ? " (WITH FIX: the step that helps, and the downtime after the whole plan)" : ""
+        let skip = cluster.plan == nil ? "" : " To leave a step out, add --skip ID."
+        return [StyledLine("PLAN", .strong) + StyledLine(note, .muted)] + steps + notes
+            + paragraph(Self.whereFilesAre(patch) + skip)
     }
 
     private var basis: [StyledLine] {

@@ -62,7 +62,8 @@ extension ClusterOverview {
         if counts.down > 0 { return .down }
         if counts.warn > 0 { return .warn }
         // A gate simulates only its own events, but the rules give a verdict for the others too.
-        let others = (verdicts ?? []).map(\.verdict.verdict)
+        let accepted = Set(events.filter { $0.accepted != nil }.map(\.id))
+        let others = (verdicts ?? []).filter { $0.accepted == nil && !accepted.contains($0.id) }.map(\.verdict.verdict)
         if others.contains(.fails) { return .warn }
         let isUndecided = !complete || events.contains { $0.status == .unknown } || others.contains(.undecided)
         return isUndecided ? .unknown : .ok

@@ -21,7 +21,7 @@ struct AdvicePage {
             sections: [
                 Report.Section("Server placement", [map].compact, isInDrawing: true), machines, zones, servers,
                 faults, rescue,
-            ] + helpful.enumerated().map { proposal($0.element, number: $0.offset + 1) } + [dismissed(others)])
+            ] + helpful.enumerated().map { proposal($0.element, number: $0.offset + 1) } + [outcome, dismissed(others)])
         report.drawing = pictures.isEmpty ? nil : .pictures(pictures)
         return report
     }
@@ -199,8 +199,7 @@ struct AdvicePage {
     // MARK: Proposals
 
     private func proposal(_ change: ProposedChange, number: Int) -> Report.Section {
-        // Users follow the list from the top, so a later step shows the commands and figures that apply after the
-        // earlier steps.
+        // Some steps only help together, so each is shown with the others applied.
         let proposal = change.afterEarlierSteps ?? change.alone
         // Unchanged measures are only in the result.
         let changed = proposal.measures.filter { $0.effect != .none }
@@ -211,14 +210,14 @@ struct AdvicePage {
                 measure.effect == .none ? "" : measure.effect.rawValue,
             ]
         }
-        let text = [proposal.outlook, proposal.reservation].compactMap(\.self)
+        let text = [proposal.benefit, proposal.outlook, proposal.reservation].compactMap(\.self)
         let apply = proposal.apply
         return Report.Section(
             heading(proposal, number),
             text.map { .paragraph($0) }
                 + [
                     .table(
-                        ["simulated", change.afterEarlierSteps == nil ? "now" : "before this step", "after", ""],
+                        ["simulated", change.afterEarlierSteps == nil ? "now" : "without this step", "after", ""],
                         rows, left: [0, 3])
                 ]
                 + (apply.isEmpty ? [] : [.code(apply)]))
@@ -227,7 +226,15 @@ struct AdvicePage {
     /// Each step assumes the earlier ones. A proposal that is not a step is an alternative to one.
     private func heading(_ proposal: ChangeTrial, _ number: Int) -> String {
         let isAlternative = number > 1 && proposal.step == nil && result.proposals.contains { $0.alone.step != nil }
+        if let key = proposal.key { return "\(number). \(proposal.title) (\(key))" }
         return "\(isAlternative ? "Or:" : "\(number).") \(proposal.title): it \(verdict(proposal))"
+    }
+
+    private var outcome: Report.Section {
+        let hasSteps = result.proposals.contains { $0.alone.step != nil }
+        let summary = result.plan?.outcome(yearBefore: nil, hasSteps: hasSteps)
+        let sentences = [summary].compactMap(\.self) + (result.plan?.remarks ?? [])
+        return Report.Section("Result of the plan", sentences.map(Report.Block.paragraph))
     }
 
     private func dismissed(_ proposals: [ChangeTrial]) -> Report.Section {
@@ -237,10 +244,13 @@ struct AdvicePage {
                     + "\(figure(measure.after, measure.unit)) after"
             }
             let problems = proposal.problems ?? []
-            return [proposal.title, verdict(proposal), (problems + worse).joined(separator: "; ")]
+            return [
+                proposal.title + (proposal.key.map { " (--with \($0))" } ?? ""), verdict(proposal),
+                (problems + worse).joined(separator: "; "),
+            ]
         }
         return Report.Section(
-            "Changes tested but not recommended",
+            "Changes outside the plan",
             proposals.compactMap(\.reservation).map { .paragraph($0) }
                 + [.table(["change", "verdict", "regressions"], rows, left: [0, 1, 2])])
     }

@@ -78,12 +78,12 @@ struct AvailabilityPage {
             let slo = after.sloYear.map { " The SLO is met in \(YearFormat.percent($0)) of years." } ?? ""
             blocks.append(
                 .paragraph(
-                    "With the fixes, losing a \(place) is fatal for \(YearFormat.percent(after.workerExposure)) of the "
+                    "After this plan, losing a \(place) is fatal for \(YearFormat.percent(after.workerExposure)) of the "
                         + "year\(zone), and the downtime is \(YearFormat.time(minutes: after.downtimeMinutes))."
                         + "\(slo) \(OverviewScreen.whereFilesAre(result.patch))"))
         }
-        blocks += [safeLayout].compactMap(\.self).map(Report.Block.paragraph)
-        return Report.Section("Fixes", blocks)
+        blocks += ((result.plan?.remarks ?? []) + [safeLayout].compactMap(\.self)).map(Report.Block.paragraph)
+        return Report.Section("Plan", blocks)
     }
 
     private var place: String { result.header.platform == .processes ? "host" : "worker" }

@@ -115,7 +115,6 @@ package struct OverviewDifference {
             // A single slow run decides between OK and close to the limit.
             return ClusterOverview.Status.allCases.firstIndex(of: status == .close ? .ok : status) ?? 0
         }
-        func lacksReplica(_ event: Event) -> Bool { event.withoutReplica.value ?? 0 > 0.5 }
         if (old.status == .down) != (new.status == .down) { return new.status == .down }
         if let before = old.verdict.verdict, let after = new.verdict.verdict, let isWorse = after.isWorse(than: before)
         {
@@ -124,7 +123,7 @@ package struct OverviewDifference {
         if differsInDowntime(old, new) { return new.downtime.p50 ?? 0 > old.downtime.p50 ?? 0 }
         if rank(old) != rank(new) { return rank(new) > rank(old) }
         if (old.ends == .alone) != (new.ends == .alone) { return old.ends == .alone }
-        return lacksReplica(old) == lacksReplica(new) ? nil : lacksReplica(new)
+        return nil
     }
 
     private static func words(_ event: Event) -> String {

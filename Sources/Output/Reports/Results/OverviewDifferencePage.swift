@@ -11,7 +11,10 @@ extension DiffResult: Reportable {
     }
 
     private func rows(_ cluster: Cluster) -> [[String]] {
-        cluster.changes.map { [Self.label($0.verdict), $0.words, $0.before, $0.after] }
+        cluster.changes.map { change in
+            let label = change.becomesUndecided == true ? "undecided" : Self.label(change.verdict)
+            return [label, change.words, change.before, change.after]
+        }
     }
 
     /// Empty if the two years are identical.

@@ -54,6 +54,7 @@ package struct AdviseResult: CommandResult {
     package var proposals: [ProposedChange]
     package var proposed: Proposed?
     package var rescue: Rescue?
+    @OmittedIfNil package var plan: PlanSummary?
     @Inline package var provenance: ResultProvenance
 
     package init(

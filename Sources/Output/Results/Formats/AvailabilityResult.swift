@@ -107,6 +107,7 @@ package struct AvailabilityResult: CommandResult {
     package var safeLayout: SafeLayout?
     package var fixes: [ClusterOverview.Fix]
     package var withFixes: Improvement?
+    @OmittedIfNil package var plan: PlanSummary?
     package var typicalYear: YearTimeline
     package var gate: OverviewResult.Gate?
     /// The folder of `--patch`.

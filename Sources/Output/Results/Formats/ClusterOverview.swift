@@ -9,6 +9,8 @@ package struct ClusterOverview: Codable, Sendable {
         package var close: Int
         package var ok: Int
         package var unknown: Int
+        /// Accepted risks, which the other counts leave out.
+        @OmittedIfNil package var accepted: Int?
 
         package init(down: Int, warn: Int, close: Int, ok: Int, unknown: Int) {
             self.down = down
@@ -54,6 +56,8 @@ package struct ClusterOverview: Codable, Sendable {
         @OmittedIfNil package var drift: RoleDrift?
         /// Present only if an HTML page was written.
         @OmittedIfNil package var example: Example?
+        /// The user's reason, which may be empty, if the risk is accepted.
+        @OmittedIfNil package var accepted: String?
 
         package init(
             id: String, words: String, subject: String?, subjects: [String], alike: Int, of: Int, status: Status,
@@ -108,6 +112,8 @@ package struct ClusterOverview: Codable, Sendable {
         @OmittedIfNil package var remark: String?
         /// The status of the remark.
         @OmittedIfNil package var status: Status?
+        /// The user's reason, which may be empty, if the remark's risk is accepted.
+        @OmittedIfNil package var accepted: String?
 
         package init(id: String, verdict: VerdictValue, simulated: Bool, remark: String? = nil, status: Status? = nil) {
             self.id = id
@@ -139,6 +145,10 @@ package struct ClusterOverview: Codable, Sendable {
         package var condition: String?
         package var apply: [String]
         @OmittedIfNil package var saves: Saving?
+        /// Its name for `--skip` and `--with`.
+        @OmittedIfNil package var key: String?
+        /// Why the plan needs it, in a sentence.
+        @OmittedIfNil package var benefit: String?
 
         package init(id: Int, title: String, price: String?, condition: String?, apply: [String]) {
             self.id = id
@@ -215,6 +225,9 @@ package struct ClusterOverview: Codable, Sendable {
     @OmittedIfNil package var topology: Topology?
     /// The nearest capacity limits, of which `growth` is the most urgent.
     @OmittedIfNil package var limits: [Growth]?
+    @OmittedIfNil package var plan: PlanSummary?
+    /// The command that keeps the cluster green in CI; nil unless nothing is left to fix.
+    @OmittedIfNil package var keepGreen: String?
 
     package init(
         name: String, headline: String, platform: ResultHeader.Platform, roles: RoleSource, counts: Counts,

@@ -22,6 +22,9 @@ extension ClusterSimulation {
     func connectAnswer(_ p: Int, _ address: Address, at time: Int64) -> (acceptor: Int16, at: Int64)? {
         let q = network.addresses.resident(at: address)
         guard q >= 0 else { return silence(p, address, at: time) }
+        if pods?.isAddressCurrent(of: q, at: time) == false {
+            return (-1, time + Int64(model.environment.network.unreachableAfter.mean))
+        }
         var sent = time
         if !network.isFaultFree {
             switch network.synOutcome(from: p, to: q, at: time) {

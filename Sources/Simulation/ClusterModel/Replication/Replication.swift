@@ -210,7 +210,7 @@ extension ClusterSimulation {
         links[r].hasUnread = false
         guard address != noAddress else { return }
         let q = network.addresses.resident(at: address)
-        guard q >= 0, processes[q].isAlive else { return }
+        guard q >= 0, processes[q].isAlive, pods?.isAddressCurrent(of: q, at: time) != false else { return }
         links[r].state = .handshake
         links[r].since = time
         links[r].source = Int16(q)

@@ -1,5 +1,6 @@
 import Kubernetes
 import SavedText
+import YAML
 
 /// Finds the StatefulSets that run one Redis Cluster together, as operators create them: one for the masters and one
 /// for the replicas, or one for each shard.
@@ -103,11 +104,12 @@ struct StatefulSetGroup {
 
     /// The value of the last cluster-enabled line; nil if there is none.
     static func enablesCluster(_ texts: [String]) -> Bool? {
-        let lines = texts.lazy.filter { $0.contains("cluster-enabled") }.flatMap {
-            $0.split(whereSeparator: \.isNewline)
-        }
-        let said = lines.map { $0.split(whereSeparator: \.isWhitespace) }.filter { $0.first == "cluster-enabled" }
-        return Array(said).last.map { $0.dropFirst().first == "yes" }
+        // A chart's default configuration has thousands of lines, so only those with the word are split.
+        let name = "cluster-enabled"
+        let lines = texts.filter { TextBytes.has(name, in: $0) }.flatMap(TextBytes.lines)
+            .filter { TextBytes.has(name, in: String($0)) }.flatMap { $0.split(whereSeparator: \.isNewline) }
+        let said = lines.map { $0.split(whereSeparator: \.isWhitespace) }.last { $0.first == name[...] }
+        return said.map { $0.dropFirst().first == "yes" }
     }
 
     private func mentionsCluster(_ node: YAMLNode) -> Bool {

@@ -2,7 +2,7 @@
 package struct ProposedChange: Codable, Sendable {
     /// The change as evaluated on its own.
     @Inline package var alone: ChangeTrial
-    /// For a later step of the plan: the change after the steps before it.
+    /// For a step of a plan with several: the difference that it makes to the other steps.
     @OmittedIfNil package var afterEarlierSteps: ChangeTrial?
 
     package init(alone: ChangeTrial, afterEarlierSteps: ChangeTrial? = nil) {
@@ -48,6 +48,10 @@ package struct ChangeTrial: Codable, Sendable {
     package var reservation: String?
     package var apply: [String]
     package var measures: [Measure]
+    /// Its name for `--skip` and `--with`.
+    @OmittedIfNil package var key: String?
+    /// Why the plan needs it, in a sentence.
+    @OmittedIfNil package var benefit: String?
 
     package init(
         kind: String, title: String, verdict: String, advised: Bool?, dangerous: [String], step: Int?,

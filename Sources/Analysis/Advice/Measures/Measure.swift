@@ -28,12 +28,6 @@ package struct Measure: Sendable {
     package let after: Estimate
     /// The 95 % interval of after minus before, from runs that share their random numbers; nil if they don't.
     var pairedDifference: Interval?
-    /// Whether it is the probability that maintenance leaves a fatal worker or zone behind.
-    var measuresDrift = false
-    /// Whether it is the probability that a drain leaves a pod Pending.
-    package internal(set) var isOfPendingPod = false
-    /// The workers whose drain it is about, if it is the probability that the drain finishes.
-    package private(set) var drainedWorkers: [String] = []
 
     package init(
         name: String, unit: Unit, isBetterWhenSmaller: Bool, affectsSurvival: Bool = false,
@@ -78,29 +72,14 @@ package struct Measure: Sendable {
         return difference >= Self.negligible
             && (pairedDifference == nil || difference >= Self.negligibleFraction * larger)
     }
-
-    /// It is at least 10 % better, but more runs are needed to rule out chance.
-    var isPromising: Bool {
-        let (low, high) = isBetterWhenSmaller ? (after, before) : (before, after)
-        return pairedDifference != nil && effect == .none && isLargeEnough && low.value < 0.9 * high.value
-    }
 }
 
 extension Measure {
     /// The probability that a drain of any of these workers finishes.
     static func drainFinishes(_ workers: [String], before: Estimate, after: Estimate) -> Measure {
         let which = workers.count > 4 ? "any of \(workers.count) workers" : Phrase.list(workers, "or")
-        var measure = Measure(
+        return Measure(
             name: "a drain of \(which) is ever done", unit: .share, isBetterWhenSmaller: false, affectsSurvival: true,
             before: before, after: after)
-        measure.drainedWorkers = workers
-        return measure
-    }
-
-    /// One measure for all drains that would hang, if there are several: a headline has room for one.
-    static func drains(hanging worse: [Measure]) -> [Measure] {
-        let drains = worse.filter { !$0.drainedWorkers.isEmpty }
-        guard drains.count > 1, let worst = drains.min(by: { $0.after.value < $1.after.value }) else { return [] }
-        return [drainFinishes(drains.flatMap(\.drainedWorkers), before: worst.before, after: worst.after)]
     }
 }

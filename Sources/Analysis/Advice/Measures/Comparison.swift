@@ -10,15 +10,16 @@ struct Comparison {
     let after: Assessment
     let runs: Int
 
-    /// The kinds of fault on which every change is compared before it is advised.
-    static let kinds: [FaultKind] = [.loseWorker, .loseZone, .deletePod, .freeze, .crash, .rollingRestart, .drain]
+    /// The kinds of fault that have measures.
+    private static let kinds: [FaultKind] = [
+        .loseWorker, .loseZone, .deletePod, .freeze, .crash, .restartAll, .rollingRestart, .drain, .upgradeWorkers,
+    ]
 
     func measures(of kinds: [FaultKind]) throws(Interrupted) -> [Measure] {
         var measures = exactMeasures(of: kinds)
-        for kind in Self.kinds + [.upgradeWorkers] where kinds.contains(kind) && isDistinct(kind) {
+        for kind in Self.kinds where kinds.contains(kind) && isDistinct(kind) {
             let (now, then) = (try before.results(of: kind, runs: runs), try after.results(of: kind, runs: runs))
             guard !now.isEmpty, !then.isEmpty else { continue }
-            measures += driftMeasures(kind, now, then)
             switch kind {
             case .loseWorker, .loseZone: measures += lossMeasures(kind, now, then)
             case .rollingRestart: measures += restartMeasures(now[0], then[0])
@@ -47,7 +48,7 @@ struct Comparison {
     // MARK: Derived from the protocol rules
 
     /// Measures that need no simulation.
-    func exactMeasures(of kinds: [FaultKind]) -> [Measure] {
+    private func exactMeasures(of kinds: [FaultKind]) -> [Measure] {
         var measures: [Measure] = []
         func exact(_ name: String, mustNotRegress: Bool = false, _ value: (ClusterState) -> Estimate) {
             measures.append(
@@ -94,6 +95,7 @@ struct Comparison {
         let (fault, subject) =
             switch kind {
             case .deletePod: ("a master's pod is deleted", "a deleted master")
+            case .restartAll: ("all pods restart at once", "a restart of all pods")
             case .crash: ("a master crashes", "a master that crashes")
             case _ where isKubernetes: ("a master hangs", "a master that hangs")
             default: ("a master dies", "a dead master")
@@ -185,7 +187,6 @@ struct Comparison {
         let (one, other) = (now.trials.map(\.leavesPodPending), then.trials.map(\.leavesPodPending))
         var measure = Measure(
             name: name, unit: .share, isBetterWhenSmaller: true, before: one.estimate, after: other.estimate)
-        measure.isOfPendingPod = true
         measure.pairedDifference = Self.difference(one, other)
         return measure
     }

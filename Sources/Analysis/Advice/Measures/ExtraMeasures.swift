@@ -1,4 +1,5 @@
 import Assessment
+import Availability
 import ClusterModel
 import DiscreteEvent
 import Quantities
@@ -7,28 +8,52 @@ import SystemModel
 
 /// Measures for changes whose benefit the standard faults don't show.
 struct ExtraMeasures {
-    let model: SystemModel
+    let before: SystemModel
+    let after: SystemModel
     let effort: Effort
 
-    func of(_ proposal: Proposal) throws(Interrupted) -> [Measure] {
+    func of(_ kind: Proposal.Kind) throws(Interrupted) -> [Measure] {
         let measures: [Measure]? =
-            switch proposal.kind {
-            case .minReplicas: writesLost(proposal)
-            case .moreProcessor: returns(proposal)
-            case .connection: repairs(proposal)
+            switch kind {
+            case .minReplicas: writesLost
+            case .moreProcessor: returns
+            case .connection: repairs
             default: []
             }
         guard let measures else { throw Interrupted() }
         return measures
     }
 
+    /// The exposure and the downtime in a year, as far as they differ.
+    static func ofYear(_ now: YearForecast, _ then: YearForecast, hasZones: Bool) -> [Measure] {
+        func exposure(_ place: String, _ before: Estimate?, _ after: Estimate?) -> Measure? {
+            guard let before, let after, abs(before.value - after.value) > 0.01 else { return nil }
+            return Measure(
+                name: "fraction of the year with a fatal \(place)", unit: .share, isBetterWhenSmaller: true,
+                affectsSurvival: true, dependsOn: "rates", before: before, after: after)
+        }
+        func nanoseconds(_ time: Estimate) -> Estimate {
+            Estimate(
+                value: time.value * 1e9,
+                interval: Interval(low: time.interval.low * 1e9, high: time.interval.high * 1e9))
+        }
+        let downtime = Measure(
+            name: "downtime in a year", unit: .duration, isBetterWhenSmaller: true, dependsOn: "rates",
+            before: nanoseconds(now.downtime), after: nanoseconds(then.downtime))
+        return [
+            exposure("worker", now.workerExposure, then.workerExposure),
+            hasZones ? exposure("zone", now.zoneExposure, then.zoneExposure) : nil,
+            downtime.effect == .none ? nil : downtime,
+        ].compactMap(\.self)
+    }
+
     /// A repair is a gain by itself, even if every fault stays fatal without further steps.
-    private func repairs(_ proposal: Proposal) -> [Measure] {
+    private var repairs: [Measure] {
         func count(_ name: String, _ servers: (SystemModel) -> Int) -> Measure {
             Measure(
                 name: name, unit: .amount, isBetterWhenSmaller: true, affectsSurvival: true,
-                before: Estimate(exactly: Double(servers(model))),
-                after: Estimate(exactly: Double(servers(proposal.model))))
+                before: Estimate(exactly: Double(servers(before))),
+                after: Estimate(exactly: Double(servers(after))))
         }
         return [
             count("servers that are down") { $0.servers.down.count },
@@ -42,15 +67,15 @@ struct ExtraMeasures {
         ].filter { $0.effect != .none }
     }
 
-    private func writesLost(_ proposal: Proposal) -> [Measure]? {
-        let faults = StandardFaults(model)
+    private var writesLost: [Measure]? {
+        let faults = StandardFaults(before)
         guard let machine = faults.machines.first, faults.machines.count > 1 else { return [] }
         let cut = faults.scenario(
             "cut off \(machine) for 1 min", .cutNode(.node(machine), duration: 60_000_000_000))
         func lost(_ model: SystemModel) -> Estimate? {
             effort.settledOutcomes(model.underLoad, cut).flatMap { Summary($0.map(\.writesLost)) }?.meanEstimate()
         }
-        guard let before = lost(model), let after = lost(proposal.model) else { return nil }
+        guard let before = lost(before), let after = lost(after) else { return nil }
         return [
             Measure(
                 name: "writes lost when \(machine) is cut off for 1 min", unit: .amount, isBetterWhenSmaller: true,
@@ -60,7 +85,7 @@ struct ExtraMeasures {
 
     /// The time until a master whose pod is deleted is useful again: its slots accept writes and it has their data,
     /// whichever server is master by then.
-    private func returns(_ proposal: Proposal) -> [Measure]? {
+    private var returns: [Measure]? {
         func time(_ model: SystemModel) -> Durations? {
             var deletion = StandardFaults(model).lose(.masters(count: 1), named: "a master")
             // The restarted server loads its own data, and then a full resync from the new master.
@@ -74,7 +99,7 @@ struct ExtraMeasures {
                     })
             }
         }
-        guard let before = time(model), let after = time(proposal.model) else { return nil }
+        guard let before = time(before), let after = time(after) else { return nil }
         return [
             Measure(
                 name: "a deleted master's pod has its data again, p50", unit: .duration, isBetterWhenSmaller: true,

@@ -1,0 +1,42 @@
+import Assessment
+import Kubernetes
+import Runbook
+import SystemModel
+
+extension Proposals {
+    /// Nil unless the servers know each other only by pod addresses.
+    var rejoin: Proposal? {
+        guard let deployment = faults.deployment, model.shape.nodes > 1, !deployment.hasRejoinHook,
+            !deployment.refreshesPeers, deployment.announced.allSatisfy({ $0 == .podAddress })
+        else { return nil }
+        let roster = deployment.roster
+        // A Service takes only plain labels. If it selects other pods too, the hook ignores them.
+        let labels = roster.selector.matchLabels.entries
+        let common = roster.sets[0].template.labels.entries.filter { label in
+            roster.sets.allSatisfy { $0.template.labels[label.key] == label.value }
+        }
+        let selector = (labels.isEmpty ? common : labels).map { Fragment.Entry($0.key, .string($0.value)) }
+        guard !selector.isEmpty else { return nil }
+        let name = Self.serviceName(for: roster.sets[0].name)
+        let port: Fragment = ["name": "redis", "port": .plain("\(shell.cli.port())")]
+        let service: Fragment = [
+            "apiVersion": "v1", "kind": "Service",
+            "metadata": ["name": .string(name), "namespace": .string(roster.namespace)],
+            "spec": [
+                "clusterIP": "None", "publishNotReadyAddresses": .plain("true"), "selector": .map(selector),
+                "ports": [port],
+            ],
+        ]
+        return Proposal(
+            kind: .rejoin,
+            title: "Add a postStart hook and a headless Service, with which servers find each other's new addresses",
+            files: FileChange([.postStart(RejoinScript(model, service: name).hook), .object(service)]),
+            condition: "Nothing changes for clients or for TLS certificates.")
+    }
+
+    /// A Service's name is a DNS label: up to 63 characters, without dots, that begin with a letter.
+    private static func serviceName(for workload: String) -> String {
+        let plain = workload.map { $0.isASCII && ($0.isLowercase || $0.isNumber) ? $0 : "-" }
+        return (plain.first?.isLetter == true ? "" : "r") + String(plain.prefix(55)) + "-rejoin"
+    }
+}

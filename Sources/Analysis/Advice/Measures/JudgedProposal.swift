@@ -1,0 +1,101 @@
+package import Assessment
+import Statistics
+import Survival
+import SystemModel
+
+/// A fix with its figures before and after, for `advise`. The figures explain a plan, but don't decide it.
+package struct JudgedProposal {
+    package let proposal: Proposal
+    package let measures: [Measure]
+    /// The assessment of the changed model.
+    package let after: Assessment
+    /// Findings of `check` that the cluster has only after the change.
+    package let problems: [String]
+
+    package enum Verdict: String, Sendable {
+        case helps
+        /// Some measures improve and others get worse.
+        case costs = "helps at a price"
+        case useless = "makes no difference shown"
+        case harms
+
+        /// The verdict for a change that helps only under an unverified condition.
+        package func conditional(_ condition: String) -> String {
+            "would help\(self == .costs ? " at a price" : "") if \(condition)"
+        }
+    }
+
+    package var verdict: Verdict { problems.isEmpty ? Verdict(measures) : .harms }
+}
+
+extension JudgedProposal.Verdict {
+    /// No gain makes up for surviving fewer faults.
+    init(_ measures: [Measure]) {
+        let survival = measures.filter(\.affectsSurvival).map(\.effect)
+        let regresses = measures.contains { $0.mustNotRegress && $0.effect == .worse }
+        let (isBetter, isWorse) = (
+            measures.contains { $0.effect == .better }, measures.contains { $0.effect == .worse }
+        )
+        if regresses || survival.contains(.worse) && !survival.contains(.better) {
+            self = .harms
+            return
+        }
+        switch (isBetter, isWorse) {
+        case (true, true): self = .costs
+        case (true, false): self = .helps
+        case (false, true): self = .harms
+        case (false, false): self = .useless
+        }
+    }
+}
+
+extension Planner {
+    /// A step of a plan: alone on today's cluster, and as the difference that it makes to the whole plan.
+    package func judge(step index: Int, of plan: Plan) throws(Interrupted) -> (
+        alone: JudgedProposal, inPlan: JudgedProposal
+    ) {
+        let fix = plan.steps[index].fix
+        let (whole, none) = (pool[plan.recipe], pool[Recipe()])
+        let without = fix.kind == .connection ? none : pool[plan.recipe.removing(fix.kind)]
+        return (
+            try judge(fix, from: none, to: pool[plan.recipe.filter { $0 == fix.kind }]),
+            try judge(fix, from: without, to: fix.kind == .connection ? pool[Recipe(kinds: [.connection])] : whole)
+        )
+    }
+
+    /// The changes that are no part of a plan because they have a trade-off, each judged on top of the plan.
+    package func judgeOffers(of plan: Plan) throws(Interrupted) -> [JudgedProposal] {
+        let whole = pool[plan.recipe]
+        var judged: [JudgedProposal] = []
+        for fix in plan.offers { judged.append(try judge(fix, from: whole, to: pool[plan.recipe.adding([fix.kind])])) }
+        guard !SampleSize(today.model).isLarge, !plan.recipe.kinds.union(plan.goal.skipped).contains(.nodeTimeout),
+            let (timeout, now, then) = try bestTimeout()
+        else { return judged }
+        let changed = pool[Recipe(kinds: plan.recipe.kinds.union([.nodeTimeout]), nodeTimeout: timeout)]
+        guard let fix = changed.sequence.fixes.first(where: { $0.kind == .nodeTimeout }) else { return judged }
+        let measures = [
+            Measure(
+                name: "outage of a master that hangs, p50", unit: .duration, isBetterWhenSmaller: true,
+                before: now.outage.p50, after: then.outage.p50),
+            Measure(
+                name: "false failovers a month", unit: .amount, isBetterWhenSmaller: true, dependsOn: "disturbances",
+                before: now.falseFailovers.total, after: then.falseFailovers.total),
+        ]
+        return judged + [JudgedProposal(proposal: fix, measures: measures, after: changed.assessment, problems: [])]
+    }
+
+    private func judge(_ fix: Proposal, from old: Candidate, to new: Candidate) throws(Interrupted) -> JudgedProposal {
+        let (before, after) = (old.assessment, new.assessment)
+        let runs = SampleSize(today.model).comparisons
+        var measures = try Comparison(before: before, after: after, runs: runs).measures(of: fix.kind.traits.cures)
+        measures += try ExtraMeasures(
+            before: before.model, after: after.model, effort: today.effort.with(replications: runs)
+        )
+        .of(fix.kind)
+        if let now = try old.year?.forecast(), let then = try new.year?.forecast() {
+            measures += ExtraMeasures.ofYear(now, then, hasZones: !before.state.domains.isEmpty)
+        }
+        let problems = new.newFindings.filter { !old.newFindings.contains($0) }
+        return JudgedProposal(proposal: fix, measures: measures, after: after, problems: problems)
+    }
+}

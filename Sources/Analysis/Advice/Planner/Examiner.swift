@@ -1,0 +1,200 @@
+import Assessment
+import Availability
+import Statistics
+import Survival
+import SystemModel
+
+/// One respect in which a candidate is judged.
+enum Check: Hashable {
+    case event(FaultKind)
+    case year, findings
+}
+
+/// The result of a check.
+struct Grade {
+    /// How far it misses the goal.
+    var severity = Severity.none
+    var miss: Deficit?
+    /// The way in which it is worse than the cluster today.
+    var harm: Deficit?
+
+    var deficit: Deficit? { miss ?? harm }
+
+    func isWorse(than other: Grade) -> Bool { missesMore(than: other) || harm != nil && other.harm == nil }
+
+    /// If a limit can't be met, a plan still keeps the steps that bring the downtime much closer to it.
+    func missesMore(than other: Grade) -> Bool {
+        guard severity == other.severity, case .event(_, .slow(let tail))? = miss else {
+            return severity > other.severity
+        }
+        guard case .event(_, .slow(let otherTail))? = other.miss else { return false }
+        return tail > 1.5 * otherTail + 1e9
+    }
+}
+
+/// Judges candidates against the goal, and against the cluster as it is.
+final class Examiner {
+    let goal: PlanGoal
+    /// The cluster after its repairs and the steps that the user insists on. No plan may be worse than this.
+    let baseline: Candidate
+    /// Events get few runs during the search. These kinds get all, because few have missed something.
+    var thorough: Set<FaultKind>
+    let checks: [Check]
+    private let size: SampleSize
+
+    init(_ goal: PlanGoal, baseline: Candidate, thorough: Set<FaultKind> = []) {
+        (self.goal, self.baseline, self.thorough) = (goal, baseline, thorough)
+        size = SampleSize(baseline.sequence.layout.model)
+        // The quickest first.
+        let kinds: [FaultKind] = [
+            .deletePod, .drain, .rollingRestart, .restartAll, .spotInterruption, .upgradeWorkers, .loseWorker,
+            .loseZone, .freeze, .crash, .outOfMemory, .storageStall,
+        ]
+        checks = kinds.map(Check.event) + [.year, .findings]
+    }
+
+    /// Whether more runs than those of the search would be simulated for the overview.
+    var hasThoroughRuns: Bool { !size.isLarge && baseline.assessment.effort.replications > size.comparisons }
+
+    func sample(_ kind: FaultKind) -> Candidate.Sample {
+        Candidate.Sample(kind: kind, runs: thorough.contains(kind) && hasThoroughRuns ? nil : size.comparisons)
+    }
+
+    func grade(_ check: Check, of candidate: Candidate) throws(Interrupted) -> Grade {
+        guard candidate.patched != nil else { return Grade(harm: .finding("the changed files can't be read")) }
+        switch check {
+        case .event(let kind): return try grade(kind, of: candidate, sample(kind))
+        case .year: return try gradeYear(of: candidate)
+        case .findings:
+            return Grade(harm: candidate.newFindings.first { !baseline.newFindings.contains($0) }.map(Deficit.finding))
+        }
+    }
+
+    /// The deficit that makes a candidate worse in one check than a grade; nil if it is not worse. The rules or the
+    /// first few runs often show that.
+    func deficit(in check: Check, of candidate: Candidate, worseThan other: Grade) throws(Interrupted) -> Deficit? {
+        if case .event(let kind) = check, goal.events.contains(kind) {
+            let ruled = candidate.sequence.layout.severity(byRulesOf: kind)
+            if ruled > other.severity { return Self.deficit(byRules: ruled, kind) }
+            if other.severity == .none, candidate.patched != nil {
+                let events = try candidate.events(Candidate.Sample(kind: kind, runs: size.looks))
+                switch events.lazy.compactMap(goal.problem).first {
+                // So few runs can't tell how often roles drift.
+                case .drifts?, .leavesServerMissing?, nil: break
+                case let problem?: return .event(kind, problem)
+                }
+            }
+        }
+        let grade = try grade(check, of: candidate)
+        guard grade.isWorse(than: other) else { return nil }
+        return grade.missesMore(than: other) ? grade.miss : grade.harm
+    }
+
+    private static func deficit(byRules severity: Severity, _ kind: FaultKind) -> Deficit {
+        severity == .warn ? .unprovenPlacement : .event(kind, .stopsWrites)
+    }
+
+    // MARK: Events
+
+    private func grade(_ kind: FaultKind, of candidate: Candidate, _ sample: Candidate.Sample) throws(Interrupted)
+        -> Grade
+    {
+        let events = try candidate.events(sample)
+        var grade = Grade()
+        if goal.events.contains(kind) {
+            var problem = Self.worst(of: events.compactMap(goal.problem))
+            if problem == nil { problem = try gateProblem(kind, candidate) }
+            (grade.severity, grade.miss) = (problem.severity, problem.map { .event(kind, $0) })
+            let ruled = events.isEmpty ? .none : candidate.assessment.state.severity(byRulesOf: kind)
+            if ruled > grade.severity { (grade.severity, grade.miss) = (ruled, Self.deficit(byRules: ruled, kind)) }
+        }
+        guard candidate !== baseline, !events.isEmpty else { return grade }
+        grade.harm = try harm(kind, events, of: candidate, sample)
+        return grade
+    }
+
+    private static func worst(of problems: [OverviewEvent.Problem]) -> OverviewEvent.Problem? {
+        problems.first(where: \.isDown) ?? problems.first
+    }
+
+    /// A gate takes hundreds of runs, so it is only asked once few have passed.
+    private func gateProblem(_ kind: FaultKind, _ candidate: Candidate) throws(Interrupted) -> OverviewEvent.Problem? {
+        guard goal.gated.contains(kind), thorough.contains(kind) else { return nil }
+        let result = try candidate.assessment.judge(kind, within: goal.limits[kind])
+        let slow = OverviewEvent.Problem.slow(result.worst?.downtime.p99.value ?? result.limit)
+        switch result.verdict {
+        case .survives: return nil
+        case .undecided(let needs): return needs.contains(.moreRuns) ? slow : nil
+        case .fails(.tooSlow): return slow
+        case .fails(.hangs): return .hangs
+        case .fails(.keysLost): return .losesKeys
+        case .fails: return .neverRecovers
+        }
+    }
+
+    private func harm(_ kind: FaultKind, _ events: [OverviewEvent], of candidate: Candidate, _ sample: Candidate.Sample)
+        throws(Interrupted) -> Deficit?
+    {
+        let before = try baseline.events(sample)
+        let (now, then) = (
+            Self.worst(of: before.compactMap { $0.problem() }), Self.worst(of: events.compactMap { $0.problem() })
+        )
+        if let then, then.severity > now.severity || then == .hangs && now != .hangs && now?.isDown != true {
+            return .event(kind, then)
+        }
+        if let place = newlyFatal(kind, candidate), now?.isDown == true {
+            return .finding("the loss of \(place) is fatal")
+        }
+        // Work that hangs has no downtime yet, and writes that never resume have no figure to compare.
+        guard now?.isDown != true, now != .hangs, let old = before.first?.result.downtime.p50,
+            let new = events.first?.result.downtime.p50
+        else { return nil }
+        let isSlower = new.value - old.value > max(1e9, 0.1 * new.value)
+        // The medians of few runs differ by chance.
+        let isProven = new.interval.low > old.interval.high || new.value > 1.5 * old.value
+        return isSlower && isProven ? .slower(kind, from: old.value, to: new.value) : nil
+    }
+
+    /// A worker or zone that is safe to lose today, and is not with the candidate. It counts only if there are more
+    /// fatal ones than before.
+    private func newlyFatal(_ kind: FaultKind, _ candidate: Candidate) -> String? {
+        let (now, then) = (baseline.assessment.state, candidate.assessment.state)
+        guard kind == .loseWorker || kind == .loseZone, now.situations.isKnown, then.situations.isKnown else {
+            return nil
+        }
+        func fatal(_ state: ClusterState) -> [String] {
+            state.faults(of: kind).filter { state.likeliestHarm(of: $0) != nil }.map(\.placeName)
+        }
+        let (old, new) = (fatal(now), fatal(then))
+        return new.count > old.count ? new.first { !old.contains($0) } : nil
+    }
+
+    // MARK: The year
+
+    private func gradeYear(of candidate: Candidate) throws(Interrupted) -> Grade {
+        guard let outlook = candidate.year else { return Grade() }
+        var grade = Grade()
+        let year = try outlook.forecast()
+        if let target = goal.availability {
+            let high = year.availability < target ? year : try outlook.forecast(at: .high)
+            if high.availability < target {
+                let isMissed = year.availability < target
+                (grade.severity, grade.miss) = (
+                    isMissed ? .down : .warn, .availability(high.availability, atHighRates: !isMissed)
+                )
+            }
+        }
+        if candidate !== baseline, let before = try baseline.year?.forecast() {
+            grade.harm = year.regression(since: before)
+        }
+        return grade
+    }
+}
+
+extension OverviewEvent.Problem {
+    fileprivate var severity: Severity { isDown ? .down : .warn }
+}
+
+extension OverviewEvent.Problem? {
+    fileprivate var severity: Severity { self?.severity ?? .none }
+}

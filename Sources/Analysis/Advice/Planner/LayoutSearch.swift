@@ -1,0 +1,177 @@
+import Assessment
+import Availability
+import Statistics
+import Survival
+import SystemModel
+
+/// Lists the layouts that are worth simulating, the cheapest first. Only the protocol's rules and the scheduler judge
+/// them, so this simulates no event.
+struct LayoutSearch {
+    private let builder: FixBuilder
+    private let goal: PlanGoal
+    private let effort: Effort
+    /// The layouts that have not been taken yet.
+    private var frontier: [Recipe]
+    private var seen: Set<Recipe>
+    /// The layouts that were passed over, because some loss is fatal with them.
+    private var unsafe: [(recipe: Recipe, risk: Int)] = []
+    /// The layout that was taken last. It is extended only when another is asked for, since the first is often enough.
+    private var latest: Recipe?
+    private var hasFoundOne = false
+    private var hasFoundSafeOne = false
+    private let unplacedPods: Double
+
+    private static let kinds: [Proposal.Kind] = [
+        .anotherReplica, .anotherWorker, .spareWorker, .zoneSpread, .requiredAntiAffinity, .workerPerPod,
+        .hostnameSpread,
+    ]
+    /// A layout has at most one fix of each of these groups.
+    private static let alternatives: [Set<Proposal.Kind>] = [
+        [.requiredAntiAffinity, .workerPerPod, .hostnameSpread], Proposal.Kind.addingWorkers,
+    ]
+
+    /// - Parameter base: the steps that every layout has.
+    init(from base: Recipe, _ builder: FixBuilder, _ goal: PlanGoal, _ effort: Effort) {
+        (self.builder, self.goal, self.effort) = (builder, goal, effort)
+        (frontier, seen) = ([base], [base])
+        unplacedPods = builder.sequence(base).layout.unplacedProbability
+    }
+
+    /// The first layout is the cheapest that survives as many losses as any. The later ones also stay that safe while
+    /// pods and roles drift.
+    mutating func next() throws(Interrupted) -> Recipe? {
+        while let recipe = popCheapest() {
+            if effort.isInterrupted { throw Interrupted() }
+            let (layout, risk) = withBestRoles(recipe)
+            guard risk == 0 else {
+                unsafe.append((layout, risk))
+                continue
+            }
+            if try accept(layout) { return layout }
+        }
+        // No layout survives every loss, so the least unsafe ones are next.
+        let least = hasFoundSafeOne ? 0 : unsafe.map(\.risk).min()
+        unsafe.removeAll { $0.risk != least }
+        while !unsafe.isEmpty {
+            let layout = unsafe.removeFirst().recipe
+            if try accept(layout) { return layout }
+        }
+        return nil
+    }
+
+    private mutating func accept(_ layout: Recipe) throws(Interrupted) -> Bool {
+        let state = builder.sequence(layout).layout
+        if risk(of: state) == 0 { hasFoundSafeOne = true }
+        if hasFoundOne { return try state.staysSafe(effort) }
+        hasFoundOne = true
+        return true
+    }
+
+    private mutating func popCheapest() -> Recipe? {
+        if let latest { extend(latest) }
+        latest = nil
+        let costs = frontier.map { builder.sequence($0).cost }
+        guard let index = costs.indices.min(by: { costs[$0].lexicographicallyPrecedes(costs[$1]) }) else { return nil }
+        latest = frontier.remove(at: index)
+        return latest
+    }
+
+    private mutating func extend(_ parent: Recipe) {
+        for kind in Self.kinds where !goal.skipped.contains(kind) {
+            let child = parent.adding([kind])
+            guard Self.alternatives.allSatisfy({ $0.intersection(child.kinds).count < 2 }), seen.insert(child).inserted
+            else { continue }
+            let sequence = builder.sequence(child)
+            let applies = child.kinds.intersection(Self.kinds).subtracting(goal.forced).isSubset(of: sequence.kinds)
+            guard goal.allowsNewWorkers || sequence.cost[0] == builder.sequence(parent).cost[0] else { continue }
+            if applies, sequence.layout.unplacedProbability <= unplacedPods + 1e-9 { frontier.append(child) }
+        }
+    }
+
+    /// Adds the fewest commands with which the fewest losses are fatal.
+    private func withBestRoles(_ recipe: Recipe) -> (recipe: Recipe, risk: Int) {
+        var best = (recipe: recipe, risk: risk(of: builder.sequence(recipe).layout))
+        let choices: [[Proposal.Kind]] = [
+            [.mastersElsewhere], [.replicasElsewhere], [.replicasElsewhere, .mastersElsewhere],
+        ]
+        for commands in choices where best.risk > 0 && goal.skipped.isDisjoint(with: commands) {
+            let changed = recipe.adding(commands)
+            let left = risk(of: builder.sequence(changed).layout)
+            if left < best.risk { best = (changed, left) }
+        }
+        return best
+    }
+
+    /// A worker fails far more often than a zone.
+    private func risk(of state: ClusterState) -> Int {
+        let weights: [(FaultKind, Int)] = [(.freeze, 16), (.loseWorker, 4), (.loseZone, 1)]
+        return weights.filter { goal.events.contains($0.0) || goal.availability != nil }
+            .reduce(0) { $0 + $1.1 * state.severity(byRulesOf: $1.0).rawValue }
+    }
+}
+
+/// How badly a cluster misses one condition of a goal.
+enum Severity: Int, Comparable {
+    case none, warn, down
+    /// Down, with a placement that no change of roles makes safe.
+    case downWithAnyRoles
+
+    static func < (one: Severity, other: Severity) -> Bool { one.rawValue < other.rawValue }
+}
+
+extension ClusterState {
+    fileprivate var unplacedProbability: Double { situations.probability { $0.machines.contains(nil) } }
+
+    /// The severity of a loss without a simulation; `none` for the faults after which servers come back.
+    func severity(byRulesOf kind: FaultKind) -> Severity {
+        guard kind.isLasting else { return .none }
+        let losses = kind == .loseZone ? domains.map(Fault.loseDomain) : faults(of: kind)
+        guard survivalProbability(of: losses) < 1 - 1e-9 else {
+            let isUnproven = kind == .loseWorker && !situations.isKnown && verdict(of: kind).needs.contains(.placement)
+            return isUnproven && model.initialState.currentEpoch == nil ? .warn : .none
+        }
+        // The roles of a cluster that has no pods yet can be corrected later, but its disks can't leave their zones.
+        guard kind == .loseZone, !situations.isKnown else { return .down }
+        let isCorrectable = situations.all.prefix(Self.checkedPlacements).allSatisfy { weighted in
+            let best = withBestRoles(weighted.situation)
+            return domains.allSatisfy { best.losing($0).recovers }
+        }
+        return isCorrectable ? .down : .downWithAnyRoles
+    }
+
+    private static let checkedPlacements = 64
+
+    private func withBestRoles(_ situation: Situation) -> Situation {
+        let paired = Rearrangement(separating: situation, domains: domains)?.result ?? situation
+        return Promotions(spreading: paired, machines: workers, domains: domains, limit: 64)?.result ?? paired
+    }
+
+    /// Exposure below this fraction of the year is not worth a change.
+    static let tolerableExposure = 0.1
+
+    /// Whether the losses that are survived today stay so for most of a year, if a failback job runs.
+    fileprivate func staysSafe(_ effort: Effort) throws(Interrupted) -> Bool {
+        let withJob = ClusterState(model.configured { $0.environment.operations.failback = .advised })
+        guard let year = try withJob.yearByRules(effort) else { return true }
+        let exposures: [(FaultKind, Estimate?)] = [
+            (.loseWorker, year.workerExposure), (.loseZone, domains.isEmpty ? nil : year.zoneExposure),
+        ]
+        return exposures.allSatisfy { kind, exposure in
+            severity(byRulesOf: kind) >= .down || exposure?.value ?? 0 < Self.tolerableExposure
+        }
+    }
+
+    /// A few years in which events take no time and every stop moves a role. Only their exposure is meaningful.
+    func yearByRules(_ effort: Effort) throws(Interrupted) -> YearForecast? {
+        guard hasYear, !SampleSize(model).isHuge else { return nil }
+        return try YearForecaster(self, costs: InstantEvents(), effort).forecast(.init(years: 20, work: 10_000))
+    }
+}
+
+private final class InstantEvents: EventCosts {
+    func cost(of event: CostedEvent, example: () -> (Situation, String?)) -> EventCost {
+        EventCost(downtimes: [0], promotion: 1)
+    }
+
+    func replacementTime() -> Double? { nil }
+}

@@ -1,0 +1,25 @@
+package import SystemModel
+
+/// The cluster as the patch of some fixes makes it.
+package struct PatchedModel: Sendable {
+    package let model: SystemModel
+    /// The problems and warnings that `check` finds only with the patch. Finding them may take seconds.
+    package let newFindings: @Sendable () -> [String]
+
+    package init(model: SystemModel, newFindings: @escaping @Sendable () -> [String] = { [] }) {
+        (self.model, self.newFindings) = (model, newFindings)
+    }
+}
+
+/// Writes fixes into copies of a cluster's files, and reads these back.
+package protocol PatchReader: Sendable {
+    /// Where the servers keep nodes.conf, by set of the roster.
+    var homes: [DataDirectory] { get }
+    /// A CPU limit that lets servers load faster, if there is one.
+    var processor: CPUProposal? { get }
+
+    /// Nil if the result can't be read.
+    func read(_ fixes: [Proposal]) -> PatchedModel?
+    /// Why a change can't be made, not even by hand; nil if it can.
+    func obstacle(to change: FileChange) -> String?
+}

@@ -1,0 +1,94 @@
+package import Assessment
+package import Availability
+import Statistics
+package import Survival
+import SystemModel
+
+/// The steps that take a cluster to its goal, and the cluster afterwards.
+package struct Plan {
+    package struct Step {
+        package let fix: Proposal
+        /// A deficit that the plan would have without it; nil for a repair, and for a step that the user insists on.
+        package let reason: Deficit?
+    }
+
+    /// A condition of the goal that the plan does not meet.
+    package struct Leftover {
+        package enum Cause {
+            /// These further steps would meet it, but would also do this harm.
+            case harmful([Proposal.Kind], Deficit)
+            case skipped([Proposal.Kind])
+            /// The user has ruled out new workers.
+            case needsWorkers
+            /// The files can't take a fix, for this reason.
+            case unwritable(String)
+            case noFix
+        }
+
+        package let deficit: Deficit
+        package let cause: Cause
+    }
+
+    package struct Saving {
+        /// The steps that achieve it together, from 1.
+        package let steps: [Int]
+        /// Downtime per year.
+        package let seconds: Double
+    }
+
+    package let goal: PlanGoal
+    let recipe: Recipe
+    /// The cluster with the patch, as it is read back.
+    package let after: Assessment
+    /// Its quick forecast; nil if it has none.
+    package let year: YearForecast?
+    package internal(set) var steps: [Step] = []
+    /// The events afterwards. The worst of each kind comes first.
+    package internal(set) var events: [OverviewEvent] = []
+    package internal(set) var left: [Leftover] = []
+    /// The misses of the best plan without new workers; nil if this plan adds none.
+    package internal(set) var withoutNewWorkers: [Deficit]?
+    /// One more step that would make the cluster safer than the goal asks.
+    package internal(set) var safer: Proposal?
+    package internal(set) var offers: [Proposal] = []
+    /// Steps that the user insists on, but that don't apply to this cluster.
+    package internal(set) var inapplicable: [Proposal.Kind] = []
+    /// The harm that the steps which the user insists on do.
+    package internal(set) var tradeOff: Deficit?
+
+    init(goal: PlanGoal, recipe: Recipe, after: Assessment, year: YearForecast?) {
+        (self.goal, self.recipe, self.after, self.year) = (goal, recipe, after, year)
+    }
+
+    package var fixes: [Proposal] { steps.map(\.fix) }
+
+    /// The number of the step that helps most with an event, from 1.
+    package func step(curing kind: FaultKind) -> Int? {
+        let helpful = steps.indices.filter { steps[$0].fix.kind.traits.cures.contains(kind) }
+        // Maintenance needs the handover first. Other steps only keep it working.
+        let handover = helpful.first { kind.isPlanned && [.handOver, .shutdownFailover].contains(steps[$0].fix.kind) }
+        let index = handover ?? steps.firstIndex { $0.reason?.kind == kind } ?? helpful.first ?? steps.indices.first
+        return index.map { $0 + 1 }
+    }
+
+    /// Divides the difference between two years among the steps. The steps for maintenance share the downtime that
+    /// maintenance no longer causes, and the others share the rest.
+    package func savings(from before: YearForecast, to after: YearForecast) -> [Saving] {
+        func maintenance(_ year: YearForecast) -> Double {
+            let planned: [EventRate.Cause] = [.workerUpgrade, .rollingRestart, .spotInterruption]
+            // Maintenance stops writes for long only if it takes too many servers at once.
+            let isLayoutFixed = steps.contains(where: \.fix.kind.traits.changesLayout)
+            let causes = planned.map(DowntimeCause.brief) + (isLayoutFixed ? [] : planned.map(DowntimeCause.lasting))
+            return year.causes.filter { causes.contains($0.cause) }.reduce(0) { $0 + $1.downtime }
+        }
+        // No event of a year restarts all pods at once.
+        let counted = steps.indices.filter { steps[$0].reason?.kind != .restartAll }
+        let forMaintenance = counted.filter { steps[$0].fix.kind.traits.helpsMaintenance }
+        let forFailures = counted.filter { !forMaintenance.contains($0) }
+        let total = before.downtime.value - after.downtime.value
+        let part = maintenance(before) - maintenance(after)
+        let isDivisible = !forMaintenance.isEmpty && !forFailures.isEmpty && part >= 0 && part <= total
+        let groups = isDivisible ? [(forFailures, total - part), (forMaintenance, part)] : [(counted, total)]
+        return groups.filter { !$0.0.isEmpty }.map { Saving(steps: $0.0.map { $0 + 1 }, seconds: $0.1) }
+    }
+}

@@ -1,0 +1,58 @@
+package import Survival
+
+/// The conditions that a plan must meet, and the user's choices of steps.
+package struct PlanGoal: Sendable {
+    /// The events that must be neither DOWN nor WARN.
+    package var events = Set(FaultKind.allCases)
+    /// Limits in addition to the default ones, ns.
+    package var limits: [FaultKind: Double] = [:]
+    /// The events whose default limit does not apply, because `limits` replaces it.
+    package var relaxed: Set<FaultKind> = []
+    /// The events that are sampled as a gate samples them.
+    package var gated: Set<FaultKind> = []
+    /// The availability that a year must reach, a fraction.
+    package var availability: Double?
+    /// Steps that the plan must have, and steps that it must not have.
+    package var forced: Set<Proposal.Kind> = []
+    package var skipped: Set<Proposal.Kind> = []
+    package var allowsNewWorkers = true
+
+    package init() {}
+
+    /// The way in which an event misses the goal; nil if it does not.
+    package func problem(of event: OverviewEvent) -> OverviewEvent.Problem? {
+        let explicit = limits[event.kind].flatMap { event.problem(within: $0) }
+        let problem = explicit ?? (relaxed.contains(event.kind) ? nil : event.problem())
+        // A gate only asks about writes and keys.
+        switch problem {
+        case .drifts?, .leavesServerMissing?: return gated.contains(event.kind) ? nil : problem
+        default: return problem
+        }
+    }
+}
+
+/// A way in which a cluster misses the goal, or is worse than today.
+package enum Deficit: Sendable, Equatable {
+    case event(FaultKind, OverviewEvent.Problem)
+    /// Nothing keeps the scheduler from choosing a fatal placement.
+    case unprovenPlacement
+    /// The median downtime rises, ns.
+    case slower(FaultKind, from: Double, to: Double)
+    /// The availability that the year reaches, at the high rates if the expected ones meet the goal.
+    case availability(Double, atHighRates: Bool)
+    /// The downtime in a year rises, s.
+    case moreDowntime(from: Double, to: Double)
+    /// The fraction of the year in which this kind of loss is fatal rises.
+    case moreExposure(FaultKind, from: Double, to: Double)
+    /// `check` has a new problem or warning.
+    case finding(String)
+
+    /// The event that it is about.
+    package var kind: FaultKind? {
+        switch self {
+        case .event(let kind, _), .slower(let kind, _, _): kind
+        case .unprovenPlacement: .loseWorker
+        case .availability, .moreDowntime, .moreExposure, .finding: nil
+        }
+    }
+}

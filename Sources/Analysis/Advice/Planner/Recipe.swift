@@ -1,0 +1,98 @@
+import Kubernetes
+import Runbook
+import Survival
+import SystemModel
+
+/// A choice of fixes. Their order is that of `Proposal.Kind`.
+struct Recipe: Hashable {
+    var kinds: Set<Proposal.Kind> = []
+    /// The value of the step that changes the node timeout, ms.
+    var nodeTimeout: Int64?
+
+    func adding(_ others: some Sequence<Proposal.Kind>) -> Recipe {
+        Recipe(kinds: kinds.union(others), nodeTimeout: nodeTimeout)
+    }
+
+    func removing(_ kind: Proposal.Kind) -> Recipe { filter { $0 != kind } }
+
+    func filter(_ isKept: (Proposal.Kind) -> Bool) -> Recipe {
+        Recipe(kinds: kinds.filter(isKept), nodeTimeout: isKept(.nodeTimeout) ? nodeTimeout : nil)
+    }
+}
+
+/// The fixes of a recipe that apply to a cluster, each made for the cluster after the earlier ones.
+struct FixSequence {
+    private(set) var fixes: [Proposal] = []
+    /// The workers, the placement and the roles afterwards. The rules judge it, but it is never simulated.
+    private(set) var layout: ClusterState
+    /// A rollout has moved pods, so later commands depend on where the scheduler really puts them.
+    private var followsRollout = false
+
+    init(_ state: ClusterState) { layout = state }
+
+    var kinds: Set<Proposal.Kind> { Set(fixes.map(\.kind)) }
+
+    fileprivate mutating func append(_ fix: Proposal, _ reader: any PatchReader) {
+        var fix = fix
+        if followsRollout, fix.kind == .replicasElsewhere || fix.kind == .mastersElsewhere {
+            let hint = Step.hint("after the rollout, if the pods land as expected:")
+            fix.steps = ([hint] + fix.steps).map { $0.as(.afterRollout) }
+        }
+        fixes.append(fix)
+        // Assumed workers follow from the scheduling rules, so only the reader knows them.
+        guard let changed = fix.layout, let model = layout.assumesWorkers ? reader.read(fixes)?.model : changed else {
+            return
+        }
+        let before = layout.kubernetes?.placement
+        layout = ClusterState(model, isStrict: layout.isStrict)
+        if fix.files.restartsPods, layout.kubernetes?.placement != before { followsRollout = true }
+    }
+
+    /// New workers, then new pods, then changes of files, then commands. Compare it lexicographically.
+    var cost: [Int] {
+        let workers = layout.kubernetes?.objects.nodes.count ?? layout.workers.count
+        return [
+            layout.assumesWorkers ? 0 : workers, layout.servers.count, fixes.count { !$0.files.isEmpty }, fixes.count,
+        ]
+    }
+}
+
+/// Turns recipes into fixes, and remembers the results.
+final class FixBuilder {
+    private let today: ClusterState
+    private let reader: any PatchReader
+    private var known: [Recipe: FixSequence] = [:]
+    /// Why the files can't take a fix, for those that were tried.
+    private(set) var obstacles: [Proposal.Kind: String] = [:]
+
+    /// A cluster has at most one repair of each sort.
+    private static let mostRepairs = 8
+
+    init(_ today: ClusterState, _ reader: any PatchReader) { (self.today, self.reader) = (today, reader) }
+
+    func sequence(_ recipe: Recipe) -> FixSequence {
+        if let sequence = known[recipe] { return sequence }
+        guard let last = Proposal.Kind.allCases.last(where: recipe.kinds.contains) else { return FixSequence(today) }
+        var sequence = sequence(recipe.removing(last))
+        for _ in 0..<(last == .connection ? Self.mostRepairs : 1) {
+            // Only a person can remove a defect from the files, and nothing else can be judged before that.
+            guard today.model.defect == nil || last == .connection && sequence.fixes.isEmpty,
+                let fix = fix(last, after: sequence, nodeTimeout: recipe.nodeTimeout),
+                !sequence.fixes.contains(where: { $0.title == fix.title })
+            else { break }
+            sequence.append(fix, reader)
+        }
+        known[recipe] = sequence
+        return sequence
+    }
+
+    private func fix(_ kind: Proposal.Kind, after sequence: FixSequence, nodeTimeout: Int64?) -> Proposal? {
+        let proposals = Proposals(sequence.layout, homes: reader.homes, processor: reader.processor)
+        guard let fix = kind == .nodeTimeout ? nodeTimeout.map(proposals.nodeTimeout) : proposals.proposal(kind) else {
+            return nil
+        }
+        guard let obstacle = reader.obstacle(to: fix.files + fix.filesAfterSteps) else { return fix }
+        obstacles[kind] = obstacle
+        return nil
+    }
+}

@@ -1,0 +1,88 @@
+package import Assessment
+package import ClusterModel
+import Statistics
+package import Survival
+package import SystemModel
+
+/// The effect of a plan on one scenario, simulated with the forecast's random numbers.
+package struct ScenarioEffect {
+    /// The result of one run.
+    package struct End: Sendable {
+        /// The cluster has recovered.
+        package var hasRecovered: Bool
+        /// Recovered with nothing missing: no replica, pod or eviction.
+        package var isFullyRecovered: Bool
+        /// The time in which some slot has no master that accepts writes, ns; infinite if it does not end.
+        package var outage: Double
+
+        package init(hasRecovered: Bool, isFullyRecovered: Bool, outage: Double) {
+            (self.hasRecovered, self.isFullyRecovered, self.outage) = (hasRecovered, isFullyRecovered, outage)
+        }
+
+        package init(_ outcome: Outcome) {
+            self.init(
+                hasRecovered: outcome.recovered, isFullyRecovered: outcome.recovered && outcome.missing.isEmpty,
+                outage: outcome.anySlotOutage)
+        }
+    }
+
+    /// Fewer runs can't distinguish always from never, or one second from ten.
+    package static let leastRuns = 12
+    private static let mostRuns = 40
+
+    package let measure: Measure
+    package let trial: BestChange.Trial?
+
+    /// Nil if the plan has no steps, or if interrupted.
+    package init?(of plan: Plan, on scenario: Scenario, before: [End], _ effort: Effort) {
+        let count = min(max(before.count, Self.leastRuns), Self.mostRuns)
+        guard !plan.steps.isEmpty, let after = effort.outcomes(plan.after.model, scenario, count: count)?.map(End.init),
+            let now = Durations(before.map(\.outage)), let then = Durations(after.map(\.outage))
+        else { return nil }
+        func share(_ name: String, _ holds: (End) -> Bool) -> Measure? {
+            guard let old = Share(before.count(where: holds), of: before.count),
+                let new = Share(after.count(where: holds), of: after.count)
+            else { return nil }
+            return Measure(
+                name: name, unit: .share, isBetterWhenSmaller: false, before: old.estimate, after: new.estimate)
+        }
+        let downtime = Measure(
+            name: "some slot takes no writes, p50", unit: .duration, isBetterWhenSmaller: true, before: now.p50,
+            after: then.p50)
+        let measures = [
+            share("all is well again", \.hasRecovered), downtime,
+            share("nothing is missing at the end", \.isFullyRecovered),
+        ]
+        measure = measures.compactMap(\.self).first { $0.effect == .better } ?? downtime
+        let order = after.indices.sorted { (after[$0].outage, $0) < (after[$1].outage, $1) }
+        trial = BestChange.Trial(
+            model: plan.after.model, scenario: scenario, names: plan.fixes.compactMap(\.names).last,
+            replication: order[order.count / 2], outage: then.p50.value)
+    }
+}
+
+extension Scenario {
+    /// The events of the overview that this scenario is an instance of.
+    package func events(in model: SystemModel) -> Set<FaultKind> {
+        let isZonal = timeline.map(\.action).filter { $0.kind == .workerFault }.flatMap(\.machines).count > 1
+        return Set(timeline.compactMap { $0.action.event(isZonal: isZonal && !model.faultDomains.isEmpty) })
+    }
+}
+
+extension Action {
+    fileprivate func event(isZonal: Bool) -> FaultKind? {
+        switch self {
+        case .crashNode, .cutNode: isZonal ? .loseZone : .loseWorker
+        case .deletePod(.all, _): .restartAll
+        case .deletePod, .terminate: .deletePod
+        case .kill: .crash
+        case .outOfMemory: .outOfMemory
+        case .freeze: .freeze
+        case .rollingRestart: .rollingRestart
+        case .drain: .drain
+        case .upgradeWorkers: .upgradeWorkers
+        case .nfs: .storageStall
+        default: nil
+        }
+    }
+}

@@ -1,0 +1,74 @@
+package import SystemModel
+
+/// The postStart hook with which servers find each other again after all of them got new addresses.
+///
+/// It runs in the background, looks up a headless Service, and sends CLUSTER MEET for each server that has moved. Unlike
+/// a start script that resolves names once, it outlasts a DNS cache. Unlike a DNS name in `cluster-announce-ip`, it
+/// keeps DNS out of the servers' event loop and out of the clients' redirections.
+package struct RejoinScript {
+    private let cli: RedisCLI
+    private let service: String
+
+    /// - Parameter service: a headless Service that selects the servers' pods, including those that are not Ready.
+    package init(_ model: SystemModel, service: String) { (cli, self.service) = (RedisCLI(model), service) }
+
+    package var hook: HookScript {
+        let connection = [
+            "service=\(service) port=\(cli.port(for: .bus))",
+            "own() { \(cli.call("\"$@\"")); }",
+            "id_at() { \(cli.call("CLUSTER MYID", peer: "-h \"$1\"")); }",
+        ]
+        let body = [Self.detachment] + [cli.loginLine].compactMap(\.self) + connection + Self.loop
+        return HookScript(
+            definition: ["keep_rejoining() ("] + body.map { "  \($0)" } + [")", Self.launcher], function: "rejoin")
+    }
+
+    /// The Service that a postStart command looks up; nil unless the command is this hook with its loop unchanged.
+    package static func service(in command: [String]) -> String? {
+        let lines = command.flatMap { $0.split(separator: "\n") }.map { String($0.drop { $0 == " " }) }
+        let expected = loop.map { String($0.drop { $0 == " " }) } + [")", launcher]
+        guard let end = lines.firstRange(of: expected)?.upperBound, lines.indices.contains(end),
+            lines[end] == "rejoin" || lines[end].hasPrefix("rejoin;"), lines.contains(detachment)
+        else { return nil }
+        return lines.lazy.compactMap { $0.prefixMatch(of: #/service=([a-z0-9-]+) /#) }.first.map { String($0.1) }
+    }
+
+    /// The user's own part of a postStart command: all of it, or the command that runs after this hook.
+    package static func remainder(of command: [String]) -> [String] {
+        // The hook is `sh -c SCRIPT sh`, followed by that command.
+        service(in: command) == nil ? command : Array(command.dropFirst(4))
+    }
+
+    /// The kubelet waits for the hook until its output is closed.
+    private static let detachment = "exec </dev/null >/dev/null 2>&1"
+    private static let launcher = "rejoin() { keep_rejoining & }"
+
+    /// A stale DNS answer may point to a server of another cluster, so only known node IDs are met. The first two
+    /// minutes never end the loop, because a server that has just started has not flagged any peer yet.
+    private static let loop = #"""
+        for turn in $(seq 1800); do
+          sleep 2
+          nodes=$(own CLUSTER NODES | tr -d '\r')
+          echo "$nodes" | grep -q myself || continue
+          peers=$(echo "$nodes" | grep -v myself)
+          # Meet the known servers that have a new address.
+          for ip in $(getent ahosts "$service" | awk '/STREAM/ { print $1 }'); do
+            echo "$peers" | grep -qF " $ip:" || echo "$ip"
+          done | head -n 8 | {
+            while read -r ip; do
+              id=$(id_at "$ip" </dev/null) && [ -n "$id" ] && echo "$peers" | cut -d ' ' -f 1 | grep -qxF "$id" &&
+                own CLUSTER MEET "$ip" "$port" </dev/null &
+            done
+            wait
+          }
+          # A Redis replica that learnt its master's address by gossip still connects to the old one.
+          master=$(echo "$nodes" | awk '/myself/ { print $4 }')
+          host=$(own INFO replication | tr -d '\r' | sed -n 's/^master_host://p')
+          if [ -n "$host" ] && echo "$peers" | grep "^$master " | grep -v noaddr | grep -qvF " $host:"; then
+            own CLUSTER REPLICATE "$master"
+          elif [ "$turn" -gt 60 ] && ! echo "$peers" | grep -Eq ' [^ ]*(,fail|noaddr|handshake)| disconnected'; then
+            break
+          fi
+        done
+        """#.split(separator: "\n").map(String.init)
+}

@@ -1,0 +1,55 @@
+import Results
+import Wording
+
+/// The sentences about a plan, shared by the screen and the pages.
+extension PlanSummary {
+    /// The result of the whole plan, and the year before and after.
+    func outcome(yearBefore: YearSummary?, hasSteps: Bool) -> String? {
+        guard hasSteps else { return nil }
+        let aim = goal.isEmpty ? "no event is DOWN or WARN" : "the goal is met (\(goal.joined(separator: ", ")))"
+        let result = meetsGoal ? aim : "\(Phrase.count(left.count, "point")) \(left.count == 1 ? "is" : "are") left"
+        guard let before = yearBefore, let year else { return "After this plan, \(result)." }
+        return "After this plan, \(result). Downtime a year: \(YearFormat.time(minutes: before.downtimeMinutes)) "
+            + "before, \(YearFormat.time(minutes: year.downtimeMinutes)) after "
+            + "(\(YearFormat.availability(year.availability)) available)."
+    }
+
+    /// The lines after the steps and the outcome.
+    var remarks: [String] {
+        let leftovers = left.map { "Left (\($0.status.label)): \($0.finding). \($0.reason)" }
+        let further = safer.map { "Safer, with --with \($0.key): \($0.title). \($0.effect)" }
+        let choices = offers.map { "Optional, with --with \($0.key): \($0.effect)" }
+        return leftovers + [withoutNewWorkers, rollout, further].compactMap(\.self) + choices + notes
+    }
+}
+
+extension ClusterOverview {
+    /// The sentences that follow the steps.
+    var planNotes: [String] {
+        guard let plan else { return [unfixedNote].compactMap(\.self) }
+        return [plan.outcome(yearBefore: year, hasSteps: !fixes.isEmpty)].compactMap(\.self) + plan.remarks
+    }
+
+    /// For results of earlier releases, which have no plan: the events that stop writes and that no fix helps with.
+    private var unfixedNote: String? {
+        let unfixed = events.filter { $0.status == .down && $0.fix == nil }.map(\.words)
+        return fixes.isEmpty || unfixed.isEmpty ? nil : "No fix was found for: \(unfixed.joined(separator: "; "))."
+    }
+}
+
+extension ClusterOverview.Fix {
+    /// The change, its benefit, its trade-off and its condition.
+    var sentences: String { (["\(heading)."] + notes).joined(separator: " ") }
+
+    var heading: String { key.map { "\($0): \(title)" } ?? title }
+
+    var notes: [String] { [benefit, saving, price.map { "Trade-off: \($0)." }, condition].compactMap(\.self) }
+
+    /// A saving of less than a second is not worth a sentence.
+    private var saving: String? {
+        guard let saves, saves.minutesPerYear >= 1.0 / 60 else { return nil }
+        let others = saves.steps.filter { $0 != id }.map { "[\($0)]" }
+        let lead = others.isEmpty ? "Saves" : "With \(Phrase.list(others)), this saves"
+        return "\(lead) \(YearFormat.time(minutes: saves.minutesPerYear)) of downtime a year."
+    }
+}

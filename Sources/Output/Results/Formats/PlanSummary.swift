@@ -1,0 +1,44 @@
+/// The facts about a plan besides its steps.
+package struct PlanSummary: Codable, Sendable {
+    /// A condition of the goal that the plan does not meet.
+    package struct Leftover: Codable, Sendable {
+        /// The event's ID, or `availability`.
+        package var id: String
+        package var status: ClusterOverview.Status
+        package var finding: String
+        /// Why no step removes it.
+        package var reason: String
+
+        package init(id: String, status: ClusterOverview.Status, finding: String, reason: String) {
+            (self.id, self.status, self.finding, self.reason) = (id, status, finding, reason)
+        }
+    }
+
+    /// A step that is not in the plan, and that `--with` adds.
+    package struct Offer: Codable, Sendable {
+        package var key: String
+        package var title: String
+        /// Its benefit and its cost, in a sentence.
+        package var effect: String
+
+        package init(key: String, title: String, effect: String) {
+            (self.key, self.title, self.effect) = (key, title, effect)
+        }
+    }
+
+    /// The conditions of `--goal`; empty for the default goal.
+    package var goal: [String] = []
+    package var meetsGoal = false
+    /// The year after the plan.
+    package var year: YearSummary?
+    package var left: [Leftover] = []
+    /// How far today's workers get, if the plan adds workers.
+    package var withoutNewWorkers: String?
+    package var safer: Offer?
+    package var offers: [Offer] = []
+    /// The restarts and the downtime that applying the plan causes.
+    package var rollout: String?
+    package var notes: [String] = []
+
+    package init() {}
+}
