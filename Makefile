@@ -166,10 +166,11 @@ reports/README.md: $(INDEXED) $(REPORTS:%=reports/%.html)
 bench: bench-overview bench-watch venv-dependencies
 	.build/release/rehearse-bench
 
-## Times the overview of 6 to 300 pods, and `availability` of 6 and 60. AGAINST names another build to compare with.
+## Times the overview of 6 to 300 pods, and `availability`. AGAINST names another build to compare with, CHART adds a Helm
+## chart, and CASE selects the cases with that word in their name.
 bench-overview: build
 	$(RELEASED) rehearse-bench
-	.build/release/rehearse-bench --overview $(REHEARSE) $(AGAINST:%=--overview %)
+	.build/release/rehearse-bench --overview $(REHEARSE) $(AGAINST:%=--overview %) $(CHART:%=--chart %) $(CASE:%=--case %)
 
 ## Measures the CPU and memory of `watch` with 60 idle servers. Takes five minutes.
 bench-watch: build

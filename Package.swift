@@ -363,6 +363,12 @@ let package = Package(
                 "ClusterModel",
                 "ScratchModels", "SystemModel", "Statistics", "Randomness",
             ]),
+        tests(
+            "PlannerTests",
+            [
+                "Advice", "Assessment", "Survival", "Commands", "Results", "Randomness",
+                .product(name: "ArgumentParser", package: "swift-argument-parser"),
+            ]),
         tests("IncidentTests", ["Experiments", "ModelFile", "SystemModel", "Quantities", "Statistics"]),
         tests("ReportTests", ["Reports", "Results", "JSON"], resources: [.copy("OldResults")]),
         tests("DesignTests", ["Design", "Capacity", "ModelFile", "SystemModel", "Survival", "RedisCluster"]),

@@ -1,9 +1,12 @@
 import Kubernetes
 package import RedisCluster
+import Synchronization
 package import SystemModel
 
 /// Everything that decides whether a cluster survives a fault, with the origin of each fact.
-package struct ClusterState: Sendable {
+///
+/// It never changes. It is a class because the rules use it in inner loops, where copies of the model are too slow.
+package final class ClusterState: Sendable {
     package struct Server: Sendable {
         /// The pod's name or the server's address. Unlike its number, it stays the same when roles change.
         package let id: String
@@ -40,6 +43,8 @@ package struct ClusterState: Sendable {
     package let situations: Situations
     /// Nil if the placement is known.
     let placementRules: PlacementRules?
+    /// The results of `likeliestHarm`, which may look at thousands of situations.
+    private let knownHarms = Mutex<[Fault: Harm?]>([:])
 
     package init(_ model: SystemModel, isStrict: Bool = false) {
         self.model = model
@@ -74,6 +79,14 @@ package struct ClusterState: Sendable {
                 writeRefusal: Fact(model.writeRefusal(of: number), record.writeRefusal.origin),
                 blockingImports: Fact(model.blockingImports(of: number), record.importsFrom.origin))
         }
+    }
+
+    /// The harm in the likeliest situation that has one.
+    package func likeliestHarm(of fault: Fault) -> Harm? {
+        if let known = knownHarms.withLock({ $0[fault] }) { return known }
+        let found = situations.all.lazy.compactMap { self.harm(of: fault, in: $0.situation) }.first
+        knownHarms.withLock { $0[fault] = .some(found) }
+        return found
     }
 
     package var kubernetes: KubernetesDeployment? {

@@ -69,10 +69,10 @@ extension ClusterState {
         case .loseDomain(let domain): return harm(in: situation, losing: isOn(domain.machines, in: situation))
         case .loseWorkerOfMaster:
             let workers = situation.masters.compactMap { situation.machines[$0] }
-            return workers.lazy.compactMap { harm(of: .loseWorker($0), in: situation) }.first
+            return workers.lazy.compactMap { self.harm(of: .loseWorker($0), in: situation) }.first
         case .master(let what, let master) where isPermanent(what):
             let masters = master.map { [$0] } ?? situation.masters
-            return masters.lazy.compactMap { lost in harm(in: situation) { $0 == lost } }.first
+            return masters.lazy.compactMap { lost in self.harm(in: situation) { $0 == lost } }.first
         case .restartAll where !model.podsBlockingRestarts.isEmpty: return .noRecovery
         case .master, .drain, .upgrade, .spotInterruption, .restartAll, .rollingRestart, .storageStall: return nil
         }
@@ -83,14 +83,9 @@ extension ClusterState {
         situations.probability { situation in faults.allSatisfy { harm(of: $0, in: situation) == nil } }
     }
 
-    /// The harm in the likeliest situation that has one.
-    package func likeliestHarm(of fault: Fault) -> Harm? {
-        situations.all.lazy.compactMap { harm(of: fault, in: $0.situation) }.first
-    }
-
     func isOn(_ workers: [String], in situation: Situation) -> (Int) -> Bool {
         let lost = Set(workers)
-        return { server in (situation.machines[server] ?? servers[server].worker.value).map(lost.contains) ?? false }
+        return { [servers] server in (situation.machines[server] ?? servers[server].worker.value).map(lost.contains) ?? false }
     }
 
     /// Nothing restarts a server that has neither Kubernetes nor a restart policy, or a frozen server without a

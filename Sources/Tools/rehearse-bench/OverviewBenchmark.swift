@@ -5,6 +5,8 @@ struct OverviewBenchmark {
     /// The programs to time. Targets apply to the first; the others are there for comparison.
     let programs: [String]
     let root: URL
+    /// The path of a Helm chart, such as Bitnami's redis-cluster; nil skips that case.
+    let chart: String?
 
     private struct Case {
         let name: String
@@ -32,12 +34,23 @@ struct OverviewBenchmark {
         let folder = FileManager.default.temporaryDirectory.appending(path: "rehearse-bench-\(getpid())")
         try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
         defer { try? FileManager.default.removeItem(at: folder) }
+        print("The overview and availability with one thread, and a design, with default settings, in CPU seconds")
+        for one in try cases(in: folder) where word.map(one.name.contains) ?? true { try measure(one, &targets) }
+    }
+
+    private func cases(in folder: URL) throws -> [Case] {
         func dump(masters: Int, replicas: Int, workers: Int) throws -> [String] {
             try SpreadCluster(masters: masters, replicasPerMaster: replicas, workers: workers).write(into: folder)
         }
         let gate = try dump(masters: 3, replicas: 1, workers: 6) + ["--fail-on", "lose-worker", "--no-advice"]
-        let cases = [
+        let cloud =
+            try SpreadCluster(masters: 3, replicasPerMaster: 2, workers: 6, hasFatalZone: true).write(into: folder)
+            + [SpreadCluster.writeWorkload(into: folder)]
+        let charts = chart.map { [Case(name: "a chart", arguments: ["--chart", $0], goal: 10)] } ?? []
+        return charts + [
             Case(name: "6 pods", arguments: [root.appending(path: "models/two-nodes-six-pods").path], goal: 3),
+            Case(name: "9 pods with a workload", arguments: cloud, goal: 8),
+            Case(name: "a year of 9 pods with a workload", arguments: ["availability"] + cloud, goal: 15),
             Case(name: "18 pods", arguments: try dump(masters: 6, replicas: 2, workers: 9), goal: 15),
             Case(name: "60 pods", arguments: try dump(masters: 30, replicas: 1, workers: 12), goal: 30),
             Case(name: "a gate on 6 pods", arguments: gate, goal: 1, isCompared: false),
@@ -54,8 +67,6 @@ struct OverviewBenchmark {
                 name: "300 pods", arguments: try dump(masters: 150, replicas: 1, workers: 60), goal: 300,
                 isCompared: false),
         ]
-        print("The overview and availability with one thread, and a design, with default settings, in CPU seconds")
-        for one in cases where word.map(one.name.contains) ?? true { try measure(one, &targets) }
     }
 
     private func measure(_ one: Case, _ targets: inout Targets) throws {

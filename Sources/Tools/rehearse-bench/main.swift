@@ -3,7 +3,7 @@ import Foundation
 let usage = """
     Usage: rehearse-bench [--rounds N] [--no-rivals] [--model-only] [--case WORD] [--check]
            rehearse-bench --nodes N [--rounds N]
-           rehearse-bench --overview PROGRAM [--overview OTHER] [--case WORD] [--check]
+           rehearse-bench --overview PROGRAM [--overview OTHER] [--chart PATH] [--case WORD] [--check]
            rehearse-bench --watch PROGRAM [--check]
 
     Measures the event list's throughput per CPU second, and compares it with Cimba and SimPy on the same events. If
@@ -16,6 +16,7 @@ let usage = """
     --nodes N simulates a few seconds of an idle cluster of N servers, and prints the CPU time per second.
 
     --overview times that build of rehearse on clusters of 6 to 300 pods instead. Repeat it to compare two builds.
+    --chart adds the overview of that Helm chart, which needs helm.
 
     --watch measures the CPU and memory of that build's `watch` with 60 idle servers. It needs redis-server.
     """
@@ -33,6 +34,7 @@ var onlyCase: String?
 var nodes: Int?
 var programs: [String] = []
 var watcher: String?
+var chart: String?
 var arguments = CommandLine.arguments.dropFirst()
 while let argument = arguments.popFirst() {
     switch argument {
@@ -54,6 +56,9 @@ while let argument = arguments.popFirst() {
     case "--overview":
         guard let path = arguments.popFirst() else { stop("--overview takes a program\n\n\(usage)", status: 64) }
         programs.append(path)
+    case "--chart":
+        guard let path = arguments.popFirst() else { stop("--chart takes a path\n\n\(usage)", status: 64) }
+        chart = path
     case "--watch":
         guard let path = arguments.popFirst() else { stop("--watch takes a program\n\n\(usage)", status: 64) }
         watcher = path
@@ -85,7 +90,7 @@ if !programs.isEmpty || watcher != nil {
     do {
         var targets = Targets()
         if !programs.isEmpty {
-            try OverviewBenchmark(programs: programs, root: root).run(named: onlyCase, targets: &targets)
+            try OverviewBenchmark(programs: programs, root: root, chart: chart).run(named: onlyCase, targets: &targets)
         }
         if let watcher { try WatchBenchmark(program: watcher).run(targets: &targets) }
         exit(checksTargets && !targets.missed.isEmpty ? 1 : 0)

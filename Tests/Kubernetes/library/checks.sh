@@ -63,6 +63,9 @@ expect_downtime() {
     check "the downtime is within the limit" awk "BEGIN { exit !($measured <= $limit) }"
 }
 
+# Waits for writes to resume, and checks that they stopped for less than 1 s in all.
+expect_no_downtime() { expect_downtime 0; }
+
 # expect_writes_kept [ALLOWED]: replication is asynchronous, so a loss of power may take a shard's last write.
 expect_writes_kept() {
     local key address lost

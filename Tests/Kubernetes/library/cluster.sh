@@ -71,6 +71,24 @@ deploy() {
     form_cluster $#
 } >>setup.log
 
+# fill COUNT: writes that many keys of 100 bytes, to the first three pods.
+fill() {
+    local pod tags=(b c a)
+    for pod in 0 1 2; do
+        redis "$pod" EVAL "for i = 1, $(($1 / 3)) do redis.call('SET', KEYS[1] .. i, string.rep('x', 100)) end" \
+            1 "{${tags[pod]}}"
+    done
+    wait_until "the replicas have the keys" is_healthy 6
+} >>setup.log
+
+count_keys() {
+    local pod
+    for pod in $(list_masters | cut -d' ' -f1); do redis "$pod" DBSIZE; done | awk '{ sum += $1 } END { print sum }'
+}
+
+# count_events REASON
+count_events() { kube get events --field-selector "reason=$1" -o json | jq '[.items[].count] | add'; }
+
 # configure DIRECTIVE VALUE: sets a directive in the manifests.
 configure() {
     sed -i "/^    $1 /d" manifests/config.yaml

@@ -3,14 +3,17 @@
 : "${tests:?}" "${password:?}"
 shipped=$tests/../../packaging/watch
 
-# Serves the names of Services at the kubelets' DNS address, to the pods and to the lab itself.
+# start_dns [SECONDS]: serves the names of Services at the kubelets' DNS address, to the pods and to the lab itself.
+# Answers are cached for that long. kubeadm configures 30 s.
 start_dns() {
     cat >/run/lab/Corefile <<END
 cluster.local {
     bind 10.96.0.1
     kubernetes cluster.local {
         kubeconfig $KUBECONFIG lab
+        ${1:+ttl $1}
     }
+    ${1:+cache $1}
 }
 END
     coredns -conf /run/lab/Corefile >"$LAB_LOGS/coredns.log" 2>&1 &

@@ -126,7 +126,7 @@ extension ClusterState {
     func severity(byRulesOf kind: FaultKind) -> Severity {
         guard kind.isLasting else { return .none }
         let losses = kind == .loseZone ? domains.map(Fault.loseDomain) : faults(of: kind)
-        guard survivalProbability(of: losses) < 1 - 1e-9 else {
+        guard losses.contains(where: { likeliestHarm(of: $0) != nil }) else {
             let isUnproven = kind == .loseWorker && !situations.isKnown && verdict(of: kind).needs.contains(.placement)
             return isUnproven && model.initialState.currentEpoch == nil ? .warn : .none
         }

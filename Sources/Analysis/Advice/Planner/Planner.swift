@@ -93,7 +93,7 @@ package final class Planner {
             goal.forced.subtracting(candidate.recipe.kinds).contains($0)
         }
         if !goal.forced.isEmpty { plan.tradeOff = try harm(ofForcedStepsIn: candidate) }
-        plan.offers = offers(besides: candidate)
+        plan.offers = offers(besides: candidate, isGreen: plan.steps.isEmpty && plan.left.isEmpty)
         return plan
     }
 
@@ -118,10 +118,11 @@ package final class Planner {
         return blocked.map(Plan.Leftover.Cause.unwritable) ?? .noFix
     }
 
-    /// Changes with a real trade-off, which the user must choose.
-    private func offers(besides candidate: Candidate) -> [Proposal] {
-        let offered = pool[candidate.recipe.adding([.minReplicas])].sequence.fixes
-        return offered.filter { $0.kind == .minReplicas && !goal.forced.union(goal.skipped).contains($0.kind) }
+    /// Changes that the user must choose: one that only an operator's routine can carry out, and one with a trade-off.
+    private func offers(besides candidate: Candidate, isGreen: Bool) -> [Proposal] {
+        let kinds = Set([.failoverFirst] + (isGreen ? [] : [Proposal.Kind.minReplicas]))
+            .subtracting(candidate.recipe.kinds).subtracting(goal.skipped)
+        return pool.builder.sequence(candidate.recipe.adding(kinds)).fixes.filter { kinds.contains($0.kind) }
     }
 
     // MARK: Cheaper and safer plans
@@ -138,19 +139,17 @@ package final class Planner {
         return misses
     }
 
-    /// The cheapest further step that clearly shortens the time with a single point of failure, or else another replica.
+    /// The cheapest further step that shortens the time with a single point of failure. If that time is short already,
+    /// a plan with steps gets another replica.
     private func saferStep(than candidate: Candidate) throws(Interrupted) -> Proposal? {
-        guard !candidate.recipe.kinds.isEmpty, let year = try candidate.year?.forecast() else { return nil }
-        let isExposed =
-            max(
-                year.workerExposure.value,
-                candidate.assessment.state.domains.isEmpty ? 0 : year.zoneExposure?.value ?? 0)
-            > ClusterState.tolerableExposure
+        guard let year = try candidate.year?.forecast() else { return nil }
+        let zoneExposure = candidate.assessment.state.domains.isEmpty ? 0 : year.zoneExposure?.value ?? 0
+        let isExposed = max(year.workerExposure.value, zoneExposure) > ClusterState.tolerableExposure
         let apart: Set<Proposal.Kind> = [.requiredAntiAffinity, .workerPerPod]
         let againstDrift: [Proposal.Kind] =
             [.failback]
             + (apart.isDisjoint(with: candidate.recipe.kinds) ? [.requiredAntiAffinity, .workerPerPod] : [])
-        for kind in (isExposed ? againstDrift : []) + [.anotherReplica]
+        for kind in (isExposed ? againstDrift : []) + (candidate.recipe.kinds.isEmpty ? [] : [.anotherReplica])
         where !candidate.recipe.kinds.contains(kind) && !goal.skipped.contains(kind) {
             let larger = pool.builder.sequence(candidate.recipe.adding([kind]))
             if let fix = larger.fixes.first(where: { $0.kind == kind }) { return fix }

@@ -26,6 +26,11 @@ package struct LimitForecast: Sendable {
         }
     }
 
+    /// The names of the limits that today's workload exceeds. This is far quicker than finding each limit's distance.
+    package static func exceeded(in model: CapacityModel) -> [String] {
+        CapacityModel.LimitGroup.allCases.flatMap { model.limits(model.demand, $0) }.filter { $0.ratio > 1 }.map(\.name)
+    }
+
     /// A limit computed by a formula.
     private init(_ limit: LimitUse, of model: CapacityModel, in group: CapacityModel.LimitGroup) {
         self.limit = limit

@@ -56,9 +56,12 @@ struct DiffCommand: ParsableCommand {
         }
     }
 
+    func answer() throws -> DiffResult {
+        result(of: try DiffSurvey(options: options, on: on, isStrict: strict).comparison())
+    }
+
     func run() throws {
-        let comparison = try DiffSurvey(options: options, on: on, isStrict: strict).comparison()
-        let result = result(of: comparison)
+        let result = try answer()
         if options.output.output.format.isText {
             let stream = ResultStream()
             for line in result.markdown { stream.line(line) }

@@ -79,7 +79,8 @@ struct OverviewCommand: ParsableCommand {
         }
     }
 
-    func run() throws {
+    /// Studies each cluster of the input. It prints and writes nothing but warnings and progress.
+    func answer() throws -> (result: OverviewResult, reports: [OverviewReport]) {
         try options.system.refuseScenario()
         let conditions = try gate.read()
         let objective = slo.flatMap(AvailabilityTarget.fraction)
@@ -103,6 +104,11 @@ struct OverviewCommand: ParsableCommand {
         }
         var result = survey.result(of: reports)
         result.patch = patch.folder
+        return (result, reports)
+    }
+
+    func run() throws {
+        let (result, reports) = try answer()
         try show(result)
         if let plan = reports.first?.plan, reports.count == 1 {
             try patch.write(plan.plan.fixes, plan.reader, from: options.system)

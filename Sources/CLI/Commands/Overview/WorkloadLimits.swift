@@ -4,16 +4,17 @@ import SystemModel
 
 extension LoadedModel {
     /// Empty if no workload is given.
-    var capacityLimits: [LimitForecast] {
-        guard let demand, let directives = try? sizingDirectives() else { return [] }
-        return LimitForecast.all(
-            of: CapacityModel(model, directives: directives, volumeBytes: dataVolumeBytes, demand: demand))
+    var capacityLimits: [LimitForecast] { capacityModel.map(LimitForecast.all) ?? [] }
+
+    private var capacityModel: CapacityModel? {
+        guard let demand, let directives = try? sizingDirectives() else { return nil }
+        return CapacityModel(model, directives: directives, volumeBytes: dataVolumeBytes, demand: demand)
     }
 
     /// A workload that does not fit into `maxmemory` or the memory limit contradicts the assumption that the servers
     /// accept writes.
     var modelWithWorkload: SystemModel {
-        let exceeded = capacityLimits.filter(\.isExceeded).map(\.limit.name)
+        let exceeded = capacityModel.map(LimitForecast.exceeded) ?? []
         let refusesWrites = (try? sizingDirectives())?.maxMemoryPolicy == "noeviction"
         // A server that evicts keys stays at its maxmemory, and `check` compares that with the limit.
         let isFull = exceeded.contains("memory.maxmemory") ? refusesWrites : exceeded.contains("memory.limit")

@@ -60,14 +60,13 @@ struct PlanReport {
         summary.notes = plan.inapplicable.map {
             "--with \($0.traits.id) does not apply: the cluster has it, or can't take it."
         }
-        if !plan.steps.isEmpty || !plan.left.isEmpty { summary.offers = plan.offers.map(offer) }
+        (summary.offers, summary.safer) = (plan.offers.map(offer), plan.safer.map(offer))
         guard !plan.steps.isEmpty else { return summary }
         if state.model.defect != nil {
             summary.notes.append("Run Rehearse again after that, for the rest of the plan.")
         }
         summary.year = (years?.after ?? plan.year).map(YearSummary.init)
         summary.withoutNewWorkers = plan.withoutNewWorkers.map(reach)
-        summary.safer = plan.safer.map(offer)
         let restart = today.knownResults(of: .rollingRestart).worst?.downtime.p50.value
         summary.rollout = RolloutMethod(plan.fixes, of: reader.loaded).sentence(restartDowntime: restart)
         return summary
@@ -143,6 +142,7 @@ struct PlanReport {
                 "\(fix.title) loses fewer writes in a partition, but a master without a replica refuses writes."
             case .minReplicas:
                 "\(fix.title) lets a master without a replica accept writes, but a partition loses more of them."
+            case .failoverFirst: "\(fix.title). That saves a failover's downtime each time."
             case .anotherReplica: "A shard then keeps a replica while one of its servers is away."
             default: "It shortens the time with a single point of failure."
             }

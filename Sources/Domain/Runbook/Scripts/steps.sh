@@ -277,13 +277,19 @@ pods_of() (
   done
 )
 
-# set_partition STATEFULSET [NUMBER]: pods below that number keep their revision. Without a number, the field is given
-# back, so that no later helm upgrade or kubectl apply conflicts with this script.
+# set_partition STATEFULSET NUMBER: pods below that number keep their revision.
 set_partition() (
   [ "$(field_of "statefulset/$1" .spec.updateStrategy.type)" != OnDelete ] || exit 0
-  spec=${2:+", \"spec\": {\"updateStrategy\": {\"rollingUpdate\": {\"partition\": $2}}}"}
-  printf '{"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": "%s"}%s}' "$1" "$spec" |
-    kube apply --server-side --force-conflicts --field-manager rehearse -f - >/dev/null
+  kube patch "statefulset/$1" --field-manager rehearse --type merge \
+    -p "{\"spec\": {\"updateStrategy\": {\"rollingUpdate\": {\"partition\": $2}}}}" >/dev/null
+)
+
+# disown_partition STATEFULSET: so that no later helm upgrade or server-side apply conflicts with this script.
+disown_partition() (
+  managers=$(field_of "statefulset/$1" '.metadata.managedFields[*].manager')
+  entry=$(printf '%s\n' "$managers" | tr ' ' '\n' | awk '$0 == "rehearse" { print "/metadata/managedFields/" NR - 1; exit }')
+  [ -z "$entry" ] || kube patch "statefulset/$1" --type json >/dev/null -p \
+    "[{\"op\": \"test\", \"path\": \"$entry/manager\", \"value\": \"rehearse\"}, {\"op\": \"remove\", \"path\": \"$entry\"}]"
 )
 
 # step_down POD: if it is a master, a replica that is in sync takes over.
@@ -383,7 +389,7 @@ roll_out() {
       while [ "$(date +%s)" -le $((held_since + $1)) ]; do sleep 1; done
       promote "$pod"
     done
-    set_partition "$set"
+    await "$set is released" disown_partition "$set"
   done
   trap - EXIT
 }

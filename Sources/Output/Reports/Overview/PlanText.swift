@@ -17,8 +17,8 @@ extension PlanSummary {
     /// The lines after the steps and the outcome.
     var remarks: [String] {
         let leftovers = left.map { "Left (\($0.status.label)): \($0.finding). \($0.reason)" }
-        let further = safer.map { "Safer, with --with \($0.key): \($0.title). \($0.effect)" }
-        let choices = offers.map { "Optional, with --with \($0.key): \($0.effect)" }
+        let further = safer.map { "Safer (--with \($0.key)): \($0.title). \($0.effect)" }
+        let choices = offers.map { "Optional (--with \($0.key)): \($0.effect)" }
         return leftovers + [withoutNewWorkers, rollout, further].compactMap(\.self) + choices + notes
     }
 }

@@ -1,0 +1,32 @@
+# shellcheck shell=bash
+# A dump with data, in which a worker holds a whole shard. One commands.sh takes it from DOWN to green without downtime.
+# Then all pods are deleted ten times behind a DNS cache.
+add_workers node1 node2 node3
+deploy node1 node2 node3 node1 node3 node2
+start_dns 30
+fill 300000
+ask kubectl rehearse -n shop --accept 'nfs-stall: the lab has no other storage' --patch fix
+check "the loss of a worker is DOWN" answer '.clusters[0].events | any(.id == "lose-worker" and .status == "down")'
+check "the plan meets the goal" answer .clusters[0].plan.meetsGoal
+restart_promise=$(promised restart-all)
+revisions() { kube get controllerrevisions --no-headers | wc -l; }
+
+begin_fault "commands.sh"
+apply_patch 6
+expect_no_downtime
+check "there was one rollout" [ "$(revisions)" = 2 ]
+check "each pod was replaced once" [ "$(count_events SuccessfulDelete)" = 6 ]
+
+ask kubectl rehearse -n shop --accept 'nfs-stall: the lab has no other storage'
+check "the running cluster is green" answer '.clusters[0] | (.fixes | length) == 0 and .plan.meetsGoal'
+
+keys=$(count_keys)
+for trial in {1..10}; do
+    # The cache has the addresses that are about to become wrong.
+    getent ahosts cache-rejoin.shop.svc >/dev/null
+    begin_fault "delete all pods, trial $trial"
+    kube delete pods --selector app=cache
+    wait_until "the cluster is healthy again" is_healthy 6
+    expect_downtime "$restart_promise"
+done
+check "no key is lost" [ "$(count_keys)" = "$keys" ]

@@ -1,0 +1,155 @@
+import Foundation
+import Randomness
+
+/// A cluster of three shards whose workers, zones, data and form of input follow from a seed.
+struct DrawnCluster: CustomStringConvertible {
+    enum Form: CaseIterable {
+        /// The objects with their pods, and CLUSTER NODES.
+        case dump
+        case manifests
+        /// The output of `helm template`.
+        case chart
+    }
+
+    let form: Form
+    let workers: Int
+    let zones: Int
+    let hasData: Bool
+    private let image: String
+    private let hasPDB: Bool
+    /// The worker of each pod of a dump.
+    private let placement: [Int]
+
+    /// Any three consecutive seeds have all forms.
+    init(seed: Int) {
+        var random = RandomStream(key: UInt64(seed))
+        let workers = 2 + random.below(8)
+        (form, self.workers) = (Form.allCases[seed % Form.allCases.count], workers)
+        zones = workers >= 3 && random.chance(0.5) ? 3 : 1
+        hasData = random.chance(0.5)
+        image = ["redis:7.2", "redis:8.2", "valkey/valkey:8.1", "valkey/valkey:9.0"][random.below(4)]
+        hasPDB = random.chance(0.3)
+        placement = random.shuffled((0..<6).map { $0 % workers })
+    }
+
+    var description: String {
+        "\(form) of \(image) on \(workers) workers in \(zones) zones\(hasData ? ", with data" : "")"
+    }
+
+    /// - Returns: the paths of the files.
+    func write(into folder: URL) throws -> [String] {
+        let own = [configuration, statefulSet] + (hasPDB ? [budget] : [])
+        var files =
+            form == .dump
+            ? [("dump.yaml", nodes + own + pods), ("nodes.txt", [roles])]
+            : [("deploy.yaml", own), ("workers.yaml", nodes)]
+        if hasData { files.append(("demand.yaml", [demand])) }
+        return try files.map { name, documents in
+            let file = folder.appending(path: name)
+            try Data((documents.joined(separator: "\n---\n") + "\n").utf8).write(to: file)
+            return file.path
+        }
+    }
+
+    /// Only CLUSTER NODES shows that half of the pods are replicas.
+    var options: [String] { form == .dump ? [] : ["--set", "cluster.replicas-per-master=1"] }
+
+    private var metadata: String {
+        let labels = ", labels: {app.kubernetes.io/managed-by: Helm, helm.sh/chart: cache-1.0.0}"
+        return "metadata: {name: cache, namespace: shop\(form == .chart ? labels : "")}"
+    }
+
+    private var nodes: [String] {
+        (0..<workers).map { number in
+            """
+            apiVersion: v1
+            kind: Node
+            metadata:
+              name: w\(number)
+              labels: {kubernetes.io/hostname: w\(number), topology.kubernetes.io/zone: z\(number % zones)}
+            status: {allocatable: {cpu: "8", memory: 32Gi, pods: "110"}, nodeInfo: {kubeletVersion: v1.31.4}}
+            """
+        }
+    }
+
+    private var configuration: String {
+        """
+        apiVersion: v1
+        kind: ConfigMap
+        \(metadata)
+        data:
+          redis.conf: |
+            cluster-enabled yes
+            cluster-node-timeout 5000
+            appendonly yes
+            protected-mode no
+            dir /data
+        """
+    }
+
+    private var statefulSet: String {
+        """
+        apiVersion: apps/v1
+        kind: StatefulSet
+        \(metadata)
+        spec:
+          serviceName: cache
+          replicas: 6
+          podManagementPolicy: Parallel
+          selector: {matchLabels: {app: cache}}
+          template:
+            metadata: {labels: {app: cache}}
+            spec:
+              containers:
+                - name: server
+                  image: \(image)
+                  command: [\(image.hasPrefix("valkey") ? "valkey" : "redis")-server, /conf/redis.conf]
+                  resources: {requests: {cpu: 500m, memory: 4Gi}, limits: {memory: 4Gi}}
+                  volumeMounts: [{name: conf, mountPath: /conf}, {name: data, mountPath: /data}]
+              volumes: [{name: conf, configMap: {name: cache}}]
+          volumeClaimTemplates:
+            - metadata: {name: data}
+              spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 20Gi}}}
+        """
+    }
+
+    private var budget: String {
+        """
+        apiVersion: policy/v1
+        kind: PodDisruptionBudget
+        \(metadata)
+        spec: {maxUnavailable: 1, selector: {matchLabels: {app: cache}}}
+        """
+    }
+
+    private var pods: [String] {
+        placement.enumerated().map { pod, worker in
+            """
+            apiVersion: v1
+            kind: Pod
+            metadata: {name: cache-\(pod), namespace: shop, labels: {app: cache}}
+            spec: {nodeName: w\(worker), containers: [{name: server, image: "\(image)"}]}
+            status: {phase: Running, podIP: 10.0.0.\(pod + 1)}
+            """
+        }
+    }
+
+    private var roles: String {
+        func id(_ pod: Int) -> String { String(repeating: "\(pod + 1)", count: 40) }
+        let slots = ["0-5460", "5461-10922", "10923-16383"]
+        return (0..<6).map { pod in
+            let role = pod < 3 ? "master -" : "slave \(id(pod % 3))"
+            let state = "0 0 \(pod % 3 + 1) connected\(pod < 3 ? " \(slots[pod])" : "")"
+            return "\(id(pod)) 10.0.0.\(pod + 1):6379@16379 \(role) \(state)"
+        }.joined(separator: "\n")
+    }
+
+    private var demand: String {
+        """
+        apiVersion: rehearse/v1
+        kind: Demand
+        metadata: {name: cache}
+        spec: {keys: 2M, reads: 10k/s, writes: 2k/s}
+        """
+    }
+}

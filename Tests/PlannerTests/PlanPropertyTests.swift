@@ -1,0 +1,93 @@
+import ArgumentParser
+import Foundation
+import Results
+import Testing
+
+@testable import Advice
+@testable import Commands
+
+/// Plans for drawn clusters, and judges each written patch as a user would: with the overview and `diff`.
+/// `PLAN_SEEDS=30` draws more clusters.
+@Suite("Every plan ends green or says why not, and does no harm")
+struct PlanPropertyTests {
+    private static let seeds = 1...(ProcessInfo.processInfo.environment["PLAN_SEEDS"].flatMap(Int.init) ?? 3)
+
+    @Test(arguments: seeds)
+    func plan(seed: Int) throws {
+        let folder = FileManager.default.temporaryDirectory.appending(path: "rehearse-plan-\(UUID().uuidString)")
+        try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
+        defer { try? FileManager.default.removeItem(at: folder) }
+        let study = try PlanStudy(DrawnCluster(seed: seed), in: folder)
+        let (context, summary) = (Comment("\(study.cluster)"), try #require(study.before.plan))
+        try #require(!study.plan.steps.isEmpty, "no drawn cluster has a hook: \(study.cluster)")
+
+        let patch = try study.write(study.plan.fixes, as: "fix")
+        let after = try study.overview(with: [patch])
+        #expect(after.fixes.map(\.title) == [], context)
+        #expect(Set(after.misses.keys).isSubset(of: summary.left.map(\.id)), "\(after.misses): \(study.cluster)")
+        #expect(summary.meetsGoal == summary.left.isEmpty && summary.left.allSatisfy { !$0.reason.isEmpty }, context)
+        #expect(after.exceeding(study.before) == [], context)
+        #expect(try study.isAcceptedByDiff(patch), context)
+
+        for kind in study.plan.recipe.kinds {
+            let smaller = try study.write(study.fixes(without: kind), as: "without-\(kind)")
+            let result = try study.overview(with: [smaller, "--no-advice"])
+            let isNeeded = try !result.exceeding(after).isEmpty || !study.isAcceptedByDiff(smaller)
+            #expect(isNeeded, "\(kind) is not needed: \(study.cluster)")
+        }
+    }
+}
+
+/// A cluster's files and its plan.
+private struct PlanStudy {
+    let cluster: DrawnCluster
+    let before: ClusterOverview
+    private let report: PlanReport
+    private let folder: URL
+    private let paths: [String]
+    private let options: [String]
+
+    init(_ cluster: DrawnCluster, in folder: URL) throws {
+        (self.cluster, self.folder, paths) = (cluster, folder, try cluster.write(into: folder))
+        options = cluster.options + ["--runs", "12", "--quiet"]
+        let answer = try OverviewCommand.parse(paths + options).answer()
+        (before, report) = (answer.result.clusters[0], try #require(answer.reports[0].plan))
+    }
+
+    var plan: Plan { report.plan }
+
+    func overview(with arguments: [String]) throws -> ClusterOverview {
+        try OverviewCommand.parse(paths + arguments + options).answer().result.clusters[0]
+    }
+
+    /// The other steps are made again, because their commands may depend on the one that is left out.
+    func fixes(without kind: Proposal.Kind) -> [Proposal] {
+        FixBuilder(report.today.state, report.reader).sequence(plan.recipe.removing(kind)).fixes
+    }
+
+    /// - Returns: the path of the patch's folder.
+    func write(_ fixes: [Proposal], as name: String) throws -> String {
+        let command = try OverviewCommand.parse(paths + options)
+        let path = folder.appending(path: name).path
+        try PatchFolder(path: path).write(command.patch.contents(fixes, report.reader, from: command.options.system).files)
+        return path
+    }
+
+    func isAcceptedByDiff(_ patch: String) throws -> Bool {
+        let arguments = paths.flatMap { ["--on", $0] } + [patch, "--fail-on", "worse"] + options
+        return try DiffCommand.parse(arguments).answer().gate?.passed == true
+    }
+}
+
+extension ClusterOverview {
+    /// The severity of each kind of event that is not green: 2 for DOWN, 1 for WARN or UNKNOWN.
+    fileprivate var misses: [String: Int] {
+        let severities: [Status: Int] = [.down: 2, .warn: 1, .unknown: 1]
+        return Dictionary(events.compactMap { event in severities[event.status].map { (event.id, $0) } }) { max($0, $1) }
+    }
+
+    /// The events that are more severe than in another overview.
+    fileprivate func exceeding(_ other: ClusterOverview) -> [String] {
+        misses.filter { $0.value > other.misses[$0.key] ?? 0 }.keys.sorted()
+    }
+}
