@@ -6,7 +6,7 @@ CHECKED  := --explicit-target-dependency-import-check error
 
 REPORTS  := overview failover advice availability placement timeout restart maintenance storage slow-storage capacity live
 
-.PHONY: run build test test-build quick answers soak reports $(REPORTS:%=%-report) capacity-checks servers lint python-lint
+.PHONY: run build test test-slow test-all test-build quick answers soak reports $(REPORTS:%=%-report) capacity-checks servers lint python-lint
 .PHONY: bench bench-overview bench-watch
 .PHONY: install uninstall package standalone package-test kubernetes-test sizing-test static-libraries
 .PHONY: dependencies test-dependencies report-dependencies venv-dependencies package-dependencies system-packages
@@ -77,22 +77,19 @@ package-test: package
 kubernetes-test: $(if $(filter file,$(origin REHEARSE)),build)
 	REHEARSE="$(REHEARSE)" Tests/Kubernetes/run.sh
 
-## BUILD_FLAGS are passed to swift build.
-test: test-build
-	swift test --skip-build
+## The fast tests, which need no server and no browser. ONLY=PATTERN selects tests, and BUILD_FLAGS go to swift build.
+test quick: test-build
+	.ci/test fast '$(ONLY)'
 
-test-build: dependencies test-dependencies
+## The suites in Tests/slow.txt, or all tests.
+test-slow test-all: test-build test-dependencies
+	.ci/test $(@:test-%=%) '$(ONLY)'
+
+test-build: dependencies
 	swift build --build-tests $(CHECKED) $(BUILD_FLAGS)
 
-## Fast tests of rules, file readers and wording, without long simulations or real servers.
-quick: dependencies
-	swift build --build-tests $(CHECKED)
-	swift test --skip-build --filter '^(KubernetesTests|SavedTextTests|ContainerScriptsTests|ModelFileTests|FindingsTests|RESPTests|RecordingTests|StatisticsTests)' \
-		--filter 'TidyTests|WordingTests|PageTests'
-
 ## Regenerates the pinned output in Tests/CommandTests/Answers. `git diff` shows the changes.
-answers: dependencies
-	swift build --build-tests $(CHECKED)
+answers: test-build
 	REHEARSE_PIN_ANSWERS=1 swift test --skip-build --filter PinnedAnswerTests
 
 ## Simulates with one seed after another, until one fails or you press Ctrl-C.
@@ -205,7 +202,7 @@ servers:
 lint: python-lint
 	swift format lint --strict --recursive Package.swift Sources Tests
 	@command -v shellcheck >/dev/null || $(MAKE) --no-print-directory system-packages PACKAGES=shellcheck
-	shellcheck Sources/Analysis/Advice/Scripts/*.sh Sources/Domain/Runbook/Scripts/*.sh
+	shellcheck .ci/run .ci/test Sources/Analysis/Advice/Scripts/*.sh Sources/Domain/Runbook/Scripts/*.sh
 	shellcheck --external-sources Tests/Kubernetes/*.sh Tests/Kubernetes/*/*.sh
 
 ## Lints Python files, and Python in here-documents. Installs ruff from PyPI into .build if it is missing.

@@ -331,7 +331,7 @@ let package = Package(
         tests(
             "AdviceTests",
             [
-                "Advice", "Assessment", "Survival", "Clients", "Experiments", "ClusterModel", "SystemModel",
+                "Advice", "Commands", "ScratchModels", "Runbook", "Assessment", "Survival", "Clients", "Experiments", "ClusterModel", "SystemModel",
                 "ModelFile", "Kubernetes",
                 "Statistics", "DiscreteEvent",
                 "RedisCluster", "Randomness",
@@ -339,7 +339,7 @@ let package = Package(
         tests(
             "AvailabilityTests",
             [
-                "Availability", "Advice", "Assessment", "Survival", "ModelFile", "SavedText", "ScratchModels",
+                "Availability", "Advice", "Commands", "Assessment", "Survival", "ModelFile", "SavedText", "ScratchModels",
                 "SystemModel",
                 "Kubernetes", "ClusterModel", "Statistics", "DiscreteEvent", "Randomness",
             ]),

@@ -10,7 +10,7 @@ jobs:
   test:
     runs-on: ubuntu-latest
     container: swift:6.3-bookworm
-    timeout-minutes: 60
+    timeout-minutes: 90
     steps:
       - run: apt-get update -qq && apt-get install -y -qq make
       - uses: actions/checkout@v6

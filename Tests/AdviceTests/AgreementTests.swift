@@ -55,14 +55,13 @@ import Testing
         }
     }
 
-    /// When the steps are applied in order, each still improves something, and none undoes an earlier gain.
-    @Test func stepsHoldOneAfterTheOther() throws {
-        let model = try Models.load("two-nodes-six-pods")
-        let study = AdviceStudy(Advisor(model, runs: 4))
-        #expect(study.isComplete && study.plan.steps.count > 1)
-        let numbers = study.plan.proposals.compactMap(\.step)
-        #expect(numbers == Array(1...study.plan.steps.count))
-        #expect(Set(study.plan.steps.map(\.proposal.kind)).count == study.plan.steps.count)
+    /// Each step has a reason and figures, and no kind of step occurs twice.
+    @Test func eachStepIsExplained() throws {
+        let study = AdviceStudy(try Planner())
+        let plan = try #require(study.plan)
+        #expect(study.isComplete && plan.steps.count > 1 && study.steps.count == plan.steps.count)
+        #expect(plan.steps.allSatisfy { $0.reason != nil } && study.steps.allSatisfy { !$0.inPlan.measures.isEmpty })
+        #expect(Set(plan.fixes.map(\.kind)).count == plan.steps.count)
     }
 }
 

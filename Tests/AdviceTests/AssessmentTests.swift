@@ -110,12 +110,13 @@ struct AssessmentTests {
         #expect(common < 4e9 && mixed > 8e9)
     }
 
-    @Test("The advisor rejects a change without effect, and proves a small gain with paired runs")
+    @Test("Paired runs show no effect of no change, and prove a small gain")
     func pairs() throws {
         let model = try Self.threeHosts()
-        let advisor = Advisor(model, runs: 12)
-        #expect(try advisor.judge(Proposal(kind: .minReplicas, title: "nothing", model: model)).verdict == .useless)
-        let shorter = Proposals(advisor.before.state).nodeTimeout(model.conf.nodeTimeout - 1000)
-        #expect(try advisor.judge(shorter).measures.contains { $0.unit == .duration && $0.effect == .better })
+        let events = Proposal.Kind.nodeTimeout.traits.cures
+        #expect(try JudgedProposal.Verdict(model.measures(of: events, afterChangeTo: model, runs: 12)) == .useless)
+        let shorter = try Self.threeHosts("cluster-node-timeout=\(model.conf.nodeTimeout - 1000)")
+        let measures = try model.measures(of: events, afterChangeTo: shorter, runs: 12)
+        #expect(measures.contains { $0.unit == .duration && $0.effect == .better })
     }
 }

@@ -1,3 +1,5 @@
+import Survival
+import ScratchModels
 import Assessment
 import ClusterModel
 import Experiments
@@ -49,15 +51,11 @@ import Testing
     }
 
     @Test func waitingForTheReplicasDataMakesTheHandOversWork() throws {
-        let model = try ThreeZones().load(large[0], large[1]).model
-        let before = try restart(model)
-        #expect(before.anySlot.p50.value > 1e9)
-        let changes = MaintenanceChanges([before], Advisor(model, runs: brief.replications), nil)
-        let best = try #require(try changes.bestForRestart())
-        #expect(best.title.hasPrefix("Add a readiness probe that waits"))
-        #expect(best.measure.before.value == before.anySlot.p50.value)
-        #expect(best.measure.after.value < 0.2e9 && best.measure.effect == .better)
-        #expect(best.apply.contains("readinessProbe:"))
+        let files = try ThreeZones().files()
+        defer { withExtendedLifetime(files) {} }
+        let planner = try Planner(at: files.path, large)
+        #expect(try restart(planner.today.model).anySlot.p50.value > 1e9)
+        #expect(try restart(planner.model(with: [.dataBeforeNext])).anySlot.p50.value < 0.2e9)
     }
 
     @Test func aDrainSaysWhatItLeavesBehind() throws {
@@ -68,9 +66,10 @@ import Testing
         let sentence = try #require(row.remains?.sentence)
         #expect(sentence.hasPrefix("Slots 10923-16383 have no replica at the end: redis-2 stays Pending until w3"))
         #expect(sentence.contains("its volume is bound to c") && sentence.contains("anti-affinity keeps it off w6"))
-        let best = try #require(try MaintenanceChanges([row], Advisor(model), nil).bestForPendingPods())
-        #expect(best.title == "Add a spare worker like w3 in c")
-        #expect(best.measure.before.value == 1 && best.measure.after.value == 0)
+        #expect(try model.proposal(.spareWorker).title == "Add a spare worker like w1 in a")
+        let first = MaintenanceStudy.Case(work: .drain(workers: ["w1"]), failoverFirst: false, hasBudget: false)
+        let spared = try #require(MaintenanceStudy.row(try model.layout(after: .spareWorker), first, effort))
+        #expect(spared.remains == nil)
     }
 
     @Test func aLostZoneIsNamedWithWhoWasTogetherThere() throws {
@@ -136,37 +135,33 @@ import Testing
         #expect(EndState(model, deletion, replications: [0, 1, 2], effort) == nil)
     }
 
+    private func effect(on scenario: Scenario, threads: Int = 2) throws -> (plan: Plan, effect: ScenarioEffect?) {
+        let model = try Models.load("two-nodes-six-pods")
+        let plan = try Planner(goal: PlanGoal(only: scenario.events(in: model)), threads: threads).plan()
+        let effort = Effort(replications: 12, seed: 1, workers: threads)
+        let before = try #require(effort.outcomes(model, scenario)).map(ScenarioEffect.End.init)
+        return (plan, ScenarioEffect(of: plan, on: scenario, before: before, effort))
+    }
+
     /// With a handover hook, deleting a master's pod costs only milliseconds.
-    @Test func theBestChangeIsTriedOnTheSameQuestion() throws {
-        let model = try Models.load("two-nodes-six-pods")
-        let fault = StandardFaults(model).lose(.masters(count: 1), named: "a master")
-        let best = try #require(ChangeSearch(model, fault, effort)?.best(effort))
-        #expect(best.title.contains("preStop hook"))
-        #expect(best.measure.before.value > 5e9 && best.measure.after.value < 0.5e9)
-        // There is no advice if nothing is wrong, or if there are too few runs to decide.
-        let few = Effort(replications: 5, seed: 1, workers: 2)
-        #expect(ChangeSearch(model, fault, few) == nil)
-        let idle = StandardFaults(model).scenario("nothing", .freeze(.process(5), duration: 1_000_000))
-        #expect(ChangeSearch(model, idle, effort)?.best(effort) == nil)
+    @Test func thePlanIsTriedOnTheSameQuestionWithAnyNumberOfThreads() throws {
+        let faults = StandardFaults(try Models.load("two-nodes-six-pods"))
+        let deletion = faults.lose(.masters(count: 1), named: "a master")
+        let (one, three) = (try effect(on: deletion, threads: 1), try effect(on: deletion, threads: 3))
+        let measure = try #require(one.effect).measure
+        #expect(one.plan.recipe.kinds.contains(.handOver) && one.plan.recipe == three.plan.recipe)
+        #expect(measure.before.value > 5e9 && measure.after.value < 0.5e9)
+        #expect("\(measure)" == three.effect.map { "\($0.measure)" })
+        let idle = faults.scenario("nothing", .freeze(.process(5), duration: 1_000_000))
+        #expect(try effect(on: idle).effect == nil)
     }
 
-    /// Replicas 3 and 4 swap masters. They stay on their workers and keep their names.
-    @Test func serversThatChangePlacesKeepTheirNames() throws {
+    @Test func serversThatChangeRolesKeepTheirNames() throws {
         let model = try Models.load("two-nodes-six-pods")
-        let best = try #require(ChangeSearch(model, StandardFaults(model).crash("node1"), effort)?.best(effort))
-        let trial = try #require(best.trial)
-        #expect(trial.names == [0, 1, 2, 4, 3, 5].map { "redis-app-\($0)" })
+        // Replicas 3 and 4 swap masters.
+        #expect(try model.proposal(.replicasElsewhere).names == [0, 1, 2, 4, 3, 5].map { "redis-app-\($0)" })
+        let trial = try #require(try effect(on: StandardFaults(model).crash("node1")).effect?.trial)
         #expect(trial.outage < 15e9 && trial.replication < 12)
-    }
-
-    @Test func theSameChangeWithAnyNumberOfThreads() throws {
-        let model = try ThreeZones().load().model
-        let fault = StandardFaults(model).scenario("drain", .drain(.node("w3")), horizon: 120_000_000_000)
-        let answers = [1, 3].map { workers in
-            let effort = Effort(replications: 12, seed: 4, workers: workers)
-            return ChangeSearch(model, fault, effort)?.best(effort).map { [$0.title, "\($0.measure)"] }
-        }
-        #expect(answers[0] != nil && answers[0] == answers[1])
     }
 }
 

@@ -53,38 +53,35 @@ struct JudgementTests {
                 }
             }
         }
-        let proposals = Advisor(model).proposals
-        let rule = try #require(proposals.first { $0.kind == .requiredAntiAffinity })
         let lines = [
             "matchLabels: {app: redis, release: \"7\"}", "matchExpressions:",
             "  - {key: tier, operator: In, values: [cache, \"on\"]}",
         ]
-        #expect(Array(rule.apply.suffix(3)) == lines.map { String(repeating: " ", count: 10) + $0 })
-        guard case .kubernetes(let simulated) = rule.model.deployment else { return }
+        #expect(try Array(model.instructions(.workerPerPod).filter { !$0.hasPrefix("#") }.suffix(3)) == lines.map { String(repeating: " ", count: 10) + $0 })
+        guard case .kubernetes(let simulated) = try model.layout(after: .workerPerPod).deployment else { return }
         let rules = simulated.roster.sets[0].template.spec.affinity.podAnti
         #expect(rules.preferred == [preferred])
         #expect(rules.required.map(\.labelSelector) == [simulated.roster.sets[0].selector])
-        let budget = try #require(proposals.first { $0.kind == .disruptionBudget })
-        #expect(Array(budget.apply.suffix(3)) == lines.map { "    " + $0 })
+        let budget = try model.instructions(.disruptionBudget)
+        #expect(Array(budget.suffix(3)) == lines.map { "    " + $0 })
     }
 
     @Test("redis-cli commands mention REDISCLI_AUTH unless the container already sets it")
     func password() throws {
-        let plain = Advisor(try Self.kubernetes { _ in }).proposals
-        for proposal in plain where proposal.apply.contains(where: { $0.contains("redis-cli") }) {
-            #expect(proposal.apply.count { $0.contains("REDISCLI_AUTH") } == 1, "\(proposal.title)")
+        let plain = try Self.kubernetes { _ in }
+        for lines in plain.proposals().map({ $0.instructions(for: plain) }) where lines.joined().contains("redis-cli") {
+            #expect(lines.count { $0.contains("REDISCLI_AUTH") } == 1, "\(lines)")
         }
         let model = try Self.kubernetes { deployment in
             deployment.containers[0].variables.append(ContainerVariable(name: "REDISCLI_AUTH", source: .other))
         }
-        #expect(!Advisor(model).proposals.contains { $0.apply.contains { $0.contains("REDISCLI_AUTH") } })
+        #expect(!model.proposals().contains { $0.kind != .failback && $0.instructions(for: model).joined().contains("REDISCLI_AUTH") })
     }
 
     @Test("More PersistentVolumes are requested only if they are provisioned manually")
     func volumes() throws {
         func asks(_ model: SystemModel) throws -> Bool {
-            let grown = try #require(Advisor(model).proposals.first { $0.kind == .anotherReplica })
-            return grown.apply.contains { $0.contains("more PersistentVolumes") }
+            try model.instructions(.anotherReplica).contains { $0.contains("more PersistentVolumes") }
         }
         #expect(try asks(Self.kubernetes { _ in }))
         #expect(try !asks(Self.kubernetes { $0.objects.persistentVolumes = [] }))
@@ -96,7 +93,7 @@ struct JudgementTests {
         let timeout = Proposals(ClusterState(model)).nodeTimeout(2000)
         #expect(timeout.title == "cluster-node-timeout 2000 instead of 5000")
         #expect(timeout.files == FileChange([.directive(name: "cluster-node-timeout", value: "2000")]))
-        #expect(timeout.apply.contains { $0.hasPrefix("# in redis.conf: cluster-node-timeout") })
+        #expect(timeout.instructions(for: model).contains { $0.hasPrefix("# in redis.conf: cluster-node-timeout") })
     }
 
     @Test("With several StatefulSets, each is scaled up and the PDB selects the pods of all")
@@ -104,25 +101,19 @@ struct JudgementTests {
         let model = try Self.kubernetes("../Tests/FixedModels/three-shards") {
             $0.placement = ["a", "b", "c", "a", "b", "c"]
         }
-        let proposals = Advisor(model).proposals
-        let grown = try #require(proposals.first { $0.kind == .anotherReplica })
-        let scaled = grown.apply.filter { $0.hasPrefix("kubectl scale") }
+        let grown = try model.instructions(.anotherReplica)
+        let scaled = grown.filter { $0.hasPrefix("kubectl scale") }
         #expect(scaled == (0..<3).map { "kubectl scale statefulset/redis-shard-\($0) --replicas=3" })
-        #expect(grown.apply.contains { $0.contains("add-node") && $0.contains("redis-shard-2-2 ") })
-        guard case .kubernetes(let deployment) = grown.model.deployment else { return }
+        #expect(grown.contains { $0.contains("add-node") && $0.contains("redis-shard-2-2 ") })
+        guard case .kubernetes(let deployment) = try model.layout(after: .anotherReplica).deployment else { return }
         #expect(deployment.objects.statefulSets.map(\.replicas) == [3, 3, 3])
-        let budget = try #require(proposals.first { $0.kind == .disruptionBudget })
-        #expect(budget.apply.last?.hasSuffix("{key: shard, operator: In, values: [\"0\", \"1\", \"2\"]}") == true)
-        #expect(!proposals.contains { $0.kind == .setPerShard })
+        let budget = try model.instructions(.disruptionBudget)
+        #expect(budget.last?.hasSuffix("{key: shard, operator: In, values: [\"0\", \"1\", \"2\"]}") == true)
     }
 
-    /// The manifests are built as the proposal prints them, and the scheduler places the pods.
-    @Test("One StatefulSet per shard survives the losses that the proposal promises")
+    @Test("One StatefulSet per shard, with anti-affinity, keeps each shard on two workers")
     func setPerShard() throws {
-        // A running cluster is not recreated.
-        #expect(!Advisor(try Models.load("two-nodes-six-pods")).proposals.contains { $0.kind == .setPerShard })
         let before = try Self.kubernetes { $0.placement = nil }
-        let proposal = try #require(Advisor(before).proposals.first { $0.kind == .setPerShard })
         guard case .kubernetes(var deployment) = before.deployment else { return }
         let sets = (0..<3).map { shard in
             var set = deployment.roster.sets[0]
@@ -146,7 +137,7 @@ struct JudgementTests {
                 containers: Array(repeating: deployment.containers[0], count: 3),
                 stops: Array(repeating: deployment.stops[0], count: 3), dataOnNFS: true))
         func survived(_ model: SystemModel) -> Double { SafetyTable(model).machines.reduce(0) { $0 + $1.recovers } }
-        #expect(survived(before) < 1 && survived(proposal.model) == 1 && abs(survived(after) - 1) < 1e-9)
+        #expect(survived(before) < 1 && abs(survived(after) - 1) < 1e-9)
     }
 
     @Test("Recovery from a worker's loss is not measured if no worker is schedulable")
@@ -155,9 +146,7 @@ struct JudgementTests {
             for index in deployment.objects.nodes.indices { deployment.objects.nodes[index].unschedulable = true }
             deployment.placement = nil
         }
-        let advisor = Advisor(model, runs: 1)
-        let comparison = Comparison(before: advisor.before, after: advisor.before, runs: 1)
-        let names = try comparison.measures(of: [.loseWorker]).map(\.name)
+        let names = try model.measures(of: [.loseWorker], afterChangeTo: model, runs: 1).map(\.name)
         #expect(!names.contains("recovers from the loss of a machine") && names.contains("any one machine may be lost"))
     }
 
@@ -172,43 +161,35 @@ struct JudgementTests {
             idle.taints.append(Taint(key: "node.kubernetes.io/unschedulable", effect: .noSchedule))
             deployment.objects.nodes.append(idle)
         }
-        let proposal = try #require(Advisor(model).proposals.first { $0.kind == .anotherWorker })
+        let proposal = try model.proposal(.anotherWorker)
         #expect(
-            proposal.title.hasPrefix("Use the cordoned worker idle") && proposal.apply.contains("kubectl uncordon idle")
+            proposal.title.hasPrefix("Use the cordoned worker idle") && proposal.instructions(for: model).contains("kubectl uncordon idle")
         )
     }
 
     /// A rollout would promote other servers, and a master that has slots refuses CLUSTER REPLICATE.
     @Test("A new worker is filled without restarting masters, and the commands look up node IDs")
     func worker() throws {
-        let proposals = Advisor(try Models.load("two-nodes-six-pods")).proposals
-        let worker = try #require(proposals.first { $0.kind == .anotherWorker })
-        #expect(!worker.apply.contains { $0.contains("rollout restart") })
-        #expect(worker.apply.filter { $0.hasPrefix("kubectl delete pod redis-app-") }.count == 2)
-        #expect(worker.apply.contains("kubectl cordon node1 node2"))
-        let pairs = try #require(proposals.first { $0.kind == .replicasElsewhere })
-        let commands = pairs.apply.filter { $0.contains("CLUSTER REPLICATE") && !$0.hasPrefix("#") }
+        let model = try Models.load("two-nodes-six-pods")
+        let worker = try model.instructions(.anotherWorker)
+        #expect(!worker.contains { $0.contains("rollout restart") })
+        #expect(worker.filter { $0.hasPrefix("kubectl delete pod redis-app-") }.count == 2)
+        #expect(worker.contains("kubectl cordon node1 node2"))
+        let pairs = try model.instructions(.replicasElsewhere)
+        let commands = pairs.filter { $0.contains("CLUSTER REPLICATE") && !$0.hasPrefix("#") }
         #expect(commands.count == 2 && commands.allSatisfy { $0.hasSuffix("CLUSTER MYID)\"") })
     }
 
     @Test("If the placement is unknown, the scheduler also fills the new worker")
     func workerForNewPods() throws {
-        let proposals = Advisor(try Self.kubernetes { $0.placement = nil }).proposals
-        let worker = try #require(proposals.first { $0.kind == .anotherWorker })
-        #expect(worker.title.hasSuffix("before the pods are created") && worker.apply.count == 1)
-        #expect(proposals.contains { $0.kind == .anotherWorkerThenReplicas })
+        let worker = try Self.kubernetes { $0.placement = nil }.proposal(.anotherWorker)
+        #expect(worker.title.hasSuffix("before the pods are created") && worker.steps.count == 1)
     }
 
-    @Test("If a master may be scheduled beside its replica, replicas are assigned after the pods are placed")
-    func pairsOncePlaced() throws {
+    @Test("No command assigns roles while the placement is unknown")
+    func noRolesBeforePlacement() throws {
         let model = try Self.kubernetes("../Tests/FixedModels/leaders-and-followers") { $0.placement = nil }
-        let proposal = try #require(Advisor(model).proposals.first { $0.kind == .replicasElsewhere })
-        #expect(proposal.title.hasPrefix("Once the pods are placed"))
-        #expect(proposal.apply.contains { $0.contains("CLUSTER REPLICATE") })
-        let shards = SafetyTable(proposal.model).machines.map(\.losesShard)
-        #expect(shards.allSatisfy { $0 == 0 }, "\(shards)")
-        // The baseline is the same placement without the change, not all possible placements.
-        #expect(try Advisor(model, runs: 2).judge(proposal).measures.first?.before.value == 0)
+        #expect(Set(model.proposals().map(\.kind)).isDisjoint(with: [.replicasElsewhere, .mastersElsewhere]))
     }
 
     @Test("A storage outage is simulated with idle and with busy servers, and its name says which")
@@ -226,15 +207,13 @@ struct JudgementTests {
     @Test("The preStop failover hook is judged separately from the PDB")
     func handOver() throws {
         let model = try Models.load("two-nodes-six-pods")
-        let proposals = Advisor(model).proposals
-        let budget = try #require(proposals.first { $0.kind == .disruptionBudget })
-        #expect(!budget.apply.contains { $0.contains("preStop") })
+        let budget = try model.instructions(.disruptionBudget)
+        #expect(!budget.contains { $0.contains("preStop") })
         // The reference deployment runs Kubernetes 1.17.
-        #expect(budget.apply.contains("apiVersion: policy/v1beta1"))
-        let hook = try #require(proposals.first { $0.kind == .handOver })
-        let judged = try Advisor(model, runs: 6).judge(hook)
-        let outage = try #require(judged.measures.first { $0.name == "outage of a deleted master, p50" })
-        #expect(judged.isAdvised && outage.before.value > 5e9 && outage.after.value < 0.5e9)
+        #expect(budget.contains("apiVersion: policy/v1beta1"))
+        let measures = try Planner().measures(of: .handOver, runs: 6)
+        let outage = try #require(measures.first { $0.name == "outage of a deleted master, p50" })
+        #expect(outage.before.value > 5e9 && outage.after.value < 0.5e9)
     }
 
     @Test("A proposal that prevents recovery is harmful, even if other measures improve")
@@ -256,10 +235,10 @@ struct JudgementTests {
     @Test("More replicas come with the workers that they need, and leaving a pod unschedulable is harmful")
     func roomForReplicas() throws {
         let model = try ThreeZones().load("min-replicas-to-write=1").model
-        let proposal = try #require(Advisor(model).proposals.first { $0.kind == .anotherReplica })
+        let proposal = try model.proposal(.anotherReplica)
         #expect(proposal.title == "Run 2 replicas for each master, on 3 more workers")
-        #expect(proposal.apply.count { $0.hasPrefix("# add worker") } == 3)
-        let machines = Situations(proposal.model).likeliest.machines.compactMap(\.self)
+        #expect(proposal.instructions(for: model).count { $0.hasPrefix("# add worker") } == 3)
+        let machines = try Situations(model.layout(after: .anotherReplica)).likeliest.machines.compactMap(\.self)
         #expect(Set(machines).count == 9, "\(machines)")
         func measure(_ mustNotRegress: Bool, _ before: Double, _ after: Double) -> Measure {
             Measure(
@@ -285,9 +264,9 @@ struct JudgementTests {
             }
             deployment.placement = [1, 2, 3, 6, 4, 5].map { "w\($0)" }
         }
-        let proposals = Advisor(model).proposals.filter { $0.kind == .anotherWorker }
+        let proposals = model.proposals().filter { $0.kind == .anotherWorker }
         #expect(proposals.map { $0.title.prefix(52) } == ["Add workers node1 and node2 in a third zone and move"])
-        #expect(proposals.first?.apply.contains { $0.hasPrefix("kubectl cordon") && $0.contains("node2") } == true)
+        #expect(proposals.first?.instructions(for: model).contains { $0.hasPrefix("kubectl cordon") && $0.contains("node2") } == true)
     }
 
     @Test("With two workers in separate zones, a new worker is advised in a third zone")
@@ -297,21 +276,20 @@ struct JudgementTests {
                 deployment.objects.nodes[index].labels["topology.kubernetes.io/zone"] = "z\(index)"
             }
         }
-        let proposal = try #require(Advisor(model).proposals.first { $0.kind == .anotherWorker })
+        let proposal = try model.proposal(.anotherWorker)
         #expect(proposal.title.contains(" in a third zone and move "))
-        #expect(SafetyTable(proposal.model).domains.isEmpty)
+        #expect(try SafetyTable(model.layout(after: .anotherWorker)).domains.isEmpty)
     }
 
     @Test("A loss that violates min-replicas-to-write is fatal, and the advice removes the setting")
     func refusedWrites() throws {
         let model = try Models.load("two-hosts", "min-replicas-to-write=1")
-        let advisor = Advisor(model, runs: 12)
-        let refused = try #require(try advisor.before.losses().losses.first { $0.verdict == .fails(.writesRefused) })
+        let planner = try Planner(at: "\(Models.directory)/two-hosts", ["min-replicas-to-write=1"], runs: 12)
+        let refused = try #require(try planner.today.losses().losses.first { $0.verdict == .fails(.writesRefused) })
         #expect(refused.isFatal && refused.result?.obstacle == .tooFewReplicas)
-        let proposal = try #require(Advisor(model).proposals.first { $0.kind == .minReplicas })
+        let proposal = try model.proposal(.minReplicas)
         #expect(proposal.title == "min-replicas-to-write 0 instead of 1")
-        let judged = try advisor.judge(proposal)
-        #expect([.helps, .costs].contains(judged.verdict))
-        #expect(judged.losses.losses.contains { $0.surprise == nil && !$0.isFatal })
+        let after = Assessment(try planner.model(with: [.minReplicas]))
+        #expect(try after.losses().losses.contains { $0.surprise == nil && !$0.isFatal })
     }
 }

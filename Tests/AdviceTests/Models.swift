@@ -26,12 +26,6 @@ extension Assessment {
     }
 }
 
-extension Advisor {
-    convenience init(_ model: SystemModel, homes: [DataDirectory] = [], processor: CPUProposal? = nil, runs: Int = 4) {
-        self.init(Assessment(model, runs: runs), homes: homes, processor: processor, runs: runs)
-    }
-}
-
 extension SafetyTable {
     init(_ model: SystemModel) { self.init(ClusterState(model)) }
 }

@@ -45,7 +45,7 @@ import Testing
         #expect(["a", "b", "c"].allSatisfy { moved.result.losing(machine: $0).recovers })
     }
 
-    @Test("A move of masters that makes every host safe is advised though another zone becomes the fatal one")
+    @Test("A move of masters that makes every host safe is proposed though another zone becomes the fatal one")
     func fatalZoneInstead() throws {
         var model = try Models.load("six-processes")
         var deployment = ProcessDeployment(hosts: ["a", "b", "c"], placement: [1, 1, 0, 0, 2, 1], storage: .local)
@@ -54,11 +54,10 @@ import Testing
             FaultDomain(key: "zone", name: "west", machines: ["b"]),
         ]
         model.deployment = .processes(deployment)
-        let move = try #require(Advisor(model).proposals.first { $0.kind == .mastersElsewhere })
-        let advisor = Advisor(model, runs: 2)
-        let judged = try advisor.judge(move)
-        #expect(judged.tradeOff == "the loss of zone east becomes fatal, instead of zone west")
-        #expect(judged.problems.isEmpty && judged.verdict == .costs)
+        let (before, after) = (SafetyTable(model), SafetyTable(try model.layout(after: .mastersElsewhere)))
+        #expect(after.machines.allSatisfy { $0.verdict.recovers })
+        #expect(before.domains.map(\.verdict.recovers) == [true, false])
+        #expect(after.domains.map(\.verdict.recovers) == [false, true])
     }
 
     /// Two replicas move to the new worker, and one of them is promoted there. No loss is fatal any more.

@@ -1,5 +1,5 @@
-import Foundation
 import ModelFile
+import ScratchModels
 import SystemModel
 
 /// Six pods on six workers in three zones: no two on one worker, each with a volume that stays in its zone, and a hook
@@ -9,20 +9,16 @@ struct ThreeZones {
     var names = ["a", "b", "c"]
     /// Additional lines of the pods' spec.
     var podLines = ""
-    private let directory = FileManager.default.temporaryDirectory
-        .appending(path: "rehearse-zones-\(UUID().uuidString)")
 
-    /// - Parameters:
-    ///   - set: additional lines of the StatefulSet's spec.
-    ///   - overrides: in the syntax of `--set`.
-    func load(set: String = "", _ overrides: String...) throws -> LoadedModel {
-        defer { try? FileManager.default.removeItem(at: directory) }
-        let manifests = directory.appending(path: "kubernetes")
-        try FileManager.default.createDirectory(at: manifests, withIntermediateDirectories: true)
-        try Data((nodes + pods + [statefulSet(set), storageClass, budget]).joined(separator: "---\n").utf8)
-            .write(to: manifests.appending(path: "all.yaml"))
-        return try ModelReader.read(directory: directory.path, overrides: overrides)
+    func files() throws -> ScratchModel {
+        let files = try ScratchModel()
+        let objects = nodes + pods + [statefulSet, storageClass, budget]
+        try files.write(objects.joined(separator: "---\n"), to: "kubernetes/all.yaml")
+        return files
     }
+
+    /// - Parameter overrides: in the syntax of `--set`.
+    func load(_ overrides: String...) throws -> LoadedModel { try files().read(overrides) }
 
     /// Workers 1 to 6 are in zones a, b, c, a, b, c.
     private func zone(of worker: Int) -> String { names[(worker - 1) % names.count] }
@@ -89,7 +85,7 @@ struct ThreeZones {
 
         """
 
-    private func statefulSet(_ lines: String) -> String {
+    private var statefulSet: String {
         let hook =
             "r=$(redis-cli info replication | sed -n 's/^slave0:ip=\\([^,]*\\),.*/\\1/p'); "
             + "redis-cli -h $r cluster failover; sleep 5"
@@ -100,7 +96,6 @@ struct ThreeZones {
               replicas: 6
               serviceName: redis
               podManagementPolicy: \(policy)
-              \(lines)
               selector: {matchLabels: {app: redis}}
               template:
                 metadata: {labels: {app: redis}}

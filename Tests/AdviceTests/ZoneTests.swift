@@ -1,3 +1,4 @@
+import Survival
 import Assessment
 import Kubernetes
 import ModelFile
@@ -84,18 +85,18 @@ struct ZoneTests {
     @Test("If every zone is fatal but no worker is, reassigning replicas fixes it, by rule and in simulation")
     func pairs() throws {
         let model = try Self.shardsInZones()
-        let (plan, table) = (Advisor(model), SafetyTable(model))
+        let table = SafetyTable(model)
         #expect(table.machines.allSatisfy { $0.verdict.recovers })
         #expect(table.domains.map(\.verdict.shardsWithoutCopy) == [[0], [1], [2]])
-        let proposal = try #require(plan.proposals.first { $0.kind == .replicasElsewhere })
-        #expect(proposal.title == "Reassign redis-app-3, redis-app-4 and redis-app-5 to masters in other zones")
-        let advisor = Advisor(model, runs: 4)
-        let losses = try advisor.before.losses()
+        let proposal = try #require(model.proposals().first { $0.kind == .replicasElsewhere })
+        #expect(proposal.title == "Reassign redis-app-3, redis-app-4 and redis-app-5 to masters in other zones (CLUSTER REPLICATE)")
+        let losses = try Assessment(model).losses()
         #expect(losses.fatal.isEmpty && losses.fatalDomains.count == 3)
-        let judged = try advisor.judge(proposal)
-        let measure = try #require(judged.measures.first { $0.name == "any one zone may be lost" })
-        #expect(measure.before.value == 0 && measure.after.value == 1 && judged.verdict == .helps)
-        #expect(judged.losses.fatalDomains.isEmpty)
+        let changed = try #require(proposal.layout)
+        let measures = try model.measures(of: [.loseWorker, .loseZone], afterChangeTo: changed)
+        let measure = try #require(measures.first { $0.name == "any one zone may be lost" })
+        #expect(measure.before.value == 0 && measure.after.value == 1 && JudgedProposal.Verdict(measures) == .helps)
+        #expect(try Assessment(changed).losses().fatalDomains.isEmpty)
     }
 
     @Test("Failovers move a majority of masters out of one zone")
@@ -104,10 +105,9 @@ struct ZoneTests {
         // Masters in a, a and b; their replicas in c, b and c.
         let replicas = [2, 1, 5]
         let model = try Self.model([0, 3, 4] + (3..<6).map { replicas[shape.master(of: $0) ?? 0] })
-        let plan = Advisor(model)
         #expect(SafetyTable(model).domains.map(\.verdict.hasMajority) == [false, true, true])
-        let moved = try #require(plan.proposals.first { $0.kind == .mastersElsewhere })
-        #expect(SafetyTable(moved.model).domains.allSatisfy { $0.verdict.recovers })
+        let moved = try model.layout(after: .mastersElsewhere)
+        #expect(SafetyTable(moved).domains.allSatisfy { $0.verdict.recovers })
     }
 
     /// With two zones, one of them always has two of the three masters.
@@ -118,31 +118,29 @@ struct ZoneTests {
                 deployment.objects.nodes[index].labels[Self.zone] = index % 2 == 0 ? "a" : "b"
             }
         }
-        let proposal = try #require(Advisor(model).proposals.first { $0.kind == .anotherWorker })
+        let proposal = try model.proposal(.anotherWorker)
         #expect(proposal.title.contains(" in a third zone and move redis-app-"))
-        let table = SafetyTable(proposal.model)
+        let table = SafetyTable(try #require(proposal.layout))
         #expect(table.domains.count == 3 && (table.machines + table.domains).allSatisfy { $0.verdict.recovers })
     }
 
     // MARK: Ephemeral storage
 
-    @Test("Servers that lose nodes.conf get volume claims first, judged by recovery from a master's deletion")
+    @Test("Servers that lose nodes.conf get volume claims, judged by recovery from a master's deletion")
     func claims() throws {
         let model = try Self.model([0, 1, 2, 4, 5, 3]) { deployment in
             deployment.files = [ServerFiles(identity: .container, dataset: .container)]
             deployment.changeRoster { $0.changeSets { $0.volumeClaimTemplates = [] } }
         }
         let homes = [DataDirectory(directory: "/data", volume: nil)]
-        let proposal = try #require(Advisor(model, homes: homes).proposals.first)
-        #expect(proposal.kind == .ownClaims)
-        #expect(proposal.apply.contains("  - {name: data, mountPath: \"/data\"}"))
-        #expect(proposal.apply.contains { $0.hasPrefix("kubectl delete statefulset redis-app") })
-        let advisor = Advisor(model, runs: 4)
-        let judged = try advisor.judge(proposal)
+        let lines = try model.instructions(.ownClaims, homes: homes)
+        #expect(lines.contains("  - {name: data, mountPath: \"/data\"}"))
+        #expect(lines.contains { $0.hasPrefix("kubectl delete statefulset redis-app") })
+        let measures = try model.measures(of: [.deletePod], afterChangeTo: #require(try model.proposal(.ownClaims, homes: homes).layout))
         let measure = try #require(
-            judged.measures.first { $0.name == "all is well again after a master's pod is deleted" })
+            measures.first { $0.name == "all is well again after a master's pod is deleted" })
         #expect(measure.before.value == 0 && measure.after.value == 1)
-        #expect([.helps, .costs].contains(judged.verdict))
+        #expect([.helps, .costs].contains(JudgedProposal.Verdict(measures)))
     }
 
     @Test("An emptyDir is replaced by a claim of the same name, and persistent storage gets no new claim")
@@ -151,10 +149,10 @@ struct ZoneTests {
         let lost = try Self.model(nil) { deployment in
             deployment.files = [ServerFiles(identity: .pod, dataset: .pod)]
         }
-        let proposal = try #require(Advisor(lost, homes: homes).proposals.first { $0.kind == .ownClaims })
-        #expect(proposal.apply.contains("  - metadata: {name: files}"))
-        #expect(!proposal.apply.contains { $0.contains("mountPath") })
-        let lasting = Advisor(try Self.model(nil), homes: homes)
-        #expect(!lasting.proposals.contains { $0.kind == .ownClaims })
+        let lines = try lost.instructions(.ownClaims, homes: homes)
+        #expect(lines.contains("  - metadata: {name: files}"))
+        #expect(!lines.contains { $0.contains("mountPath") })
+        let lasting = try Self.model(nil).proposals(homes: homes)
+        #expect(!lasting.contains { $0.kind == .ownClaims })
     }
 }

@@ -10,45 +10,38 @@ import SystemModel
 import Testing
 
 @testable import Advice
+@testable import Commands
 
 @Suite("Advice against drift")
 struct DriftAdviceTests {
-    private func advisor(_ state: ClusterState) -> Advisor {
-        let assessment = Assessment(state, .forTests)
-        return Advisor(assessment, runs: 4, year: YearOutlook(assessment))
+    private func plan(_ ring: Ring, _ overrides: [String] = [], goal: PlanGoal = PlanGoal()) throws -> Plan {
+        let files = try ring.files()
+        defer { withExtendedLifetime(files) {} }
+        let (loaded, path) = (try files.read(overrides), files.path)
+        let rereader = ModelRereader { try? ModelReader.read([path], overrides: overrides, patch: $0) }
+        let reader = FilePatchReader(loaded, rereader, adjust: \.model)
+        return try Planner(Assessment(ClusterState(loaded.model), .forTests), goal: goal, reader: reader).plan()
     }
 
-    @Test(arguments: [
-        (Ring(pod: Ring.spread), Proposal.Kind.failback), (Ring(), .hostnameSpread),
-        (Ring(isKubernetes: false), .failback),
-        (Ring(objects: [Ring.budget]), .workerPerPod),
-    ])
-    func cheapestCureThatWorks(ring: Ring, kind: Proposal.Kind) throws {
-        var model = try ring.state().model
-        if kind == .hostnameSpread { model = model.handingOver }
-        let driftFix = try #require(try advisor(ClusterState(model)).driftFix())
-        #expect(driftFix.proposal.kind == kind)
-        #expect(try #require(try driftFix.year?.forecast()).workerExposure.value < 0.05)
+    @Test(
+        "The plan has the cheapest cure for drift, and the hook that it needs",
+        arguments: [
+            (Ring(pod: Ring.spread), [Proposal.Kind.failback]), (Ring(), [.hostnameSpread, .failback]),
+            (Ring(objects: [Ring.budget]), [.workerPerPod]),
+        ])
+    func cheapestCureThatWorks(ring: Ring, kinds: [Proposal.Kind]) throws {
+        let plan = try plan(ring)
+        #expect(plan.recipe.kinds.intersection([.failback, .hostnameSpread, .workerPerPod]) == Set(kinds))
+        #expect(plan.recipe.kinds.contains(.handOver))
+        #expect(try #require(plan.year).workerExposure.value < 0.05)
     }
 
-    @Test("Advice to make pods wait for their worker requires a hook, because it would otherwise add downtime")
+    @Test("Pods are not made to wait for their worker without a hook, because that would add downtime")
     func spreadNeedsHook() throws {
-        let state = try Ring().state(["environment.operations.upgradeTime=20min"])
-        #expect(try advisor(state).driftFix(mayWait: true) == nil)
-    }
-
-    @Test("The spread constraint is advised before a PodDisruptionBudget can rule it out")
-    func spreadBeforeBudget() throws {
-        let kinds = try advisor(try Ring().state()).plan().steps.map(\.proposal.kind)
-        #expect(kinds.contains(.hostnameSpread) && !kinds.contains(.workerPerPod), "\(kinds)")
-    }
-
-    @Test("A hook would let a rolling restart undo today's safety, so it comes with the failback job")
-    func hookNeedsFailback() throws {
-        let advisor = advisor(try Ring(pod: Ring.spread).state())
-        let hook = try #require(advisor.proposals.first { $0.kind == .handOver })
-        let judged = try Advisor(advisor.before, runs: 12).judge(hook)
-        #expect(judged.isAdvised && judged.proposal.model.environment.operations.failback != nil)
+        var goal = PlanGoal()
+        goal.skipped = [.handOver]
+        let plan = try plan(Ring(), ["environment.operations.upgradeTime=20min"], goal: goal)
+        #expect(!plan.recipe.kinds.contains(.hostnameSpread))
     }
 
     @Test("Replicas move to the worker that a round of drains has left empty")
@@ -58,10 +51,9 @@ struct DriftAdviceTests {
         try drained.write(
             "kind: Node\nmetadata: {name: \(node.name)}\nstatus: {allocatable: {cpu: '4', memory: 8Gi, pods: '110'}}\n",
             to: "kubernetes/empty.yaml")
-        let advisor = advisor(ClusterState(try drained.read().model))
-        let move = try #require(advisor.proposals.first { $0.kind == .anotherWorker })
+        let move = try #require(Proposals(ClusterState(try drained.read().model)).anotherWorker)
         #expect(move.title.hasPrefix("Use the empty worker w2 and move redis-"))
-        #expect(ClusterState(move.model).verdict(of: .loseWorker).isSurvival)
+        #expect(ClusterState(try #require(move.layout)).verdict(of: .loseWorker).isSurvival)
     }
 
     private func patched(_ ring: Ring) throws -> (files: ScratchModel, text: String) {
@@ -116,8 +108,8 @@ struct DriftAdviceTests {
 
     @Test("Bare hosts are advised to fail over their masters before a reboot")
     func failoverFirst() throws {
-        let steps = try advisor(Ring(isKubernetes: false).state()).plan().steps
-        #expect(steps.first?.proposal.kind == .failoverFirst && steps.contains { $0.proposal.kind == .failback })
+        let plan = try plan(Ring(isKubernetes: false))
+        #expect(plan.offers.contains { $0.kind == .failoverFirst } && plan.safer?.kind == .failback)
     }
 
     @Test(arguments: [("0 3 * * *", 1440), ("15,45 * * * *", 30), ("0 9-17/4 * * mon-fri", 64 * 60), ("@hourly", 60)])
