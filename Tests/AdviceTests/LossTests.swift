@@ -1,3 +1,4 @@
+import Survival
 import Assessment
 import ModelFile
 import Statistics
@@ -40,20 +41,11 @@ import Testing
         #expect(without.map(\.lost) == with.map(\.lost) && without.map(\.unavailable) == with.map(\.unavailable))
     }
 
-    @Test func proposalsAreSimulatedAndRanked() throws {
-        let model = try Models.load("two-nodes-six-pods")
-        let study = AdviceStudy(Advisor(model, runs: 4))
-        #expect(study.isComplete)
-        #expect(study.losses?.fatal.map(\.name) == ["node2", "node1"])
-        let kinds = study.plan.proposals.map(\.proposal.kind)
-        #expect(kinds.contains(.replicasElsewhere))
-        let first = try #require(study.plan.proposals.first)
-        #expect(first.proposal.kind == .anotherWorker && first.verdict != .useless)
-        #expect(first.losses.fatal.isEmpty)
-        // Two workers can't keep six pods apart.
-        #expect(study.plan.proposals.contains { $0.proposal.kind == .requiredAntiAffinity && $0.verdict == .harms })
-        for proposal in study.plan.proposals {
-            #expect(!proposal.proposal.apply.isEmpty && proposal.measures.count >= 2)
-        }
+    @Test func thePlanForLostWorkersBeginsWithAWorkerAndLeavesNoneFatal() throws {
+        let plan = try Planner(goal: PlanGoal(only: [.loseWorker])).plan()
+        #expect(Proposal.Kind.addingWorkers.contains(try #require(plan.fixes.first).kind))
+        #expect(try plan.after.losses().fatal.isEmpty && plan.left.isEmpty)
+        // Anti-affinity alone would leave four pods Pending.
+        #expect(!plan.recipe.kinds.contains(.requiredAntiAffinity))
     }
 }
