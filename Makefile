@@ -202,7 +202,7 @@ servers:
 lint: python-lint
 	swift format lint --strict --recursive Package.swift Sources Tests
 	@command -v shellcheck >/dev/null || $(MAKE) --no-print-directory system-packages PACKAGES=shellcheck
-	shellcheck .ci/run .ci/test Sources/Analysis/Advice/Scripts/*.sh Sources/Domain/Runbook/Scripts/*.sh
+	shellcheck .ci/run .ci/test Tests/AccountingTests/trial.sh Sources/Analysis/Advice/Scripts/*.sh Sources/Domain/Runbook/Scripts/*.sh
 	shellcheck --external-sources Tests/Kubernetes/*.sh Tests/Kubernetes/*/*.sh
 
 ## Lints Python files, and Python in here-documents. Installs ruff from PyPI into .build if it is missing.

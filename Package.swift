@@ -73,7 +73,7 @@ func system(_ name: String, _ library: String, from debian: String) -> Target {
 func c(_ name: String) -> Target { .target(name: name, path: path(name)) }
 
 func tests(_ name: String, _ dependencies: [Target.Dependency], resources: [Resource] = []) -> Target {
-    .testTarget(name: name, dependencies: dependencies, resources: resources, swiftSettings: settings)
+    .testTarget(name: name, dependencies: dependencies, resources: resources, swiftSettings: settings + unoptimised)
 }
 
 let package = Package(
@@ -331,7 +331,8 @@ let package = Package(
         tests(
             "AdviceTests",
             [
-                "Advice", "Commands", "ScratchModels", "Runbook", "Assessment", "Survival", "Clients", "Experiments", "ClusterModel", "SystemModel",
+                "Advice", "Commands", "ScratchModels", "Runbook", "Assessment", "Survival", "Clients", "Experiments",
+                "ClusterModel", "SystemModel",
                 "ModelFile", "Kubernetes",
                 "Statistics", "DiscreteEvent",
                 "RedisCluster", "Randomness",
@@ -339,7 +340,8 @@ let package = Package(
         tests(
             "AvailabilityTests",
             [
-                "Availability", "Advice", "Commands", "Assessment", "Survival", "ModelFile", "SavedText", "ScratchModels",
+                "Availability", "Advice", "Commands", "Assessment", "Survival", "ModelFile", "SavedText",
+                "ScratchModels",
                 "SystemModel",
                 "Kubernetes", "ClusterModel", "Statistics", "DiscreteEvent", "Randomness",
             ]),
@@ -369,6 +371,14 @@ let package = Package(
                 "Advice", "Assessment", "Survival", "Commands", "Results", "Randomness",
                 .product(name: "ArgumentParser", package: "swift-argument-parser"),
             ]),
+        tests(
+            "AccountingTests",
+            [
+                "Advice", "Assessment", "Commands", "Experiments", "Findings", "ModelFile", "Randomness",
+                "RedisCluster",
+                "Results", "SavedText", "ScratchModels", "Survival", "SystemModel",
+                .product(name: "ArgumentParser", package: "swift-argument-parser"),
+            ], resources: [.copy("trial.sh")]),
         tests("IncidentTests", ["Experiments", "ModelFile", "SystemModel", "Quantities", "Statistics"]),
         tests("ReportTests", ["Reports", "Results", "JSON"], resources: [.copy("OldResults")]),
         tests("DesignTests", ["Design", "Capacity", "ModelFile", "SystemModel", "Survival", "RedisCluster"]),

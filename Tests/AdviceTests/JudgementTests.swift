@@ -57,7 +57,9 @@ struct JudgementTests {
             "matchLabels: {app: redis, release: \"7\"}", "matchExpressions:",
             "  - {key: tier, operator: In, values: [cache, \"on\"]}",
         ]
-        #expect(try Array(model.instructions(.workerPerPod).filter { !$0.hasPrefix("#") }.suffix(3)) == lines.map { String(repeating: " ", count: 10) + $0 })
+        #expect(
+            try Array(model.instructions(.workerPerPod).filter { !$0.hasPrefix("#") }.suffix(3))
+                == lines.map { String(repeating: " ", count: 10) + $0 })
         guard case .kubernetes(let simulated) = try model.layout(after: .workerPerPod).deployment else { return }
         let rules = simulated.roster.sets[0].template.spec.affinity.podAnti
         #expect(rules.preferred == [preferred])
@@ -75,7 +77,10 @@ struct JudgementTests {
         let model = try Self.kubernetes { deployment in
             deployment.containers[0].variables.append(ContainerVariable(name: "REDISCLI_AUTH", source: .other))
         }
-        #expect(!model.proposals().contains { $0.kind != .failback && $0.instructions(for: model).joined().contains("REDISCLI_AUTH") })
+        #expect(
+            !model.proposals().contains {
+                $0.kind != .failback && $0.instructions(for: model).joined().contains("REDISCLI_AUTH")
+            })
     }
 
     @Test("More PersistentVolumes are requested only if they are provisioned manually")
@@ -163,7 +168,8 @@ struct JudgementTests {
         }
         let proposal = try model.proposal(.anotherWorker)
         #expect(
-            proposal.title.hasPrefix("Use the cordoned worker idle") && proposal.instructions(for: model).contains("kubectl uncordon idle")
+            proposal.title.hasPrefix("Use the cordoned worker idle")
+                && proposal.instructions(for: model).contains("kubectl uncordon idle")
         )
     }
 
@@ -266,7 +272,10 @@ struct JudgementTests {
         }
         let proposals = model.proposals().filter { $0.kind == .anotherWorker }
         #expect(proposals.map { $0.title.prefix(52) } == ["Add workers node1 and node2 in a third zone and move"])
-        #expect(proposals.first?.instructions(for: model).contains { $0.hasPrefix("kubectl cordon") && $0.contains("node2") } == true)
+        #expect(
+            proposals.first?.instructions(for: model).contains {
+                $0.hasPrefix("kubectl cordon") && $0.contains("node2")
+            } == true)
     }
 
     @Test("With two workers in separate zones, a new worker is advised in a third zone")

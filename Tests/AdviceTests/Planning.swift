@@ -52,7 +52,8 @@ extension Planner {
     }
 
     func measures(of kind: Proposal.Kind, besides others: Set<Proposal.Kind> = [], runs: Int = 4) throws -> [Measure] {
-        try model(with: others).measures(of: kind.traits.cures, afterChangeTo: model(with: others.union([kind])), runs: runs)
+        try model(with: others).measures(
+            of: kind.traits.cures, afterChangeTo: model(with: others.union([kind])), runs: runs)
     }
 }
 

@@ -89,7 +89,9 @@ struct ZoneTests {
         #expect(table.machines.allSatisfy { $0.verdict.recovers })
         #expect(table.domains.map(\.verdict.shardsWithoutCopy) == [[0], [1], [2]])
         let proposal = try #require(model.proposals().first { $0.kind == .replicasElsewhere })
-        #expect(proposal.title == "Reassign redis-app-3, redis-app-4 and redis-app-5 to masters in other zones (CLUSTER REPLICATE)")
+        #expect(
+            proposal.title
+                == "Reassign redis-app-3, redis-app-4 and redis-app-5 to masters in other zones (CLUSTER REPLICATE)")
         let losses = try Assessment(model).losses()
         #expect(losses.fatal.isEmpty && losses.fatalDomains.count == 3)
         let changed = try #require(proposal.layout)
@@ -136,7 +138,8 @@ struct ZoneTests {
         let lines = try model.instructions(.ownClaims, homes: homes)
         #expect(lines.contains("  - {name: data, mountPath: \"/data\"}"))
         #expect(lines.contains { $0.hasPrefix("kubectl delete statefulset redis-app") })
-        let measures = try model.measures(of: [.deletePod], afterChangeTo: #require(try model.proposal(.ownClaims, homes: homes).layout))
+        let measures = try model.measures(
+            of: [.deletePod], afterChangeTo: #require(try model.proposal(.ownClaims, homes: homes).layout))
         let measure = try #require(
             measures.first { $0.name == "all is well again after a master's pod is deleted" })
         #expect(measure.before.value == 0 && measure.after.value == 1)

@@ -78,7 +78,7 @@ struct DriftAdviceTests {
     @Test(
         "A job that would do nothing is not simulated, and a warning says why",
         arguments: [
-            ("concurrencyPolicy: Forbid", "suspend: true", "it is suspended"),
+            ("suspend: false", "suspend: true", "it is suspended"),
             ("FAILBACK_DRY_RUN, value: \"false\"", "FAILBACK_DRY_RUN, value: \"true\"", "dry-run mode"),
             ("\"app=redis\"", "\"app=other\"", "selector"), ("*/10 * * * *", "*/10 * * 2 *", "schedule"),
             ("value: \"6379\"", "value: \"6380\"", "the servers' port"),

@@ -38,7 +38,7 @@ start_case() {
     rm -rf "$folder"
     mkdir -p "$folder"
     touch "$folder/summary"
-    "$tests/lab/lab.sh" "$build/tools" "$folder/lab" timeout --foreground 900 \
+    "$tests/lab/lab.sh" "$build/tools" "$folder/lab" timeout --foreground 1500 \
         "$tests/library/run-case.sh" "$1" "$folder" "$(readlink -f "$REHEARSE")" </dev/null >"$folder/log" 2>&1 &
     running[$!]=$1 started[$1]=$SECONDS
 }

@@ -24,6 +24,7 @@ SHORT = {"persistentvolumeclaims": ["pvc"], "persistentvolumes": ["pv"], "servic
 GROUPS = {"apps/v1": {"statefulsets": ("StatefulSet", True), "deployments": ("Deployment", True),
                       "replicasets": ("ReplicaSet", True)},
           "storage.k8s.io/v1": {"storageclasses": ("StorageClass", False)},
+          "networking.k8s.io/v1": {"networkpolicies": ("NetworkPolicy", True)},
           "policy/v1": {"poddisruptionbudgets": ("PodDisruptionBudget", True)}}
 ITEMS = {"statefulsets": [SET], "nodes": NODES}
 

@@ -70,7 +70,8 @@ private struct PlanStudy {
     func write(_ fixes: [Proposal], as name: String) throws -> String {
         let command = try OverviewCommand.parse(paths + options)
         let path = folder.appending(path: name).path
-        try PatchFolder(path: path).write(command.patch.contents(fixes, report.reader, from: command.options.system).files)
+        try PatchFolder(path: path).write(
+            command.patch.contents(fixes, report.reader, from: command.options.system).files)
         return path
     }
 
@@ -84,7 +85,9 @@ extension ClusterOverview {
     /// The severity of each kind of event that is not green: 2 for DOWN, 1 for WARN or UNKNOWN.
     fileprivate var misses: [String: Int] {
         let severities: [Status: Int] = [.down: 2, .warn: 1, .unknown: 1]
-        return Dictionary(events.compactMap { event in severities[event.status].map { (event.id, $0) } }) { max($0, $1) }
+        return Dictionary(events.compactMap { event in severities[event.status].map { (event.id, $0) } }) {
+            max($0, $1)
+        }
     }
 
     /// The events that are more severe than in another overview.

@@ -24,7 +24,7 @@ package final class Assessment {
 
     /// The assessment of a changed model, with the same random numbers.
     package func assessing(_ changed: SystemModel) -> Assessment {
-        Assessment(ClusterState(changed, isStrict: state.isStrict), effort)
+        Assessment(ClusterState(changed.vouching(for: model.evidence.vouched), isStrict: state.isStrict), effort)
     }
 
     /// Takes the runs of one kind of fault from a model with the same servers, in which that fault has the same course.

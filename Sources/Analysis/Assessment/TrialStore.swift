@@ -54,7 +54,7 @@ final class TrialStore {
             fault.maintenance.flatMap { work in standard.deployment.map { MaintenanceGoal(work: work, deployment: $0) }
             }
         }
-        let stallTimeout = 2 * standard.horizon
+        let stallTimeout = 2 * standard.horizon + (faults[0] == .restartAll ? model.addressRepairTime : 0)
         let horizon =
             goals[0].map { Maintenance.longestHorizon(model) + $0.work.waitingTime(model) } ?? stallTimeout
             + Self.replacementTime
@@ -128,5 +128,16 @@ extension Fault.MasterFault {
         case .crash: .kill(target, restartAfter: nil, newAddress: false)
         case .outOfMemory: .outOfMemory(target, .now, duration: nil, restartAfter: nil)
         }
+    }
+}
+
+extension SystemModel {
+    /// How long the repair of changed addresses may take, ns. It waits for DNS caches or an operator's next pass, so the
+    /// node timeout does not bound it.
+    fileprivate var addressRepairTime: Int64 {
+        guard case .kubernetes(let pods) = deployment else { return 0 }
+        let announcesNames = pods.announced.contains { if case .podName = $0 { true } else { false } }
+        let isRepaired = pods.hasRejoinHook || announcesNames || pods.clusterOperator?.repairsAddresses == true
+        return isRepaired ? 300_000_000_000 : 0
     }
 }

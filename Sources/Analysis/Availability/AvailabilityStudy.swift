@@ -115,6 +115,7 @@ extension AvailabilityStudy {
             if state.isStrict { needs.formUnion(state.assumptions) }
         }
         if state.servers.contains(where: { $0.conf.origin == .unknown }) { needs.insert(.configuration) }
+        if !state.unreadItems().isEmpty { needs.insert(.notUnderstood) }
         if state.servers.contains(where: { $0.health.origin == .unknown }) { needs.insert(.replicaSync) }
         if state.servers.contains(where: { $0.writeRefusal.origin == .unknown }) { needs.insert(.writeHealth) }
         func occurs(_ cause: EventRate.Cause) -> Bool { state.model.rate(of: cause).high > 0 }

@@ -18,7 +18,7 @@ package struct RejoinScript {
             "own() { \(cli.call("\"$@\"")); }",
             "id_at() { \(cli.call("CLUSTER MYID", peer: "-h \"$1\"")); }",
         ]
-        let body = [Self.detachment] + [cli.loginLine].compactMap(\.self) + connection + Self.loop
+        let body = [cli.loginLine].compactMap(\.self) + connection + Self.loop
         return HookScript(
             definition: ["keep_rejoining() ("] + body.map { "  \($0)" } + [")", Self.launcher], function: "rejoin")
     }
@@ -28,7 +28,7 @@ package struct RejoinScript {
         let lines = command.flatMap { $0.split(separator: "\n") }.map { String($0.drop { $0 == " " }) }
         let expected = loop.map { String($0.drop { $0 == " " }) } + [")", launcher]
         guard let end = lines.firstRange(of: expected)?.upperBound, lines.indices.contains(end),
-            lines[end] == "rejoin" || lines[end].hasPrefix("rejoin;"), lines.contains(detachment)
+            lines[end] == "rejoin" || lines[end].hasPrefix("rejoin;")
         else { return nil }
         return lines.lazy.compactMap { $0.prefixMatch(of: #/service=([a-z0-9-]+) /#) }.first.map { String($0.1) }
     }
@@ -39,9 +39,8 @@ package struct RejoinScript {
         service(in: command) == nil ? command : Array(command.dropFirst(4))
     }
 
-    /// The kubelet waits for the hook until its output is closed.
-    private static let detachment = "exec </dev/null >/dev/null 2>&1"
-    private static let launcher = "rejoin() { keep_rejoining & }"
+    /// The kubelet waits for the hook until its output is closed, so the very process that `&` forks must close it.
+    private static let launcher = "rejoin() { (exec </dev/null >/dev/null 2>&1; keep_rejoining) & }"
 
     /// A stale DNS answer may point to a server of another cluster, so only known node IDs are met. The first two
     /// minutes never end the loop, because a server that has just started has not flagged any peer yet.

@@ -17,11 +17,13 @@ extension ClusterState {
         switch simulated {
         case .failed(let harm):
             // The simulation used placeholders for the unknown facts, and they may be the cause.
-            let isInDoubt = expected != nil || presentHarm != nil || needs.contains(.configuration)
+            let isUnread = needs.contains(.configuration) || needs.contains(.notUnderstood) && model.defect == nil
+            let isInDoubt = expected != nil || presentHarm != nil || isUnread
             if !isInDoubt || needs.isEmpty { return .fails(harm) }
         case .tooClose: needs.append(.moreRuns)
         case .passed, nil: break
         }
+        if needs.isEmpty, model.defect?.separatesServers == true { return .fails(.noRecovery) }
         return accepting(needs, for: fault)
     }
 
@@ -73,6 +75,7 @@ extension ClusterState {
         case .master(let what, let master) where isPermanent(what):
             let masters = master.map { [$0] } ?? situation.masters
             return masters.lazy.compactMap { lost in self.harm(in: situation) { $0 == lost } }.first
+        case .restartAll where kubernetes?.isFlushedAfterFullRestart == true: return .keysLost
         case .restartAll where !model.podsBlockingRestarts.isEmpty: return .noRecovery
         case .master, .drain, .upgrade, .spotInterruption, .restartAll, .rollingRestart, .storageStall: return nil
         }
@@ -85,7 +88,9 @@ extension ClusterState {
 
     func isOn(_ workers: [String], in situation: Situation) -> (Int) -> Bool {
         let lost = Set(workers)
-        return { [servers] server in (situation.machines[server] ?? servers[server].worker.value).map(lost.contains) ?? false }
+        return { [servers] server in
+            (situation.machines[server] ?? servers[server].worker.value).map(lost.contains) ?? false
+        }
     }
 
     /// Nothing restarts a server that has neither Kubernetes nor a restart policy, or a frozen server without a
@@ -159,6 +164,7 @@ extension ClusterState {
         if case .loseUnknownZone = fault { needs.append(.zones) }
         if case .loseDomain = fault, !model.evidence.workers.isKnown { needs.append(.zones) }
         if hasUnreadConfiguration { needs.append(.configuration) }
+        if !unreadItems(affecting: fault.kind).isEmpty { needs.append(.notUnderstood) }
         if fault == .rollingRestart, kubernetes?.restartsEveryPod == false { needs.append(.restartProcedure) }
         if servers.contains(where: { $0.health.origin == .unknown }) { needs.append(.replicaSync) }
         if servers.contains(where: { $0.writeRefusal.origin == .unknown }) { needs.append(.writeHealth) }

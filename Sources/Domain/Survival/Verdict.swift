@@ -68,6 +68,8 @@ package enum MissingEvidence: String, Sendable, CaseIterable {
     case zones
     /// The servers have a configuration that could not be read.
     case configuration
+    /// Something that reaches the servers is not understood: see `UnreadItem`.
+    case notUnderstood
     /// How the pods are restarted, if `kubectl rollout restart` leaves some of them alone.
     case restartProcedure
     /// Whether the volumes are on NFS.

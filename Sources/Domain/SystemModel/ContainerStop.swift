@@ -20,6 +20,8 @@ package struct ContainerStop: Sendable, Equatable {
     package var signalReachesServer: Bool
     /// False if something else keeps the container alive, so the kubelet does not notice when the server exits.
     package var endsWithServer: Bool
+    /// The hook ends with SHUTDOWN, so the server exits without SIGTERM, and `shutdown-on-sigterm` has no effect.
+    package var sendsShutdown = false
 
     package init(hook: [HookStep] = [], signalReachesServer: Bool = true, endsWithServer: Bool = true) {
         self.hook = hook

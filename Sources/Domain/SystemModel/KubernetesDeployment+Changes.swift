@@ -55,3 +55,11 @@ extension KubernetesDeployment {
         }
     }
 }
+
+extension KubernetesDeployment {
+    /// The name of the failback job and of its objects. A CronJob's name has at most 52 characters.
+    package var failbackName: String {
+        let stem = roster.sets[0].name.prefix(43).reversed().drop { "-.".contains($0) }.reversed()
+        return "\(String(stem))-failback"
+    }
+}

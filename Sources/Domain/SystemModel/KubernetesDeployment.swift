@@ -23,6 +23,8 @@ package struct KubernetesDeployment: Sendable {
     package var hasRejoinHook = false
     /// Nil if no operator manages the servers, or none whose actions are simulated.
     package var clusterOperator: ClusterOperator?
+    /// The operator resets and flushes the servers if nearly all of them look failed.
+    package var isFlushedAfterFullRestart = false
     /// Nil if a server starts without waiting for the other pods.
     package var peerLookup: PeerLookup?
     package var login = ServerLogin()

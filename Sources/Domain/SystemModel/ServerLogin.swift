@@ -35,6 +35,10 @@ package struct ServerLogin: Sendable, Equatable {
     /// `--tls`, and the certificates that go with it; empty if the server has a plain port.
     package var tlsOptions: [String] = []
     package var secondPort: SecondPort?
+    /// Why a script in the container would not know how to log in, as a clause; nil if it would.
+    package var obstacle: String?
+    /// The commands that this login can't be relied on to run, such as `cluster|failover`, each with the reason.
+    package var unavailableCommands: [String: String] = [:]
 
     /// The entries of `env`, `envFrom`, `volumeMounts` and `volumes` that another pod needs to connect in the same way.
     /// They only refer to Secrets and ConfigMaps, and hold no secret.
@@ -49,9 +53,19 @@ package struct ServerLogin: Sendable, Equatable {
         /// The servers have a password or certificates that these entries don't provide.
         package var lacksPassword = false
         package var lacksCertificates = false
+        /// NetworkPolicies would keep the failback job from reaching the servers, or from leaving its own pod.
+        package var needsIngressRule = false
+        package var needsEgressRule = false
 
         package init() {}
     }
 
     package init() {}
+}
+
+extension ServerLogin {
+    /// Why a script in the server's container could not run these commands; nil if it could.
+    package func obstacle(toRunning commands: [String]) -> String? {
+        commands.isEmpty ? nil : obstacle ?? commands.lazy.compactMap { unavailableCommands[$0] }.first
+    }
 }

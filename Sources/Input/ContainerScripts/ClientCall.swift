@@ -2,6 +2,10 @@
 package struct ClientCall {
     /// Nil for the local server.
     package private(set) var host: String?
+    package private(set) var port: String?
+    package private(set) var user: String?
+    package private(set) var usesSocket = false
+    package private(set) var hasCertificate = false
     private(set) var password: String?
     package private(set) var asksForPassword = false
     package private(set) var usesTLS = false
@@ -20,8 +24,8 @@ package struct ClientCall {
 
     /// Options that take a value which does not matter here.
     private static let optionsWithValue: Set<String> = [
-        "-p", "-t", "-s", "-r", "-i", "-n", "--user", "-d", "-D", "--pattern", "--count", "--eval", "--sni",
-        "--cacert", "--cacertdir", "--cert", "--key", "--tls-ciphers", "--tls-ciphersuites", "--show-pushes",
+        "-t", "-r", "-i", "-n", "-d", "-D", "--pattern", "--count", "--eval", "--sni",
+        "--cacert", "--cacertdir", "--key", "--tls-ciphers", "--tls-ciphersuites", "--show-pushes",
         "--cluster-from", "--cluster-to", "--cluster-slots", "--cluster-timeout", "--cluster-pipeline",
         "--cluster-threshold", "--cluster-weight", "--cluster-from-user", "--cluster-from-pass", "--timeout",
     ]
@@ -63,6 +67,10 @@ package struct ClientCall {
         switch option {
         case "-h": host = rest.popFirst()
         case "-a", "--pass": password = rest.popFirst()
+        case "-p": port = rest.popFirst()
+        case "--user": user = rest.popFirst()
+        case "-s": usesSocket = rest.popFirst() != nil
+        case "--cert": hasCertificate = rest.popFirst() != nil
         case "--askpass": asksForPassword = true
         case "--tls": usesTLS = true
         case "-u":
@@ -70,7 +78,11 @@ package struct ClientCall {
             let address = rest.popFirst() ?? ""
             usesTLS = usesTLS || address.hasPrefix("rediss:")
             let parts = address.split(separator: "//").last?.split(separator: "@") ?? []
-            if parts.count > 1 { password = String(parts[0]) }
+            if parts.count > 1 {
+                let login = parts[0].split(separator: ":", maxSplits: 1).map(String.init)
+                (user, password) = (login.count > 1 ? login[0] : nil, login.last)
+            }
+            port = parts.last?.split(separator: ":").dropFirst().first.map { String($0.prefix { $0 != "/" }) }
             host = parts.last.map { String($0.prefix { $0 != ":" && $0 != "/" }) }
         case "--cluster":
             while let word = rest.first, !word.hasPrefix("-") {
@@ -113,4 +125,9 @@ package struct ClientCall {
     }
 
     var changesCluster: Bool { !isQuestion && !(manager.isEmpty && orders.isEmpty) }
+}
+
+extension ShellRun.Command {
+    /// Nil unless the command is redis-cli or a program like it.
+    package var clientCall: ClientCall? { ClientCall.names.contains(name) ? ClientCall(words[...], input: input) : nil }
 }

@@ -25,6 +25,10 @@ package struct ServerStart {
     package var deleted = WrittenFiles.Deletions()
     /// A program in the start sequence that can't be run.
     package var denied: ShellRun.Denial?
+    /// The text that the scripts have written at a path, such as that of an included file.
+    package var writtenFile: (String) -> WrittenFile? = { _ in nil }
+    /// The calls of redis-cli in the container's scripts.
+    package var clientCalls: [ClientCall] = []
 
     package static func isServer(_ word: String) -> Bool {
         let name = word.split(separator: "/").last ?? ""
@@ -71,6 +75,13 @@ package struct ServerStartReader {
     }
 
     package mutating func read(_ container: Container) -> ServerStart {
+        var calls: [ClientCall] = []
+        var start = trace(container, &calls)
+        (start.writtenFile, start.clientCalls) = ({ [files] in files[$0] }, calls)
+        return start
+    }
+
+    private mutating func trace(_ container: Container, _ calls: inout [ClientCall]) -> ServerStart {
         files.enter(container, mounted: { [script] in script($0)?.text }, identity: identity)
         files.startsEmpty = startsEmpty
         let words = (container.command + container.arguments).map(variables.substituted)
@@ -81,6 +92,7 @@ package struct ServerStartReader {
         }
         var run = ShellRun(image: image, variables: variables, hostname: hostname, script: script)
         run.run(container: words)
+        calls = run.commands.compactMap(\.clientCall)
         let commands = run.commands.filter { !$0.isSubstituted && $0.pod == nil }
         let starts = commands.indices.filter { Self.server(in: commands[$0]) != nil }
         let last = starts.last { !commands[$0].isInBackground } ?? starts.last

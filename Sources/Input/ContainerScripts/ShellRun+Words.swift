@@ -241,7 +241,10 @@ extension ShellRun {
             let key = rest[rest.index(after: rest.startIndex)..<end]
             guard let elements = known(name).map({ ShellText.split($0) }) else { return asWritten }
             if key == "@" || key == "*" { return .list(elements) }
-            guard let index = number(String(key)) else { return asWritten }
+            // An unknown element may expand to any number of them, and operators on elements are not followed.
+            guard let index = number(String(key)), rest.index(after: end) == rest.endIndex,
+                elements.indices.contains(index) || elements.allSatisfy(ShellText.isKnown)
+            else { return asWritten }
             let position = index < 0 ? elements.count + index : index
             return .text(elements.indices.contains(position) ? elements[position] : "")
         }

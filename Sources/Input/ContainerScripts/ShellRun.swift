@@ -36,7 +36,7 @@ package struct ShellRun {
         /// Its standard input, if that is known.
         package var input: String?
         /// Its output becomes a part of another command: `$(...)`.
-        var isSubstituted = false
+        package var isSubstituted = false
         /// The shell that stays the container's first process while it runs, if one does.
         var pid1Shell: String?
         /// The directory in which it starts; empty for the container's working directory.

@@ -13,6 +13,11 @@ package struct WrittenFiles {
         package var own: [String] = []
     }
 
+    /// Each finds a file, by its identity, that was copied with its folder. The latest copy comes first.
+    private var folderCopies: [(String) -> WrittenFile?] = []
+    /// Files that were replaced by unknown text.
+    private var overwritten: Set<String> = []
+
     package init() {}
 
     private(set) var deletions = Deletions()
@@ -40,7 +45,7 @@ package struct WrittenFiles {
     }
 
     private(set) subscript(path: String) -> WrittenFile? {
-        get { files[identity(path)] }
+        get { files[identity(path)] ?? copiedFile(at: path) }
         set { files[identity(path)] = newValue }
     }
 
@@ -156,10 +161,41 @@ package struct WrittenFiles {
         for path in call.files.dropLast() {
             let text = content(of: path)
             let directory = target.hasSuffix("/") ? target : target + "/"
+            if let slash = path.lastIndex(of: "/"), path.hasSuffix("/.") || ShellPattern.isOne(String(path[slash...])) {
+                let pattern = path.hasSuffix("/.") ? "*" : String(path[slash...].dropFirst())
+                copyFolder(String(path[...slash]), matching: pattern, to: directory, by: call)
+                continue
+            }
             // The target may or may not be a directory, so both paths are written. The wrong one is never read.
             if call.files.count == 2, directory != target { write(text, to: target, appends: false, by: call) }
             write(text, to: directory + (path.split(separator: "/").last ?? ""), appends: false, by: call)
         }
+    }
+
+    /// `cp -r FOLDER/. TARGET`, or `cp FOLDER/PATTERN TARGET`. The names are resolved when a file is asked for.
+    private mutating func copyFolder(_ folder: String, matching pattern: String, to target: String, by call: Call) {
+        let (container, mounted, isConditional) = (container, mounted, call.command.isConditional)
+        let prefix = identity(target + "x").dropLast()
+        func copied(_ key: String) -> WrittenFile? {
+            let name = String(key.dropFirst(prefix.count))
+            guard key.hasPrefix(prefix), ShellPattern.matches(name, pattern) == true, mounted(folder + name) != nil
+            else { return nil }
+            var file = WrittenFile(original: folder + name, in: container)
+            file.hasConditionalEdits = isConditional
+            return file
+        }
+        files = files.filter { copied($0.key) == nil }
+        folderCopies = [copied] + folderCopies.prefix(100)
+    }
+
+    private func copiedFile(at path: String) -> WrittenFile? {
+        let key = identity(path)
+        return overwritten.contains(key) ? nil : folderCopies.lazy.compactMap { $0(key) }.first
+    }
+
+    private mutating func forget(_ path: String) {
+        self[path] = nil
+        overwritten.insert(identity(path))
     }
 
     /// An unknown program may change the files that it is given.
@@ -174,7 +210,7 @@ package struct WrittenFiles {
         let path = ShellText.plain(word)
         budget -= text?.size ?? 0
         guard let text, budget > 0 else {
-            if appends { change(path, by: call) { $0.leave(call.text) } } else { self[path] = nil }
+            if appends { change(path, by: call) { $0.leave(call.text) } } else { forget(path) }
             return
         }
         let added = appends ? withoutOriginal(text) : text

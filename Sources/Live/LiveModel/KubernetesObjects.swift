@@ -63,6 +63,8 @@ package struct KubernetesObjects: @unchecked Sendable {
         // forecast is merely more cautious.
         let component = "app.kubernetes.io/component=\(FailbackJob.component)"
         items += (try? list(["cronjobs.batch"], place + ["--selector", component])) ?? []
+        // Older installations may not list these. The running servers show that no policy separates them.
+        items += (try? list(["networkpolicies.networking.k8s.io"], place)) ?? []
         add(clusterKinds, [])
         return KubernetesObjects(items, selected: Set(servers.map(\.name)), problems: problems)
     }

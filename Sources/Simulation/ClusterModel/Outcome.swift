@@ -64,7 +64,7 @@ package struct Outcome: Sendable, Equatable {
     package enum Obstacle: String, Sendable, CaseIterable {
         case none
         case neverFormed = "the servers never form a cluster"
-        case replicasRefused = "no replica was ever in sync: it lacks its master's password"
+        case replicasRefused = "no replica was ever in sync: its master refuses it"
         case majorityTogether = "no quorum: most masters were on the worker that was lost"
         case noQuorum = "no quorum: too few masters can vote"
         case replicaBesideMaster = "no replica left for the slots: it was on the same worker as its master"

@@ -4,7 +4,7 @@ echo "existingSecret: cache" >values.yaml
 add_workers node1 node2 node3
 start_pods "node1 node2 node3 node2 node3 node1" helm install cache ./chart -n shop -f values.yaml
 form_cluster 6
-ask rehearse maintenance --chart ./chart -f values.yaml --release cache --namespace shop --patch fix
+ask rehearse maintenance --chart ./chart -f values.yaml --release cache --namespace shop --with probe --skip anti-affinity --patch fix
 apply_patch 6
 
 check "the release has the hook, and still has the user's values" \

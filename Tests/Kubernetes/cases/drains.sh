@@ -2,7 +2,7 @@
 # A worker holds a master and its replica. The advice: a PodDisruptionBudget, a readiness probe and a preStop hook.
 add_workers node1 node2 node3
 deploy node1 node2 node3 node1 node3 node2
-ask kubectl rehearse run -n shop drain --set scenario.node=node1 --patch fix
+ask kubectl rehearse run -n shop drain --set scenario.node=node1 --with pdb,probe,hook --skip new-workers,replicate --patch fix
 apply_patch 6
 check "the PodDisruptionBudget exists" kube get poddisruptionbudget cache
 

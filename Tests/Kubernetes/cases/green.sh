@@ -13,6 +13,7 @@ revisions() { kube get controllerrevisions --no-headers | wc -l; }
 
 begin_fault "commands.sh"
 apply_patch 6
+check "no hook has held up its pod" [ "$(seconds_since_fault)" -lt 400 ]
 expect_no_downtime
 check "there was one rollout" [ "$(revisions)" = 2 ]
 check "each pod was replaced once" [ "$(count_events SuccessfulDelete)" = 6 ]

@@ -8,7 +8,7 @@ sed -i '/^          ports:/i\
 add_workers node1 node2 node3
 deploy node1 node2 node3 node2 node3 node1
 kubectl get nodes -o yaml >workers.yaml
-ask rehearse maintenance manifests workers.yaml --patch fix
+ask rehearse maintenance manifests workers.yaml --with probe --skip new-workers --patch fix
 check "the patch keeps comments" grep -rq "Keep this comment" fix
 apply_patch 6
 check "the pods have the readiness probe" statefulset_has '.spec.template.spec.containers[0].readinessProbe.exec'

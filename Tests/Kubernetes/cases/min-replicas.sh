@@ -4,9 +4,8 @@ configure min-replicas-to-write 1
 add_workers node1 node2 node3
 deploy node1 node2 node3 node2 node3 node1
 save_state
-ask rehearse manifests state.yaml nodes.txt --patch fix
+ask rehearse manifests state.yaml nodes.txt --goal lose-worker --with min-replicas --patch fix
 apply_patch 6
 expect_lasting_setting min-replicas-to-write 0
 
-masters_are_spread || run_failback_job
 lose_workers node1 "$(promised lose-worker)"

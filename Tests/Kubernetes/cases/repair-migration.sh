@@ -5,9 +5,8 @@ deploy node1 node2 node3 node2 node3 node1
 redis 1 SET '{c}moved' kept
 redis 0 CLUSTER SETSLOT 7365 IMPORTING "$(redis 1 CLUSTER MYID)"
 redis 1 CLUSTER SETSLOT 7365 MIGRATING "$(redis 0 CLUSTER MYID)"
-ask kubectl rehearse -n shop --patch fix
+ask kubectl rehearse -n shop --goal lose-worker --patch fix
 confirm_manual_steps 'no resharding is running'
 apply_patch 6
 for pod in {0..5}; do check "cache-$pod has no open slot" not replies "$pod" '->-|-<-' CLUSTER NODES; done
-masters_are_spread || run_failback_job
 lose_workers node1 "$(promised lose-worker)"

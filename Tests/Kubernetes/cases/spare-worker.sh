@@ -3,7 +3,7 @@
 add_workers node1 node2 node3
 request_share_of_worker 45
 deploy node1 node2 node3 node2 node3 node1
-ask kubectl rehearse run -n shop drain --set scenario.node=node1 --patch fix
+ask kubectl rehearse run -n shop drain --set scenario.node=node1 --with spare-worker --patch fix
 on_manual_step() {
     [[ $1 == *worker* ]] || fail "unexpected manual step: $1"
     add_workers spare

@@ -11,7 +11,7 @@ kubectl delete "$(kubectl get persistentvolumes -o json |
     jq -r 'first(.items[] | select(.status.phase == "Available")) | "persistentvolume/" + .metadata.name')"
 other_objects() {
     kube get namespaces,persistentvolumes,persistentvolumeclaims,services,secrets \
-        -o 'custom-columns=:metadata.name,:metadata.resourceVersion'
+        -o 'custom-columns=:metadata.name,:metadata.resourceVersion' | grep -v cache-rejoin | xargs
 }
 before=$(other_objects)
 

@@ -29,14 +29,14 @@ confirm_manual_steps() { confirmed=$1; }
 # on_manual_step TEXT: a case in which the operator has to act redefines this.
 on_manual_step() { [[ $1 =~ $confirmed ]] || fail "unexpected manual step: $1"; }
 
-# Runs fix/commands.sh as written, and acts as the operator at each manual step.
+# run_commands [SCRIPT]: runs fix/commands.sh as written, and acts as the operator at each manual step.
 run_commands() {
     local line enter script
-    step "sh fix/commands.sh"
+    step "sh fix/${1:-commands.sh}"
     rm -f /run/lab/keyboard
     mkfifo /run/lab/keyboard
     exec {enter}<>/run/lab/keyboard {script}< <(
-        sh fix/commands.sh </run/lab/keyboard 2>&1 && echo "exit status 0" || echo "exit status $?"
+        sh "fix/${1:-commands.sh}" </run/lab/keyboard 2>&1 && echo "exit status 0" || echo "exit status $?"
     )
     commands_status=
     while IFS= read -r -t 300 -u "$script" line; do
@@ -54,13 +54,13 @@ run_commands() {
 }
 
 commands_fail() {
-    run_commands
+    run_commands commands.sh
     check "commands.sh fails" [ "$commands_status" != 0 ]
 }
 
 # apply_patch COUNT: runs the script, which must succeed, keep all writes and leave COUNT healthy servers.
 apply_patch() {
-    run_commands
+    run_commands commands.sh
     check "commands.sh succeeds (exit status $commands_status)" [ "$commands_status" = 0 ]
     check "the rollout is complete when commands.sh ends" kube rollout status statefulset/cache --timeout 5s
     wait_until "the cluster is healthy after commands.sh" is_healthy "$1"

@@ -64,6 +64,28 @@ package struct FixTraits: Sendable {
 extension Proposal.Kind {
     package var traits: FixTraits { FixTraits(self) }
 
+    /// The commands that its hook, probe or steps run in the servers' containers.
+    var commands: [String] {
+        switch self {
+        case .handOver: ["role", "info", "cluster|failover"]
+        case .dataBeforeNext: ["info", "cluster|nodes"]
+        case .rejoin: ["info", "cluster|nodes", "cluster|myid", "cluster|meet", "cluster|replicate", "getent"]
+        case .failback, .mastersElsewhere: Self.handoverCommands
+        case .replicasElsewhere, .anotherReplica, .anotherWorker, .ownClaims:
+            Self.handoverCommands + ["cluster|replicate"]
+        case .nodeTimeout, .minReplicas, .lazyFlush, .shutdownFailover: ["config|set"]
+        case .connection, .spareWorker, .zoneSpread, .requiredAntiAffinity, .workerPerPod, .hostnameSpread,
+            .failoverFirst,
+            .disruptionBudget, .moreProcessor, .moreMemory:
+            []
+        }
+    }
+
+    /// The commands with which a script moves a master's role.
+    package static let handoverCommands = [
+        "ping", "info", "cluster|nodes", "cluster|info", "cluster|myid", "cluster|failover",
+    ]
+
     /// The kinds that a plan may have. Sizes come from `capacity`.
     package static let plannable = allCases.filter { $0 != .moreMemory }
 

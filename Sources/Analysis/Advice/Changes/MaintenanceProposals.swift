@@ -16,7 +16,7 @@ extension Proposals {
     var shutdownFailover: Proposal? {
         guard let deployment = faults.deployment, !deployment.handsOver, model.shape.isReplicated,
             model.engine.rules.handsOverAtShutdown, !model.conf.failoverAtShutdown,
-            deployment.stops.allSatisfy(\.signalReachesServer)
+            deployment.stops.allSatisfy({ $0.signalReachesServer && !$0.sendsShutdown })
         else { return nil }
         return setting(
             .shutdownFailover, "shutdown-on-sigterm", "failover",

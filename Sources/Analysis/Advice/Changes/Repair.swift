@@ -16,12 +16,15 @@ struct Repair {
             }
         }
         let step = Step.manual("change the manifests by hand, and apply them", details: defect.lines)
-        proposal = Proposal(kind: .connection, title: defect.remedy, layout: repaired, steps: [step])
+        proposal = Proposal(
+            kind: .connection,
+            title: defect.remedy ?? "Fix the configuration: \(model.evidence.remedy ?? defect.rawValue)",
+            layout: repaired, steps: [step])
     }
 }
 
 extension Defect {
-    fileprivate var remedy: String {
+    fileprivate var remedy: String? {
         switch self {
         case .noStart: "Run the start script with a shell"
         case .daemon: "Keep the server in the foreground"
@@ -29,7 +32,8 @@ extension Defect {
         case .oneDirectory: "Give each pod its own PersistentVolumeClaim"
         case .loopback: "Bind the servers to an address that other pods can reach"
         case .protectedMode: "Turn off protected mode, or set a password"
-        case .refusedReplicas: "Set masterauth, so that replicas can authenticate to their masters"
+        // These have several causes, and their finding names the remedy.
+        case .refusedReplicas, .refusedConfiguration, .closedPort, .failingProbe, .neverReady: nil
         }
     }
 
@@ -52,7 +56,7 @@ extension Defect {
             ]
         case .loopback: ["# redis.conf", "bind 0.0.0.0"]
         case .protectedMode: ["# redis.conf; or set a password with requirepass and masterauth", "protected-mode no"]
-        case .refusedReplicas: ["# redis.conf; use the same password as requirepass", "masterauth PASSWORD"]
+        case .refusedReplicas, .refusedConfiguration, .closedPort, .failingProbe, .neverReady: []
         }
     }
 }

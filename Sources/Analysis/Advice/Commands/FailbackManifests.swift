@@ -15,11 +15,7 @@ struct FailbackManifests {
         (self.model, self.deployment) = (model, deployment)
     }
 
-    /// A CronJob's name has at most 52 characters.
-    var name: String {
-        let stem = deployment.roster.sets[0].name.prefix(43).reversed().drop { "-.".contains($0) }.reversed()
-        return "\(String(stem))-failback"
-    }
+    var name: String { deployment.failbackName }
 
     private var namespace: String { deployment.roster.namespace }
     private var login: ServerLogin { deployment.login }
@@ -42,7 +38,29 @@ struct FailbackManifests {
     var objects: [Fragment] {
         let account = object("v1", "ServiceAccount", [.init("automountServiceAccountToken", .plain("false"))])
         return [account] + role("Role", verb: "list", resource: "pods")
-            + role("ClusterRole", verb: "get", resource: "nodes") + [cronJob]
+            + role("ClusterRole", verb: "get", resource: "nodes") + networkPolicies + [cronJob]
+    }
+
+    /// A policy isolates the pods that it selects, so the servers get one only if they are isolated already.
+    private var networkPolicies: [Fragment] {
+        let job: Fragment = ["matchLabels": ["app.kubernetes.io/name": .string(name)]]
+        let rule: Fragment = ["from": [["podSelector": job]], "ports": [["port": .plain("\(RedisCLI(model).port())")]]]
+        func policy(_ suffix: String, _ spec: Fragment) -> Fragment {
+            [
+                "apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy",
+                "metadata": ["name": .string("\(name)-\(suffix)"), "namespace": .string(namespace)], "spec": spec,
+            ]
+        }
+        let ingress: Fragment = [
+            "podSelector": deployment.roster.selector.fragment, "policyTypes": ["Ingress"], "ingress": [rule],
+        ]
+        // The API server's address and port differ between clusters.
+        let egress: Fragment = [
+            "podSelector": job, "policyTypes": ["Egress"],
+            "egress": [["ports": [["protocol": "TCP"], ["protocol": "UDP", "port": 53]]]],
+        ]
+        return (login.client.needsIngressRule ? [policy("ingress", ingress)] : [])
+            + (login.client.needsEgressRule ? [policy("egress", egress)] : [])
     }
 
     /// Cluster-scoped objects have the namespace in their name.
@@ -75,7 +93,7 @@ struct FailbackManifests {
         let template: Fragment = ["metadata": ["labels": ["app.kubernetes.io/name": .string(name)]], "spec": pod]
         let spec: Fragment = [
             "schedule": .string("*/\(FailbackJob.advised.interval / 60_000_000_000) * * * *"),
-            "concurrencyPolicy": "Forbid", "startingDeadlineSeconds": 300,
+            "suspend": .plain("false"), "concurrencyPolicy": "Forbid", "startingDeadlineSeconds": 300,
             "jobTemplate": ["spec": ["backoffLimit": 0, "activeDeadlineSeconds": 540, "template": template]],
         ]
         // CronJobs left beta in the same release as PodDisruptionBudgets.

@@ -91,7 +91,9 @@ final class FixBuilder {
         guard let fix = kind == .nodeTimeout ? nodeTimeout.map(proposals.nodeTimeout) : proposals.proposal(kind) else {
             return nil
         }
-        guard let obstacle = reader.obstacle(to: fix.files + fix.filesAfterSteps) else { return fix }
+        let refusal = today.kubernetes?.login.obstacle(toRunning: kind.commands)
+            .map { "the step \(kind.traits.id) is withheld, because \($0)" }
+        guard let obstacle = refusal ?? reader.obstacle(to: fix.files + fix.filesAfterSteps) else { return fix }
         obstacles[kind] = obstacle
         return nil
     }

@@ -1,6 +1,6 @@
 import Kubernetes
 package import ModelFile
-import SystemModel
+package import SystemModel
 
 /// The findings that only one of two versions of a cluster has.
 package struct FindingChanges {
@@ -9,8 +9,14 @@ package struct FindingChanges {
 
     /// - Parameter more: further findings of each side.
     package init(from old: LoadedModel, to new: LoadedModel, more: (old: [Finding], new: [Finding]) = ([], [])) {
-        var before = more.old + old.findings + SeparationRules.weaker(in: old.model, than: new.model)
-        var after = more.new + new.findings + SeparationRules.weaker(in: new.model, than: old.model)
+        self.init(from: (old.model, more.old + old.findings), to: (new.model, more.new + new.findings))
+    }
+
+    package init(from old: (model: SystemModel, findings: [Finding]), to new: (model: SystemModel, findings: [Finding]))
+    {
+        var before = old.findings + SeparationRules.weaker(in: old.model, than: new.model)
+        var after = new.findings + SeparationRules.weaker(in: new.model, than: old.model)
+        after += FileFormats.unreadableFiles(from: old.model, to: new.model)
         // A finding stays the same one if only its figures, or only the names of its objects, differ.
         let identities: [(Finding) -> String] = [
             { $0.object + $0.sentence }, { $0.sentence.filter { !$0.isNumber } }, \.object,

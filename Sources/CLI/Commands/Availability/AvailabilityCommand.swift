@@ -61,7 +61,8 @@ struct AvailabilityCommand: ParsableCommand {
         let request = try planning.request(gate: conditions, objective: slo.flatMap(AvailabilityTarget.fraction))
         let (loaded, counts) = (try options.system.loadForSimulation(), try gate.eventCounts())
         let reader = options.system.patchReader(of: loaded, counts: counts)
-        let state = ClusterState(loaded.model(withRates: counts), isStrict: gate.strict)
+        let state = ClusterState(
+            loaded.model(withRates: counts).vouching(for: conditions.vouched), isStrict: gate.strict)
         guard state.hasYear else {
             Console.error(
                 "no forecast for a year: \(AvailabilityGate.obstacle(state)). Run rehearse CLUSTER to see the fix.")

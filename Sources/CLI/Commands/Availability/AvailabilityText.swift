@@ -95,7 +95,8 @@ struct AvailabilityText {
                 "Hosts are assumed to reboot without CLUSTER FAILOVER first. If you run it, add --set "
                     + "environment.operations.failoverFirst=true.")
         }
-        let assumed = state.isStrict ? [] : state.assumptions.map { evidence.assumption($0).text }
+        let assumed = ((state.isStrict ? [] : state.assumptions.map(evidence.assumption)) + evidence.vouched).map(
+            \.text)
         if !assumed.isEmpty { notes.append("Assumed: \(assumed.joined(separator: "; ")).") }
         return notes + [
             "Not counted: failures of a region, the network or the storage, full memory or disks, bugs and human error."

@@ -14,6 +14,12 @@ struct ChartSource: Sendable {
     /// Nil leaves the choice to Helm.
     var release: String?
     var namespace: String?
+    /// The HelmRelease or Application that describes the release.
+    var gitOps: GitOpsRelease?
+    /// The values of such objects, by the file of `valuesFiles` that has them.
+    var unwrapped: [String: [YAMLNode]] = [:]
+    /// The values of such an object among the model's files. They come first.
+    var baseValues: [YAMLNode] = []
 
     /// The path of the rendered text in messages and results. It is also the key under which
     /// `ModelReader.read(_:overrides:with:)` takes another rendering.
@@ -31,7 +37,8 @@ struct ChartSource: Sendable {
     /// The same chart with the values of patch folders, and with the release and the namespace of a dump's servers
     /// unless they are given.
     func matching(dump paths: [String]) throws -> ChartSource {
-        var source = self
+        var source = try unwrapping(beside: paths)
+        let (release, namespace) = (source.release, source.namespace)
         source.valuesFiles += PatchIndex.valuesFiles(among: paths)
         guard release == nil || namespace == nil else { return source }
         let found = HelmRelease.all(in: paths).filter { other in
@@ -56,6 +63,7 @@ struct ChartSource: Sendable {
         guard GeneratedText.named(word) == nil else { return }
         let source = try matching(dump: paths)
         let file = SourceFile(path: name, text: try source.render(), sha256: try source.digest())
+        for warning in try unwrapping(beside: paths).unusedValues() { Console.error("warning: \(warning)") }
         let title = release ?? URL(filePath: chart).standardizedFileURL.lastPathComponent.replacing(".tgz", with: "")
         let own = SourceFile.exists(chart + "/values.yaml") ? chart + "/values.yaml" : chart
         let edited = valuesFiles.last { !SourceFile.isPiped($0) } ?? own
@@ -66,7 +74,14 @@ struct ChartSource: Sendable {
     ///
     /// - Parameter extraValues: YAML that overrides the values files.
     func render(extraValues: String? = nil) throws -> String {
-        let values = try valuesFiles.map(Self.values) + (extraValues.map { [.text($0, name: "the new values")] } ?? [])
+        func texts(_ layers: [YAMLNode]) -> [Helm.Values] {
+            layers.map { .text($0.valuesText, name: $0.place.fileAndLine) }
+        }
+        let given = try valuesFiles.flatMap { try unwrapped[$0].map(texts) ?? [Self.values(at: $0)] }
+        return try render(texts(baseValues) + given + (extraValues.map { [.text($0, name: "the new values")] } ?? []))
+    }
+
+    func render(_ values: [Helm.Values]) throws -> String {
         guard FileManager.default.fileExists(atPath: chart) else {
             throw error(
                 "no such chart", "--chart takes a folder or a .tgz file",
@@ -97,7 +112,7 @@ struct ChartSource: Sendable {
         return isPlain ? .file(path) : .text(file.text, name: file.path)
     }
 
-    private static func read(_ path: String) throws(ModelError) -> SourceFile {
+    static func read(_ path: String) throws(ModelError) -> SourceFile {
         do { return try SourceFile.read(named: path) } catch { throw ModelError([error]) }
     }
 

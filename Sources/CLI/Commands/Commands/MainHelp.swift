@@ -5,8 +5,8 @@ import Wording
 enum MainHelp {
     /// The same commands as in the README.
     static let dump = """
-          kubectl get nodes,pods,sts,pvc,pv,sc,svc,cm,pdb,cj -n NAMESPACE -o yaml \\
-              > cluster.yaml
+          kubectl get nodes,pods,sts,pvc,pv,sc,svc,cm,pdb,cj,netpol -n NAMESPACE \\
+              -o yaml > cluster.yaml
           kubectl exec -n NAMESPACE POD -- redis-cli CLUSTER NODES > nodes.txt
           rehearse cluster.yaml nodes.txt
         """

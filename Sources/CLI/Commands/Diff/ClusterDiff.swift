@@ -48,6 +48,10 @@ struct ClusterDiff {
                 "The servers' configuration is unknown\(reason), and the change may alter it: their image, command, "
                     + "variables or files differ.")
         }
+        let known = before.model.evidence.unread.map(\.clause)
+        for item in after.model.evidence.unread where !known.contains(item.clause) {
+            unknown.append("The change adds something that is not understood, at \(item.location): \(item.clause).")
+        }
         if findings?.losesPDB == true { discountDrains() }
     }
 

@@ -25,6 +25,9 @@ struct Gate {
     /// The risks that the policy file accepts, with their reasons. They don't change the gate's own conditions.
     private(set) var accepted: [FaultKind: String] = [:]
 
+    /// The items that are not understood and that the policy file declares harmless, with their reasons.
+    private(set) var vouched: [String: String] = [:]
+
     private var count: Int { conditions.count + availabilityTargets.count }
     var isEmpty: Bool { count == 0 }
 
@@ -53,14 +56,28 @@ struct Gate {
             if let risk = line.firstMatch(of: /^[\s"'-]*accept[:\s]\s*(.*?)(\s+#\s.*)?$/) {
                 let risk = try AcceptedRisk(String(risk.1), at: place, needsReason: true)
                 accepted[risk.kind] = risk.reason
+            } else if let entry = words.wholeMatch(of: /vouch[:\s]\s*([^\s:]*)[\s:]*(.*?)\s*/) {
+                try vouch(for: String(entry.1), because: String(entry.2), place)
             } else {
                 try add(String(words), place)
             }
         }
-        if count == before, accepted.isEmpty {
+        if count == before, accepted.isEmpty, vouched.isEmpty {
             throw ValidationError(
                 "--policy \(file): the file has no condition; write one per line, as in lose-worker: 15s")
         }
+    }
+
+    private mutating func vouch(for id: String, because reason: String, _ place: Place) throws {
+        guard !id.isEmpty, !reason.isEmpty, reason != "REASON" else {
+            throw ModelError([
+                Diagnostic(
+                    at: place, "vouch without an ID and a reason",
+                    "the next reader needs to know why the item is harmless",
+                    instead: "write, for example, vouch sidecar/agent: it only ships logs")
+            ])
+        }
+        vouched[id] = PrintableText.line(of: reason)
     }
 
     private mutating func add(_ text: String, _ place: Place) throws {

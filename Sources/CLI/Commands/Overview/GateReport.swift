@@ -29,7 +29,7 @@ struct GateReport {
                 case .fails: .failed
                 case .undecided: .undecided
                 }
-            let needs = requirement.verdict.needs.map(evidence.gap)
+            let needs = requirement.verdict.needs.map(evidence.about(requirement.kind).gap)
             return OverviewResult.Condition(
                 id: requirement.kind.rawValue, cluster: cluster, verdict: outcome, found: finding(requirement),
                 allowed: requirement.worst == nil ? "-" : Phrase.setting(requirement.limit),
@@ -39,7 +39,9 @@ struct GateReport {
     }
 
     private func finding(_ requirement: RequirementResult) -> String {
-        let unknown = "unknown: " + requirement.verdict.needs.map { evidence.gap($0).text }.joined(separator: "; ")
+        let unknown =
+            "unknown: "
+            + requirement.verdict.needs.map { evidence.about(requirement.kind).gap($0).text }.joined(separator: "; ")
         if requirement.verdict == .fails(.downAlready), let outage = CurrentDowntime(state) { return outage.clause }
         guard let result = requirement.worst else {
             return requirement.verdict.isSurvival ? "does not apply to this cluster" : unknown

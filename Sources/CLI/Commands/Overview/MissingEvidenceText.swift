@@ -11,8 +11,27 @@ struct MissingEvidenceText {
     let state: ClusterState
     /// The command that adds CLUSTER NODES; nil if the roles are known.
     let rolesCommand: String?
+    /// The event that the text is about; nil for all.
+    var kind: FaultKind?
 
     private var model: SystemModel { state.model }
+
+    func about(_ kind: FaultKind) -> Self { Self(state: state, rolesCommand: rolesCommand, kind: kind) }
+
+    /// The items that the user vouches for.
+    var vouched: [EvidenceGap] {
+        Set(model.evidence.unread.map(\.id)).sorted().compactMap { id in
+            model.evidence.vouched[id].map {
+                EvidenceGap(id: "vouched", text: "\(id) is harmless (\($0))", command: nil)
+            }
+        }
+    }
+
+    private var unreadItems: String {
+        let items = state.unreadItems(affecting: kind)
+        let shown = items.prefix(3).map { "\($0.id) at \($0.location) (\($0.clause))" }
+        return Phrase.list(shown + (items.count > 3 ? ["\(items.count - 3) more that rehearse check lists"] : []))
+    }
 
     func gap(_ missing: MissingEvidence) -> EvidenceGap {
         EvidenceGap(id: missing.rawValue, text: unknown(missing), command: command(missing))
@@ -46,6 +65,7 @@ struct MissingEvidenceText {
         case .zones: "the zone of \(workersWithoutZone)"
         case .configuration:
             "the servers' configuration" + (model.evidence.unreadConfiguration.first.map { " (\($0))" } ?? "")
+        case .notUnderstood: "the effect of \(unreadItems)"
         case .restartProcedure: "how the pods are restarted, since updateStrategy is OnDelete or has a partition"
         case .storage: "whether the volumes are on NFS"
         case .manifests: "the manifests, if these servers are pods"
@@ -71,7 +91,7 @@ struct MissingEvidenceText {
         case .separateHosts: "each address is a separate host"
         case .clusterOperator: "the operator runs, in a current version"
         case .roles, .replicaCount, .placement, .zones, .configuration, .restartProcedure, .storage, .manifests,
-            .moreRuns:
+            .moreRuns, .notUnderstood:
             nil
         }
     }
@@ -88,6 +108,10 @@ struct MissingEvidenceText {
         case .placement where state.kubernetes != nil, .manifests: kubernetesQuery
         case .storage: "kubectl get storageclass,pv -o yaml > storage.yaml    # and pass that file too"
         case .zones: addingZones
+        case .notUnderstood:
+            state.unreadItems(affecting: kind).first.map { item in
+                "echo \(Phrase.shellQuoted("vouch \(item.id): REASON")) >> rehearse.policy    # if it is harmless; pass that file with --policy"
+            }
         case .placement, .separateHosts:
             "\(kubernetesQuery)    # if they are pods; else add --set cluster.addresses=hosts"
         case .configuration, .settings, .replicaSync, .writeHealth, .slotMigrations: askingServers

@@ -198,7 +198,7 @@ struct OverviewReport {
     /// With `--strict` nothing is assumed: the same facts are listed as missing.
     private var assumptions: [EvidenceGap] {
         let dataset = EvidenceGap(id: "dataset", text: "the dataset is empty (set demand.keys)", command: nil)
-        return (state.isStrict ? [] : state.assumptions.map(evidence.assumption))
+        return (state.isStrict ? [] : state.assumptions.map(evidence.assumption)) + evidence.vouched
             + (loaded.demand == nil ? [dataset] : [])
     }
 

@@ -63,7 +63,7 @@ struct OverviewSurvey {
     func report(of loaded: LoadedModel, sets: [String]?) -> OverviewReport {
         let overrides = overrides(choosing: sets)
         let limits = loaded.capacityLimits
-        let state = ClusterState(loaded.model(withRates: counts), isStrict: isStrict)
+        let state = ClusterState(loaded.model(withRates: counts).vouching(for: gate.vouched), isStrict: isStrict)
         let size = SampleSize(loaded.model)
         let options = options.withDefaultRuns(to: loaded.model)
         let name = sets?.joined(separator: "+")

@@ -199,7 +199,7 @@ struct PatchScript {
     /// Tells `hold_rollouts` whether the release owns the field that it would set. It also asks all questions before
     /// the rollout is held.
     private var helmPartitionCheck: [Step] {
-        guard let release = releaseName else { return [] }
+        guard let release = releaseName, chart?.gitOps == nil else { return [] }
         let query = (["helm", "get", "manifest", release.word] + helmOptions).joined(separator: " ")
         let lines = ["manifest=$(\(query))", "case $manifest in *' partition: '*) helm_sets_partition=yes ;; esac"]
         return [Step(script: lines, questions: upgrade.flatMap(\.questions))]
@@ -208,6 +208,13 @@ struct PatchScript {
     /// `--reuse-values` keeps the release's values. The user's files would override what was given with `--set`.
     private var upgrade: [Step] {
         guard let release = releaseName, case .chart(let owner) = changed.owner else { return [] }
+        if let kind = chart?.gitOps?.kind {
+            // Its controller would undo a helm upgrade.
+            return [
+                .manual(
+                    "merge \(PatchIndex.valuesName) into the values of the \(kind), and wait until it has been applied")
+            ]
+        }
         func absolute(_ path: String) -> String { Phrase.shellQuoted(URL(filePath: path).standardizedFileURL.path) }
         var questions = release.questions
         var words = ["helm", "upgrade", release.word]
@@ -249,6 +256,7 @@ struct PatchScript {
     private var roles: [Step] {
         let planned = proposals.flatMap(\.steps).filter { $0.role == .afterRollout }
         guard method != .none, after.shape.isReplicated,
+            deployment?.login.obstacle(toRunning: Proposal.Kind.handoverCommands) == nil,
             deployment?.roster.sets.allSatisfy({ $0.controller != .deployment }) == true
         else { return planned }
         let state = ClusterState(after)

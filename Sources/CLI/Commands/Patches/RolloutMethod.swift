@@ -17,7 +17,7 @@ enum RolloutMethod: Equatable {
     case replacingServers
     /// An operator replaces the pods, and would undo a hold on its workloads.
     case byOperator
-    /// The pods belong to Deployments, or to a StatefulSet whose partition is the user's.
+    /// The pods belong to Deployments, or to a StatefulSet whose partition is the user's, or the script can't log in.
     case uncontrolled
     /// The pods lose their files when they restart.
     case losingFiles
@@ -39,7 +39,7 @@ enum RolloutMethod: Equatable {
             self = .losingFiles
         } else if case .resource = loaded.owner {
             self = .byOperator
-        } else if isSteerable {
+        } else if isSteerable, deployment.login.obstacle(toRunning: Proposal.Kind.handoverCommands) == nil {
             let model = fixes.compactMap(\.layout).last ?? loaded.model
             let setsMinimum = fixes.contains { $0.kind == .minReplicas }
             let minimum = setsMinimum ? (model.conf.minReplicasToWrite == 0 ? 1 : 0) : model.conf.minReplicasToWrite

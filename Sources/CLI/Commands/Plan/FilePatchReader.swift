@@ -13,6 +13,7 @@ final class FilePatchReader: PatchReader {
     let rereader: ModelRereader
     /// The changes to the model that the command makes after reading it.
     private let adjust: @Sendable (LoadedModel) -> SystemModel
+    private let findings = Memo<String, [Finding]>()
     private let obstacles = Memo<FileChange, String?>()
 
     init(
@@ -43,9 +44,12 @@ final class FilePatchReader: PatchReader {
         var patch = files(with: fixes).patch
         patch.outcome = outcome(of: fixes)
         guard let changed = rereader.read(patch) else { return nil }
-        return PatchedModel(model: adjust(changed)) { [loaded] in
-            FindingChanges(from: loaded, to: changed).added.filter { $0.severity != .note }
-                .map { "\($0.object): \($0.headline)" }
+        return PatchedModel(model: adjust(changed)) { [loaded, findings] in
+            let today = findings.value(for: loaded.model.name) { loaded.findings }
+            return FindingChanges(from: (loaded.model, today), to: (changed.model, changed.findings)).added.filter {
+                $0.severity != .note
+            }
+            .map { "\($0.object): \($0.headline)" }
         }
     }
 

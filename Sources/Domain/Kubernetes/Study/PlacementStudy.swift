@@ -88,12 +88,14 @@ package struct PlacementStudy: Sendable {
         return PlacementDistribution(outcomes: walk.outcomes, trials: trials)
     }
 
-    /// The number of trials used when enumerating all ties is too expensive.
-    private static let trialsIfNotExact = 10_000
+    /// The most evaluations of one node for one pod that `likely` spends on sampling, which take about 0.3 s.
+    private static let sampledEvaluations = 30_000
 
-    /// The distribution that all callers use, so that they agree on a model's likeliest placement.
+    /// The distribution that all callers use, so that they agree on a model's likeliest placement. No proof of survival
+    /// rests on it, so a sample is enough.
     package func likely(seed: UInt64 = 1) -> PlacementDistribution {
-        distribution(trials: PlacementStudy.trialsIfNotExact, seed: seed)
+        let trials = Self.sampledEvaluations / max(1, pods.count * start.nodes.count)
+        return distribution(trials: max(50, trials), seed: seed, limit: 4000)
     }
 
     private func visit(
@@ -213,7 +215,8 @@ private struct Walk {
 
     mutating func end(_ assignment: [Placement], _ probability: Double, _ fraction: Fraction?) {
         ends += 1
-        guard ends <= limit else {
+        // If all leaves are about as unlikely as the first, there are too many.
+        guard ends <= limit, ends > 1 || probability * Double(limit) > 0.5 else {
             isComplete = false
             return
         }

@@ -13,5 +13,11 @@ package struct Evidence: Sendable, Equatable {
     /// be matched with the pods.
     package var hasStaleAddresses = false
 
+    package var unread: [UnreadItem] = []
+    /// The user's reason for each item that they declare harmless, by ID.
+    package var vouched: [String: String] = [:]
+    /// The change that removes the model's defect, from the finding that reports it.
+    package var remedy: String?
+
     package init() {}
 }

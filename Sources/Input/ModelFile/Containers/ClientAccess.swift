@@ -4,81 +4,108 @@ import RedisCluster
 import SavedText
 import SystemModel
 
-/// A server's requirements for clients: a password, TLS, or both.
+/// How a script in the server's container connects and logs in.
 struct ClientAccess {
-    enum Refusal { case password, tls }
-
-    var asksForPassword = false
+    private(set) var asksForPassword = false
     /// A file that the manifests don't show may set or remove the password.
-    var isUnknown = false
-    /// Its only port requires TLS.
-    var isEncrypted = false
-    var login = ServerLogin()
+    private(set) var isUnknown = false
+    private(set) var login = ServerLogin()
+    private let pods: PodConfigurationReader
+    private let access: ServerAccess
 
-    /// The variable that holds the password, if one does.
-    var variable: String? { if case .variable(let name) = login.password { name } else { nil } }
-
-    func refusal(of call: ClientCall, hasPassword: Bool) -> Refusal? {
-        if isEncrypted, !call.usesTLS, !call.hasUnknownOptions { return .tls }
-        return asksForPassword && !hasPassword && !call.asksForPassword && !call.hasUnknownOptions ? .password : nil
-    }
-}
-
-extension ClientAccess {
     /// Variables from which the scripts of common images set `requirepass`. With `_FILE` they name a file.
-    private static let imagePasswordVariables = ["REDIS_PASSWORD", "VALKEY_PASSWORD"]
-    /// A master's password is assumed to be every server's, since replicas could not connect otherwise.
-    private static let directives = ["requirepass", "masterauth", "primaryauth"]
-
-    /// An ACL rule, `user NAME on >PASSWORD ...`, and the file in the container that has it.
-    private typealias Rule = (words: [String], file: String?)
+    static let imagePasswordVariables = ["REDIS_PASSWORD", "VALKEY_PASSWORD"]
+    /// The commands of all hooks, probes and scripts that Rehearse writes.
+    private static let commands = [
+        "ping", "info", "role", "cluster|nodes", "cluster|info", "cluster|myid", "cluster|failover",
+        "cluster|replicate",
+        "cluster|meet", "config|set",
+    ]
 
     init(_ pods: PodConfigurationReader) {
-        let variables = pods.choice.variables(of: pods.container, pods.set.namespace)
-        let directives = pods.conf.others.map { [$0.name] + $0.arguments }
-        // The directives from scripts and options, whose values may be known only inside the pods.
-        let written = pods.start.written?.lines.map { ShellText.split($0.text) } ?? []
-        let options = pods.start.options.joined(separator: " ").split(separator: "--").map {
-            ShellText.split(String($0))
+        (self.pods, access) = (pods, pods.access)
+        asksForPassword = access.isOpen == false
+        isUnknown = access.isOpen == nil || !pods.showsAllSettings
+        let last = Dictionary(access.settings.lines.map { ($0.name, ShellText.plain($0.value)) }) { $1 }
+        takePorts(last, hasPlainPort: access.plainPort != 0)
+        if pods.hasManagedUsers, pods.variables.isSet("VALKEYCLI_AUTH") {
+            (login.user, login.password) = ("_operator", .variable("VALKEYCLI_AUTH"))
+        } else {
+            chooseLogin()
         }
-        let lines = (directives + written + options).filter { $0.count > 1 }
-        let hasMasterUser = lines.contains { ["masteruser", "primaryuser"].contains($0[0].lowercased()) }
-        var rules: [Rule] = []
-        for line in lines {
-            switch line[0].lowercased() {
-            // With masteruser, masterauth is the password of a user who may only replicate.
-            case let name where Self.directives.contains(name) && (name == "requirepass" || !hasMasterUser):
-                take(line[1...].joined(separator: " "), variables)
-            case "user": rules.append((line, options.contains(line) ? nil : pods.start.file))
-            case "aclfile": rules += self.rules(inFile: line[1], pods)
-            default: break
-            }
+        for command in Self.commands {
+            let result =
+                pods.hasManagedUsers ? access.availability(of: command) : access.running(command, as: login.user)
+            login.unavailableCommands[command] = result.reason
         }
-        if pods.conf.hasUnseenFiles { isUnknown = true }
-        // A variable from a missing Secret may hold more options, including a password.
-        let command = (pods.container.command + pods.container.arguments).joined(separator: " ")
-        if !variables.isComplete, command.contains("$"), !asksForPassword { isUnknown = true }
-        takeImageVariables(variables, isScriptUnseen: pods.start.unseen != nil)
-        let last = Dictionary(directives.map { ($0[0], $0.last ?? "") }) { $1 }
-        if login.password == nil, asksForPassword, last["requirepass"] != nil,
-            !options.contains(where: { $0.first == "requirepass" }), let file = pods.start.file, Self.isPlainPath(file)
-        {
-            login.password = .configuration(file)
-        }
-        take(rules, variables)
-        // valkey-operator gives its own probes an ACL user in these variables.
-        if let user = variables["VALKEY_USER"], Self.isPlainPath("/" + user), variables.isSet("VALKEYCLI_AUTH") {
-            (login.user, login.password) = (user, .variable("VALKEYCLI_AUTH"))
-        }
-        takePorts(last, hasPlainPort: pods.conf.conf.port != 0)
     }
 
     // MARK: Passwords
 
-    private mutating func take(_ value: String, _ variables: ContainerVariables) {
-        guard !value.isEmpty, value != "\"\"", value != "''" else { return }
-        asksForPassword = true
-        login.password = Self.source(of: value, variables) ?? login.password
+    /// Chooses the user with a known password who may run the most commands; the default user on a tie.
+    private mutating func chooseLogin() {
+        let names = (access.users ?? [:]).keys.filter {
+            $0 != "default" && Self.isPlainPath("/" + $0) && !$0.contains("/")
+        }
+        var logins: [(user: String?, password: ServerLogin.Password?)] = access.isOpen == true ? [(nil, nil)] : []
+        for user in [nil] + names.sorted() { logins += password(of: user).map { [(user, $0)] } ?? [] }
+        let counts = logins.map { login in Self.commands.count { access.running($0, as: login.user) == .works } }
+        if let best = counts.max().flatMap(counts.firstIndex) { (login.user, login.password) = logins[best] }
+        guard login.password == nil else { return }
+        if isUnknown || asksForPassword || pods.entrypointPassword != nil, let password = suggestedPassword {
+            (asksForPassword, login.password) = (true, password)
+        } else if asksForPassword {
+            login.obstacle = "no variable or file in the container is known to have the servers' password"
+        } else if isUnknown, !isSeenWithoutPassword {
+            login.obstacle = "the input does not show whether the servers have a password"
+        }
+    }
+
+    private func password(of user: String?) -> ServerLogin.Password? {
+        let (settings, variables) = (access.settings, pods.variables)
+        // The texts of the user's passwords, each with the file in the container that has it.
+        var written: [(text: String, file: ServerLogin.Password?)] = []
+        let file = pods.start.file.flatMap { Self.isPlainPath($0) && !pods.includesFiles ? $0 : nil }
+        func isOption(_ name: String) -> Bool { pods.start.options.contains { $0.hasPrefix("--\(name)") } }
+        if user == nil, let line = settings["requirepass"] {
+            written.append(
+                (line.value, isOption("requirepass") || pods.bitnami != nil ? nil : file.map { .configuration($0) }))
+        }
+        let aclFile = settings["aclfile"]?.value
+        let rules =
+            pods.aclLines?.map { Array(ShellText.split($0).dropFirst()) } ?? settings.all("user").map(\.arguments)
+        if let word = rules.last(where: { $0.first == user ?? "default" })?.last(where: { $0.hasPrefix(">") }) {
+            let path = aclFile ?? (isOption("user") ? nil : file)
+            written.append((String(word.dropFirst()), path.flatMap { Self.isPlainPath($0) ? .rule($0) : nil }))
+        }
+        written += settings["primaryauth"].map { [($0.value, nil)] } ?? []
+        func works(_ text: String) -> Bool { access.login(user: user, password: pods.credential(text)) == .works }
+        let valid = written.filter { works($0.text) }
+        return valid.lazy.compactMap { Self.source(of: $0.text, variables) }.first ?? valid.lazy.compactMap(\.file)
+            .first
+            ?? (access.users?[user ?? "default"]?.needsPassword == true
+                ? pods.container.variables.first { works("$\($0.name)") }.map { .variable($0.name) } : nil)
+    }
+
+    private var probeCalls: [ShellRun.Command] {
+        ["livenessProbe", "readinessProbe", "startupProbe"].flatMap { name -> [ShellRun.Command] in
+            let words = pods.choice.node(of: pods.container, in: pods.set)?[name]?["exec"]?["command"]?.elements
+            return pods.trace(words?.compactMap(\.text) ?? []).commands.filter { $0.clientCall != nil }
+        }
+    }
+
+    /// The password of the container's own probes, or else a variable that images and redis-cli use for it.
+    private var suggestedPassword: ServerLogin.Password? {
+        let ofProbes = probeCalls.filter { $0.clientCall?.user == nil }.compactMap(\.password)
+        let usual = (Self.imagePasswordVariables + ["REDISCLI_AUTH", "VALKEYCLI_AUTH"]).map { "$\($0)" }
+        return (ofProbes + usual).lazy.filter { text in
+            !asksForPassword || !access.login(user: nil, password: pods.credential(text)).isFailure
+        }.compactMap { Self.source(of: $0, pods.variables) }.first
+    }
+
+    /// The servers have answered a query, and the container has no password that it could have used.
+    private var isSeenWithoutPassword: Bool {
+        pods.choice.directory.reports.contains { $0.isDocument && !$0.info.isEmpty }
     }
 
     /// The variable or the file that a password in a script comes from.
@@ -90,58 +117,11 @@ extension ClientAccess {
             return path.flatMap { isPlainPath($0) ? .file($0) : nil }
         }
         let name = ShellText.name(in: value)
+        guard ["$\(name)", "${\(name)}", "$(\(name))"].contains(ShellText.plain(value).filter { $0 != "\"" }) else {
+            return nil
+        }
+        if let path = variables["\(name)_FILE"], isPlainPath(path) { return .file(path) }
         return variables.isSet(name) ? .variable(name) : nil
-    }
-
-    /// An image's script reads these variables. A visible script may have read the file too.
-    private mutating func takeImageVariables(_ variables: ContainerVariables, isScriptUnseen: Bool) {
-        guard isScriptUnseen || asksForPassword && login.password == nil else { return }
-        if let path = Self.imagePasswordVariables.lazy.compactMap({ variables["\($0)_FILE"] }).first(where: {
-            !$0.isEmpty
-        }) {
-            asksForPassword = true
-            login.password = Self.isPlainPath(path) ? .file(path) : nil
-        } else if isScriptUnseen, let name = Self.imagePasswordVariables.first(where: variables.isSet) {
-            (asksForPassword, login.password) = (true, .variable(name))
-        }
-    }
-
-    private mutating func rules(inFile path: String, _ pods: PodConfigurationReader) -> [Rule] {
-        guard let text = pods.choice.configuration(at: path, in: pods.container, of: pods.set)?.node?.text else {
-            isUnknown = true
-            return []
-        }
-        return text.split(separator: "\n").map { (ShellText.split(String($0)), path) }.filter {
-            $0.0.count > 1 && $0.0[0] == "user"
-        }
-    }
-
-    /// The default user logs in if it can; otherwise the first user who may run every command.
-    private mutating func take(_ rules: [Rule], _ variables: ContainerVariables) {
-        guard let own = rules.last(where: { $0.words[1] == "default" }) else { return }
-        func isAdministrator(_ rule: Rule) -> Bool {
-            rule.words.contains("on") && rule.words.contains { ["+@all", "allcommands"].contains($0) }
-                && !rule.words.contains {
-                    ["-@all", "-@admin", "-@dangerous"].contains($0) && rule.words.last != "+@all"
-                }
-        }
-        func password(_ rule: Rule) -> ServerLogin.Password? {
-            guard let word = rule.words.first(where: { $0.hasPrefix(">") }) else { return nil }
-            return Self.source(of: String(word.dropFirst()), variables)
-                ?? rule.file.flatMap { Self.isPlainPath($0) ? .rule($0) : nil }
-        }
-        if own.words.contains("nopass"), !own.words.contains("off") {
-            (asksForPassword, login.password) = (false, nil)
-        } else if own.words.contains(where: { $0.hasPrefix(">") || $0.hasPrefix("#") || $0 == "off" }) {
-            asksForPassword = true
-            login.password = own.words.contains("off") ? nil : login.password ?? password(own)
-        }
-        guard !isAdministrator(own) || asksForPassword && login.password == nil else { return }
-        let others = rules.filter {
-            $0.words[1] != "default" && Self.isPlainPath("/" + $0.words[1]) && isAdministrator($0)
-        }
-        guard let rule = others.first(where: { password($0) != nil && !$0.words[1].contains("/") }) else { return }
-        (login.user, login.password) = (rule.words[1], password(rule))
     }
 
     // MARK: TLS
@@ -149,7 +129,7 @@ extension ClientAccess {
     private mutating func takePorts(_ directives: [String: String], hasPlainPort: Bool) {
         guard let text = directives["tls-port"], text != "0" else { return }
         guard hasPlainPort else {
-            (isEncrypted, login.tlsPort, login.tlsOptions) = (true, Int(text), Self.tls(directives))
+            (login.tlsPort, login.tlsOptions) = (Int(text), Self.tls(directives))
             return
         }
         func isOn(_ name: String) -> Bool { directives[name]?.lowercased() == "yes" }

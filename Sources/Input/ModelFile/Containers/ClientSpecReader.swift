@@ -42,7 +42,9 @@ struct ClientSpecReader {
         guard let mount = RedisSetFinder.innermostMount(over: path, in: server),
             let volume = pod?["volumes"]?.elements?.first(where: { $0["name"]?.text == mount.volume }),
             !MountedMap.allWithSecrets(of: volume).isEmpty,
-            let entry = container?["volumeMounts"]?.elements?.first(where: { $0["mountPath"]?.text == mount.path })
+            let entry = container?["volumeMounts"]?.elements?.first(where: {
+                $0["mountPath"]?.text?.split(separator: "/") == mount.path.split(separator: "/")
+            })
         else { return false }
         if !spec.volumes.contains(Fragment(volume)) { spec.volumes.append(Fragment(volume)) }
         if !spec.volumeMounts.contains(Fragment(entry)) { spec.volumeMounts.append(Fragment(entry)) }

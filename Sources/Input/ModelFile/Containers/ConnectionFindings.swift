@@ -17,7 +17,7 @@ struct ConnectionFindings {
     var all: [Finding] {
         guard pods.set.replicas > 0 else { return [] }
         if let denied = pods.start.denied { return [dead(denied)] }
-        return isConfigKnown ? [daemon ?? loopback ?? protected ?? refused].compactMap(\.self) : []
+        return isConfigKnown ? [daemon ?? loopback ?? protected].compactMap(\.self) : []
     }
 
     private var access: ClientAccess { ClientAccess(pods) }
@@ -71,12 +71,4 @@ struct ConnectionFindings {
             causing: .protectedMode)
     }
 
-    /// A replica authenticates to its master with `masterauth`; without it, it never syncs.
-    private var refused: Finding? {
-        guard access.asksForPassword, !access.isUnknown, !pods.conf.isSet("primaryauth") else { return nil }
-        return Finding(
-            .problem, object,
-            "the servers require a password, but masterauth is not set: replicas never sync and are never promoted",
-            advice: "write masterauth with the same password", causing: .refusedReplicas)
-    }
 }

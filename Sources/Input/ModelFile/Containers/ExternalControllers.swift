@@ -8,31 +8,19 @@ struct ExternalControllers {
     let sets: [StatefulSet]
 
     private struct ExternalController {
+        var id: String
         var name: String
         var does: String
         var place: Place
         var object: String
     }
 
-    private static let why =
-        "that is not simulated: the forecast leaves out its failbacks, CLUSTER MEET and CLUSTER FORGET"
-
-    var notes: Notes { Notes(warnings: warnings, findings: findings) }
-
-    private var warnings: [Diagnostic] {
-        containers.map { one in
-            Diagnostic(
-                at: one.place, "\(one.name) \(one.does)", Self.why,
-                instead: "expect the results to hold only until it acts")
+    var notes: Notes {
+        var notes = Notes()
+        for one in containers {
+            notes.doubt(one.id, "\(one.name) \(one.does), which is not modelled", of: one.object, at: one.place)
         }
-    }
-
-    private var findings: [Finding] {
-        containers.map { one in
-            Finding(
-                .note, one.object, "\(one.name) \(one.does): \(Self.why)",
-                advice: "rely on the forecast only until that container acts")
-        }
+        return notes
     }
 
     // MARK: Containers
@@ -60,6 +48,7 @@ struct ExternalControllers {
                 else { continue }
                 found.append(
                     ExternalController(
+                        id: servers.isEmpty ? "\(kind.lowercased())/\(name)" : "sidecar/\(own)",
                         name: "container \(PrintableText.line(of: own))", does: "sends CLUSTER \(order) on its own",
                         place: container.place, object: "\(kind.lowercased())/\(name)"))
             }

@@ -12,13 +12,16 @@ struct FailbackJobReader {
     private let port: Int
 
     /// - Parameters:
-    ///   - port: the servers' port without TLS.
+    ///   - port: the servers' port for clients.
     ///   - listsLostNodes: whether CLUSTER NODES lists nodes that are gone but were never removed.
-    init(_ documents: [YAMLNode], _ deployment: KubernetesDeployment, port: Int, listsLostNodes: Bool) {
+    init(
+        _ documents: [YAMLNode], _ deployment: KubernetesDeployment, port: Int, policies: NetworkPolicies,
+        listsLostNodes: Bool
+    ) {
         // The same job may appear twice, as a manifest and as the live object. Both must be valid.
         var (working, broken): ([String: FailbackJob], Set<String>) = ([:], [])
         self.deployment = deployment
-        self.port = deployment.login.tlsPort ?? port
+        self.port = port
         for object in documents.flatMap({ $0["items"]?.elements ?? $0.elements ?? [$0] }) {
             let namespace = object["metadata"]?["namespace"]?.text ?? deployment.roster.namespace
             guard object["kind"]?.text == "CronJob", namespace == deployment.roster.namespace,
@@ -28,6 +31,12 @@ struct FailbackJobReader {
             let name = PrintableText.line(of: object["metadata"]?["name"]?.text ?? "")
             do throws(Problem) {
                 try requireSelector(pod)
+                let labels = object["spec"]?["jobTemplate"]?["spec"]?["template"]?["metadata"]?["labels"]
+                if let direction = policies.obstacles(toJob: labels.map(Labels.init(node:)) ?? [:], port: port).first {
+                    throw Problem(
+                        why: "a NetworkPolicy keeps it from the servers or from the API server",
+                        instead: "allow its \(direction.rawValue) traffic, as the plan's failback step does")
+                }
                 if listsLostNodes {
                     throw Problem(
                         why: "it does nothing while CLUSTER NODES lists a lost node", instead: "run CLUSTER FORGET")

@@ -64,6 +64,7 @@ extension PodConfigurationReader {
 
     /// The options that run.sh gives the server. They override every file.
     mutating func readOptions(of image: BitnamiImage) {
+        addAccessSettings(of: image)
         let name = image.layout.variable("EXTRA_FLAGS")
         let hidden = choice.hiddenVariables(of: container, set.namespace).reveal("${\(name)}")
         if let flags = image["EXTRA_FLAGS"] ?? hidden, !flags.isEmpty {
@@ -81,6 +82,19 @@ extension PodConfigurationReader {
             markUnknown("all variables of the container", "a ConfigMap or Secret in envFrom may set \(name)")
         }
         read(options: image.arguments, hasFile: true, at: commandPlace, origin: "the container's command")
+    }
+
+    /// The password, the ACL file and the disabled commands, which the scripts take from variables.
+    private mutating func addAccessSettings(of image: BitnamiImage) {
+        if image["PASSWORD"] != nil || image.isUnknown("PASSWORD") {
+            for name in ["requirepass", "masterauth"] {
+                conf.settings.add(name, ["$\(image.layout.variable("PASSWORD"))"], at: place)
+            }
+        }
+        if let path = image["ACLFILE"] { conf.settings.add("aclfile", [path], at: place) }
+        for command in ShellText.split(image["DISABLE_COMMANDS"] ?? "", at: ", ") {
+            conf.settings.add("rename-command", [command, ""], at: place)
+        }
     }
 
     private mutating func markUnknown(_ subject: String, _ why: String) {

@@ -11,6 +11,11 @@ struct PodConfigurationReader {
     let set: StatefulSet
     let container: Container
     let start: ServerStart
+    let variables: ContainerVariables
+    /// The files show every directive, though maybe not its value.
+    private(set) var showsAllSettings = false
+    /// Some directives come from included files.
+    private(set) var includesFiles = false
     /// Nil unless the scripts of one of Bitnami's cluster images start the server.
     let bitnami: BitnamiImage?
     var conf: RedisConfReader
@@ -30,7 +35,8 @@ struct PodConfigurationReader {
         self.engine = engine
         self.count = count
         start = choice.start(of: container, in: set)
-        bitnami = BitnamiImage(container, start, choice.variables(of: container, set.namespace))
+        variables = choice.variables(of: container, set.namespace)
+        bitnami = BitnamiImage(container, start, variables)
         release = ContainerServer(of: container, in: choice.manifests).release(under: engine)
         conf = RedisConfReader(engine: engine, release: release, log: choice.log)
     }
@@ -65,7 +71,6 @@ struct PodConfigurationReader {
     mutating func assume(_ text: String) { notes.assume("redis.conf", text) }
 
     mutating func read(_ overrides: [Override]) {
-        let variables = choice.variables(of: container, set.namespace)
         // If the server's own command is visible, no image script reads these variables.
         let isSeen = unknownCommand == nil
         if !isSeen { apply(ImageConventions.defaults(variables)) }
@@ -74,6 +79,7 @@ struct PodConfigurationReader {
         if !isSeen { apply(ImageConventions.overrides(variables)) }
         if let bitnami { readOptions(of: bitnami) } else { readOptions() }
         if !start.directory.isEmpty { conf.begin(in: start.directory) }
+        showsAllSettings = !conf.hasUnreadDirectives
         conf.read(choice.directory.reports)
         for override in overrides { conf.apply(override) }
         resolveClusterMode(isConfigKnown: isConfigKnown)
@@ -237,10 +243,19 @@ struct PodConfigurationReader {
 
     /// - Parameter map: the ConfigMap that holds the text; empty if none does.
     private mutating func read(_ text: RedisConfText, at path: String, from map: String) {
-        conf.read(
-            text.withIncludes(at: path, choice.log) { pattern in
-                choice.included(pattern, from: map, in: container, of: set)
-            })
+        let whole = text.withIncludes(at: path, choice.log) { pattern in
+            guard start.writtenFile(pattern) != nil else {
+                return choice.included(pattern, from: map, in: container, of: set)
+            }
+            return lines(ofFile: pattern).map { lines in
+                var text = RedisConfText(lines: lines, at: commandPlace, origin: Self.scriptOrigin)
+                // The script may have copied it from a Secret.
+                for index in text.lines.indices { text.lines[index].isHidden = true }
+                return [IncludedFile(path: pattern, text: text)]
+            }
+        }
+        includesFiles = includesFiles || whole.lines.map(\.text) != text.lines.map(\.text)
+        conf.read(whole)
     }
 
     // MARK: Options
@@ -298,6 +313,9 @@ struct PodConfigurationReader {
         let words = RedisConfText.words(of: String(setting.drop { $0 == "-" }))?.map(\.text) ?? []
         guard let name = words.first?.lowercased() else { return }
         conf.forget(name)
+        if ShellText.isKnown(name), RedisDirectives.find(name, engine) == nil {
+            conf.settings.add(name, Array(words.dropFirst()), at: commandPlace)
+        }
         if name == "include" || !ShellText.isKnown(name) {
             conf.markUnread(
                 "the effect of \(YAMLNode.shortened(name == "include" ? setting : words[0])) is known only at run time")

@@ -1,3 +1,4 @@
+import RedisCluster
 import ContainerScripts
 import Kubernetes
 import SavedText
@@ -9,20 +10,23 @@ struct PreStopHook {
     /// The first action that is not modelled; nil if there is none.
     private(set) var unmodelled: String?
     /// Why the server refuses the hook's CLUSTER FAILOVER.
-    private(set) var refusal: ClientAccess.Refusal?
+    private(set) var refusal: AccessResult?
+    /// It ends with SHUTDOWN.
+    private(set) var sendsShutdown = false
 
+    /// Why the server may refuse it.
+    private(set) var loginDoubt: String?
     /// A program that the hook calls but that can't be run.
     private(set) var denied: ShellRun.Denial?
 
-    private let access: ClientAccess
-    private let variables: ContainerVariables
+    private let pods: PodConfigurationReader
     /// Whether the hook has sent CLUSTER FAILOVER, or tried to.
     private var hasSentFailover = false
     /// Why the server refused an earlier query.
-    private var silence: ClientAccess.Refusal?
+    private var silence: AccessResult?
 
     /// Commands that take no time and change nothing.
-    static let ignorable: Set<String> = [
+    fileprivate static let ignorable: Set<String> = [
         "", "echo", "printf", "[", "[[", "test", "true", "false", ":", "export", "grep", "egrep", "fgrep", "awk",
         "gawk",
         "sed", "cut", "head", "tail", "tr", "cat", "wc", "sort", "uniq", "xargs", "date", "hostname", "getent", "dig",
@@ -32,19 +36,15 @@ struct PreStopHook {
     /// Programs that forward their input over the network.
     static let netcatPrograms: Set<String> = ["nc", "ncat", "netcat", "telnet"]
 
-    init(
-        _ hook: PreStopHandler?, image: String, variables: ContainerVariables, access: ClientAccess = ClientAccess(),
-        script: @escaping (String) -> MountedScript?
-    ) {
-        (self.variables, self.access) = (variables, access)
-        switch hook {
+    init(_ pods: PodConfigurationReader) {
+        self.pods = pods
+        switch pods.container.preStop {
         case nil: break
         case .sleep(let seconds): sleep(for: "\(seconds)", afterFailover: false)
         case .other(let kind): unmodelled = kind
         case .exec(let command):
-            var run = ShellRun(image: image, variables: variables, script: script)
-            run.run(container: command.map(variables.substituted))
-            for command in run.commands { read(command) }
+            let run = pods.trace(command)
+            for command in run.commands where !sendsShutdown { read(command) }
             denied = run.denial
             if actions.contains(where: \.isFailover) {
                 // One of several attempts is enough.
@@ -62,12 +62,13 @@ struct PreStopHook {
             read(ClientCall(command.words[...], input: command.input), command)
         } else if Self.netcatPrograms.contains(name), let input = command.input {
             let host = command.words.dropFirst().first { !$0.hasPrefix("-") }
-            read(ClientCall(["redis-cli", "-h", host ?? "localhost"], input: input), command)
+            let options = ["-h", host ?? "localhost", "-p", command.words.last ?? ""]
+            read(ClientCall(["redis-cli"] + options[...], input: input), command)
         } else if name == "sleep" {
             if command.loops > 0 { return awaitTakeover() }
             // A conditional sleep after the request runs on the master only.
             sleep(for: ShellText.plain(command.words.last ?? ""), afterFailover: command.mayNotRun && hasSentFailover)
-        } else if !Self.ignorable.contains(name) {
+        } else if !command.isIgnorable {
             leave(command)
         }
     }
@@ -77,13 +78,18 @@ struct PreStopHook {
     }
 
     private mutating func read(_ call: ClientCall, _ command: ShellRun.Command) {
-        // A Secret that is missing from the manifests may hold the password.
-        let hasPassword = command.password != nil || call.logsIn || !variables.isComplete
-        let refused = access.refusal(of: call, hasPassword: hasPassword)
+        let (connection, reply) = pods.answer(to: call, password: command.password)
+        let answer = AccessResult.all([connection, reply])
+        let refused = answer.isFailure ? answer : nil
         guard let failover = call.failover else {
-            if call.isQuestion { silence = silence ?? refused } else { leave(command) }
+            if call.isQuestion {
+                silence = silence ?? refused
+            } else if refused == nil {
+                read(order: call, command)
+            }
             return
         }
+        if case .unknown(let reason) = answer { loginDoubt = loginDoubt ?? reason }
         if command.isReplicaOnly { return }
         let isFirst = !hasSentFailover
         hasSentFailover = true
@@ -98,6 +104,19 @@ struct PreStopHook {
             isSentToItself(call, command) ? .failoverOfItself(mode) : .failover(mode)
         // A loop only retries the same request.
         if isFirst || command.loops == 0 || !actions.contains(action) { actions.append(action) }
+    }
+
+    /// A command that changes something, other than CLUSTER FAILOVER.
+    private mutating func read(order call: ClientCall, _ command: ShellRun.Command) {
+        guard isSentToItself(call, command), call.orders.count == 1 else { return leave(command) }
+        switch call.orders[0].map({ $0.lowercased() }) {
+        case ["shutdown"], ["shutdown", "save"]: sendsShutdown = true
+        case ["shutdown", "nosave"] where pods.conf.conf.appendOnly: sendsShutdown = true
+        case ["bgsave"], ["cluster", "saveconfig"]: break
+        // SAVE blocks the server, which no longer matters after a handover.
+        case ["save"] where actions.contains(.awaitTakeover): break
+        default: leave(command)
+        }
     }
 
     /// A loop that sleeps is polling. After a failover request it is assumed to wait for the result.
@@ -130,7 +149,7 @@ struct PreStopHook {
         guard command.pod == nil else { return false }
         guard let host = call.host else { return !call.hasUnknownOptions }
         if ["localhost", "::1", "0.0.0.0"].contains(host) || host.hasPrefix("127.") { return true }
-        return variables.isPodItself(host)
+        return pods.variables.isPodItself(host)
     }
 }
 
@@ -151,5 +170,16 @@ extension ContainerStop.HookStep {
         case .sleep(let time, let afterFailover):
             "sleeps \(DurationText.text(ofNanoseconds: Double(time)))\(afterFailover ? " if it sent a failover" : "")"
         }
+    }
+}
+
+extension ShellRun.Command {
+    /// It takes no time, and changes nothing that a server depends on.
+    var isIgnorable: Bool {
+        let changesFiles = name == "rm" || name == "sed" && words.contains { $0.hasPrefix("-i") }
+        let namesServerFiles = words.contains { word in
+            [".conf", ".rdb", "append", "/data"].contains(where: word.contains)
+        }
+        return PreStopHook.ignorable.contains(name) && !(changesFiles && namesServerFiles)
     }
 }

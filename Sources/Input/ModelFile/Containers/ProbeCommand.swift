@@ -1,3 +1,4 @@
+import SavedText
 import ContainerScripts
 import Kubernetes
 
@@ -6,8 +7,9 @@ struct ProbeCommand {
     private(set) var demand = LivenessProbe.Demand.answer
     /// The command has no timeout of its own.
     private(set) var waitsForAnswer = true
-    /// The first program whose behaviour is unknown.
-    private(set) var unseen: String?
+    private let commands: [ShellRun.Command]
+    /// A program that can't be run.
+    let denial: ShellRun.Denial?
     /// The command and the scripts that it runs, without comments.
     private let text: String
 
@@ -42,6 +44,7 @@ struct ProbeCommand {
         }
         run.run(container: command.map(variables.substituted))
         text = texts.map(Self.withoutComments).joined(separator: "\n")
+        (commands, denial) = (run.commands, run.denial)
         let names = run.commands.map(\.name)
         waitsForAnswer = !text.contains("timeout ")
         if text.contains("cluster_state") {
@@ -55,9 +58,7 @@ struct ProbeCommand {
             demand = Self.checksReply(text) && !text.contains("LOADING") ? .dataset : .answer
         } else if names.contains(where: PreStopHook.netcatPrograms.contains) || text.contains("/dev/tcp/") {
             demand = .connection
-        } else if let other = names.first(where: { !PreStopHook.ignorable.contains($0) && !Self.idle.contains($0) }) {
-            unseen = other
-        } else {
+        } else if commands.allSatisfy(Self.isUnderstood) {
             demand = .nothing
         }
     }
@@ -69,6 +70,56 @@ struct ProbeCommand {
         probe.waitsForState = text.contains("cluster_state")
         let ignoresAnswer = Self.asksServer(text) && !Self.checksReply(text)
         probe.passesWhileLoading = ignoresAnswer || demand == .connection
+    }
+
+    var calls: [(call: ClientCall, password: String?)] {
+        commands.compactMap { command in command.clientCall.map { ($0, command.password) } }
+    }
+
+    /// It fails if the server answers with an error.
+    var rejectsErrors: Bool {
+        let comparesReply = commands.contains { $0.clientCall != nil && $0.isSubstituted }
+        let isChecked = comparesReply || ["PONG", "grep", "awk"].contains(where: text.contains)
+        let passesErrorsOn = commands.contains { $0.clientCall != nil && $0.words.contains("-e") }
+        return (isChecked || passesErrorsOn) && !text.contains("NOAUTH")
+    }
+
+    /// It may succeed although a call has failed.
+    var hasFallback: Bool {
+        ["|| true", "|| :", "|| exit 0", "|| echo", "grep -v", "grep -qv"].contains(where: text.contains)
+    }
+
+    /// It fails on a server that is not part of a cluster yet.
+    var needsFormedCluster: Bool {
+        ["cluster_state:ok", "cluster_slots_assigned:16384", "cluster_slots_ok:16384"].contains(where: text.contains)
+            && !["known_nodes", "slots_assigned:0", "cluster_size", "nodes.conf"].contains(where: text.contains)
+    }
+
+    /// The first thing that it does and that is not simulated, as a verb with its object.
+    var unknownAction: String? {
+        if let other = commands.first(where: { !Self.isUnderstood($0) }) {
+            guard let call = other.clientCall else { return "runs \(YAMLNode.shortened(ShellText.plain(other.name)))" }
+            return "sends \(YAMLNode.shortened(call.commandNames.last?.uppercased() ?? "--cluster"))"
+        }
+        guard !calls.isEmpty else {
+            let testsFiles =
+                demand == .nothing && commands.contains { ["cat", "test", "[", "ls", "stat"].contains($0.name) }
+            return testsFiles ? "tests a file" : nil
+        }
+        guard rejectsErrors, !commands.contains(where: { $0.words.contains("-e") }) else { return nil }
+        // A master has no link to a master.
+        if text.contains("master_link_status:up"), !text.lowercased().contains("role") { return "may fail on masters" }
+        let ignoresCase = text.contains(/grep +(-\w+ +)*-\w*i/) && text.contains("pong")
+        let isKnown =
+            ignoresCase || Self.checksLink(text)
+            || ["PONG", "loading", "LOADING", "cluster_state"].contains(where: text.contains)
+        return isKnown ? nil : "expects an unusual reply"
+    }
+
+    private static func isUnderstood(_ command: ShellRun.Command) -> Bool {
+        // --cluster check fails while any other server is away.
+        if let call = command.clientCall { return call.isQuestion && call.manager.isEmpty }
+        return command.isIgnorable || idle.contains(command.name) || PreStopHook.netcatPrograms.contains(command.name)
     }
 
     /// Programs that inspect processes and files, not the server's replies.

@@ -8,9 +8,20 @@ struct ProbeReader {
 
     init(_ pods: PodConfigurationReader, _ notes: inout Notes) {
         container = pods.container
-        container.livenessProbe = read("livenessProbe", container.livenessProbe, pods, &notes)
-        container.startupProbe = read("startupProbe", container.startupProbe, pods, &notes)
-        if var probe = container.readinessProbe, let command = Self.command(of: "readinessProbe", pods) {
+        func read(_ name: String) -> ProbeCommand? {
+            guard let node = pods.choice.node(of: pods.container, in: pods.set)?[name], !node.isBlank else {
+                return nil
+            }
+            let command = Self.command(of: name, pods)
+            notes += ProbeAccount(name, node, command, pods).notes
+            return command
+        }
+        for (name, probe) in [("livenessProbe", \Container.livenessProbe), ("startupProbe", \.startupProbe)] {
+            guard let command = read(name) else { continue }
+            container[keyPath: probe]?.demand = command.demand
+            container[keyPath: probe]?.waitsForAnswer = command.waitsForAnswer
+        }
+        if var probe = container.readinessProbe, let command = read("readinessProbe") {
             command.describe(&probe)
             container.readinessProbe = probe
         }
@@ -26,31 +37,6 @@ struct ProbeReader {
         ) { choice.script(at: $0, in: pods.container, of: set) }
     }
 
-    private func read(
-        _ name: String, _ probe: LivenessProbe?, _ pods: PodConfigurationReader, _ notes: inout Notes
-    ) -> LivenessProbe? {
-        let (set, choice) = (pods.set, pods.choice)
-        let object = "\(set.controller.rawValue.lowercased())/\(set.name)"
-        guard var probe, let node = choice.node(of: pods.container, in: set)?[name] else { return probe }
-        guard let asked = Self.command(of: name, pods) else {
-            if probe.demand == .nothing {
-                notes.assume(
-                    object,
-                    "its \(name) uses \(node["grpc"] == nil ? "HTTP" : "gRPC"), which Redis does not speak: it is "
-                        + "assumed to always succeed")
-            }
-            return probe
-        }
-        probe.demand = asked.demand
-        probe.waitsForAnswer = asked.waitsForAnswer
-        if let unseen = asked.unseen {
-            notes.assume(
-                object,
-                "its \(name) runs \(PrintableText.line(of: unseen)), which the manifests don't show: it is assumed to "
-                    + "accept any reply from the server")
-        }
-        return probe
-    }
 }
 
 extension LivenessProbe {

@@ -151,11 +151,14 @@ package enum DemandReader {
         demand.replicaReads = reader.optional("replicaReads", UnitText.share, "a percentage such as 20%") ?? 0
         demand.provenance += reader.provenance
         if let day = spec.text("asOf") {
-            demand.asOf = CivilDate(day)
+            let days = DateText.days(day)
+            demand.asOf = days.count == 1 ? days[0] : nil
             if demand.asOf == nil {
                 log.error(
                     at: spec.take("asOf")?.place ?? spec.node.place, "\"\(YAMLNode.shortened(day))\" as asOf",
-                    "it must be the date on which the numbers were valid", instead: "write a date such as 2026-11-01")
+                    days.isEmpty
+                        ? "it must be the date on which the numbers were valid"
+                        : "it may mean \(days[0]) or \(days[1])", instead: "write a date such as 2026-11-01")
             }
         }
         readValues(spec, &demand, log)

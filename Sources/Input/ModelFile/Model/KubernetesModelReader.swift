@@ -13,8 +13,8 @@ struct KubernetesModelReader {
     let overrides: [Override]
     let log: DiagnosticLog
     var notes = Notes()
-    /// The defects that findings on the finished model report.
-    private var defects: [Defect] = []
+    /// A defect that a finding on the finished model reports.
+    private(set) var defect: Defect?
     private(set) var conf: RedisConfReader
     private(set) var manifests: ManifestSet
     /// The cluster's state from CLUSTER NODES, if it lists these pods.
@@ -76,7 +76,7 @@ struct KubernetesModelReader {
         initialState = listed?.initialState(roster, shape)
         let objects = completedObjects(roster)
         let data = zip(roster.sets, pods).map { DataVolume(of: $0, objects, $1.conf.conf) }
-        if !DataVolume.shared(by: Array(zip(roster.sets, data))).isEmpty { defects.append(.oneDirectory) }
+        if !DataVolume.shared(by: Array(zip(roster.sets, data))).isEmpty { defect = .oneDirectory }
         let ports = pods.map(\.announcedPort)
         var deployment = KubernetesDeployment(
             version: version(), objects: objects, roster: roster,
@@ -91,7 +91,8 @@ struct KubernetesModelReader {
         resolveHealth(deployment, shape, listed)
         describe(&deployment, pods)
         deployment.hasRejoinHook = pods.allSatisfy { $0.hasRejoinHook(&notes) }
-        readFailbackJob(deployment)
+        let job = account(for: pods, &deployment, isReplicated: shape.isReplicated)
+        if file.environment.operations.failback == nil { file.environment.operations.failback = job }
         readOperator(&deployment)
         notes.findings += deployment.sharedAddresses
         notes.findings += SharedDirectories(deployment: deployment, conf: conf.conf).findings
@@ -102,18 +103,10 @@ struct KubernetesModelReader {
         return (deployment, shape)
     }
 
-    private mutating func readFailbackJob(_ deployment: KubernetesDeployment) {
-        let nodes = directory.listing?.leftOut ?? []
-        let failback = FailbackJobReader(
-            directory.manifests, deployment, port: conf.conf.port,
-            listsLostNodes: nodes.contains { $0.flags.has([.fail, .noAddress]) })
-        notes += failback.notes
-        if file.environment.operations.failback == nil { file.environment.operations.failback = failback.job }
-    }
-
     private mutating func readOperator(_ deployment: inout KubernetesDeployment) {
         let reader = OperatorReader(deployment, manifests, file.engine)
         deployment.clusterOperator = reader.clusterOperator
+        deployment.isFlushedAfterFullRestart = reader.flushesServers
         notes += reader.notes
     }
 
@@ -145,12 +138,6 @@ struct KubernetesModelReader {
         let strictest = access.first { $0.access.login != ServerLogin() } ?? access[0]
         deployment.login = strictest.access.login
         deployment.login.client = ClientSpecReader(strictest.pods, strictest.access).spec
-    }
-
-    /// The most serious defect that keeps the servers from forming a cluster.
-    var defect: Defect? {
-        let found = defects + notes.findings.compactMap(\.defect)
-        return Defect.allCases.first(where: found.contains)
     }
 
     private mutating func files(_ data: [DataVolume], _ pods: [PodConfigurationReader]) -> [ServerFiles] {

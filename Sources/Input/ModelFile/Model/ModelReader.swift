@@ -52,6 +52,7 @@ package enum ModelReader {
         try log.throwIfFailed()
         let environment = environmentNode(of: directory, overrides, log)
         guard let environment else {
+            if let refusal = ForeignFormat.refusal(inFolder: directory.path) { throw ModelError([refusal]) }
             throw ModelError([
                 Diagnostic(
                     at: directory.place, "no model",
@@ -161,6 +162,7 @@ package enum ModelReader {
         }
         notes += facts.notes
         model = facts.model
+        InputAccount(model, directory).close(&model, &notes)
         let editable = EditableObjects(directory, reader.manifests, deployment)
         directory.refuseUnrendered(beside: editable, log)
         for outcome in directory.outcomes { outcome.apply(to: &model, in: editable.namespace, log) }
@@ -198,6 +200,8 @@ package enum ModelReader {
         let facts = ServerFactsReader(model, directory, reader.structure, conf: reader.conf) { _ in reader.conf }
         notes += facts.notes
         model = facts.model
+        notes += reader.account(isReplicated: shape.isReplicated)
+        InputAccount(model, directory).close(&model, &notes)
         for outcome in directory.outcomes { outcome.apply(to: &model, in: nil, log) }
         notes += UnhealthyServers(of: model, at: reader.listing?.place ?? file.place, isExplained: false).notes
         return LoadedModel(model: model, directory: directory, conf: reader.conf, notes: notes)

@@ -88,6 +88,7 @@ extension ModelDirectory {
 
     private mutating func add(_ path: String, _ log: DiagnosticLog) {
         guard let file = source(at: path, isNamed: true, log) else { return }
+        if let refusal = ForeignFormat.refusal(of: file.path, lines: file.lines) { return log.add(refusal) }
         let object = file.lines.firstIndex { $0.hasPrefix("kind:") || $0.hasPrefix("apiVersion:") }
         if PastedListing.isOne(file), object == nil || !PastedListing.isWithinText(file) {
             if let line = object {
@@ -147,7 +148,7 @@ extension ModelDirectory {
             "a model consists of Kubernetes objects, CLUSTER NODES output, redis.conf, or Rehearse's own files",
             instead:
                 "pipe one in: redis-cli cluster nodes | rehearse run -, or "
-                + "kubectl get nodes,pods,sts,pvc,pv,sc,svc,cm,pdb,cj -o yaml | rehearse run -"
+                + "kubectl get nodes,pods,sts,pvc,pv,sc,svc,cm,pdb,cj,netpol -o yaml | rehearse run -"
                 + (documents.first?.entries == nil ? "" : "; for Helm values, write --chart PATH -f FILE"))
     }
 

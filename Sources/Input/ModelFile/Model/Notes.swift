@@ -11,6 +11,8 @@ struct Notes {
     var warnings: [Diagnostic] = []
     /// Findings that need information which the model does not keep.
     var findings: [Finding] = []
+    /// Items that reach the servers and are not understood.
+    var unread: [UnreadInput] = []
 
     mutating func assume(_ subject: String, _ text: String, at place: Place? = nil) {
         assumed.append(CheckReport.Line(subject, text, at: place))
@@ -25,5 +27,6 @@ struct Notes {
         notes.ignored += others.ignored
         notes.warnings += others.warnings
         notes.findings += others.findings
+        notes.unread += others.unread
     }
 }

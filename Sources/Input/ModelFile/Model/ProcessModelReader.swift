@@ -114,7 +114,7 @@ struct ProcessModelReader {
             at: listing.place, "these addresses look like pod IPs",
             "CLUSTER NODES does not show which pods share a worker",
             instead:
-                "run kubectl get nodes,pods,sts,pvc,pv,sc,svc,cm,pdb,cj -n NAMESPACE -o yaml > cluster.yaml, and pass "
+                "run kubectl get nodes,pods,sts,pvc,pv,sc,svc,cm,pdb,cj,netpol -n NAMESPACE -o yaml > cluster.yaml, and pass "
                 + "that file too; if each address is a host, add --set cluster.addresses=hosts"
         )
     }
@@ -198,6 +198,17 @@ struct ProcessModelReader {
                 at: pin.place, "a placement of pods in a model without manifests", "its servers run directly on hosts",
                 instead: "list processes under hosts, or add kubernetes/ with the manifests")
         }
+    }
+
+    /// Accounts for the directives that are not simulated.
+    func account(isReplicated: Bool) -> Notes {
+        // CONFIG GET shows neither ACL users nor renamed commands.
+        let isComplete = directory.redisConf?.isConfigGet == false && !conf.hasUnreadDirectives
+        let links = ServerLinks(
+            access: ServerAccess(conf), object: "redis.conf", place: file.place, isComplete: isComplete)
+        var notes = DirectiveAccount(conf: conf, object: links.object).notes
+        notes += links.notes(replicating: isReplicated ? [links.access] : [])
+        return notes
     }
 
     private mutating func readConf() {

@@ -7,6 +7,8 @@ import SystemModel
 struct OperatorReader {
     /// Nil if there is no operator, or none that acts as the simulated versions do.
     private(set) var clusterOperator: ClusterOperator?
+    /// It resets and flushes the servers if all but one look failed.
+    private(set) var flushesServers = false
     private(set) var notes = Notes()
 
     private let manifests: ManifestSet
@@ -33,6 +35,7 @@ struct OperatorReader {
             let kind = OperatorResource.Kind(groupOf: owner)
         else { return }
         let installation = installation(of: kind)
+        if let installation, installation.isOlder(than: Self.oldest(kind)) { read(old: installation, of: kind) }
         if let reason = reasonToLeaveOut(kind, installation) {
             report(
                 "\(kind.operatorName) is not simulated", reason, at: installation?.image.place ?? owner.place,
@@ -47,6 +50,27 @@ struct OperatorReader {
             instead: "see docs/operators.md for the actions that are simulated")
         guard settings.worker == nil else { return }
         notes.assume("operator", "the manifests don't show its worker, so each run puts it on a random one")
+    }
+
+    /// The first versions with RepairDisconnectedNodes, and with promoteOrphanedReplicas.
+    private static func oldest(_ kind: OperatorResource.Kind) -> [Int] { kind == .redisCluster ? [0, 26] : [0, 3] }
+
+    private mutating func read(old installation: Installation, of kind: OperatorResource.Kind) {
+        let object = deployment.roster.sets[0].reference
+        // Pods are derived from a resource as the current version would create them.
+        notes.doubt(
+            "operator", "this version of \(kind.operatorName) stops and repairs pods in a way that is not modelled",
+            of: object, at: installation.image.place, affecting: .stops)
+        flushesServers =
+            kind == .redisCluster && installation.isOlder(than: [0, 22]) && installation.isRunning
+            && deployment.announced.contains(.podAddress)
+        guard flushesServers else { return }
+        notes.findings.append(
+            Finding(
+                .problem, object,
+                "a restart of all pods can lose every key: before 0.22, \(kind.operatorName) sends CLUSTER RESET and "
+                    + "FLUSHALL if all servers but one look failed", advice: "upgrade the operator", "flushingOperator")
+        )
     }
 
     private mutating func report(_ what: String, _ why: String, at place: Place, instead: String) {
@@ -104,8 +128,7 @@ struct OperatorReader {
         }
         guard let installation else { return nil }
         guard installation.isRunning else { return "none of its pods is Ready" }
-        // The first versions with RepairDisconnectedNodes, and with promoteOrphanedReplicas.
-        let oldest = kind == .redisCluster ? [0, 26] : [0, 3]
+        let oldest = Self.oldest(kind)
         guard installation.isOlder(than: oldest) else { return nil }
         return "versions before \(oldest[0]).\(oldest[1]) act differently"
     }

@@ -25,8 +25,9 @@ struct RedisConfReader {
     private(set) var others: [(name: String, arguments: [String], place: Place)] = []
     /// Their values in the files, even if a server's answer or `--set` overrides them.
     private(set) var writtenOthers: [String: String] = [:]
-    /// The configuration includes files that are not available, which may set any directive that it omits.
-    private(set) var hasUnseenFiles = false
+    var settings = ServerSettings()
+    /// The directives with a value that the servers would not start with.
+    private(set) var refusedValues: [(String, Place)] = []
     /// Directives whose last value is known only inside the pods.
     private var unknown: Set<String> = []
     /// Warnings about skipped input that may matter.
@@ -62,6 +63,8 @@ struct RedisConfReader {
     mutating func enableCluster() { conf.clusterEnabled = true }
 
     var origin: Origin { unread.isEmpty ? completeSource : .unknown }
+    var hasUnreadDirectives: Bool { unread.contains { $0.directive == nil } }
+
     var unreadClauses: [String] { unread.map(\.clause) }
 
     /// Records that a source describes the whole configuration. A server's answer leaves nothing unread.
@@ -123,11 +126,6 @@ struct RedisConfReader {
         guard let directive = RedisDirective.named(name) else { return }
         others.removeAll { RedisDirective.named($0.name)?.name == directive.name }
         unknown.insert(directive.name)
-    }
-
-    /// Whether a directive that is not simulated is set, to whatever value.
-    func isSet(_ name: String) -> Bool {
-        others.contains { RedisDirective.named($0.name)?.name == name } || isUnknown(name)
     }
 
     func isUnknown(_ name: String) -> Bool { unknown.contains(name) }
@@ -259,7 +257,6 @@ struct RedisConfReader {
         _ directive: RedisDirective, _ name: String, _ arguments: [String], directivePlace: Place, valuePlace: Place
     ) {
         if name == "include" {
-            hasUnseenFiles = true
             markUnread("the included file \(quoted(arguments.joined(separator: " "))) is missing")
             return remark(
                 at: valuePlace, "include \(quoted(arguments.joined(separator: " ")))",
@@ -279,6 +276,7 @@ struct RedisConfReader {
         }
         unknown.remove(directive.name)
         others.append((name, arguments, valuePlace))
+        settings.add(name, arguments, at: valuePlace)
         let written = DirectiveText(name: name, value: arguments.joined(separator: " "))
         if source == .manifest || source == .file, !written.isNonReplicaLimit { writtenOthers[name] = written.value }
         // Values that scripts fill in, or that newer versions may accept, are not errors.
@@ -287,6 +285,7 @@ struct RedisConfReader {
         do {
             _ = try directive.value(of: arguments, for: release)
         } catch {
+            if source != .server { refusedValues.append((directive.name, valuePlace)) }
             let value = directive.isSecret ? "" : " " + quoted(arguments.joined(separator: " "))
             remark(
                 at: valuePlace, name + value, "\(release.server) would not start with it: \(error.why)",
@@ -315,6 +314,7 @@ struct RedisConfReader {
             return ignored.append(IgnoredField(path: "redis.conf: \(name)", count: 1, first: place))
         }
         guard let release, RedisDirective.isCovered(release) else {
+            settings.add(isHidden ? "in-a-secret" : written.lowercased(), [], at: place)
             if !isHidden, !unknownDirectives.contains(where: { $0.name == name }),
                 unknownDirectives.count < Self.remarkLimit
             {

@@ -20,11 +20,14 @@ struct MissingServers {
             return true
         }
         if let object = operatorObject {
-            let namespace = object["metadata"]?["namespace"]?.text ?? "NAMESPACE"
+            let release = GitOpsRelease(object)
+            let namespace =
+                (release == nil ? object["metadata"]?["namespace"]?.text : release?.namespace) ?? "NAMESPACE"
             log.error(
                 at: object.place, "\(YAMLNode.shortened(object["kind"]?.text ?? "")) without its servers",
                 "its operator creates them in the Kubernetes cluster",
-                instead: "run kubectl get \(Self.kinds) -n \(ShellArgument.quoted(namespace)) -o yaml \(target), "
+                instead: (release == nil ? "" : "add --chart PATH with a copy of its chart (helm pull), or ")
+                    + "run kubectl get \(Self.kinds) -n \(ShellArgument.quoted(namespace)) -o yaml \(target), "
                     + "which includes the objects that the operator created")
             return true
         }
@@ -67,7 +70,7 @@ struct MissingServers {
 
     private var objects: [YAMLNode] { directory.manifests.flatMap { $0["items"]?.elements ?? [$0] } }
 
-    private static let kinds = "pods,pvc,svc,cm,sts,deploy,pdb"
+    private static let kinds = "pods,pvc,svc,cm,netpol,sts,deploy,pdb"
 
     private var target: String { directory.newFile("cluster", "objects", "running") }
 
@@ -80,7 +83,7 @@ struct MissingServers {
             if ["redis", "valkey"].contains(where: kind.contains) { return true }
             return ["helmrelease", "helmchart", "application", "cluster"].contains(kind)
                 && ["redis", "valkey"].contains { mentions($0, object) }
-        }
+        } ?? objects.first { choice.manifests.objects.statefulSets.isEmpty && GitOpsRelease($0) != nil }
     }
 
     private func mentions(_ word: String, _ node: YAMLNode) -> Bool {

@@ -19,7 +19,7 @@ struct ShardNumbers {
             return values.count == seats.count ? values : nil
         }
         let shard = keys.lazy.filter(Self.isShardLabel).compactMap { key in values(key).map { (key, $0) } }
-            .first { Set($0.1).count > 1 }
+            .first { Set($0.1).count > 1 || $0.0 == "valkey.io/shard-index" }
         if let shard {
             let numbers = Self.numbers(of: shard.1)
             let node = keys.lazy.filter(Self.isNodeLabel).compactMap { key -> (String, [Int])? in

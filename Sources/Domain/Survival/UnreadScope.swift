@@ -1,0 +1,22 @@
+package import SystemModel
+
+extension ClusterState {
+    /// The items that are not understood and could affect an event, unless the user vouches for them.
+    ///
+    /// - Parameter kind: nil for any event.
+    package func unreadItems(affecting kind: FaultKind? = nil) -> [UnreadItem] {
+        model.evidence.unread.filter { item in
+            model.evidence.vouched[item.id] == nil && kind.map(item.scope.includes) ?? true
+        }
+    }
+}
+
+extension UnreadItem.Scope {
+    fileprivate func includes(_ kind: FaultKind) -> Bool {
+        switch self {
+        case .everything: true
+        case .restarts: kind != .loseWorker && kind != .loseZone
+        case .stops: kind.isPlanned || kind == .restartAll
+        }
+    }
+}

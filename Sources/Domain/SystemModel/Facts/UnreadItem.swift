@@ -1,0 +1,35 @@
+/// Something that reaches the servers, and that is neither modelled nor known to be harmless: a directive, a hook, a
+/// probe, a sidecar, or an object that selects their pods.
+package struct UnreadItem: Sendable, Equatable {
+    /// The events that it could affect.
+    package enum Scope: Sendable {
+        case everything
+        /// Events in which a server may be restarted: all but the loss of workers and zones.
+        case restarts
+        /// Events in which Kubernetes stops a pod gracefully.
+        case stops
+    }
+
+    /// Its name in a policy file: `hook/preStop`, `sidecar/agent`.
+    package let id: String
+    /// A clause that says what is not understood. It never has a secret.
+    package let clause: String
+    /// `file:line:column`
+    package let location: String
+    package let scope: Scope
+
+    package init(id: String, clause: String, location: String, scope: Scope) {
+        (self.id, self.clause, self.location, self.scope) = (id, clause, location, scope)
+    }
+}
+
+extension SystemModel {
+    /// A copy in which the user vouches for these items.
+    ///
+    /// - Parameter reasons: by ID.
+    package func vouching(for reasons: [String: String]) -> SystemModel {
+        var model = self
+        model.evidence.vouched = reasons
+        return model
+    }
+}

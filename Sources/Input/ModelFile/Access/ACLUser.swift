@@ -1,0 +1,100 @@
+import ContainerScripts
+
+/// A user as its ACL rules define it (acl.c, ACLSetUser). Later rules override earlier ones.
+struct ACLUser {
+    private(set) var isEnabled = false
+    private(set) var needsPassword = true
+    private(set) var passwords: [Credential] = []
+    /// It has a rule whose text only the pod knows, or that no known server accepts.
+    private(set) var hasUnknownRules = false
+    /// `+name`, `-name`, `+@category` and `-@category`, in lower case.
+    private var commandRules: [String] = []
+    /// A selector, in parentheses, may allow further commands.
+    private var hasSelectors = false
+
+    /// The default user of a server without ACL rules.
+    static func standard(password: Credential?) -> ACLUser {
+        var user = ACLUser(rules: ["on", "nopass", "+@all"], credential: { Credential($0) })
+        if let password { (user.needsPassword, user.passwords) = (true, [password]) }
+        return user
+    }
+
+    init(rules: some Sequence<String>, credential: (String) -> Credential) {
+        var isInSelector = false
+        for rule in rules {
+            if isInSelector || rule.hasPrefix("(") {
+                (hasSelectors, isInSelector) = (true, !rule.hasSuffix(")"))
+            } else {
+                apply(rule, credential)
+            }
+        }
+    }
+
+    /// Rules for keys and channels, which none of the commands below has.
+    private static let irrelevant: Set<String> = [
+        "allkeys", "resetkeys", "allchannels", "resetchannels", "sanitize-payload", "skip-sanitize-payload",
+        "clearselectors", "alldbs",
+    ]
+
+    private mutating func apply(_ rule: String, _ credential: (String) -> Credential) {
+        let (word, rest) = (rule.lowercased(), String(rule.dropFirst()))
+        let hashed = ShellText.isKnown(rest) ? Credential.digest(rest) : .reference(rule)
+        switch (word, rule.first) {
+        case ("on", _), ("off", _): isEnabled = word == "on"
+        case ("nopass", _), ("resetpass", _): (needsPassword, passwords) = (word == "resetpass", [])
+        case ("reset", _): self = ACLUser(rules: [], credential: credential)
+        case ("allcommands", _): commandRules.append("+@all")
+        case ("nocommands", _): commandRules.append("-@all")
+        case (_, ">"): (needsPassword, passwords) = (true, passwords + [credential(rest)])
+        case (_, "#"): (needsPassword, passwords) = (true, passwords + [hashed])
+        case (_, "<"): passwords.removeAll { $0 == credential(rest) }
+        case (_, "!"): passwords.removeAll { $0 == hashed }
+        case (_, "+"), (_, "-"):
+            if ShellText.isKnown(rule) { commandRules.append(word) } else { hasUnknownRules = true }
+        case (_, "~"), (_, "%"), (_, "&"): break
+        default: if !Self.irrelevant.contains(word) { hasUnknownRules = true }
+        }
+    }
+
+    /// Nil if the input does not show it.
+    func accepts(_ password: Credential) -> Bool? {
+        guard needsPassword else { return true }
+        let matches = passwords.map(password.matches)
+        if matches.contains(true) { return true }
+        return matches.contains(nil) ? nil : false
+    }
+
+    /// Nil if that is not known.
+    ///
+    /// - Parameters:
+    ///   - command: such as `psync` or `cluster|failover`.
+    ///   - hasSubcommands: since Redis 7, each subcommand has its own categories.
+    func permits(_ command: String, hasSubcommands: Bool) -> Bool? {
+        let parent = String(command.prefix { $0 != "|" })
+        let categories = (hasSubcommands ? Self.categories[command] : nil) ?? Self.categories[parent]
+        let names = [command, parent, "@all"] + (categories ?? [])
+        for rule in commandRules.reversed() {
+            if names.contains(String(rule.dropFirst())) {
+                if rule.hasPrefix("+") { return true }
+                break
+            }
+            if categories == nil, rule.dropFirst().hasPrefix("@") { return nil }
+        }
+        return hasSelectors ? nil : false
+    }
+
+    /// The categories of the commands that replicas, probes and hooks send, as COMMAND INFO lists them.
+    private static let categories: [String: [String]] = {
+        var table = [
+            "ping": ["@fast", "@connection"], "info": ["@slow", "@dangerous"],
+            "role": ["@admin", "@fast", "@dangerous"],
+        ]
+        for name in ["psync", "sync", "replconf", "cluster", "config", "shutdown", "save", "bgsave"] {
+            table[name] = ["@admin", "@slow", "@dangerous"]
+        }
+        for name in ["info", "nodes", "myid", "myshardid", "slots", "shards", "keyslot", "links"] {
+            table["cluster|\(name)"] = ["@slow"]
+        }
+        return table
+    }()
+}

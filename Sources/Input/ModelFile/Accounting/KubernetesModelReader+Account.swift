@@ -1,0 +1,51 @@
+import SavedText
+import Kubernetes
+import RedisCluster
+import SystemModel
+
+extension KubernetesModelReader {
+    /// Accounts for everything that reaches the servers, apart from probes and the preStop hook.
+    ///
+    /// - Returns: the failback job, if there is one that works.
+    mutating func account(
+        for pods: [PodConfigurationReader], _ deployment: inout KubernetesDeployment, isReplicated: Bool
+    ) -> FailbackJob? {
+        for (set, address) in zip(pods, deployment.announced) {
+            notes += set.linkNotes(among: pods, announcing: address, isReplicated: isReplicated)
+            notes += PodAccount(set).notes
+        }
+        let objects = ListedObject.all(in: directory.manifests.flatMap { $0.elements ?? [$0] })
+        let policies = NetworkPolicies(objects, deployment)
+        notes += SelectingObjects(objects, deployment).notes
+        doubtUnrenderedReleases(among: objects, deployment)
+        notes += policies.notes(pods[0].access, isReplicated: isReplicated)
+        if let policy = policies.blockingDNS {
+            deployment.login.unavailableCommands["getent"] = "\(policy.key.reference) keeps the servers from DNS"
+        }
+        let port = deployment.login.tlsPort ?? conf.conf.port
+        let blocked = policies.obstacles(toJob: ["app.kubernetes.io/name": deployment.failbackName], port: port)
+        deployment.login.client.needsIngressRule = blocked.contains(.ingress)
+        deployment.login.client.needsEgressRule = blocked.contains(.egress)
+        let failback = FailbackJobReader(
+            directory.manifests, deployment, port: port, policies: policies,
+            listsLostNodes: (directory.listing?.leftOut ?? []).contains { $0.flags.has([.fail, .noAddress]) })
+        notes += failback.notes
+        return failback.job
+    }
+
+    /// Beside a dump, a HelmRelease or an Application from a repository describes a change that only `--chart` can show.
+    private mutating func doubtUnrenderedReleases(among objects: [ListedObject], _ deployment: KubernetesDeployment) {
+        guard !directory.files.keys.contains(where: { GeneratedText.at(path: $0) != nil }),
+            let running = objects.first(where: {
+                $0.isLive && $0.key.isWorkload && $0.key.name == deployment.roster.sets[0].name
+            })
+        else { return }
+        for object in objects where !object.isLive {
+            guard let release = GitOpsRelease(object.node), running.node["metadata"]?.mentions(release.name) == true
+            else { continue }
+            notes.doubt(
+                object.key.reference, "the values of \(release.kind) \(object.key.name) are read only with --chart",
+                of: object.key.reference, at: object.node.place)
+        }
+    }
+}
