@@ -21,6 +21,7 @@ struct AccessTests {
         (replicator + ["user copy off >two +@all"], .fails), (replicator, .fails),
         (["aclfile /elsewhere/users.acl"], .undecided), (["rename-command PSYNC \"\""], .undecided),
         (["rename-command PING x"], .fails), (["rename-command FLUSHALL \"\""], .passes),
+        (["cluster-config-file /conf/nodes.conf"], .fails), (["logfile /var/log/redis/a.log"], .undecided),
         (["cluster-announce-bus-port 17000"], .fails), (["replicaof 10.0.0.1 6379"], .fails),
     ]
 
@@ -65,6 +66,7 @@ struct AccessTests {
         (Ledger.exec("redis-cli -e -a two ping"), .fails),
         (Ledger.exec("redis-cli -p 7000 ping"), .fails), (Ledger.exec("/opt/health"), .undecided),
         (Ledger.exec("redis-cli -a one role | grep master"), .undecided), ("{tcpSocket: {port: 6379}}", .passes),
+        (Ledger.exec("redis-cli -s /tmp/socket ping"), .fails), (Ledger.exec("valkey-cli ping"), .undecided),
         ("{tcpSocket: {port: 6380}}", .fails), ("{httpGet: {port: 6379}}", .fails),
     ]
 

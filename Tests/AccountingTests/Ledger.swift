@@ -20,7 +20,7 @@ struct Ledger {
     var policy = "Parallel"
 
     static let password = ["requirepass one", "masterauth one"]
-    static let certificates = ["tls-cert-file /tls/a", "tls-key-file /tls/b", "tls-ca-cert-file /tls/c"]
+    static let certificates = ["tls-cert-file /conf/a", "tls-key-file /conf/b", "tls-ca-cert-file /conf/c"]
 
     static func exec(_ script: String) -> String { "{exec: {command: [bash, -c, \(Fragment.json(script))]}}" }
 

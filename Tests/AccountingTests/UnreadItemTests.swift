@@ -21,7 +21,7 @@ struct UnreadItemTests {
     private static let inputs: [(Ledger, String?)] = [
         (Ledger(conf: ["loglevel debug", "maxclients 5000"]), nil),
         (Ledger(conf: ["maxclients 3"]), "directive/maxclients"),
-        (Ledger(conf: ["loadmodule /raft.so"]), "directive/loadmodule"),
+        (Ledger(conf: ["loadmodule /conf/raft.so"]), "directive/loadmodule"),
         (Ledger(conf: ["bind 10.1.2.3"]), "directive/bind"),
         (Ledger(conf: ["loglevel loud"]), "directive/loglevel"),
         (Ledger(conf: ["new-thing yes"], image: "redis:12.0"), "directive/new-thing"),

@@ -61,10 +61,11 @@ package struct RejoinScript {
             wait
           }
           # A Redis replica that learnt its master's address by gossip still connects to the old one.
-          master=$(echo "$nodes" | awk '/myself/ { print $4 }')
+          peers=$(own CLUSTER NODES | tr -d '\r')
+          master=$(echo "$peers" | awk '/myself/ { print $4 }')
           host=$(own INFO replication | tr -d '\r' | sed -n 's/^master_host://p')
           if [ -n "$host" ] && echo "$peers" | grep "^$master " | grep -v noaddr | grep -qvF " $host:"; then
-            own CLUSTER REPLICATE "$master"
+            own CLUSTER NODES | grep -q "myself[^ ]* $master" && own CLUSTER REPLICATE "$master"
           elif [ "$turn" -gt 60 ] && ! echo "$peers" | grep -Eq ' [^ ]*(,fail|noaddr|handshake)| disconnected'; then
             break
           fi

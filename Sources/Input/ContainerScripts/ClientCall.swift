@@ -6,6 +6,8 @@ package struct ClientCall {
     package private(set) var user: String?
     package private(set) var usesSocket = false
     package private(set) var hasCertificate = false
+    /// It names a CA, or does not verify the server.
+    package private(set) var trustsServer = false
     private(set) var password: String?
     package private(set) var asksForPassword = false
     package private(set) var usesTLS = false
@@ -25,7 +27,7 @@ package struct ClientCall {
     /// Options that take a value which does not matter here.
     private static let optionsWithValue: Set<String> = [
         "-t", "-r", "-i", "-n", "-d", "-D", "--pattern", "--count", "--eval", "--sni",
-        "--cacert", "--cacertdir", "--key", "--tls-ciphers", "--tls-ciphersuites", "--show-pushes",
+        "--key", "--tls-ciphers", "--tls-ciphersuites", "--show-pushes",
         "--cluster-from", "--cluster-to", "--cluster-slots", "--cluster-timeout", "--cluster-pipeline",
         "--cluster-threshold", "--cluster-weight", "--cluster-from-user", "--cluster-from-pass", "--timeout",
     ]
@@ -71,6 +73,8 @@ package struct ClientCall {
         case "--user": user = rest.popFirst()
         case "-s": usesSocket = rest.popFirst() != nil
         case "--cert": hasCertificate = rest.popFirst() != nil
+        case "--cacert", "--cacertdir": trustsServer = rest.popFirst() != nil
+        case "--insecure": trustsServer = true
         case "--askpass": asksForPassword = true
         case "--tls": usesTLS = true
         case "-u":

@@ -27,6 +27,8 @@ package struct ServerStart {
     package var denied: ShellRun.Denial?
     /// The text that the scripts have written at a path, such as that of an included file.
     package var writtenFile: (String) -> WrittenFile? = { _ in nil }
+    /// False if only the kubelet expands the options, which knows `$(NAME)` but not `$NAME`.
+    package var hasShell = true
     /// The calls of redis-cli in the container's scripts.
     package var clientCalls: [ClientCall] = []
 
@@ -88,7 +90,9 @@ package struct ServerStartReader {
         guard let first = words.first else { return ServerStart(unseen: "the image's own command") }
         // The entrypoint of the official images puts redis-server before arguments that begin with a file or an option.
         if container.command.isEmpty, first.hasPrefix("-") || first.hasSuffix(".conf") {
-            return Self.server(words, pid1Shell: nil)
+            var start = Self.server(words, pid1Shell: nil)
+            start.hasShell = false
+            return start
         }
         var run = ShellRun(image: image, variables: variables, hostname: hostname, script: script)
         run.run(container: words)
@@ -104,6 +108,7 @@ package struct ServerStartReader {
         var start = Self.server(
             commands[last].words[(index + 1)...].map(ShellText.plain), pid1Shell: commands[last].pid1Shell)
         start.written = start.file.flatMap { files[$0] }
+        start.hasShell = !ServerStart.isServer(first)
         start.runsInBackground =
             commands[last].isInBackground && commands[last...].dropFirst().contains(where: Self.lasts)
         start.deleted = files.deletions

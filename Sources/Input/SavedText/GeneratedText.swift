@@ -8,10 +8,13 @@ package struct GeneratedText: Sendable {
     package let title: String
     /// The file that a user edits to change it.
     package let editedFile: String
+    /// The namespace of its objects that state none.
+    package let namespace: String?
 
     private static let registered = Mutex<[String: GeneratedText]>([:])
 
-    package init(_ file: SourceFile, title: String, editedFile: String) {
+    package init(_ file: SourceFile, title: String, editedFile: String, namespace: String? = nil) {
+        self.namespace = namespace
         (self.file, self.title, self.editedFile) = (file, title, editedFile)
     }
 

@@ -4,7 +4,7 @@ sed -i '/^  volumeClaimTemplates:/,$d' manifests/statefulset.yaml
 echo '        - {name: data, emptyDir: {}}' >>manifests/statefulset.yaml
 add_workers node1 node2 node3
 deploy node1 node2 node3 node2 node3 node1
-ask kubectl rehearse -n shop --patch fix
+ask kubectl rehearse -n shop --goal delete-master --patch fix
 apply_patch 6
 check "each pod has a claim" [ "$(kube get persistentvolumeclaims --no-headers | grep -c Bound)" = 6 ]
 

@@ -7,7 +7,7 @@ extension Proposals {
     /// Nil unless the servers know each other only by pod addresses.
     var rejoin: Proposal? {
         guard let deployment = faults.deployment, model.shape.nodes > 1, !deployment.hasRejoinHook,
-            !deployment.refreshesPeers, deployment.announced.allSatisfy({ $0 == .podAddress })
+            deployment.announced.allSatisfy({ $0 == .podAddress })
         else { return nil }
         let roster = deployment.roster
         // A Service takes only plain labels. If it selects other pods too, the hook ignores them.

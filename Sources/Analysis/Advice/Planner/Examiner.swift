@@ -70,6 +70,12 @@ final class Examiner {
         }
     }
 
+    func misses(of candidate: Candidate) throws(Interrupted) -> [Deficit] {
+        var misses: [Deficit] = []
+        for check in checks { misses += [try grade(check, of: candidate).miss].compactMap(\.self) }
+        return misses
+    }
+
     /// The deficit that makes a candidate worse in one check than a grade; nil if it is not worse. The rules or the
     /// first few runs often show that.
     func deficit(in check: Check, of candidate: Candidate, worseThan other: Grade) throws(Interrupted) -> Deficit? {
@@ -142,6 +148,7 @@ final class Examiner {
         if let then, then.severity > now.severity || then == .hangs && now != .hangs && now?.isDown != true {
             return .event(kind, then)
         }
+        if then == .losesKeys, now == .neverRecovers { return .event(kind, .losesKeys) }
         if let place = newlyFatal(kind, candidate), now?.isDown == true {
             return .finding("the loss of \(place) is fatal")
         }
@@ -149,6 +156,8 @@ final class Examiner {
         guard now?.isDown != true, now != .hangs, let old = before.first?.result.downtime.p50,
             let new = events.first?.result.downtime.p50
         else { return nil }
+        // Any graceful stop adds seconds to a restart of all pods, which `diff` also allows within the event's limit.
+        if kind == .restartAll, new.value <= events[0].limit { return nil }
         let isSlower = new.value - old.value > max(1e9, 0.1 * new.value)
         // The medians of few runs differ by chance.
         let isProven = new.interval.low > old.interval.high || new.value > 1.5 * old.value

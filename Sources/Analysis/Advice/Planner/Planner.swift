@@ -19,16 +19,16 @@ package final class Planner {
 
     /// The cheapest steps that meet the goal, as far as that is possible without harm.
     package func plan() throws(Interrupted) -> Plan {
-        let (search, result) = try confirmedSearch(for: goal)
+        let (search, result, withoutNewWorkers) = try cheapestSearch()
         var plan = try plan(of: result, search)
-        plan.withoutNewWorkers = try reach(withoutWorkersOf: result.candidate, search)
+        plan.withoutNewWorkers = withoutNewWorkers
         plan.safer = try saferStep(than: result.candidate)
         return plan
     }
 
     /// The steps of the plan that some events need.
     package func plan(for events: Set<FaultKind>) throws(Interrupted) -> Plan {
-        let (whole, result) = try confirmedSearch(for: goal)
+        let (whole, result, _) = try cheapestSearch()
         var narrow = goal
         (narrow.events, narrow.availability) = (goal.events.intersection(events), nil)
         let examiner = Examiner(narrow, baseline: whole.examiner.baseline, thorough: whole.examiner.thorough)
@@ -113,30 +113,47 @@ package final class Planner {
         }
         let skipped = Proposal.Kind.allCases.filter { goal.skipped.contains($0) && cures($0) }
         if !skipped.isEmpty { return .skipped(skipped) }
-        if !goal.allowsNewWorkers, Proposal.Kind.addingWorkers.contains(where: cures) { return .needsWorkers }
         let blocked = Proposal.Kind.allCases.lazy.filter(cures).compactMap { self.pool.builder.obstacles[$0] }.last
-        return blocked.map(Plan.Leftover.Cause.unwritable) ?? .noFix
+        if let blocked { return .unwritable(blocked) }
+        return !goal.allowsNewWorkers && Proposal.Kind.addingWorkers.contains(where: cures) ? .needsWorkers : .noFix
     }
 
-    /// Changes that the user must choose: one that only an operator's routine can carry out, and one with a trade-off.
+    /// Changes that the goal does not need, and that the user may want.
     private func offers(besides candidate: Candidate, isGreen: Bool) -> [Proposal] {
-        let kinds = Set([.failoverFirst] + (isGreen ? [] : [Proposal.Kind.minReplicas]))
+        var choices: Set<Proposal.Kind> = isGreen ? [.failoverFirst] : [.failoverFirst, .minReplicas]
+        // These guard against conditions that the input may not show: more data, and stale answers from DNS.
+        if !candidate.recipe.kinds.isDisjoint(with: [.handOver, .shutdownFailover]) { choices.insert(.dataBeforeNext) }
+        if today.state.kubernetes?.refreshesPeers == true { choices.insert(.rejoin) }
+        let kinds =
+            choices
             .subtracting(candidate.recipe.kinds).subtracting(goal.skipped)
         return pool.builder.sequence(candidate.recipe.adding(kinds)).fixes.filter { kinds.contains($0.kind) }
     }
 
     // MARK: Cheaper and safer plans
 
-    /// The misses that are left on today's workers; nil if the plan adds no worker.
-    private func reach(withoutWorkersOf candidate: Candidate, _ search: PlanSearch) throws(Interrupted) -> [Deficit]? {
-        guard candidate.sequence.cost[0] > search.examiner.baseline.sequence.cost[0] else { return nil }
+    /// A search tries only a few settings with each layout, so one that adds workers is checked against a search without.
+    ///
+    /// - Returns: also the misses that are left on today's workers; nil if the result adds no worker.
+    private func cheapestSearch() throws(Interrupted) -> (PlanSearch, PlanSearch.Result, [Deficit]?) {
+        let (search, result) = try confirmedSearch(for: goal)
+        let baseline = search.examiner.baseline
+        guard result.candidate.sequence.cost[0] > baseline.sequence.cost[0] else { return (search, result, nil) }
         var limited = goal
         limited.allowsNewWorkers = false
-        let examiner = Examiner(limited, baseline: search.examiner.baseline)
-        let best = try PlanSearch(pool: pool, examiner: examiner).bestCandidate().0
-        var misses: [Deficit] = []
-        for check in examiner.checks { misses += [try examiner.grade(check, of: best).miss].compactMap(\.self) }
-        return misses
+        let unavoidable = try search.examiner.misses(of: result.candidate).map(\.kind)
+        let examiner = Examiner(limited, baseline: baseline, thorough: search.examiner.thorough)
+        var misses = try examiner.misses(of: PlanSearch(pool: pool, examiner: examiner).bestCandidate().0)
+        guard misses.allSatisfy({ unavoidable.contains($0.kind) }) else { return (search, result, misses) }
+        let (cheaper, found) = try confirmedSearch(for: limited)
+        misses = try cheaper.examiner.misses(of: found.candidate)
+        for check in examiner.checks {
+            let grade = try cheaper.examiner.grade(check, of: found.candidate)
+            if grade.missesMore(than: try search.examiner.grade(check, of: result.candidate)) {
+                return (search, result, misses)
+            }
+        }
+        return (cheaper, found, nil)
     }
 
     /// The cheapest further step that shortens the time with a single point of failure. If that time is short already,

@@ -20,6 +20,7 @@ extension ChartSource {
         for path in valuesFiles {
             guard let found = try GitOpsRelease.find(in: Self.documents(of: path), beside: objects, named: release)
             else { continue }
+            source.companions += try Self.documents(of: path).filter { ![nil, found.kind].contains($0["kind"]?.text) }
             (source.gitOps, source.unwrapped[path]) = (source.gitOps ?? found, try found.values(chart: chart))
         }
         if source.gitOps == nil, let found = try GitOpsRelease.find(in: objects, beside: [], named: release) {

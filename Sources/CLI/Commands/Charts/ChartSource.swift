@@ -20,6 +20,8 @@ struct ChartSource: Sendable {
     var unwrapped: [String: [YAMLNode]] = [:]
     /// The values of such an object among the model's files. They come first.
     var baseValues: [YAMLNode] = []
+    /// The other objects in those files, which are deployed with the release.
+    var companions: [YAMLNode] = []
 
     /// The path of the rendered text in messages and results. It is also the key under which
     /// `ModelReader.read(_:overrides:with:)` takes another rendering.
@@ -67,7 +69,7 @@ struct ChartSource: Sendable {
         let title = release ?? URL(filePath: chart).standardizedFileURL.lastPathComponent.replacing(".tgz", with: "")
         let own = SourceFile.exists(chart + "/values.yaml") ? chart + "/values.yaml" : chart
         let edited = valuesFiles.last { !SourceFile.isPiped($0) } ?? own
-        GeneratedText(file, title: title, editedFile: edited).register(as: word)
+        GeneratedText(file, title: title, editedFile: edited, namespace: source.namespace).register(as: word)
     }
 
     /// Runs `helm template`.
@@ -79,6 +81,7 @@ struct ChartSource: Sendable {
         }
         let given = try valuesFiles.flatMap { try unwrapped[$0].map(texts) ?? [Self.values(at: $0)] }
         return try render(texts(baseValues) + given + (extraValues.map { [.text($0, name: "the new values")] } ?? []))
+            + companions.map { "\n---\n\($0.valuesText)" }.joined()
     }
 
     func render(_ values: [Helm.Values]) throws -> String {

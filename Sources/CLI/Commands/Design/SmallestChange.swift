@@ -109,7 +109,8 @@ struct SmallestChange {
         answer.result.answer =
             "\(loaded.model.name) meets the goal with \(Phrase.count(plan.plan.steps.count, "change"))."
         answer.result.changes = plan.fixes.map { .init(title: $0.title, apply: $0.apply) }
-        answer.result.notes += Self.drift(of: changed.model)
+        answer.result.notes +=
+            plan.fixes.map { "Change \($0.id): \($0.benefit ?? $0.title)" } + Self.drift(of: changed.model)
         (answer.files, answer.instructions) = (files, patch.summary)
         return nil
     }

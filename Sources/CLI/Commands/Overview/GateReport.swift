@@ -63,6 +63,9 @@ struct GateReport {
     }
 
     private func reason(for kind: FaultKind, _ state: ClusterState) -> String? {
+        if let defect = state.model.defect {
+            return defect.rawValue + (state.model.evidence.remedy.map { "; \($0)" } ?? "")
+        }
         if kind == .loseZone, state.zones.count == 1, state.workersWithoutZone.isEmpty {
             return "all servers are in one zone"
         }

@@ -110,7 +110,8 @@ struct MissingEvidenceText {
         case .zones: addingZones
         case .notUnderstood:
             state.unreadItems(affecting: kind).first.map { item in
-                "echo \(Phrase.shellQuoted("vouch \(item.id): REASON")) >> rehearse.policy    # if it is harmless; pass that file with --policy"
+                "echo \(Phrase.shellQuoted("vouch \(item.id): REASON")) >> rehearse.policy"
+                    + "    # if it is harmless; pass that file with --policy"
             }
         case .placement, .separateHosts:
             "\(kubernetesQuery)    # if they are pods; else add --set cluster.addresses=hosts"

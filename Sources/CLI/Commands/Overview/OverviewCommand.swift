@@ -92,6 +92,7 @@ struct OverviewCommand: ParsableCommand {
             options: options, scope: scope, gate: conditions, isStrict: gate.strict, counts: try gate.eventCounts(),
             clients: clients, objective: objective, request: request,
             keepsExamples: try options.output.reporting.file.map(ReportWriter.Form.init) == .html, arguments: arguments)
+        survey.gateArguments = (gate.policy.map { ["--policy", $0] } ?? []) + (gate.strict ? ["--strict"] : [])
         if patch.folder != nil, survey.choices.count > 1 {
             throw ValidationError("--patch writes one cluster's files: add --set environment.redis.statefulSet=NAME")
         }

@@ -36,6 +36,9 @@ struct OverviewSurvey {
     /// The options that affect the result, for the command that reproduces it.
     var arguments: [String] = []
 
+    /// The options that a gate for a green cluster must keep.
+    var gateArguments: [String] = []
+
     private static let defaultClients = ["jedis", "go-redis", "lettuce", "node-redis"]
 
     /// The workloads of each cluster; nil if there is one, or one was chosen.
@@ -77,7 +80,7 @@ struct OverviewSurvey {
                 study: OverviewStudy(Assessment(state, effort)))
             if scope == .everything { report.problems = loaded.findings.filter { $0.severity == .problem } }
             report.accepted = request.accepted
-            report.command = ResultEnvelope.next("overview", options.system.paths, overrides)
+            report.command = ResultEnvelope.next("overview", options.system.paths + gateArguments, overrides)
             report.isGateOnly = scope == .gate
             report.isComplete = (try? complete(&report, overrides)) != nil
             return report

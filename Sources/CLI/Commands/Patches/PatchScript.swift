@@ -201,7 +201,11 @@ struct PatchScript {
     private var helmPartitionCheck: [Step] {
         guard let release = releaseName, chart?.gitOps == nil else { return [] }
         let query = (["helm", "get", "manifest", release.word] + helmOptions).joined(separator: " ")
-        let lines = ["manifest=$(\(query))", "case $manifest in *' partition: '*) helm_sets_partition=yes ;; esac"]
+        let lines = [
+            "manifest=$(\(query)) ||",
+            "  fail 'there is no such release: for a new one, add values.yaml to helm install, and skip this script'",
+            "case $manifest in *' partition: '*) helm_sets_partition=yes ;; esac",
+        ]
         return [Step(script: lines, questions: upgrade.flatMap(\.questions))]
     }
 
@@ -254,7 +258,11 @@ struct PatchScript {
     /// A rollout may move pods and roles. The script then makes the losses safe that some choice of roles makes safe in
     /// the forecast, so it never leaves a fatal layout behind that it could avoid.
     private var roles: [Step] {
-        let planned = proposals.flatMap(\.steps).filter { $0.role == .afterRollout }
+        // The planned commands assume a placement, and could do harm with another.
+        let hasPlanned = proposals.flatMap(\.steps).contains { $0.role == .afterRollout }
+        let planned =
+            hasPlanned
+            ? [Step.manual("run rehearse on the cluster again, for the roles that fit the new placement")] : []
         guard method != .none, after.shape.isReplicated,
             deployment?.login.obstacle(toRunning: Proposal.Kind.handoverCommands) == nil,
             deployment?.roster.sets.allSatisfy({ $0.controller != .deployment }) == true

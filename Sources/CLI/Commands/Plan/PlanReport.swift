@@ -84,10 +84,9 @@ struct PlanReport {
             case .unwritable(let why): "\(why.capitalizedFirst)."
             case .noFix: remedy(for: left.deficit)
             }
-        let acceptance = left.deficit.kind.map { " To accept the risk: --accept \($0.rawValue)" } ?? ""
         return .init(
             id: left.deficit.id, status: left.deficit.status, finding: text.clause(left.deficit),
-            reason: reason + acceptance)
+            reason: reason)
     }
 
     /// The change that would help, although no patch can make it.
@@ -117,7 +116,7 @@ struct PlanReport {
             let place = kind == .loseZone ? "zone" : "host"
             return .init(
                 id: kind.rawValue, status: .warn, finding: "all servers are in one \(place)",
-                reason: "That needs servers in three \(place)s. To accept the risk: --accept \(kind.rawValue)")
+                reason: "That needs servers in three \(place)s.")
         }
     }
 
@@ -131,7 +130,7 @@ struct PlanReport {
         }
         let lead = "On today's \(Phrase.count(state.usableWorkers.count, "worker")) (--skip \(StepOptions.newWorkers))"
         return parts.isEmpty
-            ? "\(lead), the other steps would do harm or leave more exposure."
+            ? "\(lead), the points that are left would be worse."
             : "\(lead), the best plan leaves \(parts.joined(separator: ", and "))."
     }
 
@@ -142,6 +141,10 @@ struct PlanReport {
                 "\(fix.title) loses fewer writes in a partition, but a master without a replica refuses writes."
             case .minReplicas:
                 "\(fix.title) lets a master without a replica accept writes, but a partition loses more of them."
+            case .dataBeforeNext: "\(fix.title). Restarts need it once a resync takes longer than in this forecast."
+            case .rejoin:
+                "The image's start script resolves names only once, so a second restart of all pods can fail "
+                    + "behind a DNS cache. This hook keeps trying."
             case .failoverFirst: "\(fix.title). That saves a failover's downtime each time."
             case .anotherReplica: "A shard then keeps a replica while one of its servers is away."
             default: "It shortens the time with a single point of failure."

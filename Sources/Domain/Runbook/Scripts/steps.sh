@@ -83,6 +83,8 @@ knows_master() { query "$1" CLUSTER NODES | grep -q "^$2 [^ ]* master"; }
 
 # replicate REPLICA MASTER
 replicate() (
+  # An earlier run may have paired them, and stopped after a handover.
+  [ "$(master_id "$2")" != "$(query "$1" CLUSTER MYID)" ] || exit 0
   require_role "$2" master
   id=$(query "$2" CLUSTER MYID)
   query "$1" PING >/dev/null
@@ -307,7 +309,8 @@ step_down() (
     sleep 2
     exit 0
   done
-  say "$1 has no replica that can take over: its slots are down while it restarts"
+  printf '%s\n' "$nodes" | awk -v own="$own" '$4 == own { exit 1 }' || fail "no replica of $1 can take over now"
+  say "$1 has no replica: its slots are down while it restarts"
 )
 
 # stop_early_rollouts STATEFULSET=GENERATION...: manifests that state a partition undo set_partition. The controller
@@ -333,6 +336,7 @@ hold_rollouts() {
   step_down "$(printf '%s\n' "$pods" | head -n 1)"
   for set; do
     # Helm 4 refuses to change a field that another program has set.
+    [ -z "${helm_sets_partition:-}" ] || disown_partition "$set"
     [ "${helm_sets_partition:-}" ] || set_partition "$set" "$(field_of "statefulset/$set" .spec.replicas)"
     generations="$generations $set=$(field_of "statefulset/$set" .metadata.generation)"
   done
@@ -361,8 +365,8 @@ is_back() {
 
 # replace_pod STATEFULSET POD INDEX
 replace_pod() (
-  if ! is_updated "$1" "$2" && [ -z "$(field_of "pod/$2" .metadata.deletionTimestamp)" ] && answers "$2" >/dev/null 2>&1
-  then
+  if ! is_updated "$1" "$2" && [ -z "$(field_of "pod/$2" .metadata.deletionTimestamp)" ]; then
+    await "$2 answers" answers "$2"
     step_down "$2"
     printf 'replacing %s\n' "$2"
     [ "$(field_of "statefulset/$1" .spec.updateStrategy.type)" != OnDelete ] || kube delete pod "$2"

@@ -5,7 +5,12 @@ import SystemModel
 /// The NetworkPolicies of the servers' namespace. A pod that some policy selects for a direction has only the traffic
 /// that one of these policies allows.
 struct NetworkPolicies {
-    enum Direction: String, CaseIterable { case ingress, egress }
+    enum Direction: String, CaseIterable {
+        case ingress, egress
+
+        /// The key of a rule's peers.
+        var peers: String { self == .ingress ? "from" : "to" }
+    }
 
     /// The worst first.
     enum Answer: Comparable { case closed, unknown, open }
@@ -58,6 +63,14 @@ struct NetworkPolicies {
                         advice: "allow \(traffic) in a NetworkPolicy", causing: defect, "closedPort"))
             }
         }
+        if deployment.clusterOperator != nil, let port = access.clusterClientPort,
+            let pod = servers.first(where: { !crossesNamespace(.ingress, $0, port: port, over: "TCP") }),
+            let policy = isolating(pod, .ingress).first
+        {
+            notes.doubt(
+                policy.key.reference, "NetworkPolicy \(policy.key.name) may keep the operator from the servers",
+                of: policy.key.reference, at: policy.node.place)
+        }
         let announcesNames = deployment.announced.contains { if case .podName = $0 { true } else { false } }
         if announcesNames || deployment.hasRejoinHook || deployment.peerLookup != nil, let policy = blockingDNS {
             notes.doubt(
@@ -70,7 +83,7 @@ struct NetworkPolicies {
     /// A policy that keeps the servers from DNS.
     var blockingDNS: ListedObject? {
         guard !policies.isEmpty else { return nil }
-        return distinctServers.first { !leavesNamespace($0, port: 53, over: "UDP") }.flatMap {
+        return distinctServers.first { !crossesNamespace(.egress, $0, port: 53, over: "UDP") }.flatMap {
             isolating($0, .egress).first
         }
     }
@@ -82,7 +95,7 @@ struct NetworkPolicies {
         let enters = servers.allSatisfy { answer(.ingress, of: $0, peer: job, port: port) == .open }
         let leaves =
             servers.allSatisfy { answer(.egress, of: job, peer: $0, port: port) == .open }
-            && [443, 6443].allSatisfy { leavesNamespace(job, port: $0, over: "TCP") }
+            && [443, 6443].allSatisfy { crossesNamespace(.egress, job, port: $0, over: "TCP") }
         return (enters ? [] : [.ingress]) + (leaves ? [] : [.egress])
     }
 
@@ -120,14 +133,14 @@ struct NetworkPolicies {
     private func answer(_ direction: Direction, of pod: Labels, peer: Labels, port: Int?) -> Answer {
         guard let rules = rules(direction, of: pod) else { return .open }
         return rules.map { rule in
-            let peers = rule[direction == .ingress ? "from" : "to"]?.elements ?? []
+            let peers = rule[direction.peers]?.elements ?? []
             return min(admits(port, over: "TCP", rule), peers.map { admits(peer, $0) }.max() ?? .open)
         }.max() ?? .closed
     }
 
-    private func leavesNamespace(_ pod: Labels, port: Int, over transport: String) -> Bool {
-        rules(.egress, of: pod)?.contains { rule in
-            let peers = rule["to"]?.elements ?? []
+    private func crossesNamespace(_ direction: Direction, _ pod: Labels, port: Int, over transport: String) -> Bool {
+        rules(direction, of: pod)?.contains { rule in
+            let peers = rule[direction.peers]?.elements ?? []
             return admits(port, over: transport, rule) == .open
                 && (peers.isEmpty || peers.contains { $0["namespaceSelector"] != nil || $0["ipBlock"] != nil })
         } ?? true

@@ -38,13 +38,18 @@ extension PodConfigurationReader {
         return owners?.elements?.lazy.compactMap(OperatorResource.Kind.init(groupOf:)).first
     }
 
+    /// The image is known to have no configuration, certificates or scripts of the user's.
+    var hasOfficialImage: Bool {
+        let name = container.image.prefix { $0 != "@" }.replacing(/:[^\/]*$/, with: "")
+        return ["redis", "docker.io/redis"].contains(name)
+            || ["library/redis", "valkey/valkey"].contains(where: name.hasSuffix)
+    }
+
     /// A password variable that no visible configuration uses, and that the entrypoint of an unofficial image may.
     var entrypointPassword: String? {
-        let name = container.image.prefix { $0 != "@" }.replacing(/:[^\/]*$/, with: "")
-        let isOfficial =
-            ["redis", "docker.io/redis"].contains(name)
-            || ["library/redis", "valkey/valkey"].contains(where: name.hasSuffix)
-        guard container.command.isEmpty, start.unseen == nil, !isOfficial, access.isOpen == true else { return nil }
+        guard container.command.isEmpty, start.unseen == nil, !hasOfficialImage, access.isOpen == true else {
+            return nil
+        }
         return ClientAccess.imagePasswordVariables.first { variables.isSet($0) || variables.isSet("\($0)_FILE") }
     }
 

@@ -72,6 +72,12 @@ struct ServerAccess {
     var clusterClientPort: Int? { settings.isOn("tls-cluster") ? tlsPort : plainPort }
     var busPort: Int? { settings.port("cluster-port") ?? clusterClientPort.map { $0 + 10_000 } }
 
+    var listensOnLoopback: Bool {
+        settings["bind"].map { line in
+            ["*", "0.0.0.0", "127.0.0.1", "localhost", "::"].contains(where: line.value.contains)
+        } ?? true
+    }
+
     /// Whether the default user needs no password; nil if that is unknown.
     var isOpen: Bool? { users?["default"].map { $0.isEnabled && !$0.needsPassword } }
 
@@ -79,7 +85,7 @@ struct ServerAccess {
 
     /// The result of AUTH, or without a password, of sending none.
     func login(user name: String?, password: Credential?) -> AccessResult {
-        guard let users else { return .unknown("the input does not have the ACL file") }
+        guard let users else { return .unknown("the input lacks the Secret or ConfigMap with the ACL file") }
         guard let password else {
             if users["default"]?.hasUnknownRules == true { return .unknown("an ACL rule can't be read") }
             return isOpen == true
@@ -134,7 +140,14 @@ struct ServerAccess {
 
     /// If this fails, redis-cli exits with 1.
     func connection(of call: ClientCall) -> AccessResult {
-        guard knowsPorts, !call.hasUnknownOptions, !call.usesSocket else { return .works }
+        guard knowsPorts, !call.hasUnknownOptions else { return .works }
+        if call.usesSocket {
+            return settings["unixsocket"] != nil
+                ? .works : .fails("the servers have no unixsocket", advice: "remove -s")
+        }
+        if ["localhost", "127.0.0.1"].contains(call.host ?? "localhost"), !listensOnLoopback {
+            return .unknown("bind may leave out 127.0.0.1")
+        }
         let listening = call.usesTLS ? tlsPort : plainPort.flatMap { $0 > 0 ? $0 : nil }
         guard let listening else {
             return call.usesTLS
@@ -150,7 +163,7 @@ struct ServerAccess {
         if call.usesTLS, !call.hasCertificate, settings["tls-auth-clients"]?.value.lowercased() ?? "yes" == "yes" {
             return .fails("the servers require a client certificate, and it has none", advice: "add --cert and --key")
         }
-        return .works
+        return call.usesTLS && !call.trustsServer ? .unknown("it has no --cacert to verify the server with") : .works
     }
 
     /// If this fails, redis-cli prints an error, and exits with 0.

@@ -1,3 +1,4 @@
+import RedisCluster
 import ContainerScripts
 import Kubernetes
 import Runbook
@@ -33,6 +34,8 @@ struct PodAccount {
         guard pods.set.replicas > 0 else { return }
         notes = DirectiveAccount(conf: pods.conf, object: object).notes
         readBind()
+        readPaths()
+        readInitContainers()
         readSidecars()
         readInjection()
         readPostStart()
@@ -60,10 +63,54 @@ struct PodAccount {
             settledBy: .replicasInSync)
     }
 
+    /// A server exits if it can't read its certificates and modules, or write its log and nodes.conf.
+    private mutating func readPaths() {
+        let conf = pods.conf.conf
+        let identity =
+            conf.clusterConfigFile.hasPrefix("/")
+            ? conf.clusterConfigFile : "\(conf.directory)/\(conf.clusterConfigFile)"
+        if pods.choice.configuration(at: identity, in: pods.container, of: pods.set) != nil {
+            notes.findings.append(
+                Finding(
+                    .problem, object,
+                    "no server starts: nodes.conf would be in a ConfigMap or Secret, which is read-only",
+                    advice: "put cluster-config-file on the data volume", causing: .refusedConfiguration, "start"))
+        }
+        // A script may create any file.
+        guard pods.hasOfficialImage, !pods.start.hasShell, pods.operatorKind == nil else { return }
+        let existing = ["/data/", "/tmp/", "/dev/", "/proc/", "/etc/ssl/", "/usr/local/lib/redis/"]
+        let certificates = pods.access.tlsPort == nil ? [] : ["tls-cert-file", "tls-key-file", "tls-ca-cert-file"]
+        for name in certificates + ["logfile", "loadmodule"] {
+            guard let line = pods.conf.settings[name], let path = line.arguments.first, path.hasPrefix("/"),
+                !existing.contains(where: path.hasPrefix),
+                RedisSetFinder.innermostMount(over: path, in: pods.container) == nil
+            else { continue }
+            notes.doubt(
+                "directive/\(name)", "no volume provides the path of \(name), without which no server starts",
+                of: object,
+                at: line.place, settledBy: .readyPods)
+        }
+    }
+
+    /// An image's own command may do anything to the files that it shares with the server.
+    private mutating func readInitContainers() {
+        let shared = Set(pods.container.mounts.map(\.volume))
+        let nodes = template?["spec"]?["initContainers"]?.elements ?? []
+        for (container, node) in zip(pods.set.template.spec.initContainers, nodes)
+        where container.words.isEmpty && node["restartPolicy"] == nil
+            && container.mounts.contains(where: { shared.contains($0.volume) })
+        {
+            notes.doubt(
+                "init/\(container.name)", "the init container \(container.name) may change the server's files",
+                of: object,
+                at: node.place, affecting: .restarts)
+        }
+    }
+
     // MARK: Commands
 
     private static func isHarmless(_ call: ClientCall) -> Bool {
-        if call.isQuestion { return true }
+        if call.isQuestion || call.commandNames == ["bgsave"] { return true }
         guard let action = call.manager.first else { return call.commandNames.allSatisfy(formingCommands.contains) }
         return ["create", "add-node"].contains(action)
     }
@@ -138,7 +185,8 @@ struct PodAccount {
     private mutating func readInjection() {
         let namespace = pods.choice.manifests.sources.last { $0.kind == "Namespace" && $0.name == pods.set.namespace }
         // The pod's own choice overrides that of its namespace.
-        let entries = [template, namespace?.node].flatMap { node in
+        let resource = pods.operatorKind == .redisCluster ? pods.choice.manifests.operatorResources.first?.node : nil
+        let entries = [template, resource, namespace?.node].flatMap { node in
             ["labels", "annotations"].flatMap { node?["metadata"]?[$0]?.entries ?? [] }
         }
         guard let entry = entries.first(where: { Self.injections.contains($0.key) }),

@@ -35,7 +35,7 @@ struct ProbeAccount {
     }
 
     private var isReadiness: Bool { name == "readinessProbe" }
-    private var scope: UnreadItem.Scope { isReadiness && !needsReadinessToForm ? .restarts : .everything }
+    private var scope: UnreadItem.Scope { isReadiness && exists ? .restarts : .everything }
 
     /// OrderedReady creates the second pod, and redis-operator the cluster, only after pods are Ready.
     private var needsReadinessToForm: Bool {
@@ -79,6 +79,13 @@ struct ProbeAccount {
             return .fails(
                 "\(PrintableText.line(of: denial.program)) can't be run (\(denial.why))", advice: "run it with sh")
         }
+        if pods.hasOfficialImage, !pods.container.image.contains("valkey"), node.mentions("valkey-cli") {
+            return .unknown("the image has no valkey-cli")
+        }
+        let services = pods.choice.manifests.objects.services.map(\.name)
+        if command.calls.contains(where: { services.contains(String(($0.call.host ?? "").prefix { $0 != "." })) }) {
+            return .unknown("it asks a Service, and not its own server")
+        }
         let answers = command.calls.map { call, password -> AccessResult in
             let (connection, reply) = pods.answer(to: call, password: password)
             return .all([connection, command.rejectsErrors ? reply : .works])
@@ -86,7 +93,13 @@ struct ProbeAccount {
         var result = AccessResult.all(answers)
         if !answers.allSatisfy(\.isFailure) || command.hasFallback { result = result.doubted }
         // A startup probe keeps the pod from being Ready too.
-        guard name != "livenessProbe", needsReadinessToForm, !exists, command.needsFormedCluster else { return result }
+        guard name != "livenessProbe", !exists, command.needsFormedCluster else { return result }
+        guard needsReadinessToForm else {
+            let hasNames = pods.publishesUnreadyPods(service: pods.set.serviceName) != false
+            return .all([
+                result, hasNames ? .works : .unknown("it waits for a cluster, and only Ready pods have DNS names"),
+            ])
+        }
         let deadlock = AccessResult.fails(
             "it waits for cluster_state:ok, and the cluster is created only after pods are Ready",
             advice: "require only PONG")

@@ -30,7 +30,7 @@ struct SelectingObjects {
             guard !Self.isHarmless(object), selectsServers(object) else { continue }
             notes.doubt(
                 object.key.reference,
-                "\(object.key.kind) \(object.key.name) applies to the servers, and is not modelled",
+                "\(object.key.kind) \(object.key.name) may apply to the servers, and is not modelled",
                 of: object.key.reference, at: object.node.place)
         }
         warnOfIdleSelectors(objects)
@@ -58,7 +58,8 @@ struct SelectingObjects {
             entry.value.text.map { (String(entry.key.split(separator: ":").last ?? ""), $0) }
         }
         var selector = LabelSelector(node)
-        selector.matchLabels = Labels(pairs.filter { $0.0 != "io.kubernetes.pod.namespace" })
+        selector.matchLabels = Labels(
+            pairs.filter { !$0.0.hasPrefix("io.kubernetes.") && !$0.0.hasPrefix("io.cilium.") })
         return labels.contains(where: selector.matches)
     }
 

@@ -88,7 +88,8 @@ struct InputAccount {
             }
         return Finding(
             .note, input.object, "\(input.item.clause), so \(events) is undecided",
-            advice: "if it is harmless, write \"vouch \(input.item.id): REASON\" in the policy file",
+            advice: "see \(input.item.location); "
+                + "if it is harmless, write \"vouch \(input.item.id): REASON\" in the policy file",
             isFundamental: true)
     }
 }

@@ -106,7 +106,8 @@ package struct GitOpsRelease: Sendable {
         let path = name.hasPrefix("$") ? String(name.drop { $0 != "/" }.dropFirst()) : "\(chart)/\(name)"
         guard SourceFile.exists(path) else {
             throw Self.refusal(
-                node, "the values file \(PrintableText.line(of: path)) is missing", instead: "put a copy there")
+                node, "the values file \(PrintableText.line(of: path)) is missing",
+                instead: "put a copy there, or an empty file if there is none")
         }
         do { return try YAMLReader.documents(of: SourceFile.read(path)) } catch { throw ModelError([error]) }
     }
@@ -126,7 +127,7 @@ package struct GitOpsRelease: Sendable {
         guard let found else {
             throw Self.refusal(
                 reference, "the values in \(YAMLNode.shortened("\(kind) \(name)")) are missing",
-                instead: "pass the file that has this object too")
+                instead: "pass the file that has this object too; if it does not exist, one with empty values")
         }
         guard let path = reference["targetPath"] else { return try Self.parsed(found) }
         return [try Self.setting(path, to: found, isText: false)]

@@ -33,6 +33,7 @@ struct ClientAccess {
         } else {
             chooseLogin()
         }
+        if !access.listensOnLoopback { login.obstacle = "bind may leave out 127.0.0.1" }
         for command in Self.commands {
             let result =
                 pods.hasManagedUsers ? access.availability(of: command) : access.running(command, as: login.user)

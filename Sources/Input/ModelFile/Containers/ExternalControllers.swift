@@ -30,6 +30,7 @@ struct ExternalControllers {
         "setslot",
     ]
 
+    private static let changes = ["config set", "acl setuser", "acl deluser", "client pause", "debug sleep"]
     /// Jobs are left out because they terminate, like the one that creates the cluster.
     private static let lasting = ["StatefulSet", "Deployment", "DaemonSet", "CronJob"]
 
@@ -49,7 +50,7 @@ struct ExternalControllers {
                 found.append(
                     ExternalController(
                         id: servers.isEmpty ? "\(kind.lowercased())/\(name)" : "sidecar/\(own)",
-                        name: "container \(PrintableText.line(of: own))", does: "sends CLUSTER \(order) on its own",
+                        name: "container \(PrintableText.line(of: own))", does: "sends \(order) on its own",
                         place: container.place, object: "\(kind.lowercased())/\(name)"))
             }
         }
@@ -80,12 +81,15 @@ struct ExternalControllers {
         }
     }
 
-    /// The first cluster command that the scripts repeat. One that runs only once creates the cluster.
+    /// The first changing command that the scripts repeat. One that runs only once creates the cluster.
     static func order(in texts: [String], isRepeated: Bool) -> String? {
         let text = texts.joined(separator: "\n").lowercased()
         let lasts = isRepeated || ["while", "until", "watch "].contains(where: text.contains)
-        guard text.contains("cluster"), lasts else { return nil }
+        guard text.contains("cluster") || text.contains("-cli"), lasts else { return nil }
         let words = text.split { !($0.isLetter || $0.isNumber || $0 == "-") }.map { $0.drop { $0 == "-" } }
-        return zip(words, words.dropFirst()).first { $0 == "cluster" && orders.contains(String($1)) }.map { String($1) }
+        return zip(words, words.dropFirst()).first { first, second in
+            first == "cluster" && orders.contains(String(second))
+                || text.contains("-cli") && changes.contains("\(first) \(second)")
+        }.map { "\($0) \($1)" }
     }
 }

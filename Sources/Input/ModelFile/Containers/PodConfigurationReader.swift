@@ -314,7 +314,8 @@ struct PodConfigurationReader {
         guard let name = words.first?.lowercased() else { return }
         conf.forget(name)
         if ShellText.isKnown(name), RedisDirectives.find(name, engine) == nil {
-            conf.settings.add(name, Array(words.dropFirst()), at: commandPlace)
+            let isLiteral = setting.hasPrefix("--") && !start.hasShell && !setting.contains("$(")
+            conf.settings.add(name, words.dropFirst().map { isLiteral ? ShellText.literal($0) : $0 }, at: commandPlace)
         }
         if name == "include" || !ShellText.isKnown(name) {
             conf.markUnread(

@@ -79,7 +79,7 @@ struct ProbeCommand {
     /// It fails if the server answers with an error.
     var rejectsErrors: Bool {
         let comparesReply = commands.contains { $0.clientCall != nil && $0.isSubstituted }
-        let isChecked = comparesReply || ["PONG", "grep", "awk"].contains(where: text.contains)
+        let isChecked = comparesReply || text.contains("PONG") || text.contains(/(?s)-cli.*(grep|awk)/)
         let passesErrorsOn = commands.contains { $0.clientCall != nil && $0.words.contains("-e") }
         return (isChecked || passesErrorsOn) && !text.contains("NOAUTH")
     }

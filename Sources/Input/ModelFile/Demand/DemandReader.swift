@@ -157,7 +157,7 @@ package enum DemandReader {
                 log.error(
                     at: spec.take("asOf")?.place ?? spec.node.place, "\"\(YAMLNode.shortened(day))\" as asOf",
                     days.isEmpty
-                        ? "it must be the date on which the numbers were valid"
+                        ? "it must be a day of the calendar, with a four-digit year"
                         : "it may mean \(days[0]) or \(days[1])", instead: "write a date such as 2026-11-01")
             }
         }

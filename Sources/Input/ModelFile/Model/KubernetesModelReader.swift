@@ -91,9 +91,9 @@ struct KubernetesModelReader {
         resolveHealth(deployment, shape, listed)
         describe(&deployment, pods)
         deployment.hasRejoinHook = pods.allSatisfy { $0.hasRejoinHook(&notes) }
+        readOperator(&deployment)
         let job = account(for: pods, &deployment, isReplicated: shape.isReplicated)
         if file.environment.operations.failback == nil { file.environment.operations.failback = job }
-        readOperator(&deployment)
         notes.findings += deployment.sharedAddresses
         notes.findings += SharedDirectories(deployment: deployment, conf: conf.conf).findings
         let rollouts = DeploymentRollouts(deployment, manifests, &notes)

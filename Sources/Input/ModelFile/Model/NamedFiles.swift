@@ -134,7 +134,8 @@ extension ModelDirectory {
                 "a model has an Environment, a Demand, Scenarios and ServerReports",
                 instead: "write one of these; pass an Experiment to rehearse sweep")
         }
-        let objects = others.filter(Self.isObject)
+        let namespace = GeneratedText.at(path: file.path)?.namespace
+        let objects = others.filter(Self.isObject).map { $0.placed(inNamespace: namespace) }
         if !objects.isEmpty {
             manifests += Self.apart(objects)
             hasManifests = true

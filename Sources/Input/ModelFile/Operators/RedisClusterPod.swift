@@ -186,7 +186,7 @@ struct RedisClusterPod {
             .placed(at: cluster.node["redisConfig"]?["maxMemoryPercentOfLimit"])
     }
 
-    private var client: String { "redis-cli -p \(port)" + (hasTLS ? " --tls" : "") }
+    private var client: String { "redis-cli -p \(port)" + (hasTLS ? " --tls --cacert /tls/ca.crt" : "") }
 
     /// getProbeInfo: a probe without a handler requires PONG.
     private func probe(_ written: YAMLNode?) -> YAMLDraft {

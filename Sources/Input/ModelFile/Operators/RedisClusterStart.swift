@@ -1,3 +1,4 @@
+import SystemModel
 import SavedText
 
 /// Makes the configuration of a RedisCluster's servers visible. No object shows it: a script in the pod writes
@@ -156,6 +157,17 @@ struct RedisClusterStart {
 
     var notes: Notes {
         var notes = Notes()
+        // The operator sets these after the start, so they override the password that the servers start with.
+        for setting in resource.node["spec"]?["redisConfig"]?["dynamicConfig"]?.elements ?? []
+        where has("REDIS_PASSWORD") {
+            guard ["requirepass", "masterauth"].contains(where: (setting.text ?? "").lowercased().hasPrefix) else {
+                continue
+            }
+            notes.doubt(
+                "replication", "dynamicConfig sets a password beside redisSecret", of: resource.reference,
+                at: setting.place,
+                settledBy: .replicasInSync)
+        }
         if isGateAssumed {
             let gate = "the operator's feature gate GenerateConfigInInitContainer"
             notes.assume(

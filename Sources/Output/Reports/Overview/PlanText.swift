@@ -16,7 +16,12 @@ extension PlanSummary {
 
     /// The lines after the steps and the outcome.
     var remarks: [String] {
-        let leftovers = left.map { "Left (\($0.status.label)): \($0.finding). \($0.reason)" }
+        let leftovers = left.enumerated().map { index, point in
+            let isRepeated = index > 0 && left[index - 1].reason == point.reason
+            let acceptance = point.id == "availability" ? "" : " To accept the risk: --accept \(point.id)"
+            let reason = isRepeated ? ", for the same reason." : ". \(point.reason)"
+            return "Left (\(point.status.label)): \(point.finding)\(reason)\(acceptance)"
+        }
         let further = safer.map { "Safer (--with \($0.key)): \($0.title). \($0.effect)" }
         let choices = offers.map { "Optional (--with \($0.key)): \($0.effect)" }
         return leftovers + [withoutNewWorkers, rollout, further].compactMap(\.self) + choices + notes

@@ -104,6 +104,8 @@ package struct OverviewDifference {
 
     private static func differsInDowntime(_ old: Event, _ new: Event) -> Bool {
         let (from, to) = (old.downtime.p50 ?? 0, new.downtime.p50 ?? 0)
+        // Any graceful stop, such as a handover, adds seconds to a restart of all pods.
+        if new.id == "restart-all", max(from, to) <= new.limit { return false }
         return old.ends == .alone && new.ends == .alone && abs(to - from) > max(1000, 0.1 * max(from, to))
     }
 

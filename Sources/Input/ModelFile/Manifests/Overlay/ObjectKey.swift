@@ -101,6 +101,12 @@ struct ListedObject {
 }
 
 extension YAMLNode {
+    /// The object as `kubectl apply -n` or `helm install -n` creates it.
+    func placed(inNamespace name: String?) -> YAMLNode {
+        guard let name, let key = ObjectKey(self), key.isNamespaced, key.namespace == nil else { return self }
+        return setting(["metadata", "namespace"], to: YAMLNode(content: .scalar(name, .quoted), place: place))
+    }
+
     /// Whether any of its values contains a word.
     func mentions(_ word: String) -> Bool {
         if let text { return text.contains(word) }
