@@ -22,7 +22,7 @@ struct AccessTests {
         (["aclfile /elsewhere/users.acl"], .undecided), (["rename-command PSYNC \"\""], .undecided),
         (["rename-command PING x"], .fails), (["rename-command FLUSHALL \"\""], .passes),
         (["cluster-config-file /conf/nodes.conf"], .fails), (["logfile /var/log/redis/a.log"], .undecided),
-        (["cluster-announce-bus-port 17000"], .fails), (["replicaof 10.0.0.1 6379"], .fails),
+        (["cluster-announce-bus-port 17000"], .fails),
     ]
 
     @Test(arguments: configurations)

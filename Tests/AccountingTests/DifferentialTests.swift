@@ -29,7 +29,7 @@ struct DifferentialTests {
 
     private static func output(_ command: String...) throws -> String {
         let (process, pipe) = (Process(), Pipe())
-        (process.executableURL, process.arguments) = (URL(filePath: "/usr/bin/env"), command)
+        (process.executableURL, process.arguments) = (URL(filePath: "/bin/sh"), ["-c", "exec \"$@\"", "sh"] + command)
         (process.standardOutput, process.standardError) = (pipe, FileHandle.nullDevice)
         try process.run()
         defer { process.waitUntilExit() }

@@ -293,7 +293,8 @@ struct JudgementTests {
     @Test("A loss that violates min-replicas-to-write is fatal, and the advice removes the setting")
     func refusedWrites() throws {
         let model = try Models.load("two-hosts", "min-replicas-to-write=1")
-        let planner = try Planner(at: "\(Models.directory)/two-hosts", ["min-replicas-to-write=1"], runs: 12)
+        let planner = try Planner(
+            at: "\(Models.directory)/two-hosts", ["environment.redisConf.min-replicas-to-write=1"], runs: 12)
         let refused = try #require(try planner.today.losses().losses.first { $0.verdict == .fails(.writesRefused) })
         #expect(refused.isFatal && refused.result?.obstacle == .tooFewReplicas)
         let proposal = try model.proposal(.minReplicas)

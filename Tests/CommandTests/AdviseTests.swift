@@ -15,19 +15,26 @@ struct AdviseTests {
         let text = try advise("models/incidents/operator-pods", "--replications", "2")
         #expect(text.contains("The loss of at least one worker is fatal in 66.7 % of the placements"))
         #expect(text.contains("This is one of 36 about equally likely placements"))
-        #expect(
-            text.contains(
-                "Run 2 replicas for each master: it helps Afterwards, a worker is a single point of failure in "
-                    + "27.8 % of the placements")
-        )
+        #expect(text.contains("First: add 3 workers and required anti-affinity"))
+    }
+
+    @Test("A patch that adds replicas is read back, although environment.yaml states the old size")
+    func grownEnvironment() throws {
+        let scratch = try Scratch()
+        let folder = scratch.url.appending(path: "fix").path
+        let text = try Tool.run(Tool.twoNodes, "--runs", "2", "--with", "add-replica", "--patch", folder).output
+        #expect(text.contains("add-replica:") && !text.contains("can't be read"), "\(text)")
+        let after = try Tool.run(Tool.twoNodes, folder, "--runs", "2", "--no-advice")
+        #expect(after.output.contains("3 masters and 6 replicas"), "\(after)")
     }
 
     @Test("Writes that min-replicas-to-write refuses after a replica's loss are reported with a fix")
     func minReplicas() throws {
-        let text = try advise("models/two-hosts", "--set", "min-replicas-to-write=1", "--replications", "10")
+        let text = try advise(
+            "models/two-hosts", "--set", "environment.redisConf.min-replicas-to-write=1", "--replications", "10")
         #expect(text.contains("if b dies, a master refuses writes"))
         #expect(text.contains("writes are refused: a master has fewer replicas than min-replicas-to-write requires"))
-        #expect(text.contains("min-replicas-to-write 0 instead of 1: it helps"))
+        #expect(text.contains("min-replicas-to-write 0 instead of 1"))
     }
 
     @Test("A verdict that depends on estimates says so")
@@ -79,7 +86,7 @@ struct AdviseTests {
         let file = try scratch.write("cluster.yaml", Self.alone)
         let folder = scratch.url.appending(path: "fix").path
         let text = try advise(file, "--replications", "4", "--patch", folder)
-        #expect(text.contains("Add a replica for each master: it helps"))
+        #expect(text.contains("Add a replica for each master (add-replica)"))
         #expect(text.contains("This works only if the scheduler puts no new pod on its master's worker"))
         let script = try String(contentsOfFile: "\(folder)/commands.sh", encoding: .utf8)
         // A new pod may become Ready only after it has joined.
@@ -110,7 +117,7 @@ struct AdviseTests {
         let text = try advise(
             try scratch.write("cluster.yaml", manifest), try scratch.write("nodes.txt", lines.joined()),
             "--replications", "2")
-        #expect(text.contains("1. Make r-3, r-4 and r-5 eligible replicas for failover: it helps"), "\(text)")
+        #expect(text.contains("1. Make r-3, r-4 and r-5 eligible replicas for failover ("), "\(text)")
         #expect(text.contains("If n0 dies, you keep the quorum but lose the slots of r-0"), "\(text)")
         #expect(
             text.contains("add-node \"$(kubectl get pod r-3 ") && !text.contains("kubectl scale"))

@@ -32,6 +32,19 @@ struct FollowedAdviceTests {
         #expect(try Tool.shell("sh -n \(folder)/commands.sh").status == 0)
     }
 
+    @Test("A hook does not carry the cluster through a restart of all pods, because the replicas stop first")
+    func hookAlone() throws {
+        let scratch = try Scratch()
+        let text = ClusterDump().text.replacing(
+            "  replicas: 6\n", with: "  replicas: 6\n  podManagementPolicy: Parallel\n")
+        try #require(text.contains("Parallel"))
+        let paths = [try scratch.write("dump.yaml", text), try scratch.write("roles.nodes", ClusterDump.roles())]
+        let folder = scratch.url.path + "/fix"
+        try #require(try Tool.run(["run"] + paths + ["delete-master", "--patch", folder] + Self.few).status == 0)
+        let story = try Tool.run(["timeline"] + paths + [folder, "restart-all"]).output
+        #expect(story.contains("preStop: there is no") && !story.contains("CLUSTER FAILOVER is sent"), "\(story)")
+    }
+
     @Test("Piped objects with the roles among them, as from kubectl rehearse, give only a patch")
     func piped() throws {
         let scratch = try Scratch()
@@ -80,7 +93,7 @@ struct FollowedAdviceTests {
     func release(kubelet: String, isNew: Bool) throws {
         let scratch = try Scratch()
         let paths = try files(ClusterDump(kubelet: kubelet), in: scratch)
-        let answer = try Tool.run(["advise"] + paths + ["--replications", "1", "-o", "json"]).object()
+        let answer = try Tool.run(["advise"] + paths + ["--replications", "1", "--with", "pdb", "-o", "json"]).object()
         let lines = try #require(answer["proposals"] as? [[String: Any]]).flatMap { $0["apply"] as? [String] ?? [] }
         #expect(lines.contains("apiVersion: policy/\(isNew ? "v1" : "v1beta1")"), "\(lines)")
     }

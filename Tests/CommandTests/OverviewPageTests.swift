@@ -12,7 +12,7 @@ struct OverviewPageTests {
         let page = try String(contentsOfFile: file, encoding: .utf8)
         let headings = page.matches(of: /<h2>([^<]*)</).map { String($0.1) }
         let top = [
-            "Availability in a year", "Topology", "Events", "Problems in the input", "Fixes", "Capacity", "Clients",
+            "Availability in a year", "Topology", "Events", "Problems in the input", "Plan", "Capacity", "Clients",
             "Method",
         ]
         #expect(headings == top + ["Reproduce", "Assumptions", "Limitations", "Validation"])

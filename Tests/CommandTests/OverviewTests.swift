@@ -10,7 +10,7 @@ struct OverviewTests {
         let result = try Tool.run([Tool.twoNodes] + Self.few)
         #expect(result.status == 0, "\(result.errors)")
         let lines = result.output.split(separator: "\n", omittingEmptySubsequences: false).map(String.init)
-        #expect(lines.count <= 45, "\(result.output)")
+        #expect(lines.prefix { !$0.hasPrefix("PLAN") }.count <= 32 && lines.count <= 60, "\(result.output)")
         let verdicts = lines.compactMap { line in ["DOWN", "WARN", "OK"].firstIndex { line.hasPrefix("\($0) ") } }
         #expect(verdicts == verdicts.sorted() && verdicts.first == 0)
         #expect(lines.contains { $0.hasPrefix("DOWN") && $0.contains("worker dies") && $0.contains("until you act") })

@@ -21,13 +21,16 @@ struct PatchFolderTests {
     }
 
     private static let hook = "delete-master --replications 12 --patch fix >/dev/null"
+    /// Leaves out the queries and the control of the rollout, which Tests/Kubernetes runs on a real cluster.
+    private static let changes = "grep -Ev ' get | INFO |--field-manager rehearse --type merge'"
     private static let noFailover = "cluster-replica-no-failover yes"
 
     private func run(_ lines: String, files: [String: String]) throws -> Tool.Result {
         let scratch = try Scratch()
         for (name, text) in files { try scratch.write(name, text) }
         for program in ["kubectl", "helm"] {
-            try scratch.write("bin/\(program)", "#!/bin/sh\necho \"\(program) $*\" >>calls\necho OK\n")
+            try scratch.write(
+                "bin/\(program)", "#!/bin/sh\necho \"\(program) $*\" | \(Self.changes) >>calls\necho OK\n")
         }
         return try Tool.shell(
             "chmod +x bin/*; PATH=$PWD/bin:$PATH; rehearse() { \"$REHEARSE\" \"$@\"; }\n\(lines)", in: scratch.url)
@@ -44,7 +47,6 @@ struct PatchFolderTests {
         #expect(
             result.output == """
                 kubectl patch statefulset/redis --type strategic --patch-file fix/patches/statefulset-redis.yaml
-                kubectl rollout status statefulset/redis --timeout 3600s
                 fix/all.yaml
 
                 """, "\(result)")
@@ -100,7 +102,6 @@ struct PatchFolderTests {
             result.output == """
                 helm upgrade carts repo/cache --version 1.2.3 -n shop --kube-context prod --reuse-values -f \
                 fix/values.yaml
-                kubectl --context prod -n shop rollout status statefulset/redis --timeout 3600s
 
                 """, "\(result)")
     }

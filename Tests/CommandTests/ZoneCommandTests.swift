@@ -30,7 +30,10 @@ struct ZoneCommandTests {
                       requiredDuringSchedulingIgnoredDuringExecution:
                         - {labelSelector: {matchLabels: {app: redis}}, topologyKey: kubernetes.io/hostname}
                   containers:
-                    - {name: redis, image: "redis:7.2", volumeMounts: [{name: data, mountPath: /data}]}
+                    - name: redis
+                      image: redis:7.2
+                      args: [--cluster-enabled, "yes"]
+                      volumeMounts: [{name: data, mountPath: /data}]
               volumeClaimTemplates:
                 - metadata: {name: data}
                   spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}

@@ -43,8 +43,8 @@ struct ObjectFilterTests {
         }
         #expect(differences == [])
         #expect(kept.understood.contains { $0.text.contains("cluster-node-timeout 7000") })
-        #expect(kept.readersFindings == whole.readersFindings)
-        #expect(kept.warnings.contains { $0.description.contains("healer sends CLUSTER MEET") })
+        #expect(kept.readersFindings.map(\.sentence) == whole.readersFindings.map(\.sentence))
+        #expect(kept.readersFindings.contains { $0.sentence.contains("healer sends CLUSTER MEET") })
         #expect(kept.assumed.map(\.text) == whole.assumed.map(\.text))
     }
 
@@ -69,7 +69,8 @@ struct ObjectFilterTests {
         let package = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "../..")
         let text = try String(contentsOf: package.appending(path: "packaging/watch/kubernetes.yaml"), encoding: .utf8)
         let granted = text.matches(of: /resources: \[(.*)\]/).flatMap { $0.1.split(separator: ", ") }
-        let listed = KubernetesObjects.namespacedKinds + KubernetesObjects.clusterKinds + ["cronjobs"]
+        let listed =
+            KubernetesObjects.namespacedKinds + KubernetesObjects.clusterKinds + ["cronjobs", "networkpolicies"]
         #expect(granted.sorted() == listed.map { $0.prefix { $0 != "." } }.sorted())
         #expect(Set(text.matches(of: /verbs: (.*)/).map(\.1)) == ["[list]"])
     }

@@ -148,7 +148,10 @@ struct OtherFormsTests {
         let loop = "[sh, -c, \"while sleep 30; do redis-cli cluster failover; done\"]"
         let model = try SmallManifests.model(
             container: "args: [--cluster-enabled, \"yes\"]}, {name: keeper, image: \"redis:7.2\", command: \(loop)")
-        #expect(try model.read().warnings.contains { $0.what == "container keeper sends CLUSTER FAILOVER on its own" })
+        #expect(
+            try model.read().readersFindings.contains {
+                $0.sentence.hasPrefix("container keeper sends CLUSTER FAILOVER")
+            })
     }
 
     /// The password may be in a file that is not shown, so there is no finding about protected mode.

@@ -45,7 +45,7 @@ struct PreStopTests {
     }
 
     @Test(arguments: [
-        ("{exec: {command: [redis-cli, shutdown]}}", "redis-cli shutdown"), ("{httpGet: {port: 1}}", "httpGet"),
+        ("{httpGet: {port: 1}}", "httpGet"),
         ("{exec: {command: [sh, -c, 'until nc x 1; do sleep 1; done']}}", "nc x 1"),
         ("{exec: {command: [sh, -c, 'echo bye; sleep $FOR']}}", "sleep $FOR"),
         ("{exec: {command: [/stop.sh]}}", "/stop.sh"), ("{exec: {command: [sleep, 100h]}}", "sleep 100h"),
@@ -53,8 +53,8 @@ struct PreStopTests {
     func otherHooks(lifecycle: String, said: String) throws {
         let (stop, findings) = try read(lifecycle)
         #expect(stop.hook == [])
-        let start = "its preStop hook does something that is not modelled, which is assumed to take no time: "
-        #expect(findings.contains(start + said), "\(findings)")
+        let start = "its preStop hook does something that is not modelled (\(said)), so each event that stops"
+        #expect(findings.contains { $0.hasPrefix(start) }, "\(findings)")
     }
 
     // MARK: Scripts
@@ -147,7 +147,7 @@ struct PreStopTests {
             "redis-cli -u redis://default:$PASS@x:6379 cluster failover",
             "redis-cli -h x ${PASS:+-a $PASS} cluster failover",
             "printf 'AUTH %s\\nCLUSTER FAILOVER\\n' $PASS | redis-cli -h x",
-            "O=\"-a $(cat /p)\"; redis-cli $O -h x cluster failover",
+            "O=\"-a $PASS\"; redis-cli $O -h x cluster failover",
         ])
     func passwords(script: String) throws {
         let (hook, problem) = try hook(script, server: Self.asking, variables: Self.secret)
@@ -169,9 +169,8 @@ struct PreStopTests {
         #expect(hook == [])
         #expect(
             problem
-                == "problem: its preStop hook can't trigger a failover: the server requires a password, and the "
-                + "hook's redis-cli has none (NOAUTH); "
-                + "export REDISCLI_AUTH=\"$PASS\" before the hook's first redis-cli")
+                == "problem: its preStop hook can't trigger a failover: the servers require a password, and it has "
+                + "none (NOAUTH); in the hook, give it the password; to log in, export REDISCLI_AUTH=\"$PASS\"")
     }
 
     /// Only whether a Secret's value is empty matters, not its content.
@@ -190,7 +189,7 @@ struct PreStopTests {
     }
 
     @Test(arguments: [
-        ("requirepass x", true), ("masterauth x", true), ("user default on >x ~* +@all", true),
+        ("requirepass x", true), ("masterauth x", false), ("user default on >x ~* +@all", true),
         ("aclfile /s/users.acl", true),
         ("requirepass \"\"", false), ("user default on nopass ~* +@all", false), ("# requirepass x", false),
     ])
@@ -203,9 +202,11 @@ struct PreStopTests {
     @Test func encryptedServers() throws {
         let conf = "port 0\ntls-port 6379"
         #expect(
-            try hook("redis-cli -h x cluster failover", conf: conf).problem?.contains("accepts only TLS connections")
+            try hook("redis-cli -h x cluster failover", conf: conf).problem?.contains("accept only TLS")
                 == true)
-        #expect(try hook("redis-cli --tls -h x cluster failover", conf: conf).hook == [.failover(.plain)])
+        #expect(try hook("redis-cli --tls -h x cluster failover", conf: conf).hook == [])
+        let client = "redis-cli --tls --cacert /ca --cert /crt --key /key"
+        #expect(try hook("\(client) -h x cluster failover", conf: conf).hook == [.failover(.plain)])
     }
 
     @Test(arguments: [

@@ -64,9 +64,9 @@ struct ProbeTests {
         let (loaded, found) = try read("exec: {command: [/opt/bin/health, --live]}")
         #expect(found.demand == .answer)
         #expect(
-            loaded.assumed.contains { $0.text.hasPrefix("its livenessProbe runs health, which the manifests don't") })
+            loaded.readersFindings.contains { $0.sentence.contains("livenessProbe runs health") })
         let (other, asked) = try read("httpGet: {path: /, port: 80}")
         #expect(asked.demand == .nothing)
-        #expect(other.assumed.contains { $0.text.hasPrefix("its livenessProbe uses HTTP") })
+        #expect(other.readersFindings.contains { $0.sentence.contains("livenessProbe asks another program") })
     }
 }

@@ -26,6 +26,10 @@ struct PlanPropertyTests {
         let after = try study.overview(with: [patch])
         #expect(after.fixes.map(\.title) == [], context)
         #expect(Set(after.misses.keys).isSubset(of: summary.left.map(\.id)), "\(after.misses): \(study.cluster)")
+        // No manifest shows the order in which masters and replicas restart.
+        let needRoles = study.cluster.form == .dump ? [] : ["rolling-restart", "upgrade-workers"]
+        let undecided = Set(after.events.filter { $0.status == .unknown }.map(\.id))
+        #expect(undecided.isSubset(of: needRoles + summary.left.map(\.id)), context)
         #expect(summary.meetsGoal == summary.left.isEmpty && summary.left.allSatisfy { !$0.reason.isEmpty }, context)
         #expect(after.exceeding(study.before) == [], context)
         #expect(try study.isAcceptedByDiff(patch), context)
@@ -33,7 +37,8 @@ struct PlanPropertyTests {
         for kind in study.plan.recipe.kinds {
             let smaller = try study.write(study.fixes(without: kind), as: "without-\(kind)")
             let result = try study.overview(with: [smaller, "--no-advice"])
-            let isNeeded = try !result.exceeding(after).isEmpty || !study.isAcceptedByDiff(smaller)
+            let isLessCertain = result.events.contains { $0.status == .unknown && !undecided.contains($0.id) }
+            let isNeeded = try !result.exceeding(after).isEmpty || isLessCertain || !study.isAcceptedByDiff(smaller)
             #expect(isNeeded, "\(kind) is not needed: \(study.cluster)")
         }
     }
@@ -82,9 +87,9 @@ private struct PlanStudy {
 }
 
 extension ClusterOverview {
-    /// The severity of each kind of event that is not green: 2 for DOWN, 1 for WARN or UNKNOWN.
+    /// The severity of each kind of event that is not green: 2 for DOWN, 1 for WARN.
     fileprivate var misses: [String: Int] {
-        let severities: [Status: Int] = [.down: 2, .warn: 1, .unknown: 1]
+        let severities: [Status: Int] = [.down: 2, .warn: 1]
         return Dictionary(events.compactMap { event in severities[event.status].map { (event.id, $0) } }) {
             max($0, $1)
         }

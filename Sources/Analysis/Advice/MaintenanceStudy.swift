@@ -225,7 +225,8 @@ extension MaintenanceStudy {
             let quantile: KeyPath<Durations, Estimate> = isRestart ? \.p50 : \.p90
             return Measure(
                 name:
-                    "some slot takes no writes during \(isRestart ? "a rolling restart, p50" : "the \(before.work.work.name), p90")",
+                    "some slot takes no writes during "
+                    + (isRestart ? "a rolling restart, p50" : "the \(before.work.work.name), p90"),
                 unit: .duration, isBetterWhenSmaller: true, before: before.anySlot[keyPath: quantile],
                 after: after.anySlot[keyPath: quantile])
         }

@@ -132,8 +132,8 @@ extension Fault.MasterFault {
 }
 
 extension SystemModel {
-    /// How long the repair of changed addresses may take, ns. It waits for DNS caches or an operator's next pass, so the
-    /// node timeout does not bound it.
+    /// How long the repair of changed addresses may take, ns. It waits for DNS caches or an operator's next pass, so
+    /// the node timeout does not bound it.
     fileprivate var addressRepairTime: Int64 {
         guard case .kubernetes(let pods) = deployment else { return 0 }
         let announcesNames = pods.announced.contains { if case .podName = $0 { true } else { false } }

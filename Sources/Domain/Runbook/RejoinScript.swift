@@ -2,7 +2,7 @@ package import SystemModel
 
 /// The postStart hook with which servers find each other again after all of them got new addresses.
 ///
-/// It runs in the background, looks up a headless Service, and sends CLUSTER MEET for each server that has moved. Unlike
+/// It runs in the background, looks up a headless Service, and sends CLUSTER MEET for each moved server. Unlike
 /// a start script that resolves names once, it outlasts a DNS cache. Unlike a DNS name in `cluster-announce-ip`, it
 /// keeps DNS out of the servers' event loop and out of the clients' redirections.
 package struct RejoinScript {

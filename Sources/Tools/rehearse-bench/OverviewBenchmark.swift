@@ -43,6 +43,10 @@ struct OverviewBenchmark {
             try SpreadCluster(masters: masters, replicasPerMaster: replicas, workers: workers).write(into: folder)
         }
         let gate = try dump(masters: 3, replicas: 1, workers: 6) + ["--fail-on", "lose-worker", "--no-advice"]
+        let unplaced = [
+            try SpreadCluster(masters: 3, replicasPerMaster: 1, workers: 100).writeManifests(into: folder),
+            "--set", "cluster.replicas-per-master=1", "--fail-on", "lose-worker", "--no-advice",
+        ]
         let cloud =
             try SpreadCluster(masters: 3, replicasPerMaster: 2, workers: 6, hasFatalZone: true).write(into: folder)
             + [SpreadCluster.writeWorkload(into: folder)]
@@ -54,6 +58,7 @@ struct OverviewBenchmark {
             Case(name: "18 pods", arguments: try dump(masters: 6, replicas: 2, workers: 9), goal: 15),
             Case(name: "60 pods", arguments: try dump(masters: 30, replicas: 1, workers: 12), goal: 30),
             Case(name: "a gate on 6 pods", arguments: gate, goal: 1, isCompared: false),
+            Case(name: "a gate on manifests and 100 workers", arguments: unplaced, goal: 3, isCompared: false),
             Case(
                 name: "a year of 6 pods", arguments: ["availability"] + (try dump(masters: 3, replicas: 1, workers: 3)),
                 goal: 10, isCompared: false),

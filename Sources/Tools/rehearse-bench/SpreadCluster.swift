@@ -24,6 +24,21 @@ struct SpreadCluster {
         }
     }
 
+    /// - Returns: the path of the workers and the manifests, with required anti-affinity and without pods.
+    func writeManifests(into folder: URL) throws -> String {
+        let rule = """
+                  affinity:
+                    podAntiAffinity:
+                      requiredDuringSchedulingIgnoredDuringExecution:
+                        - {labelSelector: {matchLabels: {app: redis}}, topologyKey: kubernetes.io/hostname}
+                  containers:
+            """
+        let objects = [configuration, statefulSet.replacing("      containers:", with: rule)] + (0..<workers).map(node)
+        let file = folder.appending(path: "manifests.yaml")
+        try Data((objects.joined(separator: "\n---\n") + "\n").utf8).write(to: file)
+        return file.path
+    }
+
     /// - Returns: the path of a workload of about 3 GB for each of three shards.
     static func writeWorkload(into folder: URL) throws -> String {
         let text = """

@@ -95,7 +95,8 @@ extension Planner {
         if let now = try old.year?.forecast(), let then = try new.year?.forecast() {
             measures += ExtraMeasures.ofYear(now, then, hasZones: !before.state.domains.isEmpty)
         }
-        let problems = new.newFindings.filter { !old.newFindings.contains($0) }
+        // A repair causes no finding. It only reveals those that the outage has hidden.
+        let problems = fix.kind == .connection ? [] : new.newFindings.filter { !old.newFindings.contains($0) }
         return JudgedProposal(proposal: fix, measures: measures, after: after, problems: problems)
     }
 }

@@ -61,7 +61,10 @@ final class Examiner {
     }
 
     func grade(_ check: Check, of candidate: Candidate) throws(Interrupted) -> Grade {
-        guard candidate.patched != nil else { return Grade(harm: .finding("the changed files can't be read")) }
+        guard candidate.patched != nil else {
+            let unreadable = Deficit.finding("the changed files can't be read")
+            return Grade(severity: .down, miss: check == .findings ? unreadable : nil, harm: unreadable)
+        }
         switch check {
         case .event(let kind): return try grade(kind, of: candidate, sample(kind))
         case .year: return try gradeYear(of: candidate)

@@ -132,7 +132,7 @@ package final class Planner {
 
     // MARK: Cheaper and safer plans
 
-    /// A search tries only a few settings with each layout, so one that adds workers is checked against a search without.
+    /// A search tries only a few settings with each layout, so a result with new workers gets a search without.
     ///
     /// - Returns: also the misses that are left on today's workers; nil if the result adds no worker.
     private func cheapestSearch() throws(Interrupted) -> (PlanSearch, PlanSearch.Result, [Deficit]?) {

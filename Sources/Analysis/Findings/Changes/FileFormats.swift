@@ -4,7 +4,7 @@ import SystemModel
 
 /// Whether a new server version can read the data of the old one: its RDB file, its AOF's preamble, and a full resync.
 enum FileFormats {
-    /// RDB_VERSION in rdb.h, with the first release that writes it. Valkey skipped the numbers that Redis 7.4 and later use.
+    /// RDB_VERSION in rdb.h, with the first release that writes it. Valkey skipped the numbers of Redis 7.4 and up.
     private static let formats: [(since: ServerVersion, number: Int)] = [
         (ServerVersion(.redis, 4, 0), 8), (ServerVersion(.redis, 5, 0), 9), (ServerVersion(.redis, 7, 0), 10),
         (ServerVersion(.redis, 7, 2), 11), (ServerVersion(.redis, 7, 4), 12), (ServerVersion(.redis, 8, 6), 13),

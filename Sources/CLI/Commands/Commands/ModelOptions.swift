@@ -80,7 +80,11 @@ struct ModelOptions: ParsableArguments {
         warnIfTerminal()
         try renderChart()
         var reporter = WarningReporter()
-        return try reporter.readForSimulation(paths, overrides, forScenario: parts.scenario(or: option))
+        let loaded = try reporter.readForSimulation(paths, overrides, forScenario: parts.scenario(or: option))
+        for item in loaded.model.evidence.unread {
+            Console.error("warning: \(item.location): \(item.clause); the simulation leaves it out")
+        }
+        return loaded
     }
 
     func refuseScenario() throws {

@@ -64,7 +64,8 @@ struct OverviewHeadline {
             return "\(prefix)survives \(count)\(zones)"
         }
         return
-            "\(prefix)recovers by itself from \(count), but \(DeficitText(state: state).clause(.event(warning.kind, problem)))\(zones)"
+            "\(prefix)recovers by itself from \(count), but "
+            + DeficitText(state: state).clause(.event(warning.kind, problem)) + zones
     }
 
     /// A loss that is not survived or not decided, although no event shows it.

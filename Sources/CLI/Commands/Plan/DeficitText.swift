@@ -14,11 +14,13 @@ struct DeficitText {
         case .event(let kind, let problem): "\(consequence(problem)) if \(kind.words(in: state))"
         case .unprovenPlacement: "nothing keeps the scheduler from putting too many pods on one worker"
         case .slower(let kind, let old, let new):
-            "writes stop for \(Phrase.workingTime(new)) instead of \(Phrase.workingTime(old)) if \(kind.words(in: state))"
+            "writes stop for \(Phrase.workingTime(new)) instead of \(Phrase.workingTime(old)) "
+                + "if \(kind.words(in: state))"
         case .availability(let value, let atHighRates):
             "the availability is \(YearFormat.availability(value))\(atHighRates ? " at the high rates" : "")"
         case .moreDowntime(let old, let new):
-            "a year has \(YearFormat.time(minutes: new / 60)) of downtime instead of \(YearFormat.time(minutes: old / 60))"
+            "a year has \(YearFormat.time(minutes: new / 60)) of downtime "
+                + "instead of \(YearFormat.time(minutes: old / 60))"
         case .moreExposure(let kind, let old, let new):
             "some \(place(kind)) is a single point of failure for \(YearFormat.percent(new)) of the year instead of "
                 + YearFormat.percent(old)

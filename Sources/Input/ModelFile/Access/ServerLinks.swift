@@ -34,7 +34,7 @@ struct ServerLinks {
                     id, "it may be that \(subject): \(reason)", of: object, at: place, settledBy: .replicasInSync)
             }
         }
-        add(start, "start", .refusedConfiguration, "no server starts", at: ["replicaof", "aclfile", "tls-port"])
+        add(start, "start", .refusedConfiguration, "no server starts", at: ["aclfile", "tls-port"])
         add(bus, "bus", .closedPort, "the cluster never forms", at: ["cluster-announce-bus-port", "tls-cluster"])
         guard !masters.isEmpty else { return notes }
         add(
@@ -44,9 +44,6 @@ struct ServerLinks {
     }
 
     private var start: AccessResult {
-        if isComplete, let line = settings["replicaof"], line.value.lowercased() != "no one" {
-            return .fails("replicaof is not allowed in cluster mode", advice: "delete replicaof")
-        }
         if settings["aclfile"] != nil, settings["user"] != nil {
             return .fails("it has both aclfile and user lines", advice: "move the users into the ACL file")
         }
@@ -106,7 +103,7 @@ struct ServerLinks {
                 "tls-replication differs from tls-cluster, so they connect to the wrong port",
                 advice: "give tls-replication and tls-cluster the same value")
         }
-        // deriveAnnouncedPorts: with tls-cluster, cluster-announce-port is the TLS port unless that has its own directive.
+        // deriveAnnouncedPorts: with tls-cluster, cluster-announce-port is the TLS port unless that is set.
         if settings.port("cluster-announce-tls-port") != nil {
             return announcement(usesTLS ? "cluster-announce-tls-port" : "cluster-announce-port", of: port)
         }

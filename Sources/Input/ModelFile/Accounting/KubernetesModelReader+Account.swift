@@ -33,7 +33,7 @@ extension KubernetesModelReader {
         return failback.job
     }
 
-    /// Beside a dump, a HelmRelease or an Application from a repository describes a change that only `--chart` can show.
+    /// Beside a dump, a HelmRelease or an Application from Git describes a change that only `--chart` can show.
     private mutating func doubtUnrenderedReleases(among objects: [ListedObject], _ deployment: KubernetesDeployment) {
         guard !directory.files.keys.contains(where: { GeneratedText.at(path: $0) != nil }),
             let running = objects.first(where: {

@@ -25,7 +25,7 @@ extension Fragment {
         }
         // The patch would overwrite the real value with the placeholder.
         if line.contains(ImportedText.placeholder) { return true }
-        if line.contains(/:\/\/[^\s\/@]*:[^\s\/@$][^\s\/@]*@/) { return true }
+        if line.utf8.contains(UInt8(ascii: "@")), line.contains(/:\/\/[^\s\/@]*:[^\s\/@$][^\s\/@]*@/) { return true }
         // A variable, a command, a format of printf, or a pattern of sed.
         func isLiteral(_ word: Substring) -> Bool {
             word.prefixMatch(of: /\$[{(]|\$[A-Z_][A-Z0-9_]*\b|`|%s|\*\/\/|\\\(/) == nil
@@ -37,7 +37,7 @@ extension Fragment {
         }
         let callsClient = lowered.contains { $0.hasSuffix("-cli") }
         return zip(lowered, words.dropFirst()).contains { word, next in
-            isLiteral(next) && passwordWords.contains { $0 == "-a" ? word == $0 && callsClient : word.hasSuffix($0) }
+            passwordWords.contains { $0 == "-a" ? word == $0 && callsClient : word.hasSuffix($0) } && isLiteral(next)
         }
     }
 }

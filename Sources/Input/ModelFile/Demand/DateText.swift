@@ -8,7 +8,7 @@ enum DateText {
     ]
     private static let weekdays = ["monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday"]
 
-    /// The days that a text may mean, ascending: two for `03/04/2026`, and none if it is no date with a four-digit year.
+    /// The days that a text may mean, ascending: two for `03/04/2026`, none if it is no date with a four-digit year.
     static func days(_ text: String) -> [CivilDate] {
         let time = /[t ] *\d{1,2}:\d\d(:\d\d(\.\d+)?)?( ?[ap]m)?( ?(z|utc|gmt))?( ?[+-]\d\d(:?\d\d)?)?/
         let plain = text.prefix(100).lowercased().replacing(time, with: " ")

@@ -54,11 +54,7 @@ struct KubernetesModelReader {
         guard !sets.isEmpty, let containers = containers(of: sets),
             ModelLimits.admit(manifests.objects.nodes.count, "Nodes", at: place, log)
         else { return nil }
-        if file.statefulSets.isEmpty {
-            if manifests.objects.statefulSets.count > 1 { assumeChoice(sets, choice) }
-        } else {
-            warnOfPartialCluster(sets, choice)
-        }
+        remarkOnChoice(of: sets, choice)
         let leading = sets.firstIndex { SetRole.roleHint(by: $0)?.role == .master } ?? 0
         resolveEngine(containers[leading])
         let count = sets.reduce(0) { $0 + $1.replicas }
@@ -101,6 +97,11 @@ struct KubernetesModelReader {
         deployment.changeRoster(rollouts.apply(to:))
         UpdateGate.resolve(&deployment, release, &notes)
         return (deployment, shape)
+    }
+
+    private mutating func remarkOnChoice(of sets: [StatefulSet], _ choice: RedisSetFinder) {
+        guard file.statefulSets.isEmpty else { return warnOfPartialCluster(sets, choice) }
+        if manifests.objects.statefulSets.count > 1 { assumeChoice(sets, choice) }
     }
 
     private mutating func readOperator(_ deployment: inout KubernetesDeployment) {

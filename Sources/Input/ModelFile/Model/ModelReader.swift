@@ -105,6 +105,7 @@ package enum ModelReader {
                     instead: "use the path of the value itself")
             }
         }
+        for outcome in directory.outcomes { outcome.apply(toEnvironment: &root) }
         return root
     }
 

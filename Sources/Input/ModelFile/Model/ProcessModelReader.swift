@@ -114,8 +114,8 @@ struct ProcessModelReader {
             at: listing.place, "these addresses look like pod IPs",
             "CLUSTER NODES does not show which pods share a worker",
             instead:
-                "run kubectl get nodes,pods,sts,pvc,pv,sc,svc,cm,pdb,cj,netpol -n NAMESPACE -o yaml > cluster.yaml, and pass "
-                + "that file too; if each address is a host, add --set cluster.addresses=hosts"
+                "run kubectl get nodes,pods,sts,pvc,pv,sc,svc,cm,pdb,cj,netpol -n NAMESPACE -o yaml > cluster.yaml, "
+                + "and pass that file too; if each address is a host, add --set cluster.addresses=hosts"
         )
     }
 

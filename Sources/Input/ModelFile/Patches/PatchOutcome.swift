@@ -25,6 +25,7 @@ package struct PatchOutcome: Sendable {
     private var original: (servers: [String], namespace: String?) = ([], nil)
     private var workers: [Worker] = []
     private var uncordoned: [String] = []
+    private var growth = ClusterGrowth()
     /// Masters first, in the order of their slots. Empty if nothing changes, or if the placement is not known.
     private var servers: [Server] = []
     /// In the syntax of `--set`.
@@ -37,6 +38,7 @@ package struct PatchOutcome: Sendable {
         let names = (0..<before.shape.nodes).map(before.name(ofProcess:))
         (original, self.settings) = ((names, loaded.editable.namespace), settings)
         guard let after else { return }
+        growth = ClusterGrowth(from: before, to: after)
         let old = before.nodes
         for node in after.nodes {
             if let known = old.first(where: { $0.name == node.name }) {
@@ -88,7 +90,7 @@ package struct PatchOutcome: Sendable {
         return [
             ("settings", settings.map(Fragment.string)), ("newWorkers", newWorkers),
             ("uncordoned", uncordoned.map(Fragment.string)), ("servers", lines),
-        ]
+        ] + growth.lists
     }
 
     init(_ fields: Fields, _ log: DiagnosticLog) {
@@ -97,6 +99,7 @@ package struct PatchOutcome: Sendable {
         original = ((cluster?["servers"]?.elements ?? []).compactMap(\.text), cluster?["namespace"]?.text)
         place = cluster?.place ?? fields.node.place
         settings = list("settings").compactMap(\.text)
+        growth = ClusterGrowth(list: list)
         uncordoned = list("uncordoned").compactMap(\.text)
         workers = list("newWorkers").map { node in
             let labels = node["labels"].map(Fragment.init)?.entries ?? []
@@ -110,6 +113,16 @@ package struct PatchOutcome: Sendable {
     }
 
     // MARK: In a model
+
+    func apply(toEnvironment environment: inout YAMLNode) {
+        // New workers are only added to the finished model, which then also gets the final placement.
+        let placement = servers.compactMap { server in
+            server.worker.map { name in
+                Fragment.Entry(server.name, .string(workers.first { $0.name == name }?.like ?? name))
+            }
+        }
+        growth.apply(to: &environment, placement: placement, at: place)
+    }
 
     /// - Parameter namespace: the servers' namespace, if the input states it.
     func apply(to model: inout SystemModel, in namespace: String?, _ log: DiagnosticLog) {

@@ -78,8 +78,8 @@ struct AvailabilityPage {
             let slo = after.sloYear.map { " The SLO is met in \(YearFormat.percent($0)) of years." } ?? ""
             blocks.append(
                 .paragraph(
-                    "After this plan, losing a \(place) is fatal for \(YearFormat.percent(after.workerExposure)) of the "
-                        + "year\(zone), and the downtime is \(YearFormat.time(minutes: after.downtimeMinutes))."
+                    "After this plan, losing a \(place) is fatal for \(YearFormat.percent(after.workerExposure)) "
+                        + "of the year\(zone), and the downtime is \(YearFormat.time(minutes: after.downtimeMinutes))."
                         + "\(slo) \(OverviewScreen.whereFilesAre(result.patch))"))
         }
         blocks += ((result.plan?.remarks ?? []) + [safeLayout].compactMap(\.self)).map(Report.Block.paragraph)
