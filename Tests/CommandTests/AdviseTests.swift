@@ -25,7 +25,8 @@ struct AdviseTests {
         let text = try Tool.run(Tool.twoNodes, "--runs", "2", "--with", "add-replica", "--patch", folder).output
         #expect(text.contains("add-replica:") && !text.contains("can't be read"), "\(text)")
         let after = try Tool.run(Tool.twoNodes, folder, "--runs", "2", "--no-advice")
-        #expect(after.output.contains("3 masters and 6 replicas"), "\(after)")
+        #expect(
+            after.output.contains("3 masters and 6 replicas") && !after.output.contains("kubectl hangs"), "\(after)")
     }
 
     @Test("Writes that min-replicas-to-write refuses after a replica's loss are reported with a fix")

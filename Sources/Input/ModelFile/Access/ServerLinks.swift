@@ -113,7 +113,10 @@ struct ServerLinks {
 
     /// The handshake of replication.c, syncWithMaster: PING, AUTH, REPLCONF and PSYNC.
     private func replicationLogin(to master: ServerAccess) -> AccessResult {
-        let (ping, password) = (master.availability(of: "ping"), settings["primaryauth"])
+        var ping = master.availability(of: "ping")
+        // A replica goes on after NOAUTH, which Valkey 9.1 answers even to a command that it does not have.
+        if master.version.product == .valkey, master.isOpen != true { ping = ping.doubted }
+        let password = settings["primaryauth"]
         if hasManagedLogin { return .all([ping] + ["auth", "replconf", "psync"].map(master.availability)) }
         guard password != nil || master.isOpen != false else {
             return .fails(

@@ -131,6 +131,9 @@ package struct PatchOutcome: Sendable {
         }
         if case .kubernetes(var deployment) = model.deployment {
             addWorkers(to: &deployment)
+            // commands.sh asks for a volume for each new pod.
+            let newPods = original.servers.isEmpty ? 0 : model.shape.nodes - original.servers.count
+            if newPods > 0 { deployment.addVolumes(newPods) }
             model.deployment = .kubernetes(deployment)
         }
         guard !servers.isEmpty else { return }
@@ -229,7 +232,6 @@ extension SystemModel {
         case .kubernetes(var kubernetes):
             let existing = Set(kubernetes.objects.pods.map(\.name))
             let new = names.indices.filter { !existing.isEmpty && !existing.contains(names[$0]) }
-            if !new.isEmpty { kubernetes.addVolumes(new.count) }
             for pod in new { kubernetes.pinVolumes(of: pod..<pod + 1, to: machines) }
             kubernetes.placement = machines
             deployment = .kubernetes(kubernetes)
