@@ -94,7 +94,8 @@ struct ZoneCommandTests {
         let expected =
             "Losing any one worker is survived only if every master has a replica on another worker. "
             + "Losing a whole zone is fatal: if zone a dies, you keep the quorum but lose the slots of redis-0. "
-            + "If every master has a replica, first: reassign redis-4 and redis-5 to masters in other zones."
+            + "If every master has a replica, first: reassign redis-4 and redis-5 to masters in other zones "
+            + "(CLUSTER REPLICATE)."
         #expect(answer == expected)
         #expect(json["dangerousZones"] as? [String] == ["zone a"] && json["survivesAnyZone"] as? Double == 0)
         let first = try #require((json["proposals"] as? [[String: Any]])?.first)

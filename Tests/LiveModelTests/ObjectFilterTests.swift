@@ -43,7 +43,9 @@ struct ObjectFilterTests {
         }
         #expect(differences == [])
         #expect(kept.understood.contains { $0.text.contains("cluster-node-timeout 7000") })
-        #expect(kept.readersFindings.map(\.sentence) == whole.readersFindings.map(\.sentence))
+        // The fixture's passwords differ. An import removes them, and asks the replicas whether they are in sync.
+        let findings = whole.readersFindings.map(\.sentence).filter { !$0.contains("WRONGPASS") }
+        #expect(kept.readersFindings.map(\.sentence) == findings)
         #expect(kept.readersFindings.contains { $0.sentence.contains("healer sends CLUSTER MEET") })
         #expect(kept.assumed.map(\.text) == whole.assumed.map(\.text))
     }

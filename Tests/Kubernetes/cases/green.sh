@@ -21,12 +21,18 @@ check "each pod was replaced once" [ "$(count_events SuccessfulDelete)" = 6 ]
 ask kubectl rehearse -n shop --accept 'nfs-stall: the lab has no other storage'
 check "the running cluster is green" answer '.clusters[0] | (.fixes | length) == 0 and .plan.meetsGoal'
 
+pod_ids() { kube get pods --selector app=cache -o json | jq -r '.items[].metadata.uid'; }
+are_gone() { ! grep -qxF "$1" <<<"$(pod_ids)"; }
+
 keys=$(count_keys)
 for trial in {1..10}; do
     # The cache has the addresses that are about to become wrong.
     getent ahosts cache-rejoin.shop.svc >/dev/null
     begin_fault "delete all pods, trial $trial"
-    kube delete pods --selector app=cache
+    old_pods=$(pod_ids)
+    # kubectl's own wait can hang when a new pod takes the name of an old one.
+    kube delete pods --selector app=cache --wait=false
+    wait_until "the old pods are gone" are_gone "$old_pods"
     wait_until "the cluster is healthy again" is_healthy 6
     expect_downtime "$restart_promise"
 done

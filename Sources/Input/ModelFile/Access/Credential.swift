@@ -9,7 +9,10 @@ enum Credential: Equatable {
     /// A name for the place that it comes from.
     case reference(String)
 
-    init(literal text: String) { self = .digest(SHA256.digits(of: Array(text.utf8))) }
+    /// A password that `import` has removed can't be compared with a known one.
+    init(literal text: String) {
+        self = text == ImportedText.placeholder ? .reference(text) : .digest(SHA256.digits(of: Array(text.utf8)))
+    }
 
     /// - Parameter text: in the representation of `ShellText`.
     init(_ text: String) {
