@@ -1,4 +1,5 @@
 import Kubernetes
+import RedisCluster
 import Runbook
 import Survival
 import SystemModel
@@ -39,10 +40,10 @@ struct FixSequence {
             fix.steps = ([hint] + fix.steps).map { $0.as(.afterRollout) }
         }
         fixes.append(fix)
-        // Assumed workers follow from the scheduling rules, so only the reader knows them.
-        guard let changed = fix.layout, let model = layout.assumesWorkers ? reader.read(fixes)?.model : changed else {
-            return
-        }
+        // Only the reader knows the workers that it assumes, and the settings with which fewer losses are fatal.
+        let relaxesRules = fix.kind == .minReplicas && layout.servers.contains { $0.conf.value.minReplicasToWrite > 0 }
+        let needsReader = relaxesRules || fix.layout != nil && layout.assumesWorkers
+        guard let model = needsReader ? reader.read(fixes)?.model : fix.layout else { return }
         let before = layout.kubernetes?.placement
         layout = ClusterState(model, isStrict: layout.isStrict)
         if fix.files.restartsPods, layout.kubernetes?.placement != before { followsRollout = true }
