@@ -65,7 +65,7 @@ extension PodConfigurationReader {
         case .podAddress, .podName: links.isDirect = true
         case .workerAddress, .fixed: break
         }
-        // Sets of one cluster are alike, or of two kinds, so the first and the last stand for the others.
+        // To keep the cost linear, logins are only checked against this StatefulSet, the first one and the last one.
         let masters = isReplicated ? [self] + (all.count > 1 ? [all[0], all[all.count - 1]] : []) : []
         var notes = links.notes(replicating: masters.map(\.access))
         if let name = entrypointPassword, isReplicated {
