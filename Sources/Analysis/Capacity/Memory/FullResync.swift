@@ -15,10 +15,17 @@ package struct FullResync: Sendable {
     /// (`repl-rdb-channel`, and Valkey's `dual-channel-replication-enabled`).
     let bufferOnReplica: Double
     /// The bytes of the stream that the master buffers before it disconnects the replica.
+    ///
+    /// Socket buffers can hold some megabytes more, which the forecast does not count on.
     let bufferOnMaster: Double
     /// The replica keeps its old dataset until the new one is loaded (`repl-diskless-load swapdb`).
+    ///
+    /// A Redis 8.8 replica peaked at 2.3 times its steady memory. The forecast allows for three copies.
     let keepsOldDataset: Bool
     /// The replica forks right after loading: to rewrite its AOF (restartAOFAfterSYNC), or because a save point is due.
+    ///
+    /// It applies the missed writes meanwhile, so on Redis it runs out of memory before its master does. Valkey 9.1
+    /// reuses the received file instead, which the forecast does not count on.
     let replicaForks: Bool
 
     /// The writes that may accumulate during the resync, in bytes; infinite without a limit.

@@ -1,6 +1,9 @@
 package import Kubernetes
 
-/// The way in which a spot or preemptible worker ends. docs/clouds.md names the sources.
+/// The way in which a spot or preemptible worker ends.
+///
+/// The sources are "Simplify node lifecycle with managed node groups" and the Spot Instance Advisor for EKS, "Use
+/// preemptible VMs to run fault-tolerant workloads" for GKE, and spot-node-pool and node-auto-drain in azure-aks-docs.
 package struct SpotInterruption: Sendable, Equatable {
     package enum Warning: Sendable {
         /// Its pods are evicted as far as PodDisruptionBudgets allow.

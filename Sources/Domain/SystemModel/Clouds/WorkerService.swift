@@ -1,7 +1,11 @@
 package import Kubernetes
 
 /// The service that upgrades and replaces workers. Its rules are the documented defaults, because Node objects don't
-/// show a pool's settings. docs/clouds.md names the source of each. Times are ns.
+/// show a pool's settings. Times are ns.
+///
+/// The sources are "Understand each phase of node updates" for EKS, "Node upgrade strategies" (read only in part) for
+/// GKE, upgrade-aks-cluster in azure-aks-docs and `maxSurge` in the AgentPool API for AKS, and "Disruption" for
+/// Karpenter.
 package enum WorkerService: String, Sendable, CaseIterable {
     case karpenter = "Karpenter"
     case eks = "EKS"

@@ -4,6 +4,9 @@ import SavedText
 import SystemModel
 
 /// Follows the scripts of Bitnami's cluster images: a file, variables that change it, an included file, and options.
+///
+/// Later sources win: etc/redis.conf or etc/redis-default.conf, the variables, mounted-etc/overrides.conf, and
+/// `REDIS_EXTRA_FLAGS`. A mounted-etc/redis.conf replaces the first three.
 extension PodConfigurationReader {
     /// The variables that set simulated directives.
     private static let simulatedVariables = ["AOF_ENABLED", "RDB_POLICY", "RDB_POLICY_DISABLED", "OVERRIDES_FILE"]

@@ -2,6 +2,10 @@ import DiscreteEvent
 import SystemModel
 
 /// The CPU load from other pods on the servers' workers, and how much it slows an event loop.
+///
+/// CPU limits only slow loading and copying, not elections: in real failovers at 50m and 100m, a quota was used up in
+/// one of 12,000 periods. With a request for memory alone on a busy cgroup v1 worker, real elections take 0.5 s longer
+/// than simulated ones from the vote request to the win, for an unknown reason.
 extension LoadedModel {
     static let neighbours = "process.busyNeighbours"
 

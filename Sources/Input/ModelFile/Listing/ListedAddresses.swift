@@ -2,6 +2,9 @@ package import RedisCluster
 import SystemModel
 
 /// Infers where the servers run from the addresses in CLUSTER NODES.
+///
+/// Addresses that several servers share are hosts. They may be pods if each server has its own, and they have pods'
+/// DNS names or are all on one port in a default pod network or in several private /24 networks.
 package struct ListedAddresses {
     private let addresses: [NodeAddress]
     /// The address of each server. All loopback addresses get the same name.

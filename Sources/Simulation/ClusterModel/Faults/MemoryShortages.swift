@@ -31,6 +31,8 @@ struct MemoryShortages {
 /// The kernel kills a process that runs out of memory (mm/oom_kill.c), and with it all of its container
 /// (memory.oom.group, which kubelets set since 1.28): a SIGKILL, after which the kubelet starts the container again,
 /// with increasing back-off.
+///
+/// Before kubelet 1.28, or with cgroup v1, a real kernel may kill only the forked child.
 extension ClusterSimulation {
     func runOutOfMemory(_ p: Int, _ need: MemoryShortage, for duration: Int64?, restartAfter: Int64?) {
         let end = duration.map { events.now + $0 } ?? ClusterSimulation.never

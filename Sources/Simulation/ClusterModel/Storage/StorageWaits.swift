@@ -64,6 +64,9 @@ extension ClusterSimulation {
     /// This applies to a killed server. In a clean shutdown the server closes its ports itself once everything is
     /// written (closeListeningSockets), so peers are refused from the start. Not modelled: a rewritten AOF has a higher
     /// descriptor than most links, and is closed before them.
+    ///
+    /// Peers that reconnect before the port closes flag the server PFAIL sooner. At a round trip of 50 ms, half of the
+    /// simulated peers do. Real peers run in step, so either all do (recovery after 7.1 s) or none does (8.5 s).
     func lingerOnStorage(_ p: Int, at time: Int64) -> Bool {
         guard storage.onNFS else { return false }
         let closed = storage.closeFiles(p, at: time, now: events.now)

@@ -2,6 +2,8 @@ import SavedText
 
 /// Manifests applied on top of a dump, as `kubectl apply` would do: a written object replaces the live object of the
 /// same kind, namespace and name. Pods, nodes and volumes stay as they are in the dump.
+///
+/// An object is live if it has a uid, a resourceVersion or a status. Two written or two live versions are an error.
 struct ManifestOverlay {
     struct Replacement {
         let key: ObjectKey
