@@ -2,6 +2,10 @@ package import SystemModel
 
 /// How much to simulate. The cost of a simulated second grows faster than the square of the server count, and the
 /// servers of a large cluster are much alike.
+///
+/// A fault stops early if its runs agree and its median is precise enough, and sooner still if the rules call it fatal.
+/// With more than 120 servers, some workers of a class get no run, but the rules still judge each of them. An upgrade
+/// of all workers is then simulated only for a gate.
 package struct SampleSize: Sendable {
     private let servers: Int
 

@@ -169,6 +169,9 @@ extension ClusterState {
     /// The fewest workers or zones, and the most servers on each, with which no assignment of roles makes one fatal,
     /// given that no two servers of a shard share one. Nil if no layout is that safe, because there are fewer than
     /// three masters or some master has no replica.
+    ///
+    /// Each place must hold fewer than half of the shards. With one replica, that takes six places for three shards,
+    /// and never fewer than five.
     package var layoutSafeUnderAllRoles: (places: Int, serversEach: Int)? {
         let shards = situations.likeliest.shards
         let (tolerated, count) = (Quorum(of: shards.count).tolerated, shards.reduce(0) { $0 + $1.count })

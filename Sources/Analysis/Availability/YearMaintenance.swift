@@ -19,6 +19,9 @@ struct MaintenanceQueue {
 }
 
 /// Planned events of a year.
+///
+/// An upgrade takes the workers in random order. It costs as much as the event `upgrade-workers`, or more if it drains
+/// a worker that has become fatal. If that event hangs or is not simulated, its drains are added up instead.
 extension YearSimulation {
     /// Starts the next step. Maintenance waits while something is broken, but failures don't wait for maintenance.
     func continueMaintenance() throws(Interrupted) {

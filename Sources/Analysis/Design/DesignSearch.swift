@@ -8,6 +8,10 @@ package protocol DesignEvaluator {
 
 /// Finds the cheapest design of a menu that meets a goal: by arithmetic, then by the rules of quorum, and then by
 /// simulating the designs that are left, the cheapest first.
+///
+/// Arithmetic drops servers that are too large, and node timeouts that are not below a limit. The rules drop layouts in
+/// which some assignment of roles is fatal even after the failback job. The first design that passes its simulation is
+/// judged again by the whole gate, with a seed that the search did not use.
 package struct DesignSearch {
     package private(set) var cheapest: ClusterDesign?
     /// The next design with as many shards that is safer and meets the goal too.

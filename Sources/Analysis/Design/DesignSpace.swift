@@ -4,6 +4,9 @@ package import SystemModel
 import Wording
 
 /// The designs among which the search chooses, for one workload.
+///
+/// It offers the fewest workers that hold the pods, up to three more, and one for each pod. Designs with replicas have
+/// the preStop hook and the readiness probe, and the failback job if failovers can make a worker or zone fatal.
 package struct DesignSpace {
     /// Choices that the user has made. Nil leaves a choice to the search.
     package struct Fixed: Sendable {

@@ -5,6 +5,8 @@ import SystemModel
 
 /// Infers actions that have no note. A closed port or a new run id is a death. Silence is a freeze or a partition,
 /// which the recorder can't distinguish. A role change without either is a manual failover.
+///
+/// A replica that loads a full resync has no fault. The recorder's own problems are `BlindSpots`, not faults.
 struct InferredActions {
     private(set) var steps: [ImpliedScenario.Step] = []
 

@@ -5,6 +5,9 @@ package import RedisCluster
 package import SystemModel
 
 /// Repeats a recorded fault many times, and derives what a recorder would have seen in each run.
+///
+/// Runs start with the recorded wall clock and ping ages if the fault comes soon after the start. The phases of the
+/// servers' timers can't be observed, so they are random.
 package struct ReplaySimulation: Sendable {
     package var model: SystemModel
     package var scenario: Scenario

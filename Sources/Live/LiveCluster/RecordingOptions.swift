@@ -4,6 +4,9 @@ package import RedisCluster
 /// The options for recording a live cluster.
 package struct RecordingOptions: Sendable {
     /// The polling interval for each node's CLUSTER NODES and CLUSTER INFO; at least 5 ms.
+    ///
+    /// With six servers, polling costs each 2.4 % of a core and 109 kB/s at 10 ms, 0.7 % and 31 kB/s at 50 ms, and 0.1
+    /// % and 5 kB/s at 1 s. The recorder itself uses 7 % of a core at 50 ms.
     package var interval: Duration
     /// The interval while the cluster is quiet; nil always uses `interval`.
     package var idleInterval: Duration?

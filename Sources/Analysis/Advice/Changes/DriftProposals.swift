@@ -10,6 +10,9 @@ extension Proposals {
     private static let hostname = "kubernetes.io/hostname"
 
     /// A drained pod waits for its own worker, because that worker counts as the emptiest even while it is cordoned.
+    ///
+    /// Without the constraint, a round of drains in place leaves the last worker empty, and the failback job can't put
+    /// a master there.
     var hostnameSpread: Proposal? {
         guard let roster, let deployment = faults.deployment, deployment.version == .current,
             !isSpread(roster, over: Self.hostname), state.usableWorkers.count > 2

@@ -5,6 +5,10 @@ import SystemModel
 
 extension Proposals {
     /// Nil unless the servers know each other only by pod addresses.
+    ///
+    /// A DNS name in `cluster-announce-ip` and a Service for each pod also recover. Neither is advised, because both
+    /// change the addresses that clients are redirected to. A name must also fit into 45 characters, and stays wrong
+    /// for as long as it is cached, even after a single pod has restarted.
     var rejoin: Proposal? {
         guard let deployment = faults.deployment, model.shape.nodes > 1, !deployment.hasRejoinHook,
             deployment.announced.allSatisfy({ $0 == .podAddress })

@@ -7,6 +7,8 @@ import SystemModel
 ///
 /// Each layout that the rules allow is tried with all the settings that may help. The first that passes is then
 /// stripped of every step that it does not need.
+///
+/// To bound the run time, at most four layouts are simulated, or two with more than 24 servers.
 struct PlanSearch {
     let pool: CandidatePool
     let examiner: Examiner

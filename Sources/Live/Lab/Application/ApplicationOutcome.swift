@@ -1,6 +1,8 @@
 import RequestTap
 
 /// The effect of a fault on an application's requests. Times are ns.
+///
+/// A refused connection is not a request, but lengthens the pause.
 package struct ApplicationOutcome: Sendable, Equatable {
     /// The longest time without an answer for one shard's keys: its start relative to the fault, which may be negative,
     /// and its length.

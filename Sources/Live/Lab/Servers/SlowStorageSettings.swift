@@ -3,6 +3,8 @@ import Glibc
 package import SystemModel
 
 /// The environment that configures the SlowStorage library: which files are delayed, on which calls, and for how long.
+///
+/// Unlike on real storage, servers don't compete with each other, and a killed server's last flush takes no time.
 package struct SlowStorageSettings: Sendable {
     private let library: String
     private let variables: [String]

@@ -5,6 +5,9 @@ import RedisCluster
 /// A line of trials.jsonl: one trial as one JSON object.
 ///
 /// Milestones are ms after the fault, from the servers' logs, and absent if they did not happen by `end`.
+///
+/// The PFAIL milestones are also absent since Valkey 8.1, whose masters don't log PFAIL. `after` has each server's
+/// final role.
 package struct TrialLine: Sendable {
     package var number: Int
     package var seed: UInt64
