@@ -89,9 +89,9 @@ test-slow test-all: test-build test-dependencies
 test-build: dependencies
 	swift build --build-tests $(CHECKED) $(BUILD_FLAGS)
 
-## Regenerates the pinned output in Tests/CommandTests/Answers. `git diff` shows the changes.
+## Regenerates the pinned output in Tests/CommandTests/Answers, and docs/schemas. `git diff` shows the changes.
 answers: test-build
-	REHEARSE_PIN_ANSWERS=1 swift test --skip-build --filter PinnedAnswerTests
+	REHEARSE_PIN_ANSWERS=1 swift test --skip-build --filter PinnedAnswerTests --filter SchemaFileTests
 
 ## Simulates with one seed after another, until one fails or you press Ctrl-C.
 soak: dependencies
@@ -231,6 +231,9 @@ test-dependencies:
 		command -v $${need%:*} >/dev/null || $(MAKE) --no-print-directory system-packages PACKAGES=$${need#*:} || \
 		echo "tests that need $${need%:*} are skipped" >&2; \
 	done
+	@/usr/bin/python3 -c 'import jsonschema' 2>/dev/null || \
+	$(MAKE) --no-print-directory system-packages PACKAGES=python3-jsonschema || \
+	echo "tests that need python3-jsonschema are skipped" >&2
 
 report-dependencies:
 	@command -v gnuplot >/dev/null || $(MAKE) --no-print-directory system-packages PACKAGES=gnuplot-nox

@@ -385,6 +385,7 @@ let package = Package(
                 "Results", "SavedText", "ScratchModels", "Survival", "SystemModel",
                 .product(name: "ArgumentParser", package: "swift-argument-parser"),
             ], resources: [.copy("trial.sh")]),
+        tests("SchemaTests", ["Results", "Quantities", "JSON"], resources: [.copy("validate.py")]),
         tests("IncidentTests", ["Experiments", "ModelFile", "SystemModel", "Quantities", "Statistics"]),
         tests("ReportTests", ["Reports", "Results", "JSON"], resources: [.copy("OldResults")]),
         tests("DesignTests", ["Design", "Capacity", "ModelFile", "SystemModel", "Survival", "RedisCluster"]),

@@ -144,19 +144,6 @@ struct ReadmeTests {
         }
     }
 
-    @Test("Every field of JSON is explained")
-    func fields() throws {
-        let page = try #require(ReadmeTests.pages.first { $0.path == "docs/results.md" })
-        let known = Set(page.lines.joined(separator: " ").split { !$0.isLetter && !$0.isNumber }.map(String.init))
-        let answers = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "Answers")
-        for name in try FileManager.default.contentsOfDirectory(atPath: answers.path) where name.hasSuffix(".json") {
-            let answer = try JSONSerialization.jsonObject(with: Data(contentsOf: answers.appending(path: name)))
-            // Other keys are names from the model, statistics or settings.
-            let fields = ReadmeTests.keys(of: answer).filter { $0.allSatisfy { $0.isLetter || $0.isNumber } }
-            #expect(fields.subtracting(known).sorted() == [], "\(name)")
-        }
-    }
-
     @Test("Results and the manual list the same limitations", arguments: ["run-pod", "capacity"])
     func bounds(answer: String) throws {
         let page = try #require(ReadmeTests.pages.first { $0.path == "docs/accuracy.md" })
@@ -166,12 +153,6 @@ struct ReadmeTests {
         let sentences = try #require(result?["notModelled"] as? [String])
         #expect(sentences.count > 5)
         for sentence in sentences { #expect(text.replacing("`", with: "").contains("- \(sentence)"), "\(sentence)") }
-    }
-
-    private static func keys(of value: Any) -> Set<String> {
-        if let list = value as? [Any] { return list.reduce(into: []) { $0.formUnion(keys(of: $1)) } }
-        guard let object = value as? [String: Any] else { return [] }
-        return object.reduce(into: Set(object.keys)) { $0.formUnion(keys(of: $1.value)) }
     }
 
     @Test("The architecture page lists every target")

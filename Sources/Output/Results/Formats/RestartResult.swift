@@ -3,7 +3,9 @@ package struct RestartResult: CommandResult {
     package static let format = "rehearse.restart/v1"
 
     package struct Outcome: Codable, Sendable {
+        /// The runs in which a replica is promoted.
         package var promoted: ShareValue
+        /// The downtime, in ms.
         package var outage: DurationSummary
 
         package init(promoted: ShareValue, outage: DurationSummary) {
@@ -24,11 +26,13 @@ package struct RestartResult: CommandResult {
     }
 
     package struct Curve: Codable, Sendable {
-        /// `sameAddress` or `newAddress`.
+        /// The address at which the master returns: `sameAddress` or `newAddress`.
         package var returns: String
+        /// The display text.
         package var words: String?
-        /// The master's time down at which half of the runs have a promotion.
+        /// The master's time down at which half of the runs have a promotion, in ms.
         package var crossing: EstimateValue?
+        /// The outcome for each length of absence.
         package var points: [Point]
 
         package init(returns: String, words: String?, crossing: EstimateValue?, points: [Point]) {
@@ -41,10 +45,11 @@ package struct RestartResult: CommandResult {
 
     @Inline package var header: ResultHeader
     @Inline package var study: StudySummary
+    /// One curve for a master that keeps its address, and one for a master that gets a new one.
     package var curves: [Curve]
     /// The outcome of deleting a master's pod, with the environment's own start and stop times.
     package var asModelled: Outcome?
-    /// The same for a crash of the process alone.
+    /// The outcome of killing a master's server, with the environment's own start and stop times.
     package var crashed: Outcome?
     @Inline package var advice: ChangeAdvice
     @Inline package var provenance: ResultProvenance

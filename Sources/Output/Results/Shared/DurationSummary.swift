@@ -26,10 +26,14 @@ extension SummaryValues {
 /// A duration over many runs, in ms. A quantile is nil if it lies among the runs that did not end. It has no p95.
 package struct DurationSummary: SummaryValues, Codable, Sendable {
     package struct Intervals: SummaryValues, Codable, Sendable {
+        /// The interval of the median.
         package var p50: Bounds?
+        /// The interval of the 90th percentile.
         package var p90: Bounds?
 
+        /// The interval of the 99th percentile.
         package var p99: Bounds?
+        /// The interval of the mean.
         @OmittedIfNil package var mean: Bounds?
 
         package init(p50: Bounds?, p90: Bounds?, p99: Bounds?, mean: Bounds? = nil) {
@@ -43,14 +47,21 @@ package struct DurationSummary: SummaryValues, Codable, Sendable {
         package var p95: Bounds? { nil }
     }
 
+    /// The number of runs.
     package var count: Int
     /// The number of runs in which it lasted until the end of the simulation.
     package var unended: Int
+    /// The mean of the runs in which it ended.
     @OmittedIfNil package var mean: Double?
+    /// The median.
     package var p50: Double?
+    /// The 90th percentile.
     package var p90: Double?
 
+    /// The 99th percentile.
     package var p99: Double?
+    /// The 95 % intervals of the mean (Student's t) and the quantiles (order statistics). An end is nil if there are
+    /// too few runs to bound it.
     package var intervals: Intervals?
 
     package init(

@@ -1,9 +1,12 @@
 /// The first fields of a result.
 package struct ResultHeader: Codable, Sendable {
-    package enum Platform: String, Codable, Sendable { case kubernetes, processes }
+    package enum Platform: String, CaseIterable, Codable, Sendable { case kubernetes, processes }
 
+    /// The name and version of the format.
     package var format: String
+    /// The version of Rehearse that wrote the result.
     package var version: String
+    /// `kubernetes`, or `processes` for servers on hosts.
     @OmittedIfNil package var platform: Platform?
     @OmittedIfNil package var roles: RoleSource?
 
@@ -23,6 +26,7 @@ package struct RoleSource: Codable, Sendable {
     @OmittedIfNil package var outage: String?
     /// The assumed roles, in a sentence. This and the following fields are present only if the roles are assumed.
     @OmittedIfNil package var notice: String?
+    /// The condition for surviving the loss of a worker, or null.
     @OmittedIfNil package var survivedOnlyIf: Nullable<String>?
     /// The command that asks the same question with the real roles.
     @OmittedIfNil package var command: String?

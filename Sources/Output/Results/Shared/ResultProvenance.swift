@@ -2,7 +2,10 @@
 package struct ResultProvenance: FieldGroup {
     package static let requiredKey = "command"
     package struct Inputs: Codable, Sendable {
+        /// The SHA-256 of the output of `sha256sum` for the files in the model's directory, followed by a line `set
+        /// KEY=VALUE` for each `--set`.
         package var digest: String
+        /// The files with their checksums.
         package var files: [File]
 
         package init(digest: String, files: [File]) {
@@ -12,7 +15,9 @@ package struct ResultProvenance: FieldGroup {
     }
 
     package struct File: Codable, Sendable {
+        /// The file's path.
         package var path: String
+        /// The SHA-256 of its contents.
         package var sha256: String
 
         package init(path: String, sha256: String) {
@@ -22,7 +27,7 @@ package struct ResultProvenance: FieldGroup {
     }
 
     package struct Assumption: Codable, Sendable {
-        package enum Kind: String, Codable, Sendable {
+        package enum Kind: String, CaseIterable, Codable, Sendable {
             case guess, `default`, stated
             /// A choice that a reader made because the files don't specify it.
             case reader
@@ -30,9 +35,14 @@ package struct ResultProvenance: FieldGroup {
             case set
         }
 
+        /// The setting or object that it is about.
         package var subject: String
+        /// The value that was used.
         package var value: String
+        /// The source of the value.
         package var source: String
+        /// `guess` (an estimate), `default` (not in the files), `reader` (ambiguous in the files), `set` (by `--set`)
+        /// or `stated` (with a source).
         package var kind: Kind
 
         package init(subject: String, value: String, source: String, kind: Kind) {
@@ -44,7 +54,9 @@ package struct ResultProvenance: FieldGroup {
     }
 
     package struct Validation: Codable, Sendable {
+        /// The extent to which this result is validated, as text.
         package var status: String
+        /// The results of tests against real systems.
         package var evidence: [String]
 
         package init(status: String, evidence: [String]) {
@@ -53,10 +65,15 @@ package struct ResultProvenance: FieldGroup {
         }
     }
 
+    /// The command that reproduces the result.
     package var command: String
+    /// The files that were read.
     package var inputs: Inputs
+    /// The assumptions, sorted by `kind`.
     package var assumptions: [Assumption]
+    /// The limitations of the simulation.
     package var notModelled: [String]
+    /// The comparisons of the simulation with real systems.
     package var validation: Validation
 
     package init(

@@ -1,15 +1,17 @@
 /// The role of a server.
-package enum ServerRole: String, Codable, Sendable { case master, replica }
+package enum ServerRole: String, CaseIterable, Codable, Sendable { case master, replica }
 
 /// A cluster before a fault, and its changes over time: the data of a picture.
 package struct Scene: FieldGroup {
     package static let requiredKey = "servers"
-    package enum ServerState: String, Codable, Sendable { case running, loading, frozen, down }
+    package enum ServerState: String, CaseIterable, Codable, Sendable { case running, loading, frozen, down }
 
-    package enum ClusterState: String, Codable, Sendable { case ok, fail }
+    package enum ClusterState: String, CaseIterable, Codable, Sendable { case ok, fail }
 
     package struct Machine: Codable, Sendable {
+        /// The worker's name.
         package var name: String
+        /// The worker's zone or rack, if it is known.
         package var zone: String?
         /// The kind of fault domain that `zone` names, such as "zone" or "rack".
         package var kind: String?
@@ -22,12 +24,16 @@ package struct Scene: FieldGroup {
     }
 
     package struct Server: Codable, Sendable {
+        /// The server's name.
         package var name: String
+        /// The shard's number, from 1.
         package var shard: Int
         package var role: ServerRole
-        /// Nil for a pod that is Pending.
+        /// The server's worker; nil for a pod that is Pending.
         package var machine: String?
+        /// The state of the server's process.
         package var state: ServerState
+        /// The `cluster_state` that the server reports.
         package var clusterState: ClusterState
         /// The servers that flag this one as PFAIL.
         package var suspectedBy: [String]
@@ -50,11 +56,14 @@ package struct Scene: FieldGroup {
     }
 
     package struct SlotRange: Codable, Sendable {
+        /// The range of slots.
         package var slots: String
+        /// The shard's number, from 1.
         package var shard: Int
-        /// Nil if no server accepts writes to these slots.
+        /// The server that accepts writes to these slots; nil if none does.
         package var master: String?
-        /// The reply to a write.
+        /// The reply to a write: `OK`, `CLUSTERDOWN`, `LOADING`, `NOREPLICAS`, `MOVED`, `connection refused`, `no route
+        /// to host`, or `no answer` for a second or more.
         package var clients: String
 
         package init(slots: String, shard: Int, master: String?, clients: String) {
@@ -65,10 +74,13 @@ package struct Scene: FieldGroup {
         }
     }
 
+    /// The workers that ever hold a server.
     package var machines: [Machine]
+    /// The state of each server before the fault.
     package var servers: [Server]
+    /// The ranges of slots that move together.
     package var slots: [SlotRange]
-    /// In order of time.
+    /// The changes, in order of time.
     package var changes: [SceneChange]
 
     package init(machines: [Machine], servers: [Server], slots: [SlotRange], changes: [SceneChange]) {

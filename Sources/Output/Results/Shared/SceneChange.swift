@@ -1,9 +1,9 @@
 /// One change in a scene. In JSON, the keys that are present identify the event.
 package struct SceneChange: Sendable {
     /// One server's view of another: healthy, PFAIL or FAIL.
-    package enum Opinion: String, Codable, Sendable { case well, suspected, failed }
+    package enum Opinion: String, CaseIterable, Codable, Sendable { case well, suspected, failed }
 
-    package enum MachineState: String, Codable, Sendable {
+    package enum MachineState: String, CaseIterable, Codable, Sendable {
         case up, off
         case cutOff = "cut off"
     }
@@ -20,7 +20,7 @@ package struct SceneChange: Sendable {
         case slots(String, master: String?, reply: String)
     }
 
-    /// In ms after the fault.
+    /// The time after the fault, in ms.
     package var time: Double
     package var event: Event
 
@@ -32,7 +32,28 @@ package struct SceneChange: Sendable {
 
 extension SceneChange: Codable {
     private enum Key: CodingKey {
-        case time, server, state, seen, by, role, shard, clusterState, machine, slots, master, clients
+        case time
+        /// The server that changes.
+        case server
+        /// The new state.
+        case state
+        case seen
+        /// The server whose view changes.
+        case by
+        case role
+        /// The shard's number, from 1.
+        case shard
+        /// The `cluster_state` that the server reports.
+        case clusterState
+        /// The worker; nil for a pod that is Pending.
+        case machine
+        /// The range of slots.
+        case slots
+        /// The server that accepts writes to these slots; nil if none does.
+        case master
+        /// The reply to a write: `OK`, `CLUSTERDOWN`, `LOADING`, `NOREPLICAS`, `MOVED`, `connection refused`, `no route
+        /// to host`, or `no answer` for a second or more.
+        case clients
     }
 
     package init(from decoder: any Decoder) throws {

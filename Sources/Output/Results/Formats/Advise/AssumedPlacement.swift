@@ -1,10 +1,13 @@
 /// The placement on which advice is based: the known one, or the scheduler's likeliest. Shards count from 0.
 package struct AssumedPlacement: Codable, Sendable {
     package struct Server: Codable, Sendable {
-        /// Omitted in a proposal that does not say which server goes where.
+        /// The server's name. It is omitted in a proposal that does not say which server goes where.
         @OmittedIfNil package var server: String?
+        /// The server's worker.
         package var machine: String?
+        /// True for a master, and false for a replica.
         package var master: Bool
+        /// The shard's number, from 0.
         package var shard: Int
 
         package init(server: String? = nil, machine: String?, master: Bool, shard: Int) {
@@ -16,7 +19,9 @@ package struct AssumedPlacement: Codable, Sendable {
     }
 
     package struct SlotRange: Codable, Sendable {
+        /// The shard's number, from 0.
         package var shard: Int
+        /// The range of slots.
         package var slots: String
 
         package init(shard: Int, slots: String) {
@@ -25,13 +30,17 @@ package struct AssumedPlacement: Codable, Sendable {
         }
     }
 
+    /// False if the placement is unknown, and this is the likeliest one.
     package var known: Bool
+    /// The probability of this placement.
     package var probability: Double
     /// The number of placements that were sampled; nil if all were enumerated.
     package var trials: Int?
+    /// The worker and the role of each server.
     package var servers: [Server]
+    /// The slots of each shard.
     package var slots: [SlotRange]?
-    /// `cluster-require-full-coverage`.
+    /// True if `cluster-require-full-coverage` is on. All shards then refuse writes until each has a master.
     package var fullCoverage: Bool?
     /// The number of placements that are about as likely, if there are several.
     @OmittedIfNil package var alike: Int?

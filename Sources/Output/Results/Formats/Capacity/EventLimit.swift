@@ -6,8 +6,11 @@ package struct EventLimit: Codable, Sendable {
     package var factor: Double?
     /// The bytes that the busiest master then uses.
     package var usedMemory: Double
+    /// The months until the limit is reached; nil beyond 50 years.
     package var months: Double?
+    /// The date that `months` corresponds to.
     package var date: String?
+    /// The ID of the cause, such as `workerMemory`.
     package var cause: String
     /// The cause as a clause.
     package var consequence: String

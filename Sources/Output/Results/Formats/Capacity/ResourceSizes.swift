@@ -1,17 +1,22 @@
 /// One row of the table of sizes. Bytes, cores or a count.
 package struct ResourceSize: Codable, Sendable {
-    package enum Unit: String, Codable, Sendable { case bytes, cores, count }
+    package enum Unit: String, CaseIterable, Codable, Sendable { case bytes, cores, count }
 
+    /// The resource's ID, such as `memory.limit`.
     package var resource: String
     /// The display name.
     package var name: String
+    /// The unit of `today` and `needed`.
     package var unit: Unit
-    /// Nil if it is not set, or not known.
+    /// Today's size; nil if it is not set, or not known.
     package var today: Double?
+    /// The size that the workload needs.
     package var needed: Double
-    /// When today's size fills; nil if it does not within 50 years.
+    /// The months until today's size is full; nil beyond 50 years.
     package var months: Double?
+    /// The date that `months` corresponds to.
     package var date: String?
+    /// The reason for the needed size.
     package var reason: String
 
     package init(
@@ -28,11 +33,15 @@ package struct ResourceSize: Codable, Sendable {
 /// The use of a resource over time.
 package struct ResourceTrend: Codable, Sendable {
     package struct Point: Codable, Sendable {
+        /// The number of months from today.
         package var months: Double
+        /// The use at the stated growth rate.
         package var use: Double
-        /// At half, and at one and a half times the stated growth rate.
+        /// The use at half the stated growth rate.
         package var low: Double
+        /// The use at one and a half times the stated growth rate.
         package var high: Double
+        /// The amount that is available.
         package var limit: Double?
 
         package init(months: Double, use: Double, low: Double, high: Double, limit: Double?) {
@@ -40,7 +49,9 @@ package struct ResourceTrend: Codable, Sendable {
         }
     }
 
+    /// The resource's ID, such as `memory.limit`.
     package var resource: String
+    /// The use at each time.
     package var points: [Point]
 
     package init(resource: String, points: [Point]) { (self.resource, self.points) = (resource, points) }
@@ -49,13 +60,17 @@ package struct ResourceTrend: Codable, Sendable {
 /// The remaining workers after a worker or a zone is lost.
 package struct LoadAfterLoss: Codable, Sendable {
     package struct Worker: Codable, Sendable {
+        /// The worker's name.
         package var name: String
-        /// The worker's own pods and their peak memory, then the same including the pods that it takes over.
+        /// The number of the worker's own pods.
         package var pods: Int
+        /// The memory in use with each of these pods at its peak, in bytes.
         package var largest: Double
+        /// The number of pods, including those that it takes over.
         package var podsWithAll: Int
+        /// The peak memory including the lost pods that are recreated here, in bytes.
         package var largestWithAll: Double
-        /// Its memory, less the requests of other pods; nil if it is not known.
+        /// Its memory in bytes, less the requests of other pods; nil if it is not known.
         package var room: Double?
 
         package init(name: String, pods: Int, largest: Double, podsWithAll: Int, largestWithAll: Double, room: Double?)
@@ -67,9 +82,13 @@ package struct LoadAfterLoss: Codable, Sendable {
 
     /// `worker` or `zone`.
     package var kind: String
+    /// The worker or zone that is lost.
     package var name: String
+    /// The remaining workers.
     package var workers: [Worker]
+    /// The number of pods that no worker can take.
     package var podsWithoutWorker: Int
+    /// The number of shards that have no server left.
     package var shardsLost: Int
 
     package init(kind: String, name: String, workers: [Worker], podsWithoutWorker: Int, shardsLost: Int) {

@@ -3,10 +3,15 @@ package import Quantities
 /// The mean and quantiles of one quantity over all runs. A value is nil if it is infinite or never occurs.
 package struct Spread: SummaryValues, Codable, Sendable {
     package struct Intervals: SummaryValues, Codable, Sendable {
+        /// The interval of the mean.
         @OmittedIfNil package var mean: Bounds?
+        /// The interval of the median.
         package var p50: Bounds?
+        /// The interval of the 90th percentile.
         package var p90: Bounds?
+        /// The interval of the 95th percentile.
         package var p95: Bounds?
+        /// The interval of the 99th percentile.
         package var p99: Bounds?
 
         package init(mean: Bounds? = nil, p50: Bounds?, p90: Bounds?, p95: Bounds?, p99: Bounds?) {
@@ -18,11 +23,18 @@ package struct Spread: SummaryValues, Codable, Sendable {
         }
     }
 
+    /// The mean over the runs.
     package var mean: Double?
+    /// The median.
     package var p50: Double?
+    /// The 90th percentile.
     package var p90: Double?
+    /// The 95th percentile.
     package var p95: Double?
+    /// The 99th percentile.
     package var p99: Double?
+    /// The 95 % intervals of the mean (Student's t) and the quantiles (order statistics). An end is nil if there are
+    /// too few runs to bound it.
     @OmittedIfNil package var intervals: Intervals?
 
     package init(mean: Double?, p50: Double?, p90: Double?, p95: Double?, p99: Double?, intervals: Intervals? = nil) {
@@ -35,16 +47,24 @@ package struct Spread: SummaryValues, Codable, Sendable {
     }
 }
 
-/// The distribution of a downtime, in ms.
+/// The distribution of a downtime, in ms. Downtime beyond the horizon counts as infinite, which is written as null.
 package struct Downtime: SummaryValues, Codable, Sendable {
     /// The number of runs in which it lasted until the end of the simulation.
     package var unended: Int
+    /// The mean of the runs in which it ended.
     @OmittedIfNil package var mean: Double?
+    /// The median.
     package var p50: Double?
+    /// The 90th percentile.
     package var p90: Double?
+    /// The 95th percentile.
     package var p95: Double?
+    /// The 99th percentile.
     package var p99: Double?
+    /// The 95 % intervals of the mean (Student's t) and the quantiles (order statistics). An end is nil if there are
+    /// too few runs to bound it.
     package var intervals: Spread.Intervals
+    /// The points of the cumulative distribution, as `[fraction of runs, ms]`.
     package var distribution: [CumulativePoint]
 
     package init(
