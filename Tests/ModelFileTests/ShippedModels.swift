@@ -8,7 +8,7 @@ enum ShippedModels {
     static let root = URL(fileURLWithPath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
         .deletingLastPathComponent().appendingPathComponent("models").path
 
-    static let names = ["six-on-nfs", "six-processes", "two-hosts", "two-nodes-six-pods"]
+    static let names = ["six-on-nfs", "six-processes", "two-hosts", "two-nodes-six-pods", "valkey-three-zones"]
 
     /// Models of real incidents, in a directory of their own.
     static let incidents: [String] = {
