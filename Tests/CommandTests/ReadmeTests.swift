@@ -67,7 +67,7 @@ struct ReadmeTests {
             let command = line[call.range.upperBound...].split(separator: "#")[0].split(separator: " ")
                 .joined(separator: " ")
             let hasModel = [" models/", " cluster.yaml", " my.yaml"].contains(where: " \(command)".contains)
-            // The test of the tutorial runs the commands that read a patch.
+            // A command that reads a patch needs an earlier one. `InstalledTreeTests` runs such a sequence.
             let readsPatch = command.contains(" fix") && !command.contains("--patch")
             let isOurs = hasModel && !readsPatch && !command.contains(":6379")
             if isOurs, !found.contains(command) { found.append(command) }
@@ -111,21 +111,6 @@ struct ReadmeTests {
         let result = try Tool.shell("\"$REHEARSE\" \(command)\(fewer)", in: scratch.url)
         #expect(statuses.contains(result.status), "\(command): \(result.errors)")
         #expect(!result.output.isEmpty)
-    }
-
-    @Test("The tutorial's gate fails without its fix, and passes with it")
-    func tutorial() throws {
-        let page = try #require(ReadmeTests.pages.first { $0.path == "docs/tutorial.md" })
-        let scratch = try Scratch()
-        try FileManager.default.createSymbolicLink(
-            at: scratch.url.appending(path: "models"), withDestinationURL: Tool.package.appending(path: "models"))
-        var statuses: [Int32] = []
-        for line in page.code where line.hasPrefix("rehearse models/") && line.contains(" --") {
-            let command = line.dropFirst("rehearse ".count)
-            let result = try Tool.shell("\"$REHEARSE\" \(command) --replications 2", in: scratch.url)
-            statuses.append(result.status)
-        }
-        #expect(statuses == [0, 2, 0])
     }
 
     @Test("Every link leads to a file, and to a heading of it", arguments: pages)
