@@ -13,9 +13,9 @@ let layers: [String: [String]] = [
     "Analysis": ["Assessment", "Availability", "Advice", "Findings", "Capacity", "Design", "Replay"],
     "Live": [
         "RESP", "RedisClient", "LiveCluster", "LiveModel", "LiveCapacity", "Recording", "FlightRecorder",
-        "StatusServer", "RequestTap", "Lab",
+        "StatusServer", "RequestTap", "Lab", "Watch",
     ],
-    "Output": ["Results", "Reports"],
+    "Output": ["Answers", "Reports"],
     "CLI": ["Commands", "rehearse"],
     "Tools": ["rehearse-bench", "measure-capacity", "CapacityChecks"],
     "C": [
@@ -240,10 +240,25 @@ let package = Package(
                 "Recording", "Experiments", "ClusterModel", "SystemModel", "Statistics", "DiscreteEvent",
                 "RedisCluster", "Randomness", "Wording",
             ]),
-        // The results of commands as typed values, to and from JSON. Independent of the simulation.
-        seldom("Results", ["Quantities", "Wording", "JSON"]),
-        // Renders results as pages, with charts by gnuplot. Independent of the simulation.
-        seldom("Reports", ["Results", "SystemModel", "CCrypto", "Quantities", "Wording", "JSON"]),
+        // The answer of each command: a function from a cluster to a typed result, and its JSON.
+        seldom(
+            "Answers",
+            [
+                "Advice", "Assessment", "Availability", "Capacity", "Clients", "ClusterModel", "Dataset", "Design",
+                "DiscreteEvent", "Experiments", "Findings", "JSON", "Kubernetes", "ModelFile", "Quantities",
+                "Randomness", "Recording", "RedisClient", "RedisCluster", "Replay", "Runbook", "SavedText",
+                "Statistics", "Survival",
+                "SystemModel", "Wording", "YAML",
+            ]),
+        // Renders results as pages, terminal text and data. It imports no simulation module.
+        seldom("Reports", ["Answers", "SystemModel", "CCrypto", "Quantities", "Wording", "JSON"]),
+        // Monitors a cluster: its incidents, forecasts, metrics and status page.
+        seldom(
+            "Watch",
+            [
+                "Answers", "FlightRecorder", "JSON", "Kubernetes", "LiveCluster", "ModelFile", "Recording",
+                "RedisClient", "RedisCluster", "Reports", "SavedText", "StatusServer", "SystemModel", "Wording", "YAML",
+            ]),
         // Name resolution for builds that link glibc statically.
         c("CNameLookup"),
         // The command line: options, subcommands and exit statuses.
@@ -252,8 +267,8 @@ let package = Package(
             [
                 "Runbook",
                 "YAML", "Wording", "JSON", "Reports", "RESP", "RedisClient", "Recording", "FlightRecorder",
-                "StatusServer", "Results", "Survival", "Assessment", "Availability",
-                "LiveCluster", "Lab", "Replay", "Design",
+                "StatusServer", "Answers", "Survival", "Assessment", "Availability",
+                "LiveCluster", "Lab", "Replay", "Watch",
                 "Advice", "Clients", "LiveModel", "LiveCapacity", "Dataset", "Findings", "Capacity", "ModelFile",
                 "SavedText", "Experiments",
                 "ClusterModel",
@@ -331,7 +346,7 @@ let package = Package(
         tests(
             "AdviceTests",
             [
-                "Advice", "Commands", "ScratchModels", "Runbook", "Assessment", "Survival", "Clients", "Experiments",
+                "Advice", "Answers", "ScratchModels", "Runbook", "Assessment", "Survival", "Clients", "Experiments",
                 "ClusterModel", "SystemModel",
                 "ModelFile", "Kubernetes",
                 "Statistics", "DiscreteEvent",
@@ -340,7 +355,7 @@ let package = Package(
         tests(
             "AvailabilityTests",
             [
-                "Availability", "Advice", "Commands", "Assessment", "Survival", "ModelFile", "SavedText",
+                "Availability", "Advice", "Answers", "Assessment", "Survival", "ModelFile", "SavedText",
                 "ScratchModels", "Findings",
                 "SystemModel",
                 "Kubernetes", "ClusterModel", "Statistics", "DiscreteEvent", "Randomness",
@@ -361,34 +376,32 @@ let package = Package(
         tests(
             "SurvivalTests",
             [
-                "Survival", "Assessment", "Advice", "Findings", "Commands", "Results", "ModelFile", "SavedText",
+                "Survival", "Assessment", "Advice", "Findings", "Answers", "ModelFile", "SavedText",
                 "ClusterModel",
                 "ScratchModels", "SystemModel", "Statistics", "Randomness",
             ]),
         tests(
             "LoadedClusterTests",
             [
-                "Advice", "Assessment", "Availability", "Capacity", "ClusterModel", "Commands", "Dataset", "ModelFile",
+                "Advice", "Assessment", "Availability", "Capacity", "ClusterModel", "Answers", "Dataset", "ModelFile",
                 "Randomness", "SavedText", "ScratchModels", "Statistics", "Survival", "SystemModel",
             ]),
         tests(
             "PlannerTests",
             [
-                "Advice", "Assessment", "Survival", "Commands", "Results", "Randomness",
-                .product(name: "ArgumentParser", package: "swift-argument-parser"),
+                "Advice", "Assessment", "Survival", "Answers", "Randomness",
             ]),
         tests(
             "AccountingTests",
             [
-                "Advice", "Assessment", "Commands", "Experiments", "Findings", "ModelFile", "Randomness",
+                "Advice", "Assessment", "Experiments", "Findings", "ModelFile", "Randomness",
                 "RedisCluster",
-                "Results", "SavedText", "ScratchModels", "Survival", "SystemModel",
-                .product(name: "ArgumentParser", package: "swift-argument-parser"),
+                "Answers", "SavedText", "ScratchModels", "Survival", "SystemModel",
             ], resources: [.copy("trial.sh")]),
-        tests("SchemaTests", ["Results", "Quantities", "JSON"], resources: [.copy("validate.py")]),
+        tests("SchemaTests", ["Answers", "Quantities", "JSON"], resources: [.copy("validate.py")]),
         tests("IncidentTests", ["Experiments", "ModelFile", "SystemModel", "Quantities", "Statistics"]),
-        tests("ReportTests", ["Reports", "Results", "JSON"], resources: [.copy("OldResults")]),
+        tests("ReportTests", ["Reports", "Answers", "JSON"], resources: [.copy("OldResults")]),
         tests("DesignTests", ["Design", "Capacity", "ModelFile", "SystemModel", "Survival", "RedisCluster"]),
-        tests("CommandTests", ["Commands", "Reports", "Results", "JSON", "Wording"], resources: [.copy("Answers")]),
+        tests("CommandTests", ["Reports", "Answers", "JSON", "Wording"], resources: [.copy("Answers")]),
     ]
 )

@@ -99,7 +99,7 @@ enum Answer { case passes, undecided, fails }
 extension SystemModel {
     /// The verdict of a few runs. It fails if they exceed the event's default limit, unless it is undecided.
     func answer(_ kind: FaultKind = .loseWorker, within limit: Double? = nil) throws -> Answer {
-        let assessment = Assessment(ClusterState(self), Effort(replications: 2, seed: 1, workers: 1))
+        let assessment = Assessment(ClusterState(self), Effort(runCount: 2, seed: 1, threads: 1))
         let results = try assessment.results(of: kind)
         if results.contains(where: { $0.verdict.harm != nil }) { return .fails }
         guard results.allSatisfy(\.verdict.isSurvival), !results.isEmpty else { return .undecided }

@@ -1,15 +1,13 @@
-import ArgumentParser
 import Assessment
 import ModelFile
 import RedisCluster
-import Results
 import SavedText
 import ScratchModels
 import Survival
 import SystemModel
 import Testing
 
-@testable import Commands
+@testable import Answers
 
 @Suite("Input that is not understood passes no gate that it could affect")
 struct UnreadItemTests {
@@ -55,9 +53,9 @@ struct UnreadItemTests {
         let files = try Ledger(sidecar: "image: healer").write()
         func answer(_ line: String) throws -> OverviewResult {
             try files.write("freeze-master: 1min\n\(line)\n", to: ".policy")
-            return try OverviewCommand.parse([
-                files.path, "--policy", "\(files.path)/.policy", "--no-advice", "--quiet",
-            ]).answer().result
+            var survey = OverviewSurvey(options: StudyOptions(try ClusterInput([files.path])), scope: .gate)
+            survey.gate = try Gate(nil, file: "\(files.path)/.policy")
+            return try survey.answer().result
         }
         #expect(try answer("vouch sidecar/other: it is idle").gate?.conditions.map(\.verdict) == [.undecided])
         let vouched = try answer("vouch sidecar/agent: it is idle")
@@ -145,7 +143,7 @@ struct UnreadItemTests {
 
     @Test func aGateWaitsForTheOperator() throws {
         let state = ClusterState(try model(Self.valkey(), operator: "valkey-operator:v0.5.0"))
-        let assessment = Assessment(state, Effort(replications: 4, seed: 1, workers: 2))
+        let assessment = Assessment(state, Effort(runCount: 4, seed: 1, threads: 2))
         #expect(try assessment.judge(.restartAll, within: 600e9).verdict.isSurvival)
     }
 }

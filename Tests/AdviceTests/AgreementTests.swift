@@ -13,11 +13,11 @@ import Testing
 
 /// The rules and the simulation give the same verdict for a fault on randomly generated clusters.
 @Suite struct AgreementTests {
-    private let effort = Effort(replications: 3, seed: 1, workers: 2)
+    private let effort = Effort(runCount: 3, seed: 1, threads: 2)
 
     /// Three to five masters with zero to two replicas, on two to five hosts, in any order.
     private static func draw(_ number: Int) -> SystemModel? {
-        var rng = RandomStream(seed: 20, replication: UInt64(number), purpose: .scheduler, entity: 0)
+        var rng = RandomStream(seed: 20, runNumber: UInt64(number), purpose: .scheduler, entity: 0)
         let (masters, replicas, hosts) = (3 + rng.below(3), rng.below(3), 2 + rng.below(4))
         let shape = ClusterShape(masters: masters, replicasPerMaster: replicas)
         var model = try? Models.load(
@@ -67,7 +67,7 @@ import Testing
 
 /// An operator's action is simulated before it is recommended.
 @Suite struct InterventionTests {
-    private let effort = Effort(replications: 4, seed: 1, workers: 2)
+    private let effort = Effort(runCount: 4, seed: 1, threads: 2)
 
     @Test func aLostWorkersPodsComeBackWhereTheirVolumesCanFollow() throws {
         let model = try Models.load("two-nodes-six-pods")

@@ -41,11 +41,11 @@ struct AssessmentTests {
             let trials = try assessment.results(of: kind).prefix(1).flatMap(\.trials)
             let loaded = kind == .storageStall ? model.underLoad : model
             // The first four runs wait for Kubernetes anyway.
-            for trial in trials where trial.outcome.replication >= 4 {
+            for trial in trials where trial.outcome.runNumber >= 4 {
                 let horizon = kind.isPlanned ? Maintenance.horizon(model) : 2 * StandardFaults(model).horizon
                 let scenario = StandardFaults(model).scenario(of: trial.fault, horizon: horizon)
                 let whole = ClusterSimulation(model: loaded, scenario: scenario, seed: 1)
-                    .replicate(trial.outcome.replication)
+                    .replicate(trial.outcome.runNumber)
                 #expect(trial.downtime == whole.anySlotOutage, "\(trial.fault)")
                 #expect(trial.outcome.recovered == whole.recovered, "\(trial.fault)")
                 #expect(trial.outcome.missing.contains(.keys) == whole.missing.contains(.keys), "\(trial.fault)")
@@ -72,7 +72,7 @@ struct AssessmentTests {
     @Test("Nothing is simulated twice, and a loss that is fatal by rule gets few runs")
     func simulatesOnce() throws {
         let done = Mutex(0)
-        let effort = Effort(replications: 100, isFixed: false, seed: 1, workers: 1) {
+        let effort = Effort(runCount: 100, isFixed: false, seed: 1, threads: 1) {
             false
         } onProgress: { count in
             done.withLock { $0 = count }

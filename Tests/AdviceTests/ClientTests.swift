@@ -13,7 +13,7 @@ import Testing
         _ model: SystemModel, _ scenario: Scenario, _ names: String...
     ) throws -> ClientStudy {
         let clients = try names.map { try #require(ClientBehaviour.preset(named: $0)) }
-        return ClientStudy(model, scenario, clients: clients, Effort(replications: 8, seed: 1, workers: 2))
+        return ClientStudy(model, scenario, clients: clients, Effort(runCount: 8, seed: 1, threads: 2))
     }
 
     private func lossOfMaster(_ model: SystemModel) -> Scenario {
@@ -24,7 +24,7 @@ import Testing
         let model = try Models.load("six-processes")
         // A fault that no client notices: a replica is briefly frozen.
         let scenario = StandardFaults(model).scenario("nothing", .freeze(.process(5), duration: 1_000_000))
-        let effort = Effort(replications: 2, seed: 1, workers: 2)
+        let effort = Effort(runCount: 2, seed: 1, threads: 2)
         let study = ClientStudy(model, scenario, clients: ClientBehaviour.presets, effort)
         for row in study.rows { #expect(row.back.p99.value == 0, "\(row.client.name)") }
         #expect(study.servers?.p99.value == 0)
@@ -49,7 +49,7 @@ import Testing
         let model = try Models.load("six-processes")
         let clients = ClientBehaviour.presets.filter { $0.measured != nil }
         #expect(clients.count == 11)
-        let effort = Effort(replications: 24, seed: 1, workers: 2)
+        let effort = Effort(runCount: 24, seed: 1, threads: 2)
         for row in ClientStudy(model, lossOfMaster(model), clients: clients, effort).rows {
             let forecast = Double(try #require(row.client.measured).forecast)
             #expect(abs(row.back.p50.value / forecast - 1) < 0.25, "\(row.client.name): \(row.back.p50.value)")
@@ -98,7 +98,7 @@ import Testing
     }
 
     @Test func pauses() {
-        var rng = RandomStream(seed: 1, replication: 0, purpose: .client, entity: 0)
+        var rng = RandomStream(seed: 1, runNumber: 0, purpose: .client, entity: 0)
         func range(_ backOff: BackOff, after failure: Int, left: Int = 3, rest: Int64 = 9_000) -> [Int64] {
             let drawn = (0..<2_000).map { _ in backOff.pause(after: failure, left: left, rest: rest, &rng) }
             return [drawn.min() ?? 0, drawn.max() ?? 0]
@@ -118,7 +118,7 @@ import Testing
         let fault = ClientStudy.defaultScenario(model)
         let plain = ClusterSimulation(model: model, scenario: fault, seed: 9).replicate(3)
         struct SamplingObserver: WorldObserver {
-            mutating func look(at time: Int64, _ world: ClusterSimulation) -> Int64? {
+            mutating func observe(at time: Int64, _ world: ClusterSimulation) -> Int64? {
                 for p in 0..<world.processCount {
                     _ = world.slots(accordingTo: p, at: time)
                     _ = world.connect(to: world.address(of: p), at: time)

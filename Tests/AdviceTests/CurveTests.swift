@@ -49,13 +49,13 @@ import Testing
         let length = Int64(multiple * Double(model.conf.nodeTimeout) * 1e6)
         let faults = StandardFaults(model)
         let pause = faults.scenario("pause", .freeze(.masters(count: 1), duration: length))
-        let outcomes = try #require(Effort(replications: 30, seed: 1, workers: 2).outcomes(model, pause))
+        let outcomes = try #require(Effort(runCount: 30, seed: 1, threads: 2).outcomes(model, pause))
         #expect(Double(outcomes.count(where: \.promoted)) / 30 == share)
     }
 
     @Test func shorterTimeoutsCostMoreFalseFailovers() throws {
         let model = try Models.load("six-processes")
-        let effort = Effort(replications: 20, seed: 1, workers: 2)
+        let effort = Effort(runCount: 20, seed: 1, threads: 2)
         let short = try #require(TimeoutTradeoff.point(model, 1000, effort))
         let long = try #require(TimeoutTradeoff.point(model, 10_000, effort))
         #expect(short.outage.p50.value < long.outage.p50.value)
@@ -65,9 +65,9 @@ import Testing
     @Test func anyNumberOfThreadsSaysTheSame() throws {
         let model = try Models.load("six-processes")
         let fault = StandardFaults(model).lose(.process(0), named: "process 0")
-        let one = try #require(Effort(replications: 9, seed: 4, workers: 1).outcomes(model, fault))
-        let three = try #require(Effort(replications: 9, seed: 4, workers: 3).outcomes(model, fault))
+        let one = try #require(Effort(runCount: 9, seed: 4, threads: 1).outcomes(model, fault))
+        let three = try #require(Effort(runCount: 9, seed: 4, threads: 3).outcomes(model, fault))
         #expect(one == three)
-        #expect(Effort(replications: 9, seed: 4, workers: 2, shouldStop: { true }).outcomes(model, fault) == nil)
+        #expect(Effort(runCount: 9, seed: 4, threads: 2, shouldStop: { true }).outcomes(model, fault) == nil)
     }
 }

@@ -12,18 +12,18 @@ import Testing
 
 /// The headline of a result: how long an operation takes, the problems that remain at its end, and the best fix.
 @Suite struct HeadlineTests {
-    private let effort = Effort(replications: 12, seed: 1, workers: 2)
+    private let effort = Effort(runCount: 12, seed: 1, threads: 2)
     /// Long times for loading the dataset and for a full resync.
     private let large = ["environment.process.loading=100s", "environment.process.fullCopy=120s"]
 
-    private let brief = Effort(replications: 6, seed: 1, workers: 2)
+    private let brief = Effort(runCount: 6, seed: 1, threads: 2)
 
     /// The end states of four runs.
-    private func looks(_ model: SystemModel, _ scenario: Scenario) -> RunEndDetails {
-        let looks = RunEndDetails(model, scenario)
-        _ = Runner(model: model, scenario: scenario, seed: 1, onEnd: { looks.note($0, $1) })
-            .run(replications: 4, workers: 2)
-        return looks
+    private func pilotRuns(_ model: SystemModel, _ scenario: Scenario) -> RunEndDetails {
+        let pilotRuns = RunEndDetails(model, scenario)
+        _ = Runner(model: model, scenario: scenario, seed: 1, onEnd: { pilotRuns.note($0, $1) })
+            .run(runCount: 4, threads: 2)
+        return pilotRuns
     }
 
     private func restart(_ model: SystemModel) throws -> MaintenanceStudy.Row {
@@ -45,9 +45,9 @@ import Testing
     @Test func serversRestartsTakeUntilTheLastIsBack() throws {
         let loaded = try ModelReader.read(directory: "\(Models.directory)/six-processes", overrides: [])
         let scenario = try loaded.scenario(named: "rolling-restart")
-        let length = try #require(looks(loaded.model, scenario).restart).length
+        let length = try #require(pilotRuns(loaded.model, scenario).restart).length
         #expect(length.p50.value > 6 * 3e9 && length.p50.value < 90e9 && length.unended == 0)
-        #expect(try looks(loaded.model, loaded.scenario(named: "kill-master")).restart == nil)
+        #expect(try pilotRuns(loaded.model, loaded.scenario(named: "kill-master")).restart == nil)
     }
 
     @Test func waitingForTheReplicasDataMakesTheHandOversWork() throws {
@@ -76,7 +76,7 @@ import Testing
         let model = try ThreeZones().load().model
         let zone = try #require(ClientFaults(model).all.last)
         #expect(ClientFaults(model).all.map(\.name) == ["a master hangs", "the loss of w1", "the loss of zone a"])
-        let remains = try #require(EndState(model, zone, replications: [0, 1], effort))
+        let remains = try #require(EndState(model, zone, runCount: [0, 1], effort))
         #expect(
             remains.sentence
                 == "Slots 0-5460 refuse writes until w1 or w4 is back: redis-0 and its only replica redis-4 "
@@ -91,7 +91,7 @@ import Testing
             .moveSlots(from: .process(0), to: .process(1), count: 1000, duration: 0),
         ]
         let moved = StandardFaults(model).scenario("moved", "", steps.map { Scenario.Step(at: 0, action: $0) })
-        let remains = try #require(EndState(model, moved, replications: [0], effort))
+        let remains = try #require(EndState(model, moved, runCount: [0], effort))
         #expect(
             remains.sentence == "Slots 0-999 and 5461-10922 have no replica at the end: process 4 is not back.")
     }
@@ -104,7 +104,7 @@ import Testing
             Scenario.Step(at: 5_000_000_000, action: .kill(shard, restartAfter: nil, newAddress: false)),
         ]
         let remains = try #require(
-            EndState(model, StandardFaults(model).scenario("lost", "", steps), replications: [0], effort))
+            EndState(model, StandardFaults(model).scenario("lost", "", steps), runCount: [0], effort))
         #expect(
             remains.sentence.hasPrefix("Slots 1000-5460 refuse writes: process 0 and its only replica process 3 were"))
         #expect(!remains.sentence.contains("likewise"), "\(remains.sentence)")
@@ -118,7 +118,7 @@ import Testing
         func sentence(_ model: SystemModel) throws -> String {
             let drains = StandardFaults(model).scenario(
                 "drain", "", steps, horizon: 300_000_000_000)
-            return try #require(EndState(model, drains, replications: [0], effort)).sentence
+            return try #require(EndState(model, drains, runCount: [0], effort)).sentence
         }
         let parallel = try sentence(try ThreeZones().load().model)
         #expect(parallel.contains("redis-0") && !parallel.contains("OrderedReady"), "\(parallel)")
@@ -132,13 +132,13 @@ import Testing
         let faults = StandardFaults(model)
         let deletion = faults.scenario(
             "delete", .deletePod(.pod("redis-5"), graceSeconds: nil), horizon: 120_000_000_000)
-        #expect(EndState(model, deletion, replications: [0, 1, 2], effort) == nil)
+        #expect(EndState(model, deletion, runCount: [0, 1, 2], effort) == nil)
     }
 
     private func effect(on scenario: Scenario, threads: Int = 2) throws -> (plan: Plan, effect: ScenarioEffect?) {
         let model = try Models.load("two-nodes-six-pods")
         let plan = try Planner(goal: PlanGoal(only: scenario.events(in: model)), threads: threads).plan()
-        let effort = Effort(replications: 12, seed: 1, workers: threads)
+        let effort = Effort(runCount: 12, seed: 1, threads: threads)
         let before = try #require(effort.outcomes(model, scenario)).map(ScenarioEffect.End.init)
         return (plan, ScenarioEffect(of: plan, on: scenario, before: before, effort))
     }
@@ -161,13 +161,13 @@ import Testing
         // Replicas 3 and 4 swap masters.
         #expect(try model.proposal(.replicasElsewhere).names == [0, 1, 2, 4, 3, 5].map { "redis-app-\($0)" })
         let trial = try #require(try effect(on: StandardFaults(model).crash("node1")).effect?.trial)
-        #expect(trial.outage < 15e9 && trial.replication < 12)
+        #expect(trial.outage < 15e9 && trial.runNumber < 12)
     }
 }
 
 extension EndState {
     /// Built from the given runs.
-    fileprivate init?(_ model: SystemModel, _ scenario: Scenario, replications numbers: [Int], _ effort: Effort) {
+    fileprivate init?(_ model: SystemModel, _ scenario: Scenario, runCount numbers: [Int], _ effort: Effort) {
         let reader = EndStateReader(model, scenario)
         let found = effort.map(model, scenario, numbers: numbers) { reader.sentence($0, $0.replicate($1)) }
         self.init(found ?? [])

@@ -141,7 +141,7 @@ struct JudgementTests {
                 version: deployment.version, objects: deployment.objects, roster: PodRoster(sets, order: order),
                 containers: Array(repeating: deployment.containers[0], count: 3),
                 stops: Array(repeating: deployment.stops[0], count: 3), dataOnNFS: true))
-        func survived(_ model: SystemModel) -> Double { SafetyTable(model).machines.reduce(0) { $0 + $1.recovers } }
+        func survived(_ model: SystemModel) -> Double { SafetyTable(model).workers.reduce(0) { $0 + $1.recovers } }
         #expect(survived(before) < 1 && abs(survived(after) - 1) < 1e-9)
     }
 
@@ -201,7 +201,7 @@ struct JudgementTests {
     @Test("A storage outage is simulated with idle and with busy servers, and its name says which")
     func storage() throws {
         let model = try Models.load("two-nodes-six-pods")
-        let effort = Effort(replications: 3, seed: 1, workers: 2)
+        let effort = Effort(runCount: 3, seed: 1, threads: 2)
         let (idle, busy) = (StandardFaults(model).storageOutage, StandardFaults(model.underLoad).storageOutage)
         #expect(
             idle.name.hasSuffix("with no writes") && busy.name.hasSuffix("with 60 writes/s per master"))
@@ -244,8 +244,8 @@ struct JudgementTests {
         let proposal = try model.proposal(.anotherReplica)
         #expect(proposal.title == "Run 2 replicas for each master, on 3 more workers")
         #expect(proposal.instructions(for: model).count { $0.hasPrefix("# add worker") } == 3)
-        let machines = try Situations(model.layout(after: .anotherReplica)).likeliest.machines.compactMap(\.self)
-        #expect(Set(machines).count == 9, "\(machines)")
+        let workers = try Situations(model.layout(after: .anotherReplica)).likeliest.workers.compactMap(\.self)
+        #expect(Set(workers).count == 9, "\(workers)")
         func measure(_ mustNotRegress: Bool, _ before: Double, _ after: Double) -> Measure {
             Measure(
                 name: "x", unit: .share, isBetterWhenSmaller: false, affectsSurvival: true,

@@ -11,7 +11,7 @@ import Testing
     /// those writes.
     @Test func aConfirmedWriteOutlivesACut() throws {
         let model = try Models.load("two-hosts")
-        let study = WriteLossStudy(model, load: 100, Effort(replications: 10, seed: 1, workers: 2))
+        let study = WriteLossStudy(model, load: 100, Effort(runCount: 10, seed: 1, threads: 2))
         let cut = study.rows.filter { $0.fault.hasPrefix("cut off") }
         #expect(cut.contains { $0.protection == .none && $0.lost.value > 100 })
         #expect(cut.allSatisfy { $0.protection != .wait || $0.lost.value == 0 })
@@ -24,7 +24,7 @@ import Testing
         guard case .processes(var processes) = model.deployment else { return }
         processes.placement = [0, 0, 1, 0, 1, 0]
         model.deployment = .processes(processes)
-        let study = WriteLossStudy(model, load: 100, Effort(replications: 3, seed: 1, workers: 2))
+        let study = WriteLossStudy(model, load: 100, Effort(runCount: 3, seed: 1, threads: 2))
         func whole(_ fault: String) -> [Int] { study.rows.filter { $0.fault == fault }.map(\.wholeShard.count) }
         #expect(whole("lose a") == [3, 3, 3, 3])
         #expect(whole("lose b") == [0, 0, 0, 0] && whole("cut off a for 1 min") == [0, 0, 0, 0])
@@ -35,7 +35,7 @@ import Testing
         func rows(_ overrides: String...) throws -> [WriteLossStudy.Row] {
             let path = "\(Models.directory)/two-hosts"
             let model = try ModelReader.read(directory: path, overrides: overrides).model
-            return WriteLossStudy(model, load: 100, Effort(replications: 2, seed: 1, workers: 2)).rows
+            return WriteLossStudy(model, load: 100, Effort(runCount: 2, seed: 1, threads: 2)).rows
         }
         let (without, with) = (try rows(), try rows("min-replicas-to-write=1"))
         #expect(without.map(\.lost) == with.map(\.lost) && without.map(\.unavailable) == with.map(\.unavailable))

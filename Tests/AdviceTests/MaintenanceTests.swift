@@ -8,7 +8,7 @@ import Testing
 @testable import Advice
 
 @Suite struct MaintenanceTests {
-    private let effort = Effort(replications: 8, seed: 1, workers: 2)
+    private let effort = Effort(runCount: 8, seed: 1, threads: 2)
 
     private func row(_ work: MaintenanceStudy.Work, failover: Bool, budget: Bool) throws -> MaintenanceStudy.Row {
         let model = try Models.load("two-nodes-six-pods")

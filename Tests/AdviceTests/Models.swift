@@ -17,7 +17,7 @@ enum Models {
 
 extension Assessment {
     convenience init(_ model: SystemModel, runs: Int = 4, isFixed: Bool = true) {
-        self.init(ClusterState(model), Effort(replications: runs, isFixed: isFixed, seed: 1, workers: 2))
+        self.init(ClusterState(model), Effort(runCount: runs, isFixed: isFixed, seed: 1, threads: 2))
     }
 
     /// The losses of all workers and zones, as simulated.

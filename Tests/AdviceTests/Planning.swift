@@ -5,7 +5,7 @@ import SystemModel
 import Testing
 
 @testable import Advice
-@testable import Commands
+@testable import Answers
 
 extension SystemModel {
     /// Every fix that applies to this model.
@@ -38,9 +38,9 @@ extension Planner {
         goal: PlanGoal = PlanGoal(), runs: Int = 4, threads: Int = 2
     ) throws {
         let loaded = try ModelReader.read([path], overrides: overrides)
-        let rereader = ModelRereader { try? ModelReader.read([path], overrides: overrides, patch: $0) }
+        let rereader = ModelRereader { try? ModelReader.read(ModelInput([path], overrides: overrides, patch: $0)) }
         self.init(
-            Assessment(ClusterState(loaded.model), Effort(replications: runs, seed: 1, workers: threads)), goal: goal,
+            Assessment(ClusterState(loaded.model), Effort(runCount: runs, seed: 1, threads: threads)), goal: goal,
             reader: FilePatchReader(loaded, rereader, adjust: \.model))
     }
 

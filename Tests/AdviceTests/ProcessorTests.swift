@@ -21,7 +21,7 @@ struct ProcessorTests {
         #expect(proposal.title == "limits.cpu 1 instead of 200m, and requests.cpu 500m instead of none")
         #expect(
             proposal.instructions(for: model).contains("  requests: {cpu: \"100m\"}") && proposal.files.restartsPods)
-        let effort = Effort(replications: 8, seed: 1, workers: 2)
+        let effort = Effort(runCount: 8, seed: 1, threads: 2)
         return try ExtraMeasures(before: model, after: faster, effort: effort).of(.moreProcessor)
     }
 

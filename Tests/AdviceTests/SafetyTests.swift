@@ -8,13 +8,13 @@ import Testing
 @Suite struct SafetyTests {
     /// Masters 0, 1, 2 with replicas 3, 4, 5; the reference deployment's placement.
     private let reference = Situation(
-        machines: ["node1", "node2", "node2", "node1", "node2", "node1"],
+        workers: ["node1", "node2", "node2", "node1", "node2", "node1"],
         shape: ClusterShape(masters: 3, replicasPerMaster: 1))
 
     @Test func namesWhatEachWorkerTakesAlong() {
-        let first = reference.losing(machine: "node1")
+        let first = reference.losing(worker: "node1")
         #expect(first.mastersLost == [0] && first.hasMajority && first.shardsWithoutCopy == [0] && !first.recovers)
-        let second = reference.losing(machine: "node2")
+        let second = reference.losing(worker: "node2")
         #expect(second.mastersLost == [1, 2] && !second.hasMajority && second.shardsWithoutCopy == [1])
         #expect((0..<6).allSatisfy { server in reference.losing { $0 == server }.recovers })
     }
@@ -23,7 +23,7 @@ import Testing
         // Replica 5 of master 2 is on node1: once it is promoted, node1 holds two of three.
         let after = reference.promoting(5)
         #expect(after.masters == [0, 1, 5])
-        #expect(!after.losing(machine: "node1").hasMajority && after.losing(machine: "node2").hasMajority)
+        #expect(!after.losing(worker: "node1").hasMajority && after.losing(worker: "node2").hasMajority)
     }
 
     @Test func separatesShardsByGivingReplicasOtherMasters() throws {
@@ -31,18 +31,18 @@ import Testing
         #expect(apart.moves.count == 2)
         #expect(
             apart.result.shards.allSatisfy { shard in
-                apart.result.machines[shard[0]] != apart.result.machines[shard[1]]
+                apart.result.workers[shard[0]] != apart.result.workers[shard[1]]
             })
-        #expect(apart.result.losing(machine: "node1").recovers)
+        #expect(apart.result.losing(worker: "node1").recovers)
         #expect(Rearrangement(separating: apart.result) == nil)
     }
 
     @Test func spreadsMastersOnlyWhereThatHelps() throws {
-        #expect(Promotions(spreading: reference, machines: ["node1", "node2"]) == nil)
+        #expect(Promotions(spreading: reference, workers: ["node1", "node2"]) == nil)
         let crowded = Situation(
-            machines: ["a", "a", "b", "b", "c", "c"], shape: ClusterShape(masters: 3, replicasPerMaster: 1))
-        let moved = try #require(Promotions(spreading: crowded, machines: ["a", "b", "c"]))
-        #expect(["a", "b", "c"].allSatisfy { moved.result.losing(machine: $0).recovers })
+            workers: ["a", "a", "b", "b", "c", "c"], shape: ClusterShape(masters: 3, replicasPerMaster: 1))
+        let moved = try #require(Promotions(spreading: crowded, workers: ["a", "b", "c"]))
+        #expect(["a", "b", "c"].allSatisfy { moved.result.losing(worker: $0).recovers })
     }
 
     @Test("A move of masters that makes every host safe is proposed though another zone becomes the fatal one")
@@ -50,24 +50,24 @@ import Testing
         var model = try Models.load("six-processes")
         var deployment = ProcessDeployment(hosts: ["a", "b", "c"], placement: [1, 1, 0, 0, 2, 1], storage: .local)
         deployment.places = [
-            FaultDomain(key: "zone", name: "east", machines: ["a", "c"]),
-            FaultDomain(key: "zone", name: "west", machines: ["b"]),
+            FaultDomain(key: "zone", name: "east", workers: ["a", "c"]),
+            FaultDomain(key: "zone", name: "west", workers: ["b"]),
         ]
         model.deployment = .processes(deployment)
         let (before, after) = (SafetyTable(model), SafetyTable(try model.layout(after: .mastersElsewhere)))
-        #expect(after.machines.allSatisfy { $0.verdict.recovers })
+        #expect(after.workers.allSatisfy { $0.verdict.recovers })
         #expect(before.domains.map(\.verdict.recovers) == [true, false])
         #expect(after.domains.map(\.verdict.recovers) == [false, true])
     }
 
     /// Two replicas move to the new worker, and one of them is promoted there. No loss is fatal any more.
     @Test func fillsANewMachineWithReplicas() throws {
-        let machines = ["node1", "node2", "node3"]
-        let plan = try #require(Relocation(of: reference, to: "node3", among: machines))
+        let workers = ["node1", "node2", "node3"]
+        let plan = try #require(Relocation(of: reference, to: "node3", among: workers))
         #expect(plan.moved.count == 2 && plan.moved.allSatisfy(reference.replicas.contains))
-        #expect(machines.allSatisfy { plan.result.losing(machine: $0).recovers })
-        #expect(plan.moved.allSatisfy { plan.result.machines[$0] == "node3" })
-        #expect(Relocation(of: plan.result, to: "node3", among: machines) == nil)
+        #expect(workers.allSatisfy { plan.result.losing(worker: $0).recovers })
+        #expect(plan.moved.allSatisfy { plan.result.workers[$0] == "node3" })
+        #expect(Relocation(of: plan.result, to: "node3", among: workers) == nil)
     }
 
     /// If the rules say that the loss is never survived, no run survives it. If they say that it is, nearly all runs
@@ -75,10 +75,10 @@ import Testing
     @Test(arguments: ["node1", "node2"]) func agreesWithTheSimulation(_ worker: String) throws {
         let model = try Models.load("two-nodes-six-pods")
         let situation = try #require(Rearrangement(separating: reference)).result
-        let effort = Effort(replications: 12, seed: 1, workers: 2)
+        let effort = Effort(runCount: 12, seed: 1, threads: 2)
         for (model, expected) in [
-            (model, reference.losing(machine: worker).recovers),
-            (model.placed(situation), situation.losing(machine: worker).recovers),
+            (model, reference.losing(worker: worker).recovers),
+            (model.placed(situation), situation.losing(worker: worker).recovers),
         ] {
             let outcomes = try #require(effort.outcomes(model, StandardFaults(model).crash(worker)))
             #expect(outcomes.count(where: \.recovered) == (expected ? outcomes.count : 0))
@@ -94,7 +94,7 @@ import Testing
         #expect(!table.situations.isKnown && table.situations.all.count == 8)
         // Two workers are never safe: one always holds two of three masters.
         #expect(WorkerLosses(ClusterState(model), []).anySurvived == 0)
-        let (one, other) = (table.machines[0].losesMajority, table.machines[1].losesMajority)
+        let (one, other) = (table.workers[0].losesMajority, table.workers[1].losesMajority)
         #expect(abs(one + other - 1) < 1e-9)
     }
 }

@@ -20,7 +20,7 @@ struct ShardRecoveryTests {
 
     private static func table(_ model: SystemModel, _ scenario: Scenario, workers: Int) -> OutcomeTable {
         let table = OutcomeTable(capacity: count, counted: count)
-        Runner(model: model, scenario: scenario, seed: 5).extend(table, to: count, workers: workers)
+        Runner(model: model, scenario: scenario, seed: 5).extend(table, to: count, threads: workers)
         return table
     }
 
@@ -49,8 +49,8 @@ struct ShardRecoveryTests {
         let simulation = ClusterSimulation(model: model, scenario: scenario, seed: 5)
         simulation.recorder.keepsServing = true
         var timelines: [[ServingChange]] = []
-        for replication in 0..<Self.count {
-            #expect(simulation.replicate(replication).recovered)
+        for runNumber in 0..<Self.count {
+            #expect(simulation.replicate(runNumber).recovered)
             timelines.append(simulation.recorder.servingChanges)
         }
         for (moment, range) in zip(recovery.moments, recovery.unwritable.counts) {

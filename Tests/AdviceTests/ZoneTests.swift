@@ -55,7 +55,7 @@ struct ZoneTests {
         var shards = now.shards
         let replica = shards[0][1]
         shards[0].swapAt(0, 1)
-        let situation = Situation(machines: now.machines, shards: shards)
+        let situation = Situation(workers: now.workers, shards: shards)
         guard case .kubernetes(let after) = model.placed(situation).deployment else { return }
         func volume(_ pod: Int, _ deployment: KubernetesDeployment) -> String? {
             let set = deployment.roster.set(of: pod)
@@ -77,7 +77,7 @@ struct ZoneTests {
                     deployment.objects.nodes[index].zone
             }
         }
-        #expect(StandardFaults(twice).domains.map(\.machines) == [["w0", "w3"], ["w1", "w4"], ["w2", "w5"]])
+        #expect(StandardFaults(twice).domains.map(\.workers) == [["w0", "w3"], ["w1", "w4"], ["w2", "w5"]])
         let alone = try Self.model(nil) { $0.objects.nodes.removeLast(3) }
         #expect(StandardFaults(alone).domains.isEmpty)
     }
@@ -86,7 +86,7 @@ struct ZoneTests {
     func pairs() throws {
         let model = try Self.shardsInZones()
         let table = SafetyTable(model)
-        #expect(table.machines.allSatisfy { $0.verdict.recovers })
+        #expect(table.workers.allSatisfy { $0.verdict.recovers })
         #expect(table.domains.map(\.verdict.shardsWithoutCopy) == [[0], [1], [2]])
         let proposal = try #require(model.proposals().first { $0.kind == .replicasElsewhere })
         #expect(
@@ -123,7 +123,7 @@ struct ZoneTests {
         let proposal = try model.proposal(.anotherWorker)
         #expect(proposal.title.contains(" in a third zone and move redis-app-"))
         let table = SafetyTable(try #require(proposal.layout))
-        #expect(table.domains.count == 3 && (table.machines + table.domains).allSatisfy { $0.verdict.recovers })
+        #expect(table.domains.count == 3 && (table.workers + table.domains).allSatisfy { $0.verdict.recovers })
     }
 
     // MARK: Ephemeral storage

@@ -11,7 +11,7 @@ import SystemModel
 import Testing
 
 @testable import Advice
-@testable import Commands
+@testable import Answers
 
 @Suite("Fixes beside a chart's Jobs, and in its later upgrades")
 struct ChartUpgradeTests {

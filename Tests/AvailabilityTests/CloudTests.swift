@@ -11,7 +11,7 @@ import Survival
 import SystemModel
 import Testing
 
-@testable import Commands
+@testable import Answers
 
 @Suite("Upgrades and spot workers of clouds")
 struct CloudTests {

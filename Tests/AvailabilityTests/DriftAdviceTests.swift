@@ -10,7 +10,7 @@ import SystemModel
 import Testing
 
 @testable import Advice
-@testable import Commands
+@testable import Answers
 
 @Suite("Advice against drift")
 struct DriftAdviceTests {
@@ -18,7 +18,7 @@ struct DriftAdviceTests {
         let files = try ring.files()
         defer { withExtendedLifetime(files) {} }
         let (loaded, path) = (try files.read(overrides), files.path)
-        let rereader = ModelRereader { try? ModelReader.read([path], overrides: overrides, patch: $0) }
+        let rereader = ModelRereader { try? ModelReader.read(ModelInput([path], overrides: overrides, patch: $0)) }
         let reader = FilePatchReader(loaded, rereader, adjust: \.model)
         return try Planner(Assessment(ClusterState(loaded.model), .forTests), goal: goal, reader: reader).plan()
     }

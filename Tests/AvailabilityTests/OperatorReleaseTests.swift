@@ -118,7 +118,7 @@ struct OperatorReleaseTests {
         #expect(fixes.kinds.isEmpty)
         let spread = try WrittenFixes(.shardSpread, of: valkey("v0.5.0", []))
         let situation = Situations(spread.after).likeliest
-        #expect(situation.shards.allSatisfy { situation.machines[$0[0]] != situation.machines[$0[1]] })
+        #expect(situation.shards.allSatisfy { situation.workers[$0[0]] != situation.workers[$0[1]] })
         #expect(spread.spec?.json.contains("matchLabelKeys") == true && spread.after.crossedReplicas.isEmpty)
     }
 

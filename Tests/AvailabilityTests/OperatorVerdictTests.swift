@@ -34,7 +34,7 @@ struct OperatorVerdictTests {
     }
 
     private func assessment(_ model: SystemModel) -> Assessment {
-        Assessment(ClusterState(model), Effort(replications: 2, seed: 1, workers: 1))
+        Assessment(ClusterState(model), Effort(runCount: 2, seed: 1, threads: 1))
     }
 
     private func result(of kind: FaultKind, _ model: SystemModel) throws -> FaultResult {

@@ -135,7 +135,7 @@ final class FixedCosts: EventCosts {
 }
 
 extension Effort {
-    static let forTests = Effort(replications: 4, isFixed: false, seed: 1, workers: 2)
+    static let forTests = Effort(runCount: 4, isFixed: false, seed: 1, threads: 2)
 }
 
 extension ClusterState {

@@ -20,7 +20,7 @@ struct UpgradeTests {
     func inPlace() throws {
         let state = try Ring().state()
         let upgrade = try result(.upgradeWorkers, state)
-        #expect(upgrade.trials.allSatisfy { $0.isRecovered && Set($0.situations.last?.machines ?? []).count == 2 })
+        #expect(upgrade.trials.allSatisfy { $0.isRecovered && Set($0.situations.last?.workers ?? []).count == 2 })
         #expect(drift(upgrade, state)?.lasting.value == 1)
     }
 
@@ -30,7 +30,7 @@ struct UpgradeTests {
         #expect(state.model.upgradeStrategy == .surge)
         for trial in try result(.upgradeWorkers, state).trials {
             #expect(trial.isRecovered && trial.outcome.victims.count == 6)
-            #expect(Set(trial.situations.last?.machines ?? []) == ["w0", "w1", "w2"])
+            #expect(Set(trial.situations.last?.workers ?? []) == ["w0", "w1", "w2"])
         }
     }
 
@@ -102,7 +102,7 @@ struct UpgradeTests {
     func yearAgreesWithDetailedSimulation(provider: String) throws {
         // At this rate nearly every upgrade begins with today's placement, as the detailed one does.
         let state = try Ring(workers: 4, provider: provider).state(Ring.only("rates.workerUpgrade=0.1/year"))
-        let assessment = Assessment(state, Effort(replications: 60, seed: 1, workers: 2))
+        let assessment = Assessment(state, Effort(runCount: 60, seed: 1, threads: 2))
         let detailed = try #require(assessment.results(of: .upgradeWorkers).first?.downtime.mean)
         let forecast = try state.forecast(years: 5000, costs: SimulatedCosts(assessment, runs: (4, 16)))
         #expect(abs(forecast.downtime.value / 0.1 / (detailed.value / 1e9) - 1) < 0.25)

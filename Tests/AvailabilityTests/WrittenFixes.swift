@@ -6,7 +6,7 @@ import SystemModel
 import Testing
 
 @testable import Advice
-@testable import Commands
+@testable import Answers
 
 /// Some fixes of a model as `--patch` writes them, whether or not a plan would choose them.
 struct WrittenFixes {
@@ -30,7 +30,9 @@ struct WrittenFixes {
 
     static func reader(of scratch: borrowing ScratchModel) throws -> FilePatchReader {
         let path = scratch.path
-        return FilePatchReader(try scratch.read(), ModelRereader { try? ModelReader.read([path], patch: $0) }) {
+        return FilePatchReader(
+            try scratch.read(), ModelRereader { try? ModelReader.read(ModelInput([path], patch: $0)) }
+        ) {
             $0.model
         }
     }

@@ -27,10 +27,10 @@ struct LoadTests {
             rewriting: 0, snapshotRate: 60e6)
     }
 
-    static func study(_ setup: LoadSetup, latency: Double = 0.005, replications: Int = 4) -> LoadStudy {
+    static func study(_ setup: LoadSetup, latency: Double = 0.005, runCount: Int = 4) -> LoadStudy {
         var expectations = Demand.Expectations()
         expectations.latency = latency
-        return LoadStudy(setup, expectations: expectations, seed: 1, replications: replications)
+        return LoadStudy(setup, expectations: expectations, seed: 1, runCount: runCount)
     }
 
     static func quantile(_ name: String, _ study: LoadStudy) throws -> Double {
@@ -46,7 +46,7 @@ struct LoadTests {
     @Test("Latency grows with load, and is unbounded once the thread is saturated")
     func congestion() throws {
         let loads = [10_000.0, 50_000, 90_000, 120_000]
-        let times = try loads.map { try Self.quantile("p99", Self.study(Self.setup(reads: $0), replications: 2)) }
+        let times = try loads.map { try Self.quantile("p99", Self.study(Self.setup(reads: $0), runCount: 2)) }
         #expect(times == times.sorted())
         #expect(times[0] < 50_000)
         // An overload of 20 % for 20 s builds up a queue of several seconds.
@@ -66,7 +66,7 @@ struct LoadTests {
     @Test("Storage that needs four seconds for an fsync freezes the server for about two")
     func freeze() throws {
         let setup = Self.setup(reads: 100, writes: 50, appendFsync: .everysec, commit: .constant(4e9))
-        let answers = try #require(Self.study(setup, replications: 2).answers())
+        let answers = try #require(Self.study(setup, runCount: 2).answers())
         #expect(answers.longestFreeze > 1.5e9 && answers.longestFreeze < 2.6e9)
         #expect(answers.failed.value > 0.2)
     }
@@ -94,7 +94,7 @@ struct LoadTests {
         var expectations = Demand.Expectations()
         expectations.quantile = 0.95
         let study = LoadStudy(
-            Self.setup(reads: 80_000), expectations: expectations, seed: 1, replications: 2)
+            Self.setup(reads: 80_000), expectations: expectations, seed: 1, runCount: 2)
         let expected = try #require(study.answers()).expected.value
         #expect(try Self.quantile("p90", study) < expected && expected < Self.quantile("p99", study))
     }

@@ -56,7 +56,7 @@ struct PlanTests {
         system.initialState.slots = [nil, 0...16383, nil]
         let owned = CapacityModel(system, directives: model.directives, volumeBytes: nil, demand: model.demand)
         #expect(owned.shardShares == [0, 1, 0])
-        #expect(CapacityPlan(owned, seed: 1, replications: 2).limits.allSatisfy { !$0.factor.isNaN })
+        #expect(CapacityPlan(owned, seed: 1, runCount: 2).limits.allSatisfy { !$0.factor.isNaN })
     }
 
     @Test("After a worker's loss its masters' replicas take over, and a shard entirely on it is lost")
@@ -168,7 +168,7 @@ struct PlanTests {
             demand.writes.growth = .linear(perMonth: demand.writes.value)
             demand.reads.growth = .linear(perMonth: demand.reads.value)
         }
-        let plan = CapacityPlan(model, seed: 1, replications: 2)
+        let plan = CapacityPlan(model, seed: 1, runCount: 2)
         for limit in plan.limits where limit.limit.kind == .hard && limit.factor.isFinite {
             let months = try #require(limit.months)
             // After m months there is 1 + m times as much.
@@ -187,7 +187,7 @@ struct PlanTests {
             demand.keys.growth = .compound(perMonth: -0.5)
             demand.connections.growth = .compound(perMonth: -0.5)
         }
-        let plan = CapacityPlan(model, seed: 1, replications: 2)
+        let plan = CapacityPlan(model, seed: 1, runCount: 2)
         #expect(plan.isEnough == false)
         let limit = try #require(plan.limits.first { $0.limit.kind == .hard })
         #expect(limit.limit.name == "memory.maxmemory" && limit.isExceeded && limit.months == 0)
@@ -233,7 +233,7 @@ struct PlanTests {
 
     @Test("The volumes allow six pods, and the cores forty")
     func fit() throws {
-        let plan = CapacityPlan(try Self.model { Self.quiet(&$0) }, seed: 1, replications: 2)
+        let plan = CapacityPlan(try Self.model { Self.quiet(&$0) }, seed: 1, runCount: 2)
         #expect(plan.fits.map(\.lost) == [nil, "node1", "node2"])
         #expect(plan.fits[0].pods.most == 6)
         // Each pod requests 100m, on two workers with 2 cores. Memory (100Mi of 4Gi) would allow 40 pods on each.
@@ -271,11 +271,11 @@ struct PlanTests {
     @Test("The same seed gives the same plan, and servers without Kubernetes are sized too")
     func others() throws {
         let (one, other) = (try Self.model("six-on-nfs"), try Self.model("six-on-nfs"))
-        let plans = [one, other].map { CapacityPlan($0, seed: 3, replications: 2) }
+        let plans = [one, other].map { CapacityPlan($0, seed: 3, runCount: 2) }
         #expect(plans[0].limits.map(\.factor) == plans[1].limits.map(\.factor))
         #expect(plans[0].fits.isEmpty)
         #expect(plans[0].limits.contains { $0.limit.name == "storage.commits" })
-        let local = CapacityPlan(try Self.model("six-processes") { Self.quiet(&$0) }, seed: 1, replications: 2)
+        let local = CapacityPlan(try Self.model("six-processes") { Self.quiet(&$0) }, seed: 1, runCount: 2)
         #expect(!local.limits.contains { $0.limit.name.hasPrefix("storage.") })
     }
 
@@ -291,7 +291,7 @@ struct PlanTests {
             system.deployment = .processes(processes)
             let model = CapacityModel(
                 system, directives: try loaded.sizingDirectives(), volumeBytes: nil, demand: demand)
-            return CapacityPlan(model, seed: 1, replications: 2)
+            return CapacityPlan(model, seed: 1, runCount: 2)
         }
         let silent = try plan(HostResources())
         #expect(silent.isEnough == nil && silent.unknown == [.memory, .cores, .disk])

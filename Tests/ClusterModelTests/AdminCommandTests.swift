@@ -70,8 +70,8 @@ struct AdminCommandTests {
         let simulation = simulation(
             [(0, .replicate(.process(3), of: .process(1)))], seconds: 10, isOnOneHost: true, nodeTimeout: 5000)
         var times: [Double] = []
-        for replication in 0..<100 {
-            _ = simulation.watch(replication, askedEvery: 50_000_000)
+        for runNumber in 0..<100 {
+            _ = simulation.watch(runNumber, askedEvery: 50_000_000)
             let names = (0..<6).map { simulation.bus.names[Int(simulation.processes[$0].nodeID)] }
             for observer in 0..<6 where observer != 3 {
                 let sight = simulation.watch.sights.first {
@@ -90,7 +90,7 @@ struct AdminCommandTests {
         let simulation = simulation([
             (0, .replicate(.process(0), of: .process(1))), (1, .reset(.process(0), isHard: true)),
         ])
-        let story = simulation.tell(0).lines.map(\.text)
+        let story = simulation.trace(run: 0).lines.map(\.text)
         #expect(story.contains("refuses: To set a master the node must be empty and without assigned slots."))
         #expect(story.contains("refuses: CLUSTER RESET can't be called with master nodes containing keys"))
         #expect(slots(simulation, of: 0, seenBy: 1) == 5461)

@@ -32,12 +32,12 @@ struct DataLossTests {
     }
 
     private func outcome(
-        _ model: SystemModel, _ action: Action, until horizon: Double = 30, replication: Int = 0
+        _ model: SystemModel, _ action: Action, until horizon: Double = 30, runNumber: Int = 0
     ) -> Outcome {
         let scenario = Scenario(
             name: "test", question: "", parameters: [], timeline: [Scenario.Step(at: 0, action: action)],
             horizon: Int64(horizon * 1e9))
-        return ClusterSimulation(model: model, scenario: scenario, seed: 5).replicate(replication)
+        return ClusterSimulation(model: model, scenario: scenario, seed: 5).replicate(runNumber)
     }
 
     private let kill = Action.kill(.process(0), restartAfter: 1_000_000_000, newAddress: false)
@@ -51,14 +51,14 @@ struct DataLossTests {
 
     @Test("a power loss drops the writes that everysec has not fsynced, 2 s at most")
     func everysec() {
-        let lost = (0..<20).map { outcome(model(), crash, replication: $0).writesLost }
+        let lost = (0..<20).map { outcome(model(), crash, runNumber: $0).writesLost }
         #expect(lost.allSatisfy { $0 > 0 && $0 <= 2 * Self.load }, "\(lost)")
         #expect(lost.reduce(0, +) / 20 > 0.2 * Self.load, "\(lost)")
     }
 
     @Test("appendfsync always loses no acknowledged write, and appendfsync no can lose 30 s of them")
     func policies() {
-        let never = (0..<10).map { outcome(model { $0.appendFsync = .no }, crash, replication: $0).writesLost }
+        let never = (0..<10).map { outcome(model { $0.appendFsync = .no }, crash, runNumber: $0).writesLost }
         #expect((never.max() ?? 0) > 2 * Self.load && never.allSatisfy { $0 <= 35 * Self.load }, "\(never)")
         #expect(outcome(model { $0.appendFsync = .always }, crash).writesLost == 0)
     }
@@ -114,10 +114,10 @@ struct DataLossTests {
             horizon: 2_500_000_000)
         let simulation = ClusterSimulation(model: model(replicas: 1), scenario: scenario, seed: 5)
         simulation.recorder.keepsStory = true
-        for replication in 0..<20 {
-            let outcome = simulation.replicate(replication)
-            #expect(outcome.milestones.allSatisfy { $0 <= 2_500_000_000 }, "seed 5, replication \(replication)")
-            #expect(simulation.recorder.story.allSatisfy { $0.time <= 2_500_000_000 }, "replication \(replication)")
+        for runNumber in 0..<20 {
+            let outcome = simulation.replicate(runNumber)
+            #expect(outcome.milestones.allSatisfy { $0 <= 2_500_000_000 }, "seed 5, replication \(runNumber)")
+            #expect(simulation.recorder.story.allSatisfy { $0.time <= 2_500_000_000 }, "replication \(runNumber)")
             #expect(outcome.anySlotUnserved <= 2_500_000_000)
         }
     }

@@ -30,13 +30,13 @@ struct EndingTests {
         let (simulation, outcome) = Self.end(model, .kill(.process(0), restartAfter: nil, newAddress: false))
         #expect(outcome.promoted && outcome[.serversAway] == 1)
         #expect((0..<5).map(simulation.role) == [.away, .master, .master, .master, .replica])
-        #expect(simulation.fatalMachines == [3] && outcome[.fatalMachines] == 1)
+        #expect(simulation.fatalWorkers == [3] && outcome[.fatalMachines] == 1)
     }
 
     /// Two of three masters on one host are the majority.
     @Test func aHostWithTheMajorityIsFatal() {
         let model = Self.model(placement: [0, 0, 1, 1, 2, 2], hosts: 3)
         let (simulation, outcome) = Self.end(model, .freeze(.process(5), duration: 1_000_000_000))
-        #expect(simulation.fatalMachines == [0] && outcome[.serversAway] == 0)
+        #expect(simulation.fatalWorkers == [0] && outcome[.serversAway] == 0)
     }
 }

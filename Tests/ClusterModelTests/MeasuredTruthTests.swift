@@ -21,7 +21,7 @@ struct MeasuredTruthTests {
         Case(file: "kill-5000", scenario: "kill-master"), Case(file: "stop-5000", scenario: "freeze-master"),
         Case(file: "term-5000", scenario: "terminate-master"),
     ]
-    static let replications = 2000
+    static let runCount = 2000
     static let seed: UInt64 = 20_261_122
     /// 15 s; the latest measured milestone came at 9.8 s.
     static let horizon: Int64 = 15_000_000_000
@@ -33,15 +33,15 @@ struct MeasuredTruthTests {
         var scenario = try loaded.scenario(named: example.scenario)
         scenario.horizon = Self.horizon
         let table = Runner(model: loaded.model, scenario: scenario, seed: Self.seed)
-            .run(replications: Self.replications, workers: 2)
+            .run(runCount: Self.runCount, threads: 2)
         for (milestone, trials, count) in measured {
-            let simulated = (0..<Self.replications).compactMap { table.time(of: milestone, in: $0) }
+            let simulated = (0..<Self.runCount).compactMap { table.time(of: milestone, in: $0) }
                 .map { Double($0) / 1e6 }
             let comment = "seed \(Self.seed), \(example.scenario), \(milestone.name)"
             // Times are compared only for the runs that reached the milestone. The fraction that did is checked
             // separately.
             let reached = try #require(Proportion(trials.count, of: count)).clopperPearson(confidence: 0.99)
-            let expected = try #require(Proportion(simulated.count, of: Self.replications))
+            let expected = try #require(Proportion(simulated.count, of: Self.runCount))
                 .clopperPearson(confidence: 0.99)
             let agree = reached.low <= expected.high && expected.low <= reached.high
             #expect(agree, "\(comment): reached by \(trials.count) of \(count), simulated \(expected)")
@@ -61,7 +61,7 @@ struct MeasuredTruthTests {
         let loaded = try ModelReader.read(directory: Self.model, overrides: ["cluster-node-timeout=2500"])
         var scenario = try loaded.scenario(named: "kill-master")
         scenario.horizon = Self.horizon
-        let table = Runner(model: loaded.model, scenario: scenario, seed: Self.seed).run(replications: 500, workers: 2)
+        let table = Runner(model: loaded.model, scenario: scenario, seed: Self.seed).run(runCount: 500, threads: 2)
         let trials = try #require(measured.first { $0.milestone == .promoted }).trials
         let simulated = (0..<500).compactMap { table.time(of: .promoted, in: $0) }.map { Double($0) / 1e6 }
         let distance = try #require(KolmogorovSmirnov(trials, simulated)).distance

@@ -16,9 +16,9 @@ struct NFSFailoverTests {
         let simulation = NFSWorld(load: 0, rtt: rtt).simulation([(at: 0, action: Self.kill)], until: 15)
         var duration: [Double] = []
         var heal: [Double] = []
-        for replication in 0..<20 {
-            let outcome = simulation.replicate(replication)
-            #expect(outcome.promotions == 1 && outcome.recovered, "seed \(NFSWorld.seed) replication \(replication)")
+        for runNumber in 0..<20 {
+            let outcome = simulation.replicate(runNumber)
+            #expect(outcome.promotions == 1 && outcome.recovered, "seed \(NFSWorld.seed) replication \(runNumber)")
             duration.append(Double(outcome[.promoted] - outcome[.electionStarted]) / 1e9)
             heal.append(Double(outcome[.healed] - outcome[.promoted]) / 1e9)
         }
@@ -64,9 +64,9 @@ struct NFSFailoverTests {
     /// later.
     @Test func `a master frozen for long is replaced, demoted at its thaw and resynchronised in full`() {
         let simulation = NFSWorld().outage(.stall, of: .masters(count: 1), for: 16, until: 40)
-        for replication in 0..<34 {
-            let outcome = simulation.replicate(replication)
-            let situation = "seed \(NFSWorld.seed) replication \(replication)"
+        for runNumber in 0..<34 {
+            let outcome = simulation.replicate(runNumber)
+            let situation = "seed \(NFSWorld.seed) replication \(runNumber)"
             #expect(outcome.promotions == 1 && outcome.falseFailovers == 0 && outcome.recovered, "\(situation)")
             let victim = outcome.victims[0]
             let later = max(Double(outcome[.promoted]) / 1e9, simulation.thaws.first ?? 0)
@@ -83,9 +83,9 @@ struct NFSFailoverTests {
     @Test func `only the length of the freeze counts`() {
         for duration in [2.0, 6.0] {
             let simulation = NFSWorld().outage(.stall, of: .masters(count: 1), for: duration, until: 20)
-            for replication in 0..<10 {
-                let outcome = simulation.replicate(replication)
-                #expect(outcome.promotions == 0 && outcome.recovered, "\(duration) s, replication \(replication)")
+            for runNumber in 0..<10 {
+                let outcome = simulation.replicate(runNumber)
+                #expect(outcome.promotions == 0 && outcome.recovered, "\(duration) s, replication \(runNumber)")
             }
         }
     }
@@ -93,9 +93,9 @@ struct NFSFailoverTests {
     @Test func `no vote is granted while storage is away`() {
         let away = Action.nfs(.stall, .all, duration: 30 * NFSWorld.second)
         let simulation = NFSWorld(load: 0).simulation([(at: 0, action: away), (at: 1, action: Self.kill)], until: 60)
-        for replication in 0..<20 {
-            let outcome = simulation.replicate(replication)
-            let situation = "seed \(NFSWorld.seed) replication \(replication)"
+        for runNumber in 0..<20 {
+            let outcome = simulation.replicate(runNumber)
+            let situation = "seed \(NFSWorld.seed) replication \(runNumber)"
             #expect(outcome.promotions == 1, "\(situation)")
             #expect(simulation.instants(of: .voteGranted).allSatisfy { $0 > 30 }, "\(situation)")
             // A server that reaches the quorum blocks before it sends its message. It stays silent, and others flag it
@@ -118,9 +118,9 @@ struct NFSFailoverTests {
             (at: 0, action: away), (at: 5, action: .kill(.process(0), restartAfter: nil, newAddress: false)),
         ]
         let simulation = NFSWorld().simulation(steps, until: 40)
-        for replication in 0..<10 {
-            let outcome = simulation.replicate(replication)
-            #expect(outcome.promotions == 1 && outcome.recovered, "seed \(NFSWorld.seed) replication \(replication)")
+        for runNumber in 0..<10 {
+            let outcome = simulation.replicate(runNumber)
+            #expect(outcome.promotions == 1 && outcome.recovered, "seed \(NFSWorld.seed) replication \(runNumber)")
             #expect(simulation.queues.deferred.isEmpty)
         }
     }

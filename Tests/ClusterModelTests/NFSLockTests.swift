@@ -66,22 +66,22 @@ struct NFSLockTests {
         let world = NFSWorld(load: 0, version: version)
         let crash = Action.crashNode(.node("a"), duration: 40 * NFSWorld.second)
         let simulation = world.simulation([(at: 0, action: crash)], until: 100)
-        for replication in 0..<6 {
-            _ = simulation.replicate(replication)
+        for runNumber in 0..<6 {
+            _ = simulation.replicate(runNumber)
             let starts = simulation.recorder.story.filter { $0.text.hasPrefix("process starts") }
                 .map { Double($0.time) / 1e9 }
-            #expect(starts.count == 6, "replication \(replication): \(starts)")
-            #expect(starts.allSatisfy { (51...55.1).contains($0) }, "replication \(replication): \(starts)")
+            #expect(starts.count == 6, "replication \(runNumber): \(starts)")
+            #expect(starts.allSatisfy { (51...55.1).contains($0) }, "replication \(runNumber): \(starts)")
         }
     }
 
     @Test func `a killed process's lock is free at once where its host lives`() {
         let kill = Action.kill(.masters(count: 1), restartAfter: 0, newAddress: false)
         let simulation = NFSWorld().simulation([(at: 0, action: kill)], until: 10)
-        for replication in 0..<18 {
-            _ = simulation.replicate(replication)
+        for runNumber in 0..<18 {
+            _ = simulation.replicate(runNumber)
             let start = simulation.recorder.story.first { $0.text.hasPrefix("process starts") }?.time ?? .max
-            #expect(start < NFSWorld.second, "seed \(NFSWorld.seed) replication \(replication): \(start) ns")
+            #expect(start < NFSWorld.second, "seed \(NFSWorld.seed) replication \(runNumber): \(start) ns")
         }
     }
 

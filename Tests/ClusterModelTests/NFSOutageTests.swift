@@ -12,9 +12,9 @@ struct NFSOutageTests {
     func `an idle cluster notices nothing`(kind: NFSFault, duration: Double) {
         for target in [Target.all, .masters(count: 1)] {
             let simulation = NFSWorld(load: 0).outage(kind, of: target, for: duration, until: duration + 20)
-            for replication in 0..<3 {
-                let outcome = simulation.replicate(replication)
-                let situation = "\(kind) \(target) seed \(NFSWorld.seed) replication \(replication)"
+            for runNumber in 0..<3 {
+                let outcome = simulation.replicate(runNumber)
+                let situation = "\(kind) \(target) seed \(NFSWorld.seed) replication \(runNumber)"
                 #expect(simulation.freezes.isEmpty, "\(situation)")
                 #expect(simulation.instants(of: .suspected).isEmpty, "\(situation)")
                 #expect(outcome.elections == 0 && outcome.anySlotUnserved == 0 && outcome.recovered, "\(situation)")
@@ -27,10 +27,10 @@ struct NFSOutageTests {
         let simulation = NFSWorld().outage(.stall, for: 5, until: 8)
         var first: [Double] = []
         var together = 0
-        for replication in 0..<200 {
-            _ = simulation.replicate(replication)
+        for runNumber in 0..<200 {
+            _ = simulation.replicate(runNumber)
             let freezes = simulation.freezes
-            #expect(freezes.count == 6, "seed \(NFSWorld.seed) replication \(replication): \(freezes)")
+            #expect(freezes.count == 6, "seed \(NFSWorld.seed) replication \(runNumber): \(freezes)")
             first += freezes
             if let from = freezes.first, let to = freezes.last, to - from <= 0.1 { together += 1 }
         }
@@ -46,9 +46,9 @@ struct NFSOutageTests {
     func `six frozen together accuse nobody`(kind: NFSFault, duration: Double) {
         let back = kind == .drop ? 2 * duration + 16 : duration + 6
         let simulation = NFSWorld().outage(kind, for: duration, until: back)
-        for replication in 0..<6 {
-            let outcome = simulation.replicate(replication)
-            let situation = "\(kind) \(duration) s, seed \(NFSWorld.seed) replication \(replication)"
+        for runNumber in 0..<6 {
+            let outcome = simulation.replicate(runNumber)
+            let situation = "\(kind) \(duration) s, seed \(NFSWorld.seed) replication \(runNumber)"
             #expect(simulation.instants(of: .failed).isEmpty, "\(situation)")
             #expect(outcome.elections == 0 && outcome.promotions == 0 && outcome.recovered, "\(situation)")
             #expect((0..<6).allSatisfy { simulation.nodes[$0].currentEpoch == 6 }, "\(situation)")
@@ -64,8 +64,8 @@ struct NFSOutageTests {
 
     @Test func `a stall thaws within a fifth of a second of its end`() {
         let simulation = NFSWorld().outage(.stall, for: 10, until: 12)
-        for replication in 0..<20 {
-            _ = simulation.replicate(replication)
+        for runNumber in 0..<20 {
+            _ = simulation.replicate(runNumber)
             #expect(simulation.thaws.count == 6)
             #expect(simulation.thaws.allSatisfy { (10...10.25).contains($0) }, "\(simulation.thaws)")
         }
@@ -75,18 +75,18 @@ struct NFSOutageTests {
     @Test(arguments: [(3.0, 3.2...4.5), (8, 13.6...15), (20, 27.4...29), (30, 55.0...58.2)])
     func `dropped packets come back with a retransmission`(duration: Double, range: ClosedRange<Double>) {
         let simulation = NFSWorld().outage(.drop, for: duration, until: 60)
-        for replication in 0..<10 {
-            _ = simulation.replicate(replication)
-            #expect(simulation.thaws.count == 6, "seed \(NFSWorld.seed) replication \(replication)")
+        for runNumber in 0..<10 {
+            _ = simulation.replicate(runNumber)
+            #expect(simulation.thaws.count == 6, "seed \(NFSWorld.seed) replication \(runNumber)")
             #expect(simulation.thaws.allSatisfy { range.contains($0) }, "\(simulation.thaws)")
         }
     }
 
     @Test func `a restarted server is back one to two seconds later`() {
         let simulation = NFSWorld().outage(.restart, for: 5, until: 9)
-        for replication in 0..<16 {
-            _ = simulation.replicate(replication)
-            #expect(simulation.thaws.count == 6, "seed \(NFSWorld.seed) replication \(replication)")
+        for runNumber in 0..<16 {
+            _ = simulation.replicate(runNumber)
+            #expect(simulation.thaws.count == 6, "seed \(NFSWorld.seed) replication \(runNumber)")
             #expect(simulation.thaws.allSatisfy { (6.1...7.25).contains($0) }, "\(simulation.thaws)")
         }
     }
@@ -100,9 +100,9 @@ struct NFSOutageTests {
 
     @Test func `a round trip up to 200 ms is invisible under load`() {
         let simulation = NFSWorld(rtt: 200).simulation([(at: 0, action: NFSWorld.nothing)], until: 60)
-        for replication in 0..<5 {
-            let outcome = simulation.replicate(replication)
-            #expect(simulation.freezes.isEmpty && outcome.anySlotUnserved == 0, "replication \(replication)")
+        for runNumber in 0..<5 {
+            let outcome = simulation.replicate(runNumber)
+            #expect(simulation.freezes.isEmpty && outcome.anySlotUnserved == 0, "replication \(runNumber)")
         }
     }
 
@@ -111,10 +111,10 @@ struct NFSOutageTests {
         for rtt in [1000.0, 2000] {
             let simulation = NFSWorld(rtt: rtt).simulation([(at: 0, action: NFSWorld.nothing)], until: 60)
             var unserved = 0.0
-            for replication in 0..<6 {
-                let outcome = simulation.replicate(replication)
+            for runNumber in 0..<6 {
+                let outcome = simulation.replicate(runNumber)
                 unserved = max(unserved, Double(outcome.anySlotUnserved) / 1e9)
-                if rtt == 1000 { #expect(simulation.instants(of: .suspected).isEmpty, "replication \(replication)") }
+                if rtt == 1000 { #expect(simulation.instants(of: .suspected).isEmpty, "replication \(runNumber)") }
             }
             longest.append(unserved)
         }

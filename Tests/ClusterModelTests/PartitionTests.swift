@@ -17,11 +17,11 @@ struct PartitionTests {
             name: "test", question: "", parameters: [], timeline: [step], horizon: 90 * second)
         let simulation = ClusterSimulation(
             model: try ModelReader.read(directory: path).model, scenario: scenario, seed: 1)
-        for replication in 0..<20 {
-            let outcome = simulation.replicate(replication)
-            #expect(outcome.promoted && outcome.recovered && outcome.victims.isEmpty, "\(replication)")
-            #expect(outcome[.demoted] > 30 * second, "\(replication)")
-            #expect(outcome[.resynchronised] > outcome[.demoted], "\(replication)")
+        for runNumber in 0..<20 {
+            let outcome = simulation.replicate(runNumber)
+            #expect(outcome.promoted && outcome.recovered && outcome.victims.isEmpty, "\(runNumber)")
+            #expect(outcome[.demoted] > 30 * second, "\(runNumber)")
+            #expect(outcome[.resynchronised] > outcome[.demoted], "\(runNumber)")
         }
     }
 }

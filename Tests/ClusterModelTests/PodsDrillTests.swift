@@ -95,12 +95,12 @@ struct PodsDrillTests {
         var placements: [[Int]] = []
         try PodsReference.withoutPlacement { path in
             let simulation = try PodsReference.simulation("delete-pod", horizon: 40, path: path)
-            for replication in 0..<8 {
-                simulation.prepare(replication)
+            for runNumber in 0..<8 {
+                simulation.prepare(runNumber)
                 let workers = simulation.pods?.pods.map(\.worker) ?? []
-                _ = simulation.replicate(replication)
-                #expect(simulation.pods?.pods.map(\.worker) == workers, "replication \(replication)")
-                #expect(simulation.pods?.pods[0].incarnation == 1, "replication \(replication)")
+                _ = simulation.replicate(runNumber)
+                #expect(simulation.pods?.pods.map(\.worker) == workers, "replication \(runNumber)")
+                #expect(simulation.pods?.pods[0].incarnation == 1, "replication \(runNumber)")
                 if !placements.contains(workers) { placements.append(workers) }
             }
         }

@@ -24,7 +24,7 @@ struct PodsFilesTests {
         let scenario = Scenario(
             name: "test", question: "", parameters: [], timeline: [.init(at: 0, action: action)],
             horizon: 60 * PodsReference.second)
-        return ClusterSimulation(model: model, scenario: scenario, seed: 1).tell(0)
+        return ClusterSimulation(model: model, scenario: scenario, seed: 1).trace(run: 0)
     }
 
     private struct NoPods: Error {}

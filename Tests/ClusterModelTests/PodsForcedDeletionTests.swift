@@ -9,7 +9,7 @@ struct PodsForcedDeletionTests {
         let force = Action.deletePod(.pod("redis-app-0"), graceSeconds: 0)
         return try PodsReference.simulation(
             [(0, fault), (60, force)] + more, horizon: 500, ["environment.load=60"]
-        ).tell(0)
+        ).trace(run: 0)
     }
 
     /// The pod starts on the other worker, with an address from that worker, once the lost client's lock has expired.

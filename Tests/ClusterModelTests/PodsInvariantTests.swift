@@ -29,7 +29,7 @@ struct PodsInvariantTests {
     }
 
     private func faults(_ seed: UInt64) -> [(at: Double, action: Action)] {
-        var rng = RandomStream(seed: seed, replication: 0, purpose: .test, entity: 0)
+        var rng = RandomStream(seed: seed, runNumber: 0, purpose: .test, entity: 0)
         var at = 0.0
         return (0..<(2 + rng.below(3))).map { _ in
             defer { at += rng.uniform() * 60 }

@@ -14,7 +14,7 @@ struct PodsLifeTests {
     @Test func containersRestartInPlaceWithBackOff() throws {
         let simulation = try PodsReference.simulation(
             [(0, kill("redis-app-5")), (30, kill("redis-app-5")), (70, kill("redis-app-5"))], horizon: 120)
-        let story = simulation.tell(0)
+        let story = simulation.trace(run: 0)
         let starts = story.times("process starts at 10.244.1.79", of: 5)
         #expect(starts.count == 3, "\(starts)")
         for (start, range) in zip(starts, [0.8...5, 40.8...51, 90.8...107]) {
@@ -32,7 +32,7 @@ struct PodsLifeTests {
             let simulation = try PodsReference.simulation(
                 [(0, kill("redis-app-5")), (0.5, .nfs(.stall, .all, duration: 40 * PodsReference.second))],
                 horizon: 90, path: path)
-            let story = simulation.tell(0)
+            let story = simulation.trace(run: 0)
             #expect(story.times("hangs opening nodes.conf", of: 5).count == 1)
             let ready = story.times("Running and Ready", of: 5)
             #expect(ready.count == 1 && ready[0] > 40.5, "\(ready)")
@@ -50,7 +50,7 @@ struct PodsLifeTests {
             try PodsReference.withModel(file, of: path, replacing: replicas, by: replicas + "  minReadySeconds: 20\n") {
                 try PodsReference.simulation(
                     [(0, .rollingRestart())], horizon: 120, ["kubernetes=\(version)"], path: $0
-                ).tell(0)
+                ).trace(run: 0)
             }
         }
         let start = try #require(story.times("process starts", of: 5).first)
@@ -68,7 +68,7 @@ struct PodsLifeTests {
                 (0, .freeze(.pod("redis-app-0"), duration: nil)),
                 (15, .deletePod(.pod("redis-app-0"), graceSeconds: grace)),
             ], horizon: 100)
-        let story = simulation.tell(0)
+        let story = simulation.trace(run: 0)
         let term = try #require(story.times("SIGTERM", of: 0).first)
         let exit = try #require(story.times("process exits", of: 0).first)
         #expect(abs(exit - term - seconds) < 0.001)
@@ -78,27 +78,27 @@ struct PodsLifeTests {
     /// The old master finds its successor by the node ID in its nodes.conf, and becomes its replica.
     @Test func aMasterReturnsAsAReplica() throws {
         let simulation = try PodsReference.simulation("master-returns", horizon: 120)
-        for replication in 0..<3 {
-            let outcome = simulation.replicate(replication)
-            #expect(outcome.promoted && outcome.recovered && outcome[.demoted] > 0, "replication \(replication)")
+        for runNumber in 0..<3 {
+            let outcome = simulation.replicate(runNumber)
+            #expect(outcome.promoted && outcome.recovered && outcome[.demoted] > 0, "replication \(runNumber)")
             let own = simulation.nodes[0].table.peers[0]
-            #expect(simulation.bus.names[Int(own.id)].text.hasPrefix("07feeb4b"), "replication \(replication)")
-            #expect(own.isReplica && simulation.nodes[0].replication.linkUp, "replication \(replication)")
+            #expect(simulation.bus.names[Int(own.id)].text.hasPrefix("07feeb4b"), "replication \(runNumber)")
+            #expect(own.isReplica && simulation.nodes[0].replication.linkUp, "replication \(runNumber)")
         }
     }
 
     /// All servers learn the replica's new address, and none is promoted.
     @Test func aReplicaReturnsUnderANewAddress() throws {
         let simulation = try PodsReference.simulation("replica-returns", horizon: 60)
-        for replication in 0..<3 {
-            let outcome = simulation.replicate(replication)
-            #expect(!outcome.promoted && outcome.recovered, "replication \(replication)")
-            #expect(outcome[.resynchronised] > 0, "replication \(replication)")
+        for runNumber in 0..<3 {
+            let outcome = simulation.replicate(runNumber)
+            #expect(!outcome.promoted && outcome.recovered, "replication \(runNumber)")
+            #expect(outcome[.resynchronised] > 0, "replication \(runNumber)")
             for p in 0..<6 where p != 3 {
                 let index = simulation.nodes[p].table.index(of: simulation.processes[3].nodeID)
                 #expect(
                     simulation.nodes[p].table.peers[Int(index)].address == simulation.network.addresses[3],
-                    "replication \(replication), observer \(p)")
+                    "replication \(runNumber), observer \(p)")
             }
         }
     }
@@ -107,7 +107,7 @@ struct PodsLifeTests {
     /// promoted along the way, and the observations of pods that are already back are counted.
     @Test func aRollingRestartGoesFromTheLastToTheFirst() throws {
         let simulation = try PodsReference.simulation("rolling-restart", horizon: 240)
-        let story = simulation.tell(1)
+        let story = simulation.trace(run: 1)
         let order = (0..<6).reversed()
         let deleted = order.flatMap { story.times("pod is Terminating", of: $0) }
         let ready = order.flatMap { story.times("Running and Ready", of: $0) }
@@ -125,7 +125,7 @@ struct PodsLifeTests {
                 (0, .deletePod(.pod("redis-app-0"), graceSeconds: nil)),
                 (4, .cutNode(.node("node1"), duration: 20 * PodsReference.second)),
             ], horizon: 120, PodsReference.fixedReturn(removal: "2s"))
-        let story = simulation.tell(0)
+        let story = simulation.trace(run: 0)
         let starts = story.times("process starts", of: 0)
         #expect(starts.count == 1 && starts[0] > 24, "\(starts)")
         #expect(simulation.pods?.pods[0].ready == true)
@@ -139,7 +139,7 @@ struct PodsLifeTests {
             let simulation = try PodsReference.simulation(
                 [(0, .deletePod(.pod("redis-app-5"), graceSeconds: nil))], horizon: 90,
                 PodsReference.fixedReturn(removal: "1s") + ["environment.kubernetesTimings.imagePull=20s"], path: path)
-            let story = simulation.tell(0)
+            let story = simulation.trace(run: 0)
             #expect(story.times("bound to node2", of: 5).count == 1)
             let bound = try #require(story.times("bound to node2", of: 5).first)
             let start = try #require(story.times("process starts at 10.244.2.2", of: 5).first)
@@ -176,15 +176,15 @@ struct PodsLifeTests {
             "redis-app-6 is Pending: it fits on no worker",
             "redis-app-7 is not created before redis-app-6 is Ready (OrderedReady)",
         ]
-        for replication in 0..<4 {
-            let outcome = simulation.replicate(replication)
-            #expect(outcome.recovered && outcome.falseFailovers == 0, "replication \(replication)")
+        for runNumber in 0..<4 {
+            let outcome = simulation.replicate(runNumber)
+            #expect(outcome.recovered && outcome.falseFailovers == 0, "replication \(runNumber)")
             #expect(simulation.nodes[1].table.count == 6)
             #expect(simulation.pods?.stuckPods == stuck)
             #expect(outcome.missing == [.pod, .replica])
         }
         // Pods 6 and 7 would have been the replicas of masters 2 and 3.
         let lonely = ["redis-app-2", "redis-app-3"].map { "\($0) has no replica in sync" }
-        #expect(simulation.tell(0).missing == stuck + lonely)
+        #expect(simulation.trace(run: 0).missing == stuck + lonely)
     }
 }

@@ -13,7 +13,7 @@ struct PodsMachineTests {
 
     @Test func node1TakesAMasterWithItsOnlyReplica() throws {
         let simulation = try PodsReference.simulation("lose-node1", horizon: 400)
-        let story = simulation.tell(0)
+        let story = simulation.trace(run: 0)
         #expect(!story.outcome.promoted && !story.outcome.recovered)
         #expect(story.outcome.obstacle == .replicaBesideMaster)
         let pods = try world(simulation).pods
@@ -36,7 +36,7 @@ struct PodsMachineTests {
         for seed in UInt64(1)...4 {
             let simulation = try PodsReference.simulation(
                 [(0, .crashNode(.node("node1"), duration: nil))], horizon: 365, ["kubernetes=\(release)"], seed: seed)
-            let evictions = simulation.tell(0).times("evicted")
+            let evictions = simulation.trace(run: 0).times("evicted")
             #expect(evictions.count == 3, "seed \(seed)")
             #expect(evictions.allSatisfy { $0 >= earliest && $0 <= earliest + 16 }, "seed \(seed): \(evictions)")
         }
@@ -49,7 +49,7 @@ struct PodsMachineTests {
         let simulation = try PodsReference.simulation(
             [(0, .crashNode(.node("node1"), duration: nil)), (0, .crashNode(.node("node2"), duration: nil))],
             horizon: 400, ["kubernetes=\(release)"])
-        let story = simulation.tell(0)
+        let story = simulation.trace(run: 0)
         let evictions = story.times("evicted")
         #expect(evictions.count == evicted)
         if let first = evictions.first, let last = evictions.last { #expect(last - first >= 9.9) }
@@ -70,7 +70,7 @@ struct PodsMachineTests {
             let both = Target.union([.node("node1"), .node("node2")])
             let simulation = try PodsReference.simulation(
                 [(0, .crashNode(both, duration: nil))], horizon: 400, Self.quickMonitor, path: path)
-            let evictions = simulation.tell(0).times("evicted")
+            let evictions = simulation.trace(run: 0).times("evicted")
             let (first, last) = (try #require(evictions.first), try #require(evictions.last))
             #expect(evictions.count == 6 && apart.contains(last - first), "\(evictions)")
         }
@@ -90,12 +90,12 @@ struct PodsMachineTests {
         for index in 1...4 { deployment.objects.nodes[index].labels["topology.kubernetes.io/zone"] = "b" }
         model.deployment = .kubernetes(deployment)
         let three = Target.union([.node("node1"), .node("node2"), .node("node3")])
-        let steps = [(0, three), (100, .node("node4"))].map { at, machines in
-            Scenario.Step(at: at * PodsReference.second, action: .crashNode(machines, duration: nil))
+        let steps = [(0, three), (100, .node("node4"))].map { at, workers in
+            Scenario.Step(at: at * PodsReference.second, action: .crashNode(workers, duration: nil))
         }
         let scenario = Scenario(
             name: "test", question: "", parameters: [], timeline: steps, horizon: 520 * PodsReference.second)
-        let evictions = ClusterSimulation(model: model, scenario: scenario, seed: 1).tell(0).times("evicted")
+        let evictions = ClusterSimulation(model: model, scenario: scenario, seed: 1).trace(run: 0).times("evicted")
         #expect(evictions.count == 6 && evictions.allSatisfy { $0 > 440 }, "\(evictions)")
     }
 
@@ -106,7 +106,7 @@ struct PodsMachineTests {
                 (0, .crashNode(.node("node1"), duration: nil)),
                 (0, .crashNode(.node("node2"), duration: 200 * PodsReference.second)),
             ], horizon: 750, ["environment.kubernetesTimings.reboot=10s"])
-        let story = simulation.tell(0)
+        let story = simulation.trace(run: 0)
         let evictions = story.times("evicted")
         #expect(evictions.count == 3)
         #expect(evictions.allSatisfy { $0 > 510 && $0 < 530 }, "\(evictions)")
@@ -130,7 +130,7 @@ struct PodsMachineTests {
         let simulation = try PodsReference.simulation(
             [(0, .crashNode(.node("node1"), duration: 400 * PodsReference.second))], horizon: 700,
             ["environment.kubernetesTimings.reboot=10s"])
-        let story = simulation.tell(0)
+        let story = simulation.trace(run: 0)
         #expect(story.outcome.recovered)
         let pods = try world(simulation).pods
         #expect(pods.map(\.incarnation) == [1, 0, 0, 1, 0, 1])
@@ -159,7 +159,7 @@ struct PodsMachineTests {
         let simulation = try PodsReference.simulation(
             [(0, .crashNode(.node("node2"), duration: 20 * PodsReference.second))], horizon: 150,
             ["environment.kubernetesTimings.reboot=10s"])
-        let stories = (0..<8).map { simulation.tell($0) }
+        let stories = (0..<8).map { simulation.trace(run: $0) }
         #expect(stories.allSatisfy { $0.outcome.recovered })
         let stranded = stories.count { !$0.times("still follows 10.244.2.52", of: 4).isEmpty }
         let synchronised = stories.count { !$0.times("in sync", of: 4).isEmpty }
@@ -170,7 +170,7 @@ struct PodsMachineTests {
     @Test func aShortOutageEndsNoLongerOne() throws {
         func returns(_ steps: [(at: Double, action: Action)]) throws -> [Double] {
             let reboot = "environment.kubernetesTimings.reboot=10s"
-            return try PodsReference.simulation(steps, horizon: 120, [reboot]).tell(0).times("node1 is back")
+            return try PodsReference.simulation(steps, horizon: 120, [reboot]).trace(run: 0).times("node1 is back")
         }
         let node = Target.node("node1")
         let second = PodsReference.second
@@ -197,7 +197,7 @@ struct PodsMachineTests {
     @Test func aLongCutEndsAllPodsAtOnce() throws {
         let simulation = try PodsReference.simulation(
             [(0, .cutNode(.node("node1"), duration: 400 * PodsReference.second))], horizon: 700)
-        let story = simulation.tell(0)
+        let story = simulation.trace(run: 0)
         let signals = [0, 3, 5].flatMap { story.times("SIGTERM", of: $0) }
         #expect(signals.count == 3)
         let (first, last) = (try #require(signals.min()), try #require(signals.max()))
@@ -242,7 +242,7 @@ struct PodsMachineTests {
                 (5, .deletePod(.pod("redis-app-0"), graceSeconds: nil)),
                 (10, .rollingRestart()),
             ], horizon: 200)
-        let story = simulation.tell(0)
+        let story = simulation.trace(run: 0)
         #expect(story.times("the pod is not deleted").count == 1 && story.times("nothing is rolled out").count == 1)
         let pods = try world(simulation).pods
         #expect(pods.allSatisfy { $0.ready && $0.incarnation == 0 })
@@ -259,7 +259,7 @@ struct PodsMachineTests {
         let simulation = try PodsReference.simulation(
             [(0, .deletePod(.pod("redis-app-5"), graceSeconds: nil)), (at, fault)], horizon: 150,
             ["environment.kubernetesTimings.reboot=10s"] + PodsReference.fixedReturn(removal: "3s"))
-        let story = simulation.tell(0)
+        let story = simulation.trace(run: 0)
         let gone = story.times("pod is gone", of: 5)
         #expect(gone.count == 1 && gone[0] >= until && gone[0] < until + 10, "\(gone)")
         let pods = try world(simulation).pods

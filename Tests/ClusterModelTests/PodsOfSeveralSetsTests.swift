@@ -37,7 +37,7 @@ struct PodsOfSeveralSetsTests {
                 (0, .deletePod(.pod("redis-leader-1"), graceSeconds: nil)),
                 (0, .deletePod(.pod("redis-follower-2"), graceSeconds: nil)),
             ], horizon: 120)
-        let story = simulation.tell(0)
+        let story = simulation.trace(run: 0)
         let pods = try #require(simulation.pods).pods
         #expect(pods.map(\.incarnation) == [0, 1, 0, 0, 0, 1] && pods.allSatisfy(\.ready))
         #expect([pods[1].stop.grace, pods[5].stop.grace] == [40, 20])
@@ -53,7 +53,7 @@ struct PodsOfSeveralSetsTests {
             let simulation = try simulation(first + deletions, horizon: 120) {
                 $0.stops[0].hook = [.sleep(5_000_000_000, afterFailover: false)]
             }
-            let story = simulation.tell(0)
+            let story = simulation.trace(run: 0)
             return [1, 5].compactMap { story.times("SIGTERM", of: $0).first }
         }
         let own = try terminated([])
@@ -66,7 +66,7 @@ struct PodsOfSeveralSetsTests {
     @Test("A rolling restart updates all StatefulSets in parallel, each from its last pod to its first")
     func rollingRestart() throws {
         let simulation = try simulation([(0, .rollingRestart())], horizon: 400)
-        let story = simulation.tell(0)
+        let story = simulation.trace(run: 0)
         for set in [[2, 1, 0], [5, 4, 3]] {
             let deleted = set.flatMap { story.times("pod is Terminating", of: $0) }
             let ready = set.flatMap { story.times("Running and Ready", of: $0) }
@@ -79,7 +79,7 @@ struct PodsOfSeveralSetsTests {
     @Test("In a sequential restart, each StatefulSet waits for the previous one")
     func restartInTurn() throws {
         let simulation = try simulation([(0, .rollingRestart(inTurn: true))], horizon: 400)
-        let story = simulation.tell(0)
+        let story = simulation.trace(run: 0)
         let deleted = [2, 1, 0, 5, 4, 3].flatMap { story.times("pod is Terminating", of: $0) }
         let ready = [2, 1, 0, 5, 4, 3].flatMap { story.times("Running and Ready", of: $0) }
         #expect(deleted.count == 6 && ready.count == 6)
@@ -92,7 +92,7 @@ struct PodsOfSeveralSetsTests {
             let simulation = try simulation([(0, .drain(.node("a")))], horizon: 120) {
                 $0.objects.podDisruptionBudgets = budgets
             }
-            let story = simulation.tell(0)
+            let story = simulation.trace(run: 0)
             return [0, 5].flatMap { story.times("pod is Terminating", of: $0) }.sorted()
         }
         let budget = PodDisruptionBudget(
@@ -116,7 +116,7 @@ struct PodsOfSeveralSetsTests {
                 }
             }
         }
-        let story = simulation.tell(0)
+        let story = simulation.trace(run: 0)
         let (leader, follower) = (story.times("evicted", of: 0), story.times("evicted", of: 5))
         #expect(leader.count == 1 && follower.count == 1)
         #expect(leader[0] - follower[0] == 240)

@@ -26,7 +26,7 @@ struct PodsOperationTests {
         let nodes = Target.union([.node("node1"), .node("node2")])
         let later = isUncordoned ? [(at: 120.0, action: Action.uncordon(nodes))] : []
         let simulation = try PodsReference.simulation([(at: 0, action: .drain(nodes))] + later, horizon: 300)
-        let story = simulation.tell(0)
+        let story = simulation.trace(run: 0)
         #expect(!story.times("fits on no worker").isEmpty)
         #expect(story.outcome.missing.contains(.pod) != isUncordoned)
         #expect(story.times("is uncordoned").count == (isUncordoned ? 2 : 0))

@@ -9,7 +9,7 @@ struct PodsProbeTests {
     private static let pong = "exec: {command: [sh, -c, \"redis-cli ping | grep PONG\"]}"
 
     /// The reference deployment with additional container fields.
-    private func tell(
+    private func trace(
         _ fields: String, _ timeline: [(at: Double, action: Action)], horizon: Int64, _ overrides: [String] = [],
         kubernetes: String = "current"
     ) throws -> Story {
@@ -18,7 +18,7 @@ struct PodsProbeTests {
         return try PodsReference.withModel("kubernetes/redis.yaml", replacing: image, by: image + lines) { path in
             try PodsReference.simulation(
                 timeline, horizon: horizon, overrides + ["kubernetes=\(kubernetes)"], path: path
-            ).tell(0)
+            ).trace(run: 0)
         }
     }
 
@@ -28,7 +28,7 @@ struct PodsProbeTests {
     /// Three attempts of 1 s each, 5 s apart. Then comes SIGTERM, which a stopped process does not act on.
     @Test(arguments: [("", 20.0), (", terminationGracePeriodSeconds: 3", 3.0)])
     func aServerThatHangsIsRestarted(grace: String, seconds: Double) throws {
-        let story = try tell("livenessProbe: {\(Self.ping), periodSeconds: 5\(grace)}", frozen, horizon: 90)
+        let story = try trace("livenessProbe: {\(Self.ping), periodSeconds: 5\(grace)}", frozen, horizon: 90)
         let failed = story.times(failure, of: 0)
         try #require(failed.count == 1, "\(failed)")
         #expect(failed[0] > 11 && failed[0] <= 16)
@@ -47,7 +47,7 @@ struct PodsProbeTests {
         ("exec: {command: [sh, -c, \"timeout 5 redis-cli ping\"]}", "1.17", 1), ("httpGet: {port: 80}", "current", 0),
     ])
     func notEveryProbeNotices(handler: String, kubernetes: String, restarts: Int) throws {
-        let story = try tell(
+        let story = try trace(
             "livenessProbe: {\(handler), periodSeconds: 5}", frozen, horizon: 60, kubernetes: kubernetes)
         #expect(story.times(failure, of: 0).count == restarts)
     }
@@ -62,7 +62,7 @@ struct PodsProbeTests {
         ),
     ])
     func aLongLoadMayNeverEnd(fields: String, recovers: Bool) throws {
-        let story = try tell(
+        let story = try trace(
             fields, [(0, .kill(.shard, restartAfter: nil, newAddress: false))], horizon: 300,
             ["environment.process.loading=60s"])
         let stops = story.times("probe has failed")
@@ -75,7 +75,7 @@ struct PodsProbeTests {
     @Test func readinessWaitsForTheStartupProbe() throws {
         let fields =
             "readinessProbe: {\(Self.ping)}\nstartupProbe: {\(Self.pong), periodSeconds: 5, failureThreshold: 20}"
-        let story = try tell(
+        let story = try trace(
             fields, [(0, .kill(.pod("redis-app-5"), restartAfter: nil, newAddress: false))], horizon: 90,
             ["environment.process.loading=30s"])
         let passed = try #require(story.times("its startup probe passes", of: 5).first)
@@ -87,7 +87,7 @@ struct PodsProbeTests {
     /// A storage outage that is longer than the probe allows causes a restart. A shorter one does not.
     @Test(arguments: [(60.0, true), (8.0, false)])
     func aServerThatWaitsForStorage(stall: Double, restarts: Bool) throws {
-        let story = try tell(
+        let story = try trace(
             "livenessProbe: {\(Self.ping), periodSeconds: 5}",
             [(0, .nfs(.stall, .all, duration: Int64(stall * 1e9)))], horizon: 100, ["environment.load=60"])
         #expect(story.times(failure).isEmpty != restarts)
@@ -96,7 +96,7 @@ struct PodsProbeTests {
     /// With a probe that checks the cluster state, one lost quorum restarts all servers.
     @Test func aProbeThatAsksForTheState() throws {
         let probe = "exec: {command: [sh, -c, \"redis-cli cluster info | grep cluster_state:ok\"]}"
-        let story = try tell(
+        let story = try trace(
             "livenessProbe: {\(probe), periodSeconds: 5}",
             [(0, .freeze(.masters(count: 2), duration: 60 * PodsReference.second))], horizon: 60)
         let restarted = Set(story.lines.filter { $0.text.contains(failure) }.map(\.process))

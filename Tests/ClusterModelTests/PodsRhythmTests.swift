@@ -9,8 +9,8 @@ struct PodsRhythmTests {
 
     @Test func aBackOffEndsWhenTheKubeletLooks() throws {
         let simulation = try PodsReference.simulation([(0, kill), (20, kill)], horizon: 60)
-        for replication in 0..<10 {
-            let starts = simulation.tell(replication).times("process starts", of: 0)
+        for runNumber in 0..<10 {
+            let starts = simulation.trace(run: runNumber).times("process starts", of: 0)
             #expect(starts.count == 2 && starts[0] < 6 && (30.5...41).contains(starts[1]), "\(starts)")
         }
     }
@@ -18,8 +18,8 @@ struct PodsRhythmTests {
     /// Pods that are evicted together are removed together, or one round later.
     @Test func objectsGoInRounds() throws {
         let simulation = try PodsReference.simulation([(0, .drain(.node("node1")))], horizon: 30)
-        for replication in 0..<5 {
-            let gone = simulation.tell(replication).times("pod is gone")
+        for runNumber in 0..<5 {
+            let gone = simulation.trace(run: runNumber).times("pod is gone")
             #expect(gone.count == 3)
             for time in gone.dropFirst() {
                 let rounds = (time - gone[0]) / 10
@@ -31,7 +31,7 @@ struct PodsRhythmTests {
     @Test func aKubeletThatWasCutOffHearsLater() throws {
         let cut = Action.cutNode(.node("node1"), duration: 400 * PodsReference.second)
         let simulation = try PodsReference.simulation([(0, cut)], horizon: 500)
-        let first = (0..<12).compactMap { simulation.tell($0).times("pod is gone").min() }
+        let first = (0..<12).compactMap { simulation.trace(run: $0).times("pod is gone").min() }
         #expect(first.count == 12 && first.allSatisfy { $0 > 400 && $0 < 476 })
         #expect(first.contains { $0 > 420 })
     }
@@ -41,7 +41,7 @@ struct PodsRhythmTests {
         let force = Action.deletePod(.pod("redis-app-0"), graceSeconds: 0)
         let simulation = try PodsReference.simulation(
             [(0, force)], horizon: 30, PodsReference.fixedReturn(removal: "60s"))
-        let starts = simulation.tell(0).times("process starts", of: 0)
+        let starts = simulation.trace(run: 0).times("process starts", of: 0)
         #expect(starts.count == 1 && starts[0] > 3 && starts[0] < 5)
     }
 
@@ -50,7 +50,7 @@ struct PodsRhythmTests {
         func bound(_ rules: String) throws -> [Double] {
             try PodsReference.simulation(
                 [(0, lost), (100, .outOfService(.node("node1")))], horizon: 200, ["kubernetes=\(rules)"]
-            ).tell(0).times("bound to node2", of: 0)
+            ).trace(run: 0).times("bound to node2", of: 0)
         }
         let times = try bound("current")
         #expect(times.count == 1 && times[0] > 100 && times[0] < 122)
@@ -66,7 +66,7 @@ struct PodsRhythmTests {
         ) { path in
             try PodsReference.simulation(
                 [(0, .crashNode(.node("node1"), duration: nil))], horizon: 200, path: path
-            ).tell(0).times("bound to node2", of: 0)
+            ).trace(run: 0).times("bound to node2", of: 0)
         }
         #expect(bound.count == (isRemoved ? 1 : 0) && bound.allSatisfy { (70...135).contains($0) })
     }

@@ -18,7 +18,7 @@ struct PodsStopTests {
         let step = Scenario.Step(at: 0, action: .deletePod(.pod("redis-app-\(p)"), graceSeconds: nil))
         let scenario = Scenario(
             name: "test", question: "", parameters: [], timeline: [step], horizon: 100 * PodsReference.second)
-        let story = ClusterSimulation(model: model, scenario: scenario, seed: 1).tell(0)
+        let story = ClusterSimulation(model: model, scenario: scenario, seed: 1).trace(run: 0)
         return (
             story, try #require(story.times("pod is Terminating", of: p).first), story.times("SIGTERM", of: p).first,
             try #require(story.times("process exits", of: p).first)

@@ -26,7 +26,7 @@ struct PodsVolumeTests {
         let step = Scenario.Step(at: 0, action: .drain(.node("node1")))
         let scenario = Scenario(
             name: "test", question: "", parameters: [], timeline: [step], horizon: 120 * PodsReference.second)
-        return ClusterSimulation(model: model, scenario: scenario, seed: 1).tell(0)
+        return ClusterSimulation(model: model, scenario: scenario, seed: 1).trace(run: 0)
     }
 
     private struct NoPods: Error {}
@@ -67,7 +67,7 @@ struct PodsVolumeTests {
             timeline: [.init(at: 0, action: .deletePod(.pod("redis-app-0"), graceSeconds: nil))],
             horizon: 60 * PodsReference.second)
         let simulation = ClusterSimulation(model: model, scenario: scenario, seed: 1)
-        let story = simulation.tell(0)
+        let story = simulation.trace(run: 0)
         #expect(story.initialNodeLines.contains { $0.line.contains("10.0.1.150") })
         // The next address in the worker's range.
         #expect(!story.times("Ready at 10.0.1.156", of: 0).isEmpty)

@@ -21,8 +21,8 @@ struct QuestionTests {
     private func clocks(askedEvery interval: Int64?) throws -> [Double] {
         let simulation = try simulation()
         var clocks: [Double] = []
-        for replication in 0..<30 {
-            _ = simulation.watch(replication, lead: 6_000_000_000, askedEvery: interval)
+        for runNumber in 0..<30 {
+            _ = simulation.watch(runNumber, lead: 6_000_000_000, askedEvery: interval)
             let fault = simulation.wallClockAtFault
             for sight in simulation.watch.sights where sight.line.flags.has(.pfail) && sight.line.pingSent > fault {
                 clocks.append(Double(sight.time) / 1e6 - Double(sight.line.pingSent - fault))
@@ -40,8 +40,8 @@ struct QuestionTests {
 
     @Test func `who only watches changes nothing`() throws {
         let simulation = try simulation()
-        for replication in 0..<5 {
-            #expect(simulation.watch(replication) == simulation.replicate(replication))
+        for runNumber in 0..<5 {
+            #expect(simulation.watch(runNumber) == simulation.replicate(runNumber))
         }
     }
 }

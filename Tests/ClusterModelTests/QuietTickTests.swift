@@ -37,10 +37,10 @@ struct QuietTickTests {
             let fast = ClusterSimulation(model: loaded.model, scenario: steps, seed: seed)
             let plain = ClusterSimulation(model: loaded.model, scenario: steps, seed: seed)
             plain.batchesQuietTicks = false
-            for replication in 0..<8 {
-                let one = fast.replicate(replication)
-                let other = plain.replicate(replication)
-                #expect(one == other, "seed \(seed), replication \(replication) of \(model) \(scenario)")
+            for runNumber in 0..<8 {
+                let one = fast.replicate(runNumber)
+                let other = plain.replicate(runNumber)
+                #expect(one == other, "seed \(seed), replication \(runNumber) of \(model) \(scenario)")
             }
         }
     }

@@ -13,8 +13,10 @@ struct ReadinessTests {
         let fields = "  minReadySeconds: 10\n  podManagementPolicy: \(policy)\n"
         return try PodsReference.withModel(Self.file, replacing: replicas, by: replicas + fields) { path in
             let overrides = ["kubernetes=\(release)"] + PodsReference.fixedReturn(removal: "1s")
-            let story = try PodsReference.simulation([(0, .rollingRestart())], horizon: 40, overrides, path: path).tell(
-                0)
+            let story = try PodsReference.simulation([(0, .rollingRestart())], horizon: 40, overrides, path: path)
+                .trace(
+                    run:
+                        0)
             let gone = try #require(story.times("pod is gone", of: 5).first)
             return try #require(story.times("pod is Terminating", of: 4).first) - gone
         }
@@ -36,7 +38,7 @@ struct ReadinessTests {
         let loss = Action.crashNode(.node("node1"), duration: nil)
         let simulation = try PodsReference.simulation([(0, loss)], horizon: 365, ["kubernetes=\(release)"])
         for run in 0..<3 {
-            let story = simulation.tell(run)
+            let story = simulation.trace(run: run)
             let notReady = try #require(story.times("is NotReady", of: -1).first)
             let evicted = try #require(story.times("evicted", of: 0).first)
             #expect((40...55).contains(notReady) && abs(evicted - notReady - untilEviction) < 0.1)
@@ -54,7 +56,7 @@ struct ReadinessTests {
                 (0, .failover(.pod("redis-app-3"), .plain)), (5, .deletePod(.pod("redis-app-0"), graceSeconds: nil)),
                 (5, .deletePod(.pod("redis-app-3"), graceSeconds: nil)),
             ]
-            return try PodsReference.simulation(steps, horizon: 70, path: path).tell(0)
+            return try PodsReference.simulation(steps, horizon: 70, path: path).trace(run: 0)
         }
         #expect(story.times("pod is created", of: 3).isEmpty != isCreated)
     }

@@ -39,11 +39,11 @@ struct ResynchronisationTests {
         setting: String, continues: Bool
     ) throws {
         let simulation = try simulation([(0, restart(3))], setting, "save=3600 1")
-        for replication in 0..<5 {
-            let outcome = simulation.replicate(replication)
+        for runNumber in 0..<5 {
+            let outcome = simulation.replicate(runNumber)
             #expect(outcome.recovered)
-            #expect(simulation.links[3].partialSyncs == (continues ? 1 : 0), "\(setting), replication \(replication)")
-            #expect(simulation.links[3].fullSyncs == (continues ? 0 : 1), "\(setting), replication \(replication)")
+            #expect(simulation.links[3].partialSyncs == (continues ? 1 : 0), "\(setting), replication \(runNumber)")
+            #expect(simulation.links[3].fullSyncs == (continues ? 0 : 1), "\(setting), replication \(runNumber)")
         }
     }
 
@@ -58,11 +58,11 @@ struct ResynchronisationTests {
     ) throws {
         let kill = Action.kill(.process(3), restartAfter: Self.second, newAddress: false)
         let simulation = try simulation([(0, kill), (9, kill)], "appendonly=no", "save=", setting, until: 18)
-        for replication in 0..<5 {
-            simulation.prepare(replication)
+        for runNumber in 0..<5 {
+            simulation.prepare(runNumber)
             simulation.run(until: simulation.faultTime + 8 * Self.second)
-            #expect(simulation.links[3].partialSyncs == (continues ? 1 : 0), "\(setting), replication \(replication)")
-            #expect(simulation.links[3].fullSyncs == (continues ? 0 : 1), "\(setting), replication \(replication)")
+            #expect(simulation.links[3].partialSyncs == (continues ? 1 : 0), "\(setting), replication \(runNumber)")
+            #expect(simulation.links[3].fullSyncs == (continues ? 0 : 1), "\(setting), replication \(runNumber)")
         }
         // Under load, the file of that full resync is recent enough for a second crash.
         guard setting == "environment.load=100" else { return }
@@ -73,10 +73,10 @@ struct ResynchronisationTests {
     @Test(arguments: [("redis:6.2", false), ("redis:7.0", true)])
     func `replicas of a restarted master continue since 7 0 if it has an RDB`(engine: String, continues: Bool) throws {
         let simulation = try simulation([(0, restart(0))], "appendonly=no", "save=3600 1", "engine=\(engine)")
-        for replication in 0..<5 {
-            _ = simulation.replicate(replication)
-            #expect(simulation.links[3].partialSyncs == (continues ? 1 : 0), "\(engine), replication \(replication)")
-            #expect(simulation.links[3].fullSyncs == (continues ? 0 : 1), "\(engine), replication \(replication)")
+        for runNumber in 0..<5 {
+            _ = simulation.replicate(runNumber)
+            #expect(simulation.links[3].partialSyncs == (continues ? 1 : 0), "\(engine), replication \(runNumber)")
+            #expect(simulation.links[3].fullSyncs == (continues ? 0 : 1), "\(engine), replication \(runNumber)")
         }
     }
 
@@ -90,9 +90,9 @@ struct ResynchronisationTests {
         let simulation = try simulation(
             [(0, restart(3)), (2, gone)], "engine=\(engine)", "repl-diskless-sync=yes", "repl-diskless-sync-delay=5",
             until: 40)
-        for replication in 0..<10 {
-            let outcome = simulation.replicate(replication)
-            #expect((outcome.promotions == 1) == waits, "\(engine), replication \(replication)")
+        for runNumber in 0..<10 {
+            let outcome = simulation.replicate(runNumber)
+            #expect((outcome.promotions == 1) == waits, "\(engine), replication \(runNumber)")
         }
     }
 
@@ -125,17 +125,17 @@ struct ResynchronisationTests {
     @Test func `replicas that come together are served by one child`() throws {
         let simulation = try simulation(
             [(0, restart(3)), (0.7, restart(6))], "cluster.replicas-per-master=2", until: 10)
-        for replication in 0..<5 {
-            _ = simulation.replicate(replication)
+        for runNumber in 0..<5 {
+            _ = simulation.replicate(runNumber)
             let apart = simulation.links[6].connectedAt - simulation.links[3].connectedAt
-            #expect(apart.magnitude < Self.second / 5, "replication \(replication): \(apart) ns apart")
+            #expect(apart.magnitude < Self.second / 5, "replication \(runNumber): \(apart) ns apart")
         }
     }
 
     /// The time from PSYNC until server 3 is in sync, in seconds.
-    private func waits(_ simulation: ClusterSimulation, replications: Int) -> [Double] {
-        (0..<replications).map { replication in
-            _ = simulation.replicate(replication)
+    private func waits(_ simulation: ClusterSimulation, runCount: Int) -> [Double] {
+        (0..<runCount).map { runNumber in
+            _ = simulation.replicate(runNumber)
             return Double(simulation.links[3].connectedAt - simulation.links[3].copies.askedAt) / 1e9
         }
     }
@@ -143,7 +143,7 @@ struct ResynchronisationTests {
     /// Both ends of the delay are truncated to whole seconds, and the master checks it once a second. The delay is thus
     /// a difference of two phases, which is nearer to 5 s than to 4 or 6. Of such differences, 75 % are within 0.5 s.
     @Test func `the delay of a full resynchronisation is reckoned in whole seconds`() throws {
-        let waits = waits(try simulation([(0, restart(3))], until: 8), replications: 300)
+        let waits = waits(try simulation([(0, restart(3))], until: 8), runCount: 300)
         #expect(waits.allSatisfy { (4...6.1).contains($0) })
         let near = waits.count { (4.5...5.5).contains($0) }
         #expect((200...250).contains(near), "\(near) of 300")
@@ -154,7 +154,7 @@ struct ResynchronisationTests {
         let simulation = try simulation(
             [(0, restart(3)), (0, restart(6))], "cluster.replicas-per-master=2",
             "repl-diskless-sync-max-replicas=\(enough)", until: 8)
-        let waits = waits(simulation, replications: 10)
+        let waits = waits(simulation, runCount: 10)
         #expect(waits.allSatisfy { ends ? $0 < 1.2 : $0 > 3.9 }, "\(waits)")
     }
 
@@ -162,16 +162,16 @@ struct ResynchronisationTests {
     @Test func `a master notices that its file is written at its next tick`() throws {
         let simulation = try simulation(
             [(0, restart(3))], "repl-diskless-sync=no", "environment.process.startUp=1ms", until: 3)
-        let waits = waits(simulation, replications: 40)
+        let waits = waits(simulation, runCount: 40)
         #expect(waits.max() ?? 0 > 0.08 && waits.allSatisfy { $0 < 0.12 }, "\(waits)")
         #expect(waits.min() ?? 1 < 0.02, "\(waits)")
     }
 
     @Test func `without a delay a full resynchronisation begins at once`() throws {
         let simulation = try simulation([(0, restart(3))], "repl-diskless-sync-delay=0", until: 10)
-        for replication in 0..<5 {
-            let outcome = simulation.replicate(replication)
-            #expect(outcome[.resynchronised] < 3 * Self.second, "replication \(replication)")
+        for runNumber in 0..<5 {
+            let outcome = simulation.replicate(runNumber)
+            #expect(outcome[.resynchronised] < 3 * Self.second, "replication \(runNumber)")
         }
     }
 
@@ -203,15 +203,15 @@ struct ResynchronisationTests {
         let order = Action.failover(.process(3), .plain)
         let simulation = try simulation([(0, kill), (1.5, order)], until: 9)
         var promotions = 0
-        for replication in 0..<20 {
-            simulation.prepare(replication)
+        for runNumber in 0..<20 {
+            simulation.prepare(runNumber)
             simulation.run(until: simulation.faultTime + 39 * Self.second / 10)
             let (isEarly, offset) = (simulation.nodes[3].isMaster, simulation.nodes[3].replication.offset)
-            #expect(!isEarly && offset == 0, "replication \(replication)")
+            #expect(!isEarly && offset == 0, "replication \(runNumber)")
             simulation.run(until: simulation.horizon)
             let isInTime = simulation.links[3].connectedAt < simulation.faultTime + 64 * Self.second / 10
             let isPromoted = simulation.nodes[3].isMaster
-            #expect(isPromoted || !isInTime, "replication \(replication)")
+            #expect(isPromoted || !isInTime, "replication \(runNumber)")
             promotions += isPromoted ? 1 : 0
         }
         #expect((5...19).contains(promotions), "\(promotions) of 20")
@@ -221,8 +221,8 @@ struct ResynchronisationTests {
     @Test func `a replica whose master loads asks again in a second`() throws {
         let simulation = try simulation(
             [(0, restart(0))], "appendonly=no", "environment.process.startUp=300ms", until: 10)
-        let waits = (0..<20).map { replication in
-            _ = simulation.replicate(replication)
+        let waits = (0..<20).map { runNumber in
+            _ = simulation.replicate(runNumber)
             return simulation.links[3].connectedAt - simulation.faultTime
         }
         // The master is back after 1 s and has loaded at 1.3 s. The replica's 1 s timer has an arbitrary phase.
@@ -234,17 +234,17 @@ struct ResynchronisationTests {
     @Test(arguments: [("0s", 0), ("20s", 1)])
     func `what a master has to load decides whether its replica is promoted`(loading: String, promotions: Int) throws {
         let simulation = try simulation([(0, restart(0))], "environment.process.loading=\(loading)", until: 60)
-        for replication in 0..<5 {
-            let outcome = simulation.replicate(replication)
-            #expect(outcome.recovered && outcome.promotions == promotions, "\(loading), replication \(replication)")
+        for runNumber in 0..<5 {
+            let outcome = simulation.replicate(runNumber)
+            #expect(outcome.recovered && outcome.promotions == promotions, "\(loading), replication \(runNumber)")
         }
     }
 
     @Test func `a copy that takes longer than repl timeout is not broken off`() throws {
         let simulation = try simulation([(0, restart(3))], "environment.process.fullCopy=90s", until: 120)
-        for replication in 0..<5 {
-            let synchronised = simulation.replicate(replication)[.resynchronised]
-            #expect((90...105).contains(synchronised / Self.second), "replication \(replication): \(synchronised) ns")
+        for runNumber in 0..<5 {
+            let synchronised = simulation.replicate(runNumber)[.resynchronised]
+            #expect((90...105).contains(synchronised / Self.second), "replication \(runNumber): \(synchronised) ns")
         }
     }
 
@@ -269,14 +269,14 @@ struct ResynchronisationTests {
         disklessLoad: String, death: Double, succeeds: Bool
     ) throws {
         let simulation = try copying([(death, kill(0))], "repl-diskless-load=\(disklessLoad)")
-        for replication in 0..<5 {
-            simulation.prepare(replication)
+        for runNumber in 0..<5 {
+            simulation.prepare(runNumber)
             simulation.run(until: simulation.faultTime + 46 * Self.second)
             let peer = Int(simulation.nodes[1].table.index(of: simulation.processes[3].nodeID))
             let (isEarly, flags) = (simulation.nodes[3].isMaster, simulation.nodes[1].table.peers[peer].flags)
-            #expect(!isEarly && !flags.has(.fail), "\(death) s, replication \(replication)")
+            #expect(!isEarly && !flags.has(.fail), "\(death) s, replication \(runNumber)")
             simulation.run(until: simulation.faultTime + 48 * Self.second)
-            #expect(simulation.nodes[3].isMaster == succeeds, "\(death) s, replication \(replication)")
+            #expect(simulation.nodes[3].isMaster == succeeds, "\(death) s, replication \(runNumber)")
         }
     }
 
@@ -317,9 +317,9 @@ struct ResynchronisationTests {
     /// On 7.0.15: "Partial resynchronization not possible (no cached master)".
     @Test func `a replica whose sibling is promoted while it loads begins anew`() throws {
         let simulation = try copying([(33, kill(0))], "cluster.replicas-per-master=2")
-        for replication in 0..<5 {
-            #expect(simulation.replicate(replication).promotions == 1)
-            #expect(simulation.links[3].partialSyncs == 0, "replication \(replication)")
+        for runNumber in 0..<5 {
+            #expect(simulation.replicate(runNumber).promotions == 1)
+            #expect(simulation.links[3].partialSyncs == 0, "replication \(runNumber)")
         }
     }
 

@@ -18,10 +18,10 @@ struct ServingTests {
     /// clusterFailoverReplaceYourMaster saves nodes.conf on the thread that answers clients.
     @Test func `slots are served once the new master has saved what it is`() throws {
         let simulation = try simulation("environment.disk.sync=60ms", ["environment.disk.save=1ms"])
-        for replication in 0..<5 {
-            let outcome = simulation.replicate(replication)
+        for runNumber in 0..<5 {
+            let outcome = simulation.replicate(runNumber)
             let saved = outcome.worstSlotUnserved - outcome[.promoted]
-            #expect((60_000_000...75_000_000).contains(saved), "replication \(replication): \(saved) ns")
+            #expect((60_000_000...75_000_000).contains(saved), "replication \(runNumber): \(saved) ns")
         }
     }
     /// The replica serves READONLY clients until its cluster_state is fail, and after that only if its configuration
@@ -33,10 +33,10 @@ struct ServingTests {
     ])
     func replicasAnswerReads(directives: [String], seconds: ClosedRange<Double>) throws {
         let simulation = try simulation("cluster-node-timeout=5000", directives)
-        for replication in 0..<5 {
-            let outcome = simulation.replicate(replication)
+        for runNumber in 0..<5 {
+            let outcome = simulation.replicate(runNumber)
             let without = outcome[.readOutageWithReplicas]
-            #expect(seconds.contains(without / 1e9), "replication \(replication): \(without) ns")
+            #expect(seconds.contains(without / 1e9), "replication \(runNumber): \(without) ns")
             // A new master serves reads before it has saved its promotion, and writes only afterwards.
             #expect(outcome[.readOutage] > 5e9 && Int64(outcome[.readOutage]) <= outcome.anySlotUnserved)
         }

@@ -32,7 +32,7 @@ struct ShardHistoryTests {
     @Test("A large cluster's story merges identical observations into one line with a count")
     func storyOfMany() {
         let simulation = Self.simulation(masters: 40, killed: 0..<2)
-        let story = simulation.tell(0)
+        let story = simulation.trace(run: 0)
         #expect(simulation.replicate(0) == story.outcome)
         for victim in ["process 0", "process 1"] {
             let suspicions = story.lines.filter { $0.text.hasPrefix("suspects \(victim):") }
@@ -52,8 +52,8 @@ struct ShardHistoryTests {
     func agreesWithServing() throws {
         let simulation = Self.simulation(masters: 9, killed: 0..<3)
         simulation.recorder.keepsServing = true
-        for replication in 0..<4 {
-            let outcome = simulation.replicate(replication)
+        for runNumber in 0..<4 {
+            let outcome = simulation.replicate(runNumber)
             let counts = simulation.shardCounts
             var servers = [Int](repeating: 0, count: 9)
             var known: [(time: Int64, down: Int)] = []

@@ -64,8 +64,8 @@ struct StalledStreamTests {
     /// Without writes, the first lost packet is the master's PING, which it sends every 10 s.
     @Test func `an idle stream that had nothing to lose goes on at once`() throws {
         let simulation = try simulation(cutFor: Self.second / 10)
-        for replication in 0..<5 {
-            simulation.prepare(replication)
+        for runNumber in 0..<5 {
+            simulation.prepare(runNumber)
             simulation.run(until: simulation.faultTime + 12 * Self.second)
             #expect(simulation.links[3].state == .connected)
             #expect(lag(simulation, at: 12) == 0)
@@ -81,9 +81,9 @@ struct StalledStreamTests {
             name: "test", question: "test", parameters: [], timeline: [.init(at: 0, action: crash)],
             horizon: 15 * Self.second)
         let simulation = ClusterSimulation(model: model, scenario: scenario, seed: 3)
-        for replication in 0..<5 {
-            _ = simulation.replicate(replication)
-            #expect(simulation.links[3].fullSyncs == 1, "replication \(replication)")
+        for runNumber in 0..<5 {
+            _ = simulation.replicate(runNumber)
+            #expect(simulation.links[3].fullSyncs == 1, "replication \(runNumber)")
         }
     }
 
@@ -111,13 +111,13 @@ struct StalledStreamTests {
     /// which the full resync delay takes 4 to 6 s.
     @Test func `between neighbours a connect finds its way as soon as the cut is over`() throws {
         let simulation = try simulation(cutFor: 130 * Self.second, "environment.load=100")
-        for replication in 0..<5 {
-            simulation.prepare(replication)
+        for runNumber in 0..<5 {
+            simulation.prepare(runNumber)
             // A connect that begins in the last 3 s is answered after all.
             simulation.run(until: simulation.faultTime + 126 * Self.second)
-            #expect([.failing, .connect].contains(simulation.links[3].state), "replication \(replication)")
+            #expect([.failing, .connect].contains(simulation.links[3].state), "replication \(runNumber)")
             simulation.run(until: simulation.faultTime + 132 * Self.second + Self.second / 5)
-            #expect(![.failing, .connect].contains(simulation.links[3].state), "replication \(replication)")
+            #expect(![.failing, .connect].contains(simulation.links[3].state), "replication \(runNumber)")
         }
     }
 }

@@ -27,25 +27,25 @@ struct ThawTests {
     /// epoll_wait returns with EINTR, so the timer runs before any socket is read.
     @Test func `its timer comes before its sockets`() throws {
         let simulation = try simulation(frozenFor: 4 * Self.second)
-        for replication in 0..<5 {
-            simulation.prepare(replication)
+        for runNumber in 0..<5 {
+            simulation.prepare(runNumber)
             simulation.run(until: simulation.faultTime + 4 * Self.second)
             #expect(simulation.processes[0].inboxCount > 0, "pings of the others wait")
             let now = simulation.wall(simulation.faultTime + 4 * Self.second)
             for index in 1..<6 {
                 // No pong is more recent than half a node timeout, so all peers are pinged at once.
                 let sent = simulation.nodes[0].table.peers[index].pingSent
-                #expect(sent == now || sent == now + 1, "replication \(replication), node \(index)")
+                #expect(sent == now || sent == now + 1, "replication \(runNumber), node \(index)")
             }
         }
     }
 
     @Test func `a replaced master is demoted some milliseconds after its thaw`() throws {
         let simulation = try simulation(frozenFor: 15 * Self.second)
-        for replication in 0..<20 {
-            let outcome = simulation.replicate(replication)
+        for runNumber in 0..<20 {
+            let outcome = simulation.replicate(runNumber)
             let demoted = outcome[.demoted] - 15 * Self.second
-            #expect((0...20_000_000).contains(demoted), "replication \(replication): \(demoted) ns")
+            #expect((0...20_000_000).contains(demoted), "replication \(runNumber): \(demoted) ns")
         }
     }
 
@@ -58,9 +58,9 @@ struct ThawTests {
             at: Self.second, action: .kill(.process(0), restartAfter: nil, newAddress: false))
         let simulation = try simulation(
             frozenFor: 30 * Self.second, 3, then: [kill], "cluster-replica-validity-factor=1")
-        for replication in 0..<10 {
-            let outcome = simulation.replicate(replication)
-            #expect(outcome.promotions == 1, "replication \(replication)")
+        for runNumber in 0..<10 {
+            let outcome = simulation.replicate(runNumber)
+            #expect(outcome.promotions == 1, "replication \(runNumber)")
         }
     }
 
@@ -71,8 +71,8 @@ struct ThawTests {
     func `a replica's link outlives a freeze that its master has sat out`(seconds: Int64, lost: ClosedRange<Int>) throws
     {
         let simulation = try simulation(frozenFor: seconds * Self.second, 3, "repl-timeout=12")
-        let broken = (0..<40).count { replication in
-            simulation.prepare(replication)
+        let broken = (0..<40).count { runNumber in
+            simulation.prepare(runNumber)
             simulation.run(until: simulation.faultTime + (seconds + 2) * Self.second)
             return simulation.links[3].partialSyncs > 0
         }

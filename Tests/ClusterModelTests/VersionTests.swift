@@ -20,15 +20,15 @@ struct VersionTests {
     /// The medians of milestones in ms after the fault, with the fraction of runs that reached them.
     private struct Medians {
         let table: OutcomeTable
-        let replications: Int
+        let runCount: Int
 
         subscript(_ milestone: Milestone) -> Double {
-            quantile((0..<replications).compactMap { table.time(of: milestone, in: $0) }.map { Double($0) / 1e6 }, 0.5)
+            quantile((0..<runCount).compactMap { table.time(of: milestone, in: $0) }.map { Double($0) / 1e6 }, 0.5)
         }
 
         /// The times from one milestone to another, for runs that reached both.
         func from(_ first: Milestone, to second: Milestone) -> [Double] {
-            (0..<replications).compactMap { index in
+            (0..<runCount).compactMap { index in
                 guard let start = table.time(of: first, in: index), let end = table.time(of: second, in: index) else {
                     return nil
                 }
@@ -37,12 +37,12 @@ struct VersionTests {
         }
     }
 
-    private func medians(_ scenario: String, _ overrides: String..., replications: Int = 60) throws -> Medians {
+    private func medians(_ scenario: String, _ overrides: String..., runCount: Int = 60) throws -> Medians {
         let loaded = try ModelReader.read(directory: Self.model, overrides: overrides)
         var scenario = try loaded.scenario(named: scenario, overrides: overrides)
         scenario.horizon = 20 * Self.second
-        let table = Runner(model: loaded.model, scenario: scenario, seed: 5).run(replications: replications, workers: 2)
-        return Medians(table: table, replications: replications)
+        let table = Runner(model: loaded.model, scenario: scenario, seed: 5).run(runCount: runCount, threads: 2)
+        return Medians(table: table, runCount: runCount)
     }
 
     /// On 5.0.14, 11 of 70 masters were replaced four node timeouts later than the others at a timeout of 15 s, and 1
@@ -50,7 +50,7 @@ struct VersionTests {
     @Test func `up to 6.0.5 a replica that counts first may ask in vain`() throws {
         func late(_ engine: String) throws -> Int {
             let times = try medians(
-                "kill-master", "engine=\(engine)", "cluster-node-timeout=5000", replications: 200)
+                "kill-master", "engine=\(engine)", "cluster-node-timeout=5000", runCount: 200)
             return (0..<200).count { times.table.time(of: .promoted, in: $0).map { $0 > 16 * Self.second } ?? true }
         }
         for engine in ["redis:5.0", "redis:6.0.5"] { #expect((5...45).contains(try late(engine)), "\(engine)") }
@@ -95,8 +95,8 @@ struct VersionTests {
     }
 
     @Test func `6 2 exits without waiting for its replicas`() throws {
-        let waits = try medians("terminate-master", "environment.load=200", replications: 120)
-        let goes = try medians("terminate-master", "environment.load=200", "engine=redis:6.2", replications: 120)
+        let waits = try medians("terminate-master", "environment.load=200", runCount: 120)
+        let goes = try medians("terminate-master", "environment.load=200", "engine=redis:6.2", runCount: 120)
         #expect(waits[.failed] - goes[.failed] > 200, "\(waits[.failed]) against \(goes[.failed]) ms")
     }
 
@@ -115,12 +115,12 @@ struct VersionTests {
         let loaded = try ModelReader.read(directory: Self.model, overrides: overrides)
         let scenario = try loaded.scenario(named: "kill-and-return", overrides: overrides)
         let simulation = ClusterSimulation(model: loaded.model, scenario: scenario, seed: 5)
-        for replication in 0..<5 {
-            _ = simulation.watch(replication)
+        for runNumber in 0..<5 {
+            _ = simulation.watch(runNumber)
             let answers = simulation.watch.answers
             let began = try #require(answers.last { $0.kind == .loading })
             let ended = try #require(answers.last { $0.kind == .answers })
-            #expect(expected.contains(Double(ended.time - began.time) / 1e6), "replication \(replication)")
+            #expect(expected.contains(Double(ended.time - began.time) / 1e6), "replication \(runNumber)")
         }
     }
 

@@ -1,6 +1,6 @@
 import Foundation
 import Reports
-import Results
+import Answers
 import Testing
 
 @Suite("rehearse capacity")

@@ -1,9 +1,8 @@
 import Foundation
 import JSON
 import Reports
-import Results
 
-@testable import Commands
+@testable import Answers
 
 /// A result's JSON, and the other forms of it, made in this process.
 struct SavedResult {
@@ -25,7 +24,7 @@ struct SavedResult {
     /// The output of the command with `-o markdown`.
     func markdown(isWide: Bool = false) -> String {
         let room: Report.Room = isWide ? .wide : .narrow
-        return Page(file.result.report(in: room)).markdown
+        return TerminalPage(file.result.report(in: room)).markdown
     }
 
     /// The decoded result, encoded again.

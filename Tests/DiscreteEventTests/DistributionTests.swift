@@ -4,7 +4,7 @@ import Randomness
 import Testing
 
 private func stream(_ seed: UInt64) -> RandomStream {
-    RandomStream(seed: seed, replication: 0, purpose: .test, entity: 7)
+    RandomStream(seed: seed, runNumber: 0, purpose: .test, entity: 7)
 }
 
 /// A distribution with its cumulative distribution function, in closed form and independent of the underlying library.

@@ -135,7 +135,7 @@ private final class ListUnderTest<Payload: BitwiseCopyable> {
     }
 
     @Test(arguments: 0..<40) func agreesWithANaiveList(seed: UInt64) {
-        var rng = RandomStream(seed: seed, replication: 0, purpose: .test, entity: 1)
+        var rng = RandomStream(seed: seed, runNumber: 0, purpose: .test, entity: 1)
         let list = ListUnderTest<Int64>(minimumCapacity: 0)
         var naive = NaiveList()
         var tokens: [(EventToken, (time: Int64, order: Int))] = []
@@ -176,7 +176,7 @@ private final class ListUnderTest<Payload: BitwiseCopyable> {
 
     @Test(arguments: [10, 300]) func startsAgainAsNew(pending: Int) {
         func trace(_ list: ListUnderTest<Int>) -> [Int64] {
-            var rng = RandomStream(seed: 5, replication: 0, purpose: .test, entity: 2)
+            var rng = RandomStream(seed: 5, runNumber: 0, purpose: .test, entity: 2)
             var taken: [Int64] = []
             var tokens = (0..<pending).map { list.schedule($0, at: Int64(rng.below(1000))) }
             for _ in 0..<2000 {
@@ -213,7 +213,7 @@ private final class ListUnderTest<Payload: BitwiseCopyable> {
     @Test(arguments: Increments.allCases, [400, 3000])
     func agreesWithANaiveListInCrowds(increments: Increments, size: Int) {
         let seed = UInt64(size)
-        var rng = RandomStream(seed: seed, replication: 0, purpose: .test, entity: 3)
+        var rng = RandomStream(seed: seed, runNumber: 0, purpose: .test, entity: 3)
         let list = ListUnderTest<Int64>(minimumCapacity: 16)
         var naive = NaiveList()
         var tokens: [(EventToken, (time: Int64, order: Int))] = []

@@ -38,10 +38,10 @@ private struct QueueSimulation: ~Copyable {
     var delays = Tally()
     let queue: KnownQueue
 
-    init(_ queue: KnownQueue, seed: UInt64, replication: UInt64) {
+    init(_ queue: KnownQueue, seed: UInt64, runNumber: UInt64) {
         self.queue = queue
-        arrivals = RandomStream(seed: seed, replication: replication, purpose: .test, entity: 1)
-        services = RandomStream(seed: seed, replication: replication, purpose: .test, entity: 2)
+        arrivals = RandomStream(seed: seed, runNumber: runNumber, purpose: .test, entity: 1)
+        services = RandomStream(seed: seed, runNumber: runNumber, purpose: .test, entity: 2)
     }
 
     /// The delays of customers from the `first`-th to the `last`-th.
@@ -74,12 +74,12 @@ private struct QueueSimulation: ~Copyable {
     /// The interval of a simulated mean delay contains the theoretical value as often as it should. Runs come in
     /// groups, each group gives a 95 % interval, and the count of intervals that contain the value is binomial.
     @Test(arguments: KnownQueue.all) func delaysAreWhatTheoryPromises(queue: KnownQueue) throws {
-        let (groups, replications, seed) = (80, 8, UInt64(20_231))
+        let (groups, runCount, seed) = (80, 8, UInt64(20_231))
         var held = 0
         var means = Tally()
         for group in 0..<groups {
-            let delays = (0..<replications).map { index in
-                var simulation = QueueSimulation(queue, seed: seed, replication: UInt64(group * replications + index))
+            let delays = (0..<runCount).map { index in
+                var simulation = QueueSimulation(queue, seed: seed, runNumber: UInt64(group * runCount + index))
                 return simulation.run(from: 60, to: 360).mean
             }
             let estimate = try #require(Summary(delays)).meanEstimate()
@@ -94,10 +94,10 @@ private struct QueueSimulation: ~Copyable {
 
     /// A facility computes on arrival the same delay that the event list finds for each customer.
     @Test(arguments: KnownQueue.all) func facilitiesAgreeWithTheEventList(queue: KnownQueue) {
-        var simulation = QueueSimulation(queue, seed: 9, replication: 0)
+        var simulation = QueueSimulation(queue, seed: 9, runNumber: 0)
         let simulated = simulation.run(from: 0, to: 2000)
-        var arrivals = RandomStream(seed: 9, replication: 0, purpose: .test, entity: 1)
-        var services = RandomStream(seed: 9, replication: 0, purpose: .test, entity: 2)
+        var arrivals = RandomStream(seed: 9, runNumber: 0, purpose: .test, entity: 1)
+        var services = RandomStream(seed: 9, runNumber: 0, purpose: .test, entity: 2)
         var facility = Facility()
         var (now, delays) = (Int64(0), Tally())
         for _ in 0..<2000 {
@@ -109,7 +109,7 @@ private struct QueueSimulation: ~Copyable {
 
     @Test func sameSeedSameDelays() {
         func delays(_ seed: UInt64) -> Tally {
-            var simulation = QueueSimulation(KnownQueue.all[1], seed: seed, replication: 3)
+            var simulation = QueueSimulation(KnownQueue.all[1], seed: seed, runNumber: 3)
             return simulation.run(from: 0, to: 500)
         }
         #expect(delays(1) == delays(1))

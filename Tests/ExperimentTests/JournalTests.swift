@@ -17,7 +17,7 @@ struct JournalTests {
         }
         return Sweep(
             alternatives: alternatives, statistics: statistics,
-            plan: RunCountPlan(replications: 12), seed: 3)
+            plan: RunCountPlan(runCount: 12), seed: 3)
     }
 
     private static func file() -> String {
@@ -31,7 +31,7 @@ struct JournalTests {
         let sweep = try JournalTests.sweep(statistics)
         let journal = try SweepJournal(path: path, digest: digest, alternatives: sweep.alternatives.map(\.name))
         let asked = Counter()
-        let result = try sweep.run(workers: 1, journal: journal, shouldStop: { asked.next() > limit })
+        let result = try sweep.run(threads: 1, journal: journal, shouldStop: { asked.next() > limit })
         return (try Data(contentsOf: URL(filePath: path)), result)
     }
 

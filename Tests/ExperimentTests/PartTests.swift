@@ -17,7 +17,7 @@ struct PartTests {
         }
         return Sweep(
             alternatives: alternatives, statistics: [.quantile(.anySlotUnserved, 0.5)],
-            plan: RunCountPlan(replications: 7), seed: 3)
+            plan: RunCountPlan(runCount: 7), seed: 3)
     }
 
     private func file(_ part: Int) -> String { "\(folder)/\(part).jsonl" }
@@ -26,18 +26,18 @@ struct PartTests {
         let asked = Atomic<Int>(0)
         return try PartTests.sweep().run(
             try #require(SweepPart(number: number, of: count)), into: file(number), digest: digest,
-            command: ["sweep", "x"], workers: 1,
+            command: ["sweep", "x"], threads: 1,
             shouldStop: { asked.wrappingAdd(1, ordering: .relaxed).newValue > limit })
     }
 
     @Test("Every run belongs to exactly one part, for any counts")
     func shares() {
-        for (alternatives, replications, count) in [(1, 1, 1), (2, 7, 3), (3, 5, 20), (7, 100, 40)] {
+        for (alternatives, runCount, count) in [(1, 1, 1), (2, 7, 3), (3, 5, 20), (7, 100, 40)] {
             let all = (1...count).flatMap { number in
-                SweepPart(number: number, of: count)?.shares(alternatives: alternatives, replications: replications)
-                    .flatMap { share in share.replications.map { share.alternative * replications + $0 } } ?? []
+                SweepPart(number: number, of: count)?.shares(alternatives: alternatives, runCount: runCount)
+                    .flatMap { share in share.runs.map { share.alternative * runCount + $0 } } ?? []
             }
-            #expect(all == Array(0..<alternatives * replications))
+            #expect(all == Array(0..<alternatives * runCount))
         }
         #expect(SweepPart(number: 0, of: 3) == nil && SweepPart(number: 4, of: 3) == nil)
     }
@@ -49,7 +49,7 @@ struct PartTests {
         let sweep = try PartTests.sweep()
         let journal = try SweepJournal(
             path: folder + "/whole", digest: "d", alternatives: sweep.alternatives.map(\.name))
-        _ = try sweep.run(workers: 1, journal: journal)
+        _ = try sweep.run(threads: 1, journal: journal)
         for number in [3, 1] { #expect(try run(number, of: 3)) }
         #expect(try !run(2, of: 3, stopAfter: 2))
         let unfinished = #expect(throws: JournalError.self) { try PartMerger(PartContents([1, 2, 3].map(file))) }

@@ -31,7 +31,7 @@ struct PrecisionTests {
         let plan = RunCountPlan(minimum: 20, maximum: 400, goal: goal)
         let counts = try [1, 2].map { workers in
             let table = OutcomeTable(capacity: plan.maximum)
-            let isDone = Runner(model: model, scenario: scenario, seed: 7).run(plan, into: table, workers: workers)
+            let isDone = Runner(model: model, scenario: scenario, seed: 7).run(plan, into: table, threads: workers)
             let reached = try #require(plan.reached(by: table))
             #expect(isDone && reached.isReached, "seed 7")
             #expect(reached.relative.map { $0 <= 0.05 } == true, "seed 7")
@@ -47,7 +47,7 @@ struct PrecisionTests {
             .quantile(.anySlotUnserved, 0.99), within: Limit(value: 1000, text: "1us"), isRelative: false)
         let plan = RunCountPlan(minimum: 4, maximum: 10, goal: goal)
         let table = OutcomeTable(capacity: plan.maximum)
-        #expect(Runner(model: model, scenario: scenario, seed: 1).run(plan, into: table, workers: 2))
+        #expect(Runner(model: model, scenario: scenario, seed: 1).run(plan, into: table, threads: 2))
         let reached = try #require(plan.reached(by: table))
         #expect(table.count == 10 && !reached.isReached && reached.halfWidth == .infinity)
     }

@@ -18,8 +18,8 @@ struct RareEventTests {
             let tilted = proposal.tilts.map {
                 meter.tilted(delay, lower: $0.lower, upper: $0.upper, extreme: $0.extreme)
             }
-            return WeightedTrial(meter: meter) { replication in
-                var rng = RandomStream(seed: seed, replication: UInt64(replication), purpose: .test, entity: 0)
+            return WeightedTrial(meter: meter) { runNumber in
+                var rng = RandomStream(seed: seed, runNumber: UInt64(runNumber), purpose: .test, entity: 0)
                 var sum = 0.0
                 for _ in 0..<count {
                     sum += Double(tilted[0].sample(&rng)) / 1e9
@@ -46,7 +46,7 @@ struct RareEventTests {
         let truth = exp(-limit)
         let found = try #require(
             sampler(1, limit: limit, seed: 1).estimate(
-                exploration: 1000, maximum: 20_000, precision: 0.15, workers: 2))
+                exploration: 1000, maximum: 20_000, precision: 0.15, threads: 2))
         #expect(!found.isUnreliable && found.meanWeight.interval.contains(1), "\(found), seed 1")
         #expect((found.estimate.value / truth - 1).magnitude < 0.3, "\(found.estimate), seed 1")
         #expect(found.causes.first?.delay == "matters" && found.causes.first?.isLong == true, "\(found.causes)")
@@ -58,7 +58,7 @@ struct RareEventTests {
         let truth = gammaTail(3, 19.1)
         #expect(truth > 5e-7 && truth < 2e-6)
         let found = try #require(
-            sampler(3, limit: 19.1, seed: 2).estimate(exploration: 2000, maximum: 40_000, precision: 0.15, workers: 2))
+            sampler(3, limit: 19.1, seed: 2).estimate(exploration: 2000, maximum: 40_000, precision: 0.15, threads: 2))
         #expect(!found.isUnreliable, "\(found), seed 2")
         #expect((found.estimate.value / truth - 1).magnitude < 0.4, "\(found.estimate), truth \(truth), seed 2")
     }
@@ -66,8 +66,8 @@ struct RareEventTests {
     @Test("Rounds of a single run terminate", .timeLimit(.minutes(1)))
     func roundsOfOne() throws {
         let found = try #require(
-            sampler(1, limit: 1, seed: 3).estimate(exploration: 1, maximum: 6, precision: 1e-9, workers: 1))
-        #expect(found.replications == 6)
+            sampler(1, limit: 1, seed: 3).estimate(exploration: 1, maximum: 6, precision: 1e-9, threads: 1))
+        #expect(found.runCount == 6)
     }
 
     @Test("The interval covers the true value at its stated confidence")
@@ -76,7 +76,7 @@ struct RareEventTests {
         let covered = try (1...200).count { seed in
             let found = try #require(
                 sampler(1, limit: 9, seed: UInt64(seed)).estimate(
-                    exploration: 300, maximum: 1000, precision: 0.3, workers: 1))
+                    exploration: 300, maximum: 1000, precision: 0.3, threads: 1))
             return found.estimate.interval.contains(truth)
         }
         // 95 % of 200 is 190. Fewer than 180 would happen once in 1,000 times.
@@ -87,7 +87,7 @@ struct RareEventTests {
     func weights() {
         let meter = TailMeter()
         let tilted = meter.tilted(.lognormal(p50: 1e6, p99: 1e8), lower: 0.1, upper: 0.2, extreme: 0.01)
-        var rng = RandomStream(seed: 5, replication: 0, purpose: .test, entity: 0)
+        var rng = RandomStream(seed: 5, runNumber: 0, purpose: .test, entity: 0)
         var (sum, sumOfLong, largest) = (0.0, 0.0, 0.0)
         let count = 200_000
         for _ in 0..<count {
@@ -108,7 +108,7 @@ struct RareEventTests {
         let meter = TailMeter()
         for base in [Distribution.lognormal(p50: 1e6, p99: 1e8), .uniform(1, 5e9), .exponential(mean: 2e6)] {
             let tilted = meter.tilted(base, lower: 0, upper: 0, extreme: 0)
-            var one = RandomStream(seed: 6, replication: 0, purpose: .test, entity: 0)
+            var one = RandomStream(seed: 6, runNumber: 0, purpose: .test, entity: 0)
             var other = one
             for _ in 0..<2000 {
                 let (left, right) = (Double(base.sample(&one)), Double(tilted.sample(&other)))
@@ -124,11 +124,11 @@ struct RareEventTests {
         let settings = ["environment.process.startUp=lognormal(p50 50ms, p99 6s)"]
         let (model, scenario) = try Shipped.killAndReturn(settings)
         let event = RunEvent(.promoted, .holds(true))
-        let table = Runner(model: model, scenario: scenario, seed: 1).run(replications: 500, workers: 2)
+        let table = Runner(model: model, scenario: scenario, seed: 1).run(runCount: 500, threads: 2)
         let plain = try #require(Statistic.probability(event).estimate(from: table.values(of: .probability(event))))
         let found = try #require(
             RareEventSampler(event, model: model, scenario: scenario, seed: 2).estimate(
-                exploration: 150, maximum: 400, precision: 0.2, workers: 2))
+                exploration: 150, maximum: 400, precision: 0.2, threads: 2))
         #expect(plain.value > 0.005 && plain.value < 0.2, "\(plain), seed 1")
         #expect(
             found.estimate.interval.high > plain.interval.low && found.estimate.interval.low < plain.interval.high,

@@ -17,8 +17,8 @@ struct SweepTests {
             alternatives: try ["cluster-node-timeout=5000", "cluster-node-timeout=8000", "cluster-node-timeout=5000"]
                 .map(alternative),
             statistics: [.quantile(.anySlotUnserved, 0.5), .mean(.anySlotUnserved)],
-            plan: RunCountPlan(replications: 40), seed: 1)
-        let result = try sweep.run(workers: 2)
+            plan: RunCountPlan(runCount: 40), seed: 1)
+        let result = try sweep.run(threads: 2)
         #expect(result.findings[0].differences.allSatisfy { $0 == nil })
         for difference in result.findings[1].differences {
             let found = try #require(difference)
@@ -34,8 +34,8 @@ struct SweepTests {
     func pairing() throws {
         let sweep = Sweep(
             alternatives: try ["environment.disk.sync=1ms", "environment.disk.sync=20ms"].map(alternative),
-            statistics: [.mean(.anySlotUnserved)], plan: RunCountPlan(replications: 60), seed: 2)
-        let result = try sweep.run(workers: 2)
+            statistics: [.mean(.anySlotUnserved)], plan: RunCountPlan(runCount: 60), seed: 2)
+        let result = try sweep.run(threads: 2)
         let found = try #require(result.findings[1].differences[0])
         let alone = result.findings.map { $0.estimates[0].interval.high - $0.estimates[0].interval.low }
         let independent = (alone[0] * alone[0] + alone[1] * alone[1]).squareRoot()

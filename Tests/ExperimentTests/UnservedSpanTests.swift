@@ -33,14 +33,14 @@ struct UnservedSpanTests {
     func examples() throws {
         let loaded = try ModelReader.read(directory: UnservedSpanTests.model, overrides: [])
         let scenario = try loaded.scenario(named: "delete-pod")
-        let table = Runner(model: loaded.model, scenario: scenario, seed: 1).run(replications: 9, workers: 2)
+        let table = Runner(model: loaded.model, scenario: scenario, seed: 1).run(runCount: 9, threads: 2)
         let outages = (0..<9).map { table[$0].anySlotUnserved }
         let cases = ExampleRun.all(of: table, loaded.model, scenario, seed: 1)
         #expect(cases.map(\.name) == ["median", "99th percentile"])
-        #expect(cases.map { outages[$0.replication] } == [outages.sorted()[4], outages.max()])
+        #expect(cases.map { outages[$0.runNumber] } == [outages.sorted()[4], outages.max()])
         for example in cases {
             let sum = example.unserved.reduce(0) { $0 + $1.upperBound - $1.lowerBound }
-            #expect(sum == outages[example.replication] && sum > 0)
+            #expect(sum == outages[example.runNumber] && sum > 0)
         }
     }
 

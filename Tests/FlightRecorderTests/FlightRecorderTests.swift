@@ -43,7 +43,7 @@ struct FlightRecorderTests {
                 cluster.now += 1_000_000
                 take([cluster.status(2, [:])])
                 if cluster.now / 1_000_000 % 30 == 0 { perform(recorder.takeSnapshot(cluster.whole())) }
-                perform(recorder.look(at: cluster.now))
+                perform(recorder.observe(at: cluster.now))
                 largestMemory = max(largestMemory, recorder.memory.weight)
             }
         }
@@ -117,7 +117,7 @@ struct FlightRecorderTests {
         #expect(flight.recorder.history.timeWithoutWrites(at: flight.cluster.now).allSatisfy { $0.microseconds == 0 })
         // A connection that is not re-established is an incident, even if no other node reports anything.
         flight.take([flight.cluster.silence(1, .refused)])
-        flight.perform(flight.recorder.look(at: flight.cluster.now + 300_000))
+        flight.perform(flight.recorder.observe(at: flight.cluster.now + 300_000))
         #expect(flight.recordings.count == 1)
     }
 

@@ -17,7 +17,7 @@ struct IncidentTests {
 
     /// Run counts that are enough to rank an observation, and small enough for a test. Unlisted incidents use the
     /// default.
-    static let replications = [
+    static let runCount = [
         // With 120 servers, one run takes 30 s.
         "mass-failover": 1,
         // Occurs in one run in 40.
@@ -31,15 +31,15 @@ struct IncidentTests {
     static func table(_ incident: Incidents.Incident) throws -> (table: OutcomeTable, observed: IncidentObservation?) {
         let (model, scenario) = try incident.load()
         let table = Runner(model: model, scenario: scenario, seed: 1)
-            .run(replications: replications[incident.scenario] ?? 40, workers: 2)
+            .run(runCount: runCount[incident.scenario] ?? 40, threads: 2)
         return (table, scenario.observed)
     }
 
     /// Uses the check's verdict. An event must also be likely enough at the forecast's own probability, because its
     /// interval is wide with few runs.
-    static func agrees(_ check: ObservedCheck, replications: Int) -> Bool {
+    static func agrees(_ check: ObservedCheck, runCount: Int) -> Bool {
         guard check.isPossible else { return false }
-        guard replications > 1, case .counted(_, let times, let trials) = check.fact.finding,
+        guard runCount > 1, case .counted(_, let times, let trials) = check.fact.finding,
             case .probability(let estimate) = check.prediction,
             let tails = Proportion(times, of: trials)?.tails(probability: estimate.value)
         else { return true }
@@ -54,7 +54,7 @@ struct IncidentTests {
         for check in checks {
             let name = "\(incident.scenario): \(check.fact)"
             #expect(
-                Self.agrees(check, replications: table.count) == !Self.disagreeing.contains(name),
+                Self.agrees(check, runCount: table.count) == !Self.disagreeing.contains(name),
                 "\(name): \(check.fact.finding), forecast \(check.prediction)")
         }
     }

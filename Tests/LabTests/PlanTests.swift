@@ -38,7 +38,7 @@ struct PlanTests {
     func fairness() {
         var counts = [Int](repeating: 0, count: 6)
         for trial in 0..<3000 {
-            var rng = RandomStream(seed: 1, replication: UInt64(trial), purpose: .fault, entity: 0)
+            var rng = RandomStream(seed: 1, runNumber: UInt64(trial), purpose: .fault, entity: 0)
             let drawn = Self.targets.resolve(.masters(count: 1), &rng)
             #expect(drawn.count == 1)
             for process in drawn { counts[process] += 1 }

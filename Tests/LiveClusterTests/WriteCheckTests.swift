@@ -68,7 +68,7 @@ struct RecorderTimeTests {
         var pace = PollingRate(options, at: start)
         func isAtRest(stirredAt second: Int, isCertain: Bool, after pause: Int) -> Bool {
             _ = pace.noteActivity(at: start + .seconds(second), isCertain: isCertain)
-            _ = pace.look(at: start + .seconds(second + pause))
+            _ = pace.observe(at: start + .seconds(second + pause))
             return pace.isAtRest
         }
         #expect(isAtRest(stirredAt: 1, isCertain: true, after: 4))

@@ -38,7 +38,7 @@ struct LoadedCluster {
             objects: [SmallManifests.configMap("conf", ("redis.conf", configuration))] + [reports].compactMap(\.self))
         try files.write(Self.environment, to: "environment.yaml")
         loaded = try files.read(settings).withDataset
-        assessment = Assessment(ClusterState(loaded.model), Effort(replications: 8, seed: 1, workers: 1))
+        assessment = Assessment(ClusterState(loaded.model), Effort(runCount: 8, seed: 1, threads: 1))
     }
 
     private static let environment = """

@@ -12,7 +12,7 @@ import Survival
 import SystemModel
 import Testing
 
-@testable import Commands
+@testable import Answers
 
 struct WorkloadVerdictTests {
     /// Twice the keys and twice the writes buffer four times as much.
@@ -61,10 +61,10 @@ struct WorkloadVerdictTests {
     ])
     func thePlanCuresIt(directives: String, memory: String, step: String) throws {
         let cluster = try LoadedCluster(LoadedCluster.sized, directives: directives, memory: memory)
-        let options = ModelOptions(words: [cluster.files.path], overrides: LoadedCluster.sized)
+        let input = try ClusterInput([cluster.files.path], overrides: LoadedCluster.sized)
         var goal = PlanGoal()
         goal.events = [.crash]
-        let plan = try Planner(cluster.assessment, goal: goal, reader: options.patchReader(of: cluster.loaded)).plan()
+        let plan = try Planner(cluster.assessment, goal: goal, reader: input.patchReader(of: cluster.loaded)).plan()
         #expect(plan.fixes.map(\.kind.traits.id).contains(step))
         #expect(plan.left.isEmpty)
     }
@@ -72,7 +72,8 @@ struct WorkloadVerdictTests {
     @Test func runGivesAStorageStallTheWritesThatTheGateGivesIt() throws {
         let files = try ScratchModel(copyOf: "six-on-nfs")
         func load(_ scenario: String, _ settings: [String] = []) throws -> Double {
-            try ModelOptions(words: [files.path], overrides: settings).loadForScenario(scenario).model.environment.load
+            try ClusterInput([files.path], overrides: settings).loadForSimulation(scenario: scenario).model.environment
+                .load
         }
         #expect(try load("nfs-stall") == SystemModel.defaultLoad)
         #expect(try load("kill-master") == 0 && load("nfs-stall", ["environment.load=0"]) == 0)
@@ -82,21 +83,20 @@ struct WorkloadVerdictTests {
     func runAndTheOverviewAgree(kind: FaultKind) throws {
         let settings = kind == .storageStall ? [] : ["demand.keys=300k", "demand.writes=3k"]
         let files = kind == .storageStall ? try ScratchModel(copyOf: "six-on-nfs") : try LoadedCluster([]).files
-        let options = ModelOptions(words: [files.path], overrides: settings)
-        let effort = Effort(replications: 24, seed: 1, workers: 1)
-        let loaded = try options.loadForScenario(kind.rawValue)
-        let scenario = loaded.watched(try options.scenario(kind.rawValue, of: loaded), seed: 1, workers: 1)
+        let input = try ClusterInput([files.path], overrides: settings)
+        let effort = Effort(runCount: 24, seed: 1, threads: 1)
+        let (loaded, scenario) = try StudyOptions(input).load(scenario: kind.rawValue)
         let outcomes = try #require(effort.outcomes(loaded.model, scenario))
         let ofRun = try #require(Durations(outcomes.map(\.anySlotOutage))).p50.value
-        let assessment = Assessment(ClusterState(try options.loadForSimulation().model), effort)
+        let assessment = Assessment(ClusterState(try input.loadForSimulation().model), effort)
         let ofOverview = try #require(try assessment.results(of: kind).worst).downtime.p50.value
         #expect(ofRun == ofOverview || (0.8...1.25).contains(ofRun / ofOverview))
     }
 
     @Test func aShardThatTakesHoursToCopyIsRefused() throws {
         let files = try LoadedCluster([]).files
-        let options = ModelOptions(words: [files.path], overrides: ["demand.keys=1e12"])
-        let error = #expect(throws: ModelError.self) { try options.loadForSimulation() }
+        let input = try ClusterInput([files.path], overrides: ["demand.keys=1e12"])
+        let error = #expect(throws: ModelError.self) { try input.loadForSimulation() }
         #expect(error.map { "\($0)".contains("hours to copy") } == true)
     }
 
@@ -109,7 +109,7 @@ struct WorkloadVerdictTests {
     @Test(arguments: causes.indices, 1...2)
     func eachCauseOfAYearCostsItsRateTimesItsDowntime(index: Int, seed: Int) throws {
         let (cause, kind, events) = Self.causes[index]
-        var random = RandomStream(seed: UInt64(seed), replication: UInt64(index), purpose: .workload, entity: 0)
+        var random = RandomStream(seed: UInt64(seed), runNumber: UInt64(index), purpose: .workload, entity: 0)
         let rates = EventRate.Cause.allCases.map { "environment.rates.\($0)=\($0 == cause ? 0.03 : 0)/year" }
         let cluster = try LoadedCluster(
             rates + [
@@ -139,7 +139,7 @@ struct WorkloadVerdictTests {
         let capacity = CapacityModel(cluster.model, directives: SizingDirectives(), volumeBytes: nil, demand: demand)
         let setup = try #require(capacity.loadSetup(demand))
         let answers = try #require(
-            LoadStudy(setup, expectations: demand.expectations, seed: 1, replications: 2).answers())
+            LoadStudy(setup, expectations: demand.expectations, seed: 1, runCount: 2).answers())
         #expect((50e6...150e6).contains(answers.expected.value))
         #expect(setup.causesOfWait.map { $0.fraction > 0.99 } == [true])
     }

@@ -1,3 +1,4 @@
+import SavedText
 import Kubernetes
 import ModelFile
 import RedisCluster
@@ -114,7 +115,7 @@ struct ChangedFilesTests {
         let loaded = try model.read()
         let changed = loaded.files(with: Self.change)
         #expect(changed.omissions.isEmpty)
-        let again = try ModelReader.read([model.path], with: changed.texts)
+        let again = try ModelReader.read(ModelInput([model.path], files: InputFiles(edited: changed.texts)))
         #expect(again.model.conf.nodeTimeout == 7000)
         guard case .kubernetes(let deployment) = again.model.deployment else { return }
         let set = deployment.roster.sets[0]
@@ -172,7 +173,7 @@ struct ChangedFilesTests {
     }
 
     private static func deployment(_ model: ScratchModel, _ changed: ChangedFiles) throws -> KubernetesDeployment? {
-        let again = try ModelReader.read([model.path], with: changed.texts)
+        let again = try ModelReader.read(ModelInput([model.path], files: InputFiles(edited: changed.texts)))
         if case .kubernetes(let deployment) = again.model.deployment { return deployment }
         return nil
     }
@@ -192,7 +193,9 @@ struct ChangedFilesTests {
         try model.write(Self.texts[0].text, to: "kubernetes/all.yaml")
         let change = FileChange([.directive(name: "min-replicas-to-write", value: "1")])
         let changed = try model.read().files(with: change)
-        #expect(try ModelReader.read([model.path], with: changed.texts).model.conf.minReplicasToWrite == 1)
+        #expect(
+            try ModelReader.read(ModelInput([model.path], files: InputFiles(edited: changed.texts))).model.conf
+                .minReplicasToWrite == 1)
     }
 
     @Test func whatNoFileHasRoomForIsNamed() throws {

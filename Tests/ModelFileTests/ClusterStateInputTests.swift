@@ -178,7 +178,7 @@ struct ClusterStateInputTests {
         let model = try SmallManifests.model(container: Six.command, nodes: Array(repeating: "", count: 1 + spare))
         let scenario = try model.read().scenario(named: "lose-worker", overrides: ["scenario.force=1min"])
         let targets = scenario.timeline.flatMap(\.action.targets)
-        #expect(targets[0].machines.isEmpty == isDrawn)
+        #expect(targets[0].workers.isEmpty == isDrawn)
         if case .sameAs = targets[1] { #expect(isDrawn) } else { #expect(!isDrawn) }
     }
 }

@@ -22,7 +22,7 @@ struct DamagedFileTests {
         let (name, file) = Self.files[index]
         let model = try ScratchModel(at: ShippedModels.path(name))
         let original = try Data(contentsOf: URL(fileURLWithPath: "\(model.path)/\(file)"))
-        var random = RandomStream(seed: 7, replication: UInt64(index), purpose: .test, entity: 0)
+        var random = RandomStream(seed: 7, runNumber: UInt64(index), purpose: .test, entity: 0)
         for round in 0..<4 {
             try model.write(Self.damaged(original, round, &random), to: file)
             do {

@@ -44,7 +44,7 @@ struct DownPodsTests {
         let master = try #require(loaded.model.shape.master(of: 4))
         let worker = "w\(master % 3 + 1)"
         let situation = try #require(loaded.model.placedPods)
-        #expect(situation.losing(machine: worker).shardsWithoutCopy == [master])
+        #expect(situation.losing(worker: worker).shardsWithoutCopy == [master])
     }
 
     @Test func serversThatRunAreNoWord() throws {

@@ -157,7 +157,7 @@ struct ExperimentFileTests {
         #expect(experiment.factors.map(\.key) == ["cluster-node-timeout", "scenario.after"])
         #expect(experiment.factors.map(\.values) == [["2000", "5000"], ["1s", "2s", "3s"]])
         #expect(experiment.statistics == [.quantile(.anySlotUnserved, 0.99)])
-        #expect(experiment.precision?.isRelative == true && experiment.maximumReplications == 5000)
+        #expect(experiment.precision?.isRelative == true && experiment.maximumRuns == 5000)
         #expect(experiment.seed == 7 && experiment.expectations.count == 1)
     }
 

@@ -18,7 +18,7 @@ struct HostLayoutTests {
     private func servers(_ kind: String, _ model: SystemModel) throws -> [Set<Int>] {
         let deployment = try deployment(model)
         return deployment.places.filter { $0.kind == kind }.map { place in
-            Set((0..<model.shape.nodes).filter { place.machines.contains(deployment.hosts[deployment.placement[$0]]) })
+            Set((0..<model.shape.nodes).filter { place.workers.contains(deployment.hosts[deployment.placement[$0]]) })
         }
     }
 
@@ -78,7 +78,7 @@ struct HostLayoutTests {
         let loaded = try model.read()
         let places = try deployment(loaded.model).places
         #expect(places.map(\.displayName) == ["zone x", "zone y", "rack x1", "rack x2"])
-        #expect(places.first?.machines == ["h1", "h2"])
+        #expect(places.first?.workers == ["h1", "h2"])
         let scenario = try loaded.scenario(named: "lose-rack", overrides: ["scenario.rack=x2"])
         #expect(scenario.timeline[0].action == .crashNode(.union([.node("h2")]), duration: nil))
         let half = try loaded.scenario(named: "lose-half-zone", overrides: ["scenario.for=5min"])

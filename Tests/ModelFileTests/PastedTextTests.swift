@@ -123,10 +123,10 @@ struct PastedTextTests {
         let lost = try #require(endpoints.firstIndex(of: .init(ip: "10.0.0.3", port: 6380)))
         #expect(loaded.model.impairedReplicas == [lost: .linkDown])
         #expect(loaded.warnings.contains { $0.what == "10.0.0.3:6380: without a link to its master" })
-        #expect(!Situations(loaded.model).likeliest.losing(machine: "10.0.0.2").recovers)
+        #expect(!Situations(loaded.model).likeliest.losing(worker: "10.0.0.2").recovers)
         let whole = info.replacing("status:down", with: "status:up")
         let well = try read([Self.six.joined(separator: "\n"), whole]).model
-        #expect(well.impairedReplicas.isEmpty && Situations(well).likeliest.losing(machine: "10.0.0.2").recovers)
+        #expect(well.impairedReplicas.isEmpty && Situations(well).likeliest.losing(worker: "10.0.0.2").recovers)
     }
 
     @Test(arguments: [

@@ -127,13 +127,13 @@ struct RefusedInputTests {
     }
 
     @Test func tooManyMachines() throws {
-        let hosts = (0...ModelLimits.machines).map { "    - {name: h\($0)}\n" }.joined()
+        let hosts = (0...ModelLimits.workers).map { "    - {name: h\($0)}\n" }.joined()
         let processes = try ScratchModel(copyOf: "six-processes")
         try processes.replace("    - {name: host, processes: [0, 1, 2, 3, 4, 5]}\n", by: hosts, in: "environment.yaml")
         #expect(try processes.errors().first?.contains("5001 hosts: at most 5000 are modelled") == true)
         let pods = try ScratchModel(copyOf: "two-nodes-six-pods")
         let status = "status: {allocatable: {cpu: 1}}"
-        let nodes = (0...ModelLimits.machines).map { "  - {metadata: {name: n\($0)}, \(status)}\n" }.joined()
+        let nodes = (0...ModelLimits.workers).map { "  - {metadata: {name: n\($0)}, \(status)}\n" }.joined()
         try pods.write("kind: NodeList\nitems:\n\(nodes)", to: "kubernetes/many.yaml")
         #expect(try pods.errors().first?.contains("5004 Nodes: at most 5000 are modelled") == true)
     }

@@ -46,9 +46,9 @@ struct SafeEditTests {
         let model = try ScratchModel()
         try model.write(text, to: "kubernetes/all.yaml")
         let path = model.path
-        let rereader = ModelRereader { try? ModelReader.read([path], patch: $0) }
+        let rereader = ModelRereader { try? ModelReader.read(ModelInput([path], patch: $0)) }
         let files = ChangedFiles(change, of: try model.read(), rereader: rereader)
-        return (files, try ModelReader.read([path], patch: files.patch).model)
+        return (files, try ModelReader.read(ModelInput([path], patch: files.patch)).model)
     }
 
     private func edited(_ change: FileChange, _ text: String) throws -> String {

@@ -49,8 +49,8 @@ struct UnhealthyDumpTests {
         return model
     }
 
-    private func fatal(_ loaded: LoadedModel, among machines: [String] = ["w1", "w2", "w3"]) -> [String] {
-        machines.filter { !Situations(loaded.model).likeliest.losing(machine: $0).recovers }
+    private func fatal(_ loaded: LoadedModel, among workers: [String] = ["w1", "w2", "w3"]) -> [String] {
+        workers.filter { !Situations(loaded.model).likeliest.losing(worker: $0).recovers }
     }
 
     private func problem(of object: String, _ loaded: LoadedModel) -> String {
@@ -196,7 +196,7 @@ struct UnhealthyDumpTests {
         // One master of three is no quorum, so the cluster is down whichever host is lost.
         #expect(fatal(try read(Self.listing([0: "master,fail?", 1: "master,fail?"])), among: hosts) == hosts)
         #expect(fatal(try read(Self.listing() + Self.line(6, "master")), among: hosts).isEmpty)
-        #expect(BuiltInScenarios(try read(Self.listing([5: "slave,nofailover"])).model).machine == "10.0.0.3")
+        #expect(BuiltInScenarios(try read(Self.listing([5: "slave,nofailover"])).model).defaultWorker == "10.0.0.3")
     }
 
     @Test("A host with a master and its only replica that can take over is a problem")

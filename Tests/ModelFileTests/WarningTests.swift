@@ -36,9 +36,10 @@ struct WarningTests {
 
     @Test func sizingFollowsMoreDirectives() throws {
         let model = try ScratchModel(copyOf: "six-processes")
-        let loaded = try ModelReader.readForSizing(
-            [model.path], observed: ["appendonly=no", "maxmemory=2gb", "tcp-backlog=5"],
-            overrides: ["appendonly=yes", "maxmemory=1gb", "appendfsync=no", "timeout=3"])
+        var input = ModelInput(
+            [model.path], overrides: ["appendonly=yes", "maxmemory=1gb", "appendfsync=no", "timeout=3"])
+        (input.observed, input.isForSizing) = (["appendonly=no", "maxmemory=2gb", "tcp-backlog=5"], true)
+        let loaded = try ModelReader.read(input)
         #expect(loaded.warnings.map(\.place) == [.option("timeout=3")])
         #expect(try loaded.model.conf.appendOnly && loaded.sizingDirectives().maxMemory == 1_073_741_824)
     }

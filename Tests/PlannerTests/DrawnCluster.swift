@@ -52,7 +52,7 @@ struct DrawnCluster: CustomStringConvertible {
     }
 
     /// Only CLUSTER NODES shows that half of the pods are replicas.
-    var options: [String] { form == .dump ? [] : ["--set", "cluster.replicas-per-master=1"] }
+    var overrides: [String] { form == .dump ? [] : ["cluster.replicas-per-master=1"] }
 
     private var metadata: String {
         let labels = ", labels: {app.kubernetes.io/managed-by: Helm, helm.sh/chart: cache-1.0.0}"

@@ -1,11 +1,9 @@
 import Assessment
-import ArgumentParser
 import Foundation
-import Results
 import Testing
 
 @testable import Advice
-@testable import Commands
+@testable import Answers
 
 /// Plans for drawn clusters, and judges each written patch as a user would: with the overview and `diff`.
 /// `PLAN_SEEDS=30` draws more clusters.
@@ -23,7 +21,7 @@ struct PlanPropertyTests {
         try #require(!study.plan.steps.isEmpty, "no drawn cluster has a hook: \(study.cluster)")
 
         let patch = try study.write(study.plan.fixes, as: "fix")
-        let after = try study.overview(with: [patch])
+        let after = try study.overview(with: patch, scope: .everything)
         #expect(after.fixes.map(\.title) == [], context)
         #expect(Set(after.misses.keys).isSubset(of: summary.left.map(\.id)), "\(after.misses): \(study.cluster)")
         // No manifest shows the order in which masters and replicas restart.
@@ -36,7 +34,7 @@ struct PlanPropertyTests {
 
         for kind in study.plan.recipe.kinds {
             let smaller = try study.write(study.fixes(without: kind), as: "without-\(kind)")
-            let result = try study.overview(with: [smaller, "--no-advice"])
+            let result = try study.overview(with: smaller, scope: .events)
             let isLessCertain = result.events.contains { $0.status == .unknown && !undecided.contains($0.id) }
             let isNeeded = try !result.exceeding(after).isEmpty || isLessCertain || !study.isAcceptedByDiff(smaller)
             #expect(isNeeded, "\(kind) is not needed: \(study.cluster)")
@@ -50,20 +48,22 @@ private struct PlanStudy {
     let before: ClusterOverview
     private let report: PlanReport
     private let folder: URL
-    private let paths: [String]
-    private let options: [String]
+    private let options: StudyOptions
 
     init(_ cluster: DrawnCluster, in folder: URL) throws {
-        (self.cluster, self.folder, paths) = (cluster, folder, try cluster.write(into: folder))
-        options = cluster.options + ["--runs", "12", "--quiet"]
-        let answer = try OverviewCommand.parse(paths + options).answer()
-        (before, report) = (answer.result.clusters[0], try #require(answer.reports[0].plan))
+        (self.cluster, self.folder) = (cluster, folder)
+        let input = try ClusterInput(cluster.write(into: folder), overrides: cluster.overrides)
+        options = StudyOptions(input, runs: 12, threads: 2)
+        let first = try OverviewSurvey(options: options, scope: .everything).reports()[0]
+        (before, report) = (first.overview, try #require(first.plan))
     }
 
     var plan: Plan { report.plan }
 
-    func overview(with arguments: [String]) throws -> ClusterOverview {
-        try OverviewCommand.parse(paths + arguments + options).answer().result.clusters[0]
+    func overview(with patch: String, scope: OverviewSurvey.Scope) throws -> ClusterOverview {
+        var options = options
+        options.input.paths.append(patch)
+        return try OverviewSurvey(options: options, scope: scope).answer().result.clusters[0]
     }
 
     /// The other steps are made again, because their commands may depend on the one that is left out.
@@ -73,16 +73,15 @@ private struct PlanStudy {
 
     /// - Returns: the path of the patch's folder.
     func write(_ fixes: [Proposal], as name: String) throws -> String {
-        let command = try OverviewCommand.parse(paths + options)
         let path = folder.appending(path: name).path
-        try PatchFolder(path: path).write(
-            command.patch.contents(fixes, report.reader, from: command.options.system).files)
+        _ = try PlannedPatch(fixes: fixes, reader: report.reader, input: options.input).write(to: path)
         return path
     }
 
     func isAcceptedByDiff(_ patch: String) throws -> Bool {
-        let arguments = paths.flatMap { ["--on", $0] } + [patch, "--fail-on", "worse"] + options
-        return try DiffCommand.parse(arguments).answer().gate?.passed == true
+        var survey = DiffSurvey(options, sides: [patch])
+        survey.isGate = true
+        return try survey.answer().gate?.passed == true
     }
 }
 

@@ -100,7 +100,7 @@ struct ClusterViewTests {
 
     @Test("damaged text never crashes the parser, and parsed text round-trips", arguments: 0..<8 as Range<UInt64>)
     func damage(_ seed: UInt64) throws {
-        var rng = RandomStream(seed: seed, replication: 0, purpose: .test, entity: 0)
+        var rng = RandomStream(seed: seed, runNumber: 0, purpose: .test, entity: 0)
         let original = Array(try Self.fixture("reference-nodes.conf").utf8)
         for round in 0..<250 {
             var bytes = original

@@ -13,7 +13,7 @@ struct FaultScript {
     }
 
     init(seed: UInt64, rate: Double, allowed: Set<Kind> = Set(Kind.allCases).subtracting([.loseConfig])) {
-        rng = RandomStream(seed: seed, replication: 1, purpose: .test, entity: 0)
+        rng = RandomStream(seed: seed, runNumber: 1, purpose: .test, entity: 0)
         self.rate = rate
         self.allowed = allowed
     }

@@ -50,7 +50,7 @@ final class ManualCluster {
         nodes = .allocate(capacity: count)
         for p in 0..<count {
             let stream = { (purpose: StreamPurpose) in
-                RandomStream(seed: seed, replication: 0, purpose: purpose, entity: UInt64(p))
+                RandomStream(seed: seed, runNumber: 0, purpose: purpose, entity: UInt64(p))
             }
             rng.append(
                 NodeRNGs(gossip: stream(.gossip), election: stream(.election), table: stream(.nodeTable)))

@@ -7,7 +7,7 @@ import Testing
 struct RandomFaultTests {
     /// Size, directives and faults, all from the seed.
     private static func cluster(_ seed: UInt64) -> ManualCluster {
-        var rng = RandomStream(seed: seed, replication: 0, purpose: .test, entity: 1)
+        var rng = RandomStream(seed: seed, runNumber: 0, purpose: .test, entity: 1)
         var conf = RedisConf()
         conf.nodeTimeout = [1000, 2000][rng.below(2)]
         conf.allowReplicaMigration = rng.below(2) == 0

@@ -6,7 +6,7 @@ import Testing
 
 /// What a recording can and can't show.
 struct AcceptanceTests {
-    static let options = ReplayOptions(replications: 100, seed: 2, jobs: 2)
+    static let options = ReplayOptions(runCount: 100, seed: 2, jobs: 2)
 
     static func recorder(_ scenario: String, _ overrides: [String] = []) throws -> SimulatedRecorder {
         SimulatedRecorder(
@@ -149,7 +149,7 @@ struct AcceptanceTests {
         let end: Int64 = 1_400_000
         recording.entries.removeAll { $0.time > end }
         let replay = try RecordingReplay(
-            recording, base: try ReplayModel.model(), options: ReplayOptions(replications: 1000, seed: 2, jobs: 2))
+            recording, base: try ReplayModel.model(), options: ReplayOptions(runCount: 1000, seed: 2, jobs: 2))
         #expect(Judgement([replay], Agreement([replay])).verdict == .tooLittleData)
     }
 

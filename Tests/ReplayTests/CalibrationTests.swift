@@ -16,7 +16,7 @@ struct CalibrationTests {
         let recorder = SimulatedRecorder(model, try ReplayModel.scenario(name, horizon: 4_000_000_000), seed: 77)
         let replays = try (0..<Self.recordings).map { number in
             try RecordingReplay(
-                recorder.record(number), base: model, options: ReplayOptions(replications: 100, seed: 5, jobs: 2),
+                recorder.record(number), base: model, options: ReplayOptions(runCount: 100, seed: 5, jobs: 2),
                 number: number)
         }
         let agreement = Agreement(replays)
@@ -40,7 +40,7 @@ struct CalibrationTests {
         recorder.lead = 3_000_000_000
         let ranks = try (0..<40).flatMap { number in
             try RecordingReplay(
-                recorder.record(number), base: model, options: ReplayOptions(replications: 100, seed: 5, jobs: 2),
+                recorder.record(number), base: model, options: ReplayOptions(runCount: 100, seed: 5, jobs: 2),
                 number: number
             ).findings.filter { $0.seen.viewChange.kind == .suspected }.compactMap(\.rank)
         }
@@ -58,7 +58,7 @@ struct CalibrationTests {
             let recorder = SimulatedRecorder(
                 model, try ReplayModel.scenario("kill-master", horizon: healed + 1_100_000_000), seed: 78)
             return try RecordingReplay(
-                recorder.record(number), base: model, options: ReplayOptions(replications: 200, seed: 5, jobs: 2),
+                recorder.record(number), base: model, options: ReplayOptions(runCount: 200, seed: 5, jobs: 2),
                 number: number)
         }
         let agreement = Agreement(replays)
@@ -81,7 +81,7 @@ struct CalibrationTests {
             return .change(change)
         }
         let replay = try RecordingReplay(
-            recording, base: model, options: ReplayOptions(replications: 1000, seed: 5, jobs: 2))
+            recording, base: model, options: ReplayOptions(runCount: 1000, seed: 5, jobs: 2))
         #expect(replay.isLate)
         let judgement = Judgement([replay], Agreement([replay]))
         #expect(judgement.verdict == .tooLittleData, "\(judgement.reasons)")

@@ -31,7 +31,7 @@ struct RecorderTroubleTests {
 
     private static func verdict(_ recording: Recording) throws -> Judgement {
         let replay = try RecordingReplay(
-            recording, base: try ReplayModel.model(), options: ReplayOptions(replications: 1000, seed: 2, jobs: 2))
+            recording, base: try ReplayModel.model(), options: ReplayOptions(runCount: 1000, seed: 2, jobs: 2))
         return Judgement([replay], Agreement([replay]))
     }
 
@@ -197,7 +197,7 @@ struct RecorderTroubleTests {
         #expect("\(found.model.conf.nodeTimeout)" == milliseconds && found.nodeTimeoutSource == .reckoned)
         #expect(found.caveats.contains { $0.contains("do not report cluster-node-timeout") })
         let replay = try RecordingReplay(
-            recording, base: base, options: ReplayOptions(replications: 1000, seed: 2, jobs: 2))
+            recording, base: base, options: ReplayOptions(runCount: 1000, seed: 2, jobs: 2))
         let judgement = Judgement([replay], Agreement([replay]))
         #expect(judgement.verdict == .agrees, "\(judgement.reasons)")
         let held = try Reconstruction(recording, base: base, held: ["cluster-node-timeout"])

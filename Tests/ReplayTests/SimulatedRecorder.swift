@@ -39,7 +39,7 @@ struct SimulatedRecorder {
         if writesNotes { entries += notes(watch) }
         recording.entries = entries.enumerated().sorted { ($0.element.time, $0.offset) < ($1.element.time, $1.offset) }
             .map(\.element)
-        precondition(outcome.replication == index)
+        precondition(outcome.runNumber == index)
         return recording
     }
 

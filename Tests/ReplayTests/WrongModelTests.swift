@@ -7,7 +7,7 @@ import Testing
 
 /// Deliberately wrong models must be rejected, and for the right reason.
 struct WrongModelTests {
-    static let options = ReplayOptions(replications: 1000, seed: 9, jobs: 2)
+    static let options = ReplayOptions(runCount: 1000, seed: 9, jobs: 2)
 
     @Test("Half the node timeout is noticed in a single recording, and named", arguments: [true, false])
     func halfTheTimeout(_ writesNotes: Bool) throws {
@@ -65,7 +65,7 @@ struct WrongModelTests {
         let base = try ReplayModel.model(fast, named: "six-on-nfs")
         let replays = try (0..<6).map { number in
             try RecordingReplay(
-                recorder.record(number), base: base, options: ReplayOptions(replications: 150, seed: 9, jobs: 2),
+                recorder.record(number), base: base, options: ReplayOptions(runCount: 150, seed: 9, jobs: 2),
                 number: number)
         }
         let judgement = Judgement(replays, Agreement(replays))
@@ -90,7 +90,7 @@ struct WrongModelTests {
                     action: .kill(.union([.process(0), .process(6)]), restartAfter: nil, newAddress: false)),
             ], horizon: 11_000_000_000)
         let recorder = SimulatedRecorder(model, scenario, seed: 5)
-        let options = ReplayOptions(replications: 100, seed: 9, jobs: 2)
+        let options = ReplayOptions(runCount: 100, seed: 9, jobs: 2)
         func judgement(_ base: SystemModel) throws -> Judgement {
             let replays = try (1...12).map {
                 try RecordingReplay(recorder.record($0), base: base, options: options, number: $0)
@@ -118,7 +118,7 @@ struct WrongModelTests {
             return .note(note)
         }
         let replay = try RecordingReplay(
-            recording, base: try ReplayModel.model(), options: ReplayOptions(replications: 100, seed: 9, jobs: 2))
+            recording, base: try ReplayModel.model(), options: ReplayOptions(runCount: 100, seed: 9, jobs: 2))
         let judgement = Judgement([replay], Agreement([replay]))
         #expect(judgement.verdict == .disagrees, "\(judgement.reasons)")
         #expect(judgement.reasons.contains { $0.contains("never refused a connection") }, "\(judgement.reasons)")

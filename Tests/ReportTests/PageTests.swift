@@ -1,7 +1,7 @@
 import Foundation
-import Results
 import Testing
 
+@testable import Answers
 @testable import Reports
 
 @Suite("Reports of results")

@@ -1,6 +1,6 @@
-import Results
 import Testing
 
+@testable import Answers
 @testable import Reports
 
 @Suite("Pictures of a placement")

@@ -1,6 +1,6 @@
 import Foundation
 import JSON
-import Results
+import Answers
 import Testing
 
 @testable import Reports

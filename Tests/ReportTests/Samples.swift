@@ -1,5 +1,5 @@
 import Foundation
-import Results
+import Answers
 import Testing
 
 @testable import Reports

@@ -1,6 +1,6 @@
 import Foundation
 import FoundationXML
-import Results
+import Answers
 import Testing
 
 @testable import Reports

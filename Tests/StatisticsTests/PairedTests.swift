@@ -24,7 +24,7 @@ import Testing
     }
 
     private func sample(_ seed: UInt64, _ count: Int) -> (first: [Double], second: [Double]) {
-        var rng = RandomStream(seed: seed, replication: 0, purpose: .test, entity: 1)
+        var rng = RandomStream(seed: seed, runNumber: 0, purpose: .test, entity: 1)
         var (first, second): ([Double], [Double]) = ([], [])
         for _ in 0..<count {
             let shared = rng.uniform()

@@ -3,7 +3,6 @@ import Assessment
 import Findings
 import ModelFile
 import Randomness
-import Results
 import SavedText
 import ScratchModels
 import Statistics
@@ -11,7 +10,7 @@ import Survival
 import SystemModel
 import Testing
 
-@testable import Commands
+@testable import Answers
 
 /// Draws a true cluster, prints its files, drops some of them, and reads the rest with the real readers.
 @Suite("With less evidence, a cluster that truly fails never passes")
@@ -33,7 +32,7 @@ struct EvidencePropertyTests {
 
     /// Each kind of evidence is dropped alone, and some are dropped together at random.
     private static func subsets(seed: Int) -> [EvidenceKinds] {
-        var random = RandomStream(seed: 45, replication: UInt64(seed), purpose: .fault, entity: 0)
+        var random = RandomStream(seed: 45, runNumber: UInt64(seed), purpose: .fault, entity: 0)
         return (0..<8).map { EvidenceKinds.all.subtracting(EvidenceKinds(rawValue: 1 << $0)) }
             + (0..<8).map { _ in EvidenceKinds(rawValue: random.below(256) | random.below(2)) }
     }
@@ -78,7 +77,7 @@ struct EvidencePropertyTests {
         let evidence = seed.isMultiple(of: 2) ? EvidenceKinds.all : [.manifests, .pods, .nodes, .job, .configuration]
         let loaded = try #require(try Self.read(cluster, evidence))
         let state = ClusterState(loaded.model)
-        let assessment = Assessment(state, Effort(replications: 2, seed: 1, workers: 1))
+        let assessment = Assessment(state, Effort(runCount: 2, seed: 1, threads: 1))
         var report = OverviewReport(
             loaded: loaded, name: nil,
             envelope: ResultEnvelope("overview", arguments: [], loaded: loaded, scenario: nil, settings: []),

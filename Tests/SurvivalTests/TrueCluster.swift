@@ -35,7 +35,7 @@ struct TrueCluster {
     private(set) var isMigrating = false
 
     init(seed: Int) {
-        var random = RandomStream(seed: 44, replication: UInt64(seed), purpose: .fault, entity: 0)
+        var random = RandomStream(seed: 44, runNumber: UInt64(seed), purpose: .fault, entity: 0)
         masters = [3, 3, 3, 4, 5][random.below(5)]
         replicasPerMaster = random.below(4) == 0 ? nil : [1, 1, 1, 2, 0][random.below(5)]
         for shard in 0..<masters {

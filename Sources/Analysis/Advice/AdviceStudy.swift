@@ -29,7 +29,7 @@ package struct AdviceStudy {
     package private(set) var steps: [(alone: JudgedProposal, inPlan: JudgedProposal)] = []
     package private(set) var offers: [JudgedProposal] = []
     /// The operator's action after the worst worker loss; nil if no loss is fatal, or if nothing helps.
-    package private(set) var rescue: (machine: String, intervention: Intervention)?
+    package private(set) var rescue: (worker: String, intervention: Intervention)?
     package private(set) var isComplete = false
 
     package init(_ planner: Planner) {

@@ -21,7 +21,7 @@ package struct BestChange: Sendable {
         package let scenario: Scenario
         /// The servers' names, if the change renumbers them.
         package let names: [String]?
-        package let replication: Int
+        package let runNumber: Int
         /// The median downtime, ns; infinite if it does not end.
         package let outage: Double
     }

@@ -12,7 +12,7 @@ package struct ClientFaults {
         faults = StandardFaults(model)
     }
 
-    package var all: [Scenario] { ([master] + [machine, zone].compactMap(\.self)).map(withClientHorizon) }
+    package var all: [Scenario] { ([master] + [worker, zone].compactMap(\.self)).map(withClientHorizon) }
 
     package var ofMaster: Scenario { withClientHorizon(master) }
 
@@ -30,7 +30,7 @@ package struct ClientFaults {
     }
 
     /// The loss of the worker with the most masters, if the placement is known.
-    private var machine: Scenario? {
+    private var worker: Scenario? {
         guard faults.occupied.count > 1 else { return nil }
         guard let worst = worst(of: faults.occupied.map { [$0] }) else { return nil }
         return scenario("the loss of \(worst[0])", losing: worst)
@@ -39,25 +39,25 @@ package struct ClientFaults {
     /// The loss of the zone with the most masters, or else of a rack or other fault domain.
     private var zone: Scenario? {
         let zones = faults.domains.filter { $0.key == faults.domains.first?.key }
-        guard let worst = worst(of: zones.map(\.machines)), let zone = zones.first(where: { $0.machines == worst })
+        guard let worst = worst(of: zones.map(\.workers)), let zone = zones.first(where: { $0.workers == worst })
         else { return nil }
         return scenario("the loss of \(zone.displayName)", losing: worst)
     }
 
-    private func scenario(_ name: String, losing machines: [String]) -> Scenario {
+    private func scenario(_ name: String, losing workers: [String]) -> Scenario {
         faults.scenario(
             name, name,
-            machines.map { Scenario.Step(at: 0, action: .crashNode(.node($0), duration: nil)) })
+            workers.map { Scenario.Step(at: 0, action: .crashNode(.node($0), duration: nil)) })
     }
 
     /// The group whose loss takes the most shards, then the most masters. The first one on a tie, or if the scheduler
     /// places the pods in each run.
     private func worst(of groups: [[String]]) -> [String]? {
-        let isKnown = faults.deployment.map { $0.placement != nil } ?? true
+        let isKnown = faults.model.kubernetes.map { $0.placement != nil } ?? true
         guard isKnown else { return groups.first }
         let situation = Situations(model).likeliest
         let ranked = groups.map { group -> (group: [String], shards: Int, masters: Int) in
-            let verdict = situation.losing { server in situation.machines[server].map(group.contains) ?? false }
+            let verdict = situation.losing { server in situation.workers[server].map(group.contains) ?? false }
             return (group, verdict.shardsWithoutCopy.count, verdict.mastersLost.count)
         }
         guard let first = ranked.first else { return nil }

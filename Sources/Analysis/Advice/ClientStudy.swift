@@ -45,7 +45,7 @@ package struct ClientStudy: Sendable {
         let results = effort.map(model, scenario) { simulation, index -> RunSummary in
             simulation.recorder.keepsServing = true
             var watch = ClientObserver(
-                pairs: pairs, seed: seed, replication: index, start: -ClientStudy.lead, pause: pause)
+                pairs: pairs, seed: seed, runNumber: index, start: -ClientStudy.lead, pause: pause)
             let outcome = simulation.replicate(index, observedBy: &watch, from: -ClientStudy.lead)
             let last = simulation.recorder.servingChanges.last { $0.time > 0 && $0.process >= 0 }?.time ?? 0
             let recoveryTime: Double
@@ -56,7 +56,7 @@ package struct ClientStudy: Sendable {
             } else {
                 recoveryTime = Double(last)
             }
-            let remains = index < EndState.looks ? reader.sentence(simulation, outcome) : nil
+            let remains = index < EndState.inspectedRuns ? reader.sentence(simulation, outcome) : nil
             return RunSummary(back: watch.back(by: scenario.horizon), servers: recoveryTime, remains: remains)
         }
         guard let results else {

@@ -13,7 +13,7 @@ package struct EndState: Sendable, Equatable {
     package let same: Int
 
     /// The number of runs to inspect; their end states hardly differ.
-    static let looks = 8
+    static let inspectedRuns = 8
 
     /// Nil if nothing remains.
     package init?(_ sentences: [String?]) {
@@ -50,10 +50,10 @@ struct EndStateReader: Sendable {
         for step in scenario.timeline {
             if step.action.kind == .workerFault {
                 let isBack = step.action.duration.map { step.at + $0 < scenario.horizon } ?? false
-                if !isBack { lost += step.action.machines }
+                if !isBack { lost += step.action.workers }
             }
             drained += step.action.drainedWorkers
-            if case .uncordon = step.action { drained.removeAll(where: step.action.machines.contains) }
+            if case .uncordon = step.action { drained.removeAll(where: step.action.workers.contains) }
         }
         (self.lost, self.drained) = (lost, drained)
     }
@@ -167,9 +167,9 @@ struct EndStateReader: Sendable {
         gone shards: [Shard], of all: [Shard], areOthersDown: Bool, _ simulation: ClusterSimulation, _ alive: Set<Int>
     ) -> String {
         let servers = shards[0].servers
-        let places = servers.map { machine(of: $0, simulation) }
-        var machines: [String] = []
-        for place in places { if let place, !machines.contains(place) { machines.append(place) } }
+        let places = servers.map { worker(of: $0, simulation) }
+        var workers: [String] = []
+        for place in places { if let place, !workers.contains(place) { workers.append(place) } }
         let names = servers.map(faults.name(of:))
         let replicas = names.dropFirst()
         let who: String
@@ -179,7 +179,7 @@ struct EndStateReader: Sendable {
             let noun = replicas.count == 1 ? "only replica" : "replicas"
             who =
                 "\(names[0]) and its \(noun) "
-                + "\(EndStateReader.list(Array(replicas))) were \(together(machines, servers.count))"
+                + "\(EndStateReader.list(Array(replicas))) were \(together(workers, servers.count))"
         }
         let until = [awaitedWorkersText(of: shards, simulation), rescue(of: shards[0], simulation, alive)].compactMap(
             \.self)
@@ -194,13 +194,13 @@ struct EndStateReader: Sendable {
     /// Other remedies for an operator: uncordoning a drained worker, or deleting a pod by force if other workers can
     /// mount its volume.
     private func rescue(of shard: Shard, _ simulation: ClusterSimulation, _ alive: Set<Int>) -> String? {
-        guard let deployment = faults.deployment else { return nil }
+        guard let deployment = faults.model.kubernetes else { return nil }
         let waiting = shard.servers.first { server in
-            simulation.isPending(server) && (machine(of: server, simulation).map(drained.contains) ?? false)
+            simulation.isPending(server) && (worker(of: server, simulation).map(drained.contains) ?? false)
         }
-        if let place = waiting.flatMap({ machine(of: $0, simulation) }) { return "\(place) is uncordoned" }
+        if let place = waiting.flatMap({ worker(of: $0, simulation) }) { return "\(place) is uncordoned" }
         let movable = shard.servers.contains { server in
-            guard let home = machine(of: server, simulation), lost.contains(home),
+            guard let home = worker(of: server, simulation), lost.contains(home),
                 deployment.files[deployment.roster.seats[server].set].identity == .volume
             else { return false }
             let decision = decision(for: server, deployment, simulation, alive)
@@ -214,7 +214,7 @@ struct EndStateReader: Sendable {
         for pod: Int, _ deployment: KubernetesDeployment, _ simulation: ClusterSimulation, _ alive: Set<Int>
     ) -> Decision {
         let places = deployment.roster.seats.indices.map { pod -> Placement in
-            machine(of: pod, simulation).map { .node($0) } ?? .notCreated
+            worker(of: pod, simulation).map { .node($0) } ?? .notCreated
         }
         // Claims that wait for their first consumer have their volumes since the pods first ran.
         let bound = deployment.placementStudy.settled(places)
@@ -227,8 +227,8 @@ struct EndStateReader: Sendable {
     private func awaitedWorkersText(of shards: [Shard], _ simulation: ClusterSimulation) -> String? {
         var awaited: [[String]] = []
         for shard in shards {
-            let machines = Set(shard.servers.compactMap { machine(of: $0, simulation) }).intersection(lost).sorted()
-            if !awaited.contains(machines) { awaited.append(machines) }
+            let workers = Set(shard.servers.compactMap { worker(of: $0, simulation) }).intersection(lost).sorted()
+            if !awaited.contains(workers) { awaited.append(workers) }
         }
         // Any one of a shard's workers is enough for it.
         if awaited.count == 1 { return awaited[0].isEmpty ? nil : "\(EndStateReader.list(awaited[0], "or")) is back" }
@@ -238,21 +238,21 @@ struct EndStateReader: Sendable {
         return "\(EndStateReader.list(awaited.map { $0[0] }.sorted())) are back"
     }
 
-    private func together(_ machines: [String], _ servers: Int) -> String {
+    private func together(_ workers: [String], _ servers: Int) -> String {
         let all = servers == 2 ? "both" : "all"
-        guard machines.allSatisfy(lost.contains) else { return "\(all) down" }
-        if machines.count == 1 { return "\(all) on \(machines[0])" }
-        let domain = faults.domains.first { machines.allSatisfy($0.machines.contains) }
-        if let domain, !machines.isEmpty { return "\(all) in \(domain.displayName)" }
-        return "on \(EndStateReader.list(machines)), which are down"
+        guard workers.allSatisfy(lost.contains) else { return "\(all) down" }
+        if workers.count == 1 { return "\(all) on \(workers[0])" }
+        let domain = faults.domains.first { workers.allSatisfy($0.workers.contains) }
+        if let domain, !workers.isEmpty { return "\(all) in \(domain.displayName)" }
+        return "on \(EndStateReader.list(workers)), which are down"
     }
 
-    private func zone(of machine: String) -> String? {
-        faults.deployment?.objects.nodes.first { $0.name == machine }?.zone
+    private func zone(of worker: String) -> String? {
+        faults.model.kubernetes?.objects.nodes.first { $0.name == worker }?.zone
     }
 
-    private func machine(of server: Int, _ simulation: ClusterSimulation) -> String? {
-        let index = simulation.machine(of: server)
+    private func worker(of server: Int, _ simulation: ClusterSimulation) -> String? {
+        let index = simulation.worker(of: server)
         switch model.deployment {
         case .processes(let deployment): return deployment.hosts.indices.contains(index) ? deployment.hosts[index] : nil
         case .kubernetes(let deployment):
@@ -271,9 +271,9 @@ struct EndStateReader: Sendable {
         }
         var sentences: [String] = []
         let behind = take { simulation.predecessor(of: $0) != nil }
-        let away = take { machine(of: $0, simulation).map(lost.contains) ?? false }
+        let away = take { worker(of: $0, simulation).map(lost.contains) ?? false }
         if !away.isEmpty {
-            let places = Set(away.compactMap { machine(of: $0, simulation) }).sorted()
+            let places = Set(away.compactMap { worker(of: $0, simulation) }).sorted()
             let verb = places.count == 1 ? "is" : "are"
             sentences.append("\(who(away, "stays", "stay")) down until \(shortened(places)) \(verb) back")
         }
@@ -282,7 +282,7 @@ struct EndStateReader: Sendable {
             sentences.append("\(who(starved, "is", "are")) OOM-killed each time the data is loaded")
         }
         let pending = take(where: simulation.isPending)
-        if let deployment = faults.deployment, !pending.isEmpty {
+        if let deployment = faults.model.kubernetes, !pending.isEmpty {
             sentences.append(absence(ofPending: pending, deployment, simulation, alive))
         }
         if !left.isEmpty { sentences.append("\(who(left, "is", "are")) not \(faults.isKubernetes ? "Ready" : "back")") }
@@ -309,7 +309,7 @@ struct EndStateReader: Sendable {
         ofPending pods: [Int], _ deployment: KubernetesDeployment, _ simulation: ClusterSimulation, _ alive: Set<Int>
     ) -> String {
         let waits = "\(who(pods, "stays", "stay")) Pending"
-        guard let place = machine(of: pods[0], simulation) else { return "\(waits): no worker can run it" }
+        guard let place = worker(of: pods[0], simulation) else { return "\(waits): no worker can run it" }
         let until = drained.contains(place) ? " until \(place) is uncordoned" : ""
         let reasons = reasons(for: pods[0], from: place, deployment, simulation, alive)
         // With several pods, the first serves as the example.

@@ -44,8 +44,8 @@ package enum Disturbance: String, Sendable, CaseIterable {
         case .copyOnWrite: return rates.copyOnWritePausesPerMonth * Double(model.shape.masters)
         case .storage: return faults.hasNFS ? rates.storageStallsPerMonth : 0
         case .network:
-            let machines = faults.machines.count
-            return machines > 1 ? rates.networkLossesPerMonth * Double(machines) : 0
+            let workers = faults.workers.count
+            return workers > 1 ? rates.networkLossesPerMonth * Double(workers) : 0
         }
     }
 }
@@ -96,7 +96,7 @@ package struct FalseFailovers: Sendable {
     /// The number of runs that this takes.
     ///
     /// - Parameter each: the runs per case.
-    package static func replications(_ model: SystemModel, each: Int) -> Int {
+    package static func runCount(_ model: SystemModel, each: Int) -> Int {
         mechanisms(model).count * searchSteps * perLength(each)
     }
 
@@ -133,9 +133,9 @@ package struct FalseFailovers: Sendable {
         let occupied = Situations(model).all.reduce(0.0) { sum, weighted in
             let situation = weighted.situation
             return sum + weighted.probability
-                * Double(Set(situation.masters.compactMap { situation.machines[$0] }).count)
+                * Double(Set(situation.masters.compactMap { situation.workers[$0] }).count)
         }
-        return min(1, occupied / Double(max(1, StandardFaults(model).machines.count)))
+        return min(1, occupied / Double(max(1, StandardFaults(model).workers.count)))
     }
 
     private static func bounds(_ stratum: Int) -> (low: Double, high: Double) {
@@ -171,7 +171,7 @@ package struct FalseFailovers: Sendable {
         }
         // For each run, the range of grid indices that contains its shortest length with a promotion. The last index
         // means none.
-        var ranges = Array(repeating: 0...(relevant * lengths), count: perLength(effort.replications))
+        var ranges = Array(repeating: 0...(relevant * lengths), count: perLength(effort.runCount))
         while ranges.contains(where: { $0.count > 1 }) {
             let open = ranges.indices.filter { ranges[$0].count > 1 }
             // The longest comes first, because some disturbances never end in a promotion.

@@ -61,9 +61,11 @@ package struct InterventionSearch {
         var tried: [Intervention] = []
         for candidate in candidates {
             // A few runs show whether it ever helps.
-            let looks = min(count, SampleSize(model).looks)
-            guard let first = try simulate(candidate, count: looks, effort), first.recovered.count > 0 else { continue }
-            tried += [count > looks ? try simulate(candidate, count: count, effort) : first].compactMap(\.self)
+            let pilotRuns = min(count, SampleSize(model).pilotRuns)
+            guard let first = try simulate(candidate, count: pilotRuns, effort), first.recovered.count > 0 else {
+                continue
+            }
+            tried += [count > pilotRuns ? try simulate(candidate, count: count, effort) : first].compactMap(\.self)
         }
         let helpful = tried.filter { $0.recovered.interval.low > recovered }
         return helpful.min { one, other in
@@ -116,7 +118,7 @@ package struct InterventionSearch {
         var drained: [String] = []
         for step in scenario.timeline {
             drained += step.action.drainedWorkers
-            if case .uncordon(let target) = step.action { drained.removeAll(where: target.machines.contains) }
+            if case .uncordon(let target) = step.action { drained.removeAll(where: target.workers.contains) }
         }
         guard !drained.isEmpty else { return nil }
         return Candidate(
@@ -141,11 +143,11 @@ package struct InterventionSearch {
 
     /// Workers that don't come back.
     private var lost: [String] {
-        scenario.timeline.map(\.action).filter { $0.kind == .workerFault && $0.duration == nil }.flatMap(\.machines)
+        scenario.timeline.map(\.action).filter { $0.kind == .workerFault && $0.duration == nil }.flatMap(\.workers)
     }
 
     private var force: Candidate? {
-        guard !lost.isEmpty, let deployment = faults.deployment else { return nil }
+        guard !lost.isEmpty, let deployment = faults.model.kubernetes else { return nil }
         let pods = deployment.placement.map { places in
             places.indices.filter { places[$0].map(lost.contains) ?? false }.map(faults.name(of:))
         }
@@ -171,10 +173,10 @@ package struct InterventionSearch {
         let situations = Situations(model)
         guard situations.isKnown, !lost.isEmpty else { return nil }
         let now = situations.likeliest
-        let verdict = now.losing { server in now.machines[server].map(lost.contains) ?? true }
+        let verdict = now.losing { server in now.workers[server].map(lost.contains) ?? true }
         guard !verdict.hasMajority else { return nil }
         let successors = now.shards.filter { verdict.mastersLost.contains($0[0]) }.compactMap { shard in
-            shard.dropFirst().first { server in now.machines[server].map { !lost.contains($0) } ?? false }
+            shard.dropFirst().first { server in now.workers[server].map { !lost.contains($0) } ?? false }
         }
         guard !successors.isEmpty else { return nil }
         let names = successors.map { faults.name(of: $0) }

@@ -11,14 +11,14 @@ package struct MaintenanceDuration: Sendable {
     package let length: Durations
 
     /// 10 % of the runs are repeated for this measurement, within these bounds.
-    private static let looks = 12...40
+    private static let pilotRuns = 12...40
 
     /// Nil if the scenario has no restart or drain, or if interrupted.
     ///
     /// - Parameter most: the forecast's runs.
     package init?(_ model: SystemModel, _ scenario: Scenario, most: Int, _ effort: Effort) {
         guard let (goal, start) = MaintenanceDuration.goal(model, scenario), !goal.replacesNoPod else { return nil }
-        let count = min(most, max(Self.looks.lowerBound, min(most / 10, Self.looks.upperBound)))
+        let count = min(most, max(Self.pilotRuns.lowerBound, min(most / 10, Self.pilotRuns.upperBound)))
         let found = effort.map(model, scenario, count: count) { simulation, index -> Double in
             var watch = MaintenanceObserver(goal)
             _ = simulation.replicate(index, observedBy: &watch, from: start - 1)
@@ -42,16 +42,16 @@ package struct MaintenanceDuration: Sendable {
 
     /// The scenario's first restart or drain that is not cancelled, and its start time.
     private static func goal(_ model: SystemModel, _ scenario: Scenario) -> (MaintenanceGoal, start: Int64)? {
-        guard let deployment = StandardFaults(model).deployment else { return nil }
+        guard let deployment = model.kubernetes else { return nil }
         for step in scenario.timeline {
             switch step.action {
             case .rollingRestart(let inTurn):
                 let work = inTurn ? MaintenanceStudy.Work.restartInTurn : .rollingRestart
                 return (MaintenanceGoal(work: work, deployment: deployment), step.at)
             case .upgradeWorkers(let target, _):
-                return (MaintenanceGoal(work: .upgrade(workers: target.machines), deployment: deployment), step.at)
-            case .drain(let target) where !target.machines.isEmpty && !isCancelled(target.machines, scenario):
-                return (MaintenanceGoal(work: .drain(workers: target.machines), deployment: deployment), step.at)
+                return (MaintenanceGoal(work: .upgrade(workers: target.workers), deployment: deployment), step.at)
+            case .drain(let target) where !target.workers.isEmpty && !isCancelled(target.workers, scenario):
+                return (MaintenanceGoal(work: .drain(workers: target.workers), deployment: deployment), step.at)
             default: break
             }
         }
@@ -62,7 +62,7 @@ package struct MaintenanceDuration: Sendable {
     private static func isCancelled(_ workers: [String], _ scenario: Scenario) -> Bool {
         scenario.timeline.contains { step in
             guard case .uncordon(let target) = step.action else { return false }
-            return workers.contains(where: target.machines.contains)
+            return workers.contains(where: target.workers.contains)
         }
     }
 

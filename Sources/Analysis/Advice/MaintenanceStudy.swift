@@ -60,16 +60,16 @@ package struct MaintenanceStudy: Sendable {
 
     package static func cases(_ model: SystemModel) -> [Case] {
         let faults = StandardFaults(model)
-        let hasSeveralSets = (faults.deployment?.roster.sets.count ?? 0) > 1
+        let hasSeveralSets = (faults.model.kubernetes?.roster.sets.count ?? 0) > 1
         let restarts: [Work] = hasSeveralSets ? [.rollingRestart, .restartInTurn] : [.rollingRestart]
         let upgrades: [Work] = SampleSize(model).isLarge ? [] : [.upgrade(workers: faults.occupied)]
         // The controller ignores PDBs, so a rolling restart is the same with one.
-        let budgets = faults.deployment?.hasPDB == true ? [false] : [false, true]
+        let budgets = faults.model.kubernetes?.hasPDB == true ? [false] : [false, true]
         let works =
             restarts.map { ($0, [false]) } + faults.occupied.map { (.drain(workers: [$0]), budgets) }
             + upgrades.map { ($0, [false]) }
         // Masters that have their own failover hook always use it.
-        let hooks = faults.deployment?.handsOver == true ? [false] : [false, true]
+        let hooks = faults.model.kubernetes?.handsOver == true ? [false] : [false, true]
         return works.flatMap { work, budgets in
             budgets.flatMap { budget in
                 hooks.map { Case(work: work, failoverFirst: $0, hasBudget: budget) }
@@ -92,7 +92,7 @@ package struct MaintenanceStudy: Sendable {
     }
 
     package static func row(_ model: SystemModel, _ work: Case, _ effort: Effort) -> Row? {
-        guard let deployment = StandardFaults(model).deployment else { return nil }
+        guard let deployment = model.kubernetes else { return nil }
         let changed = work.hasBudget ? model.withPDBs([deployment.oneAtATime]) : model
         let goal = MaintenanceGoal(work: work.work, deployment: deployment)
         var steps = [Scenario.Step(at: 0, action: work.work.action)]
@@ -162,7 +162,7 @@ package struct MaintenanceStudy: Sendable {
                 outcome: outcome, byPod: downtimeByPod(changes, pods: simulation.processCount, until: horizon),
                 caused: caused, isDone: goal.isReached(outcome, simulation), doneAt: watch.doneAt,
                 isOver: watch.canStop,
-                remains: index < EndState.looks ? reader.sentence(simulation, outcome) : nil,
+                remains: index < EndState.inspectedRuns ? reader.sentence(simulation, outcome) : nil,
                 situations: (simulation.firstSituation, simulation.lastSituation))
         }
     }

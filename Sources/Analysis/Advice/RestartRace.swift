@@ -38,7 +38,7 @@ package struct RestartRace: Sendable {
     package let isComplete: Bool
 
     /// The number of runs needed, with `each` runs per case.
-    package static func replications(times: [Int64], each: Int) -> Int {
+    package static func runCount(times: [Int64], each: Int) -> Int {
         (times.count * Return.allCases.count + 2) * each
     }
 

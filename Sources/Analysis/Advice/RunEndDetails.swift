@@ -12,7 +12,7 @@ package final class RunEndDetails: Sendable {
     private let model: SystemModel
     private let reader: EndStateReader
     private let scenario: Scenario
-    private let machines: Int
+    private let workers: Int
     private let observations = Mutex(Observations())
 
     /// Only this many runs, the first ones, are recorded.
@@ -36,17 +36,17 @@ package final class RunEndDetails: Sendable {
         self.model = model
         self.scenario = scenario
         reader = EndStateReader(model, scenario)
-        machines = FinalStates.machineNames(model).count
+        workers = FinalStates.workerNames(model).count
     }
 
     /// Records a finished run. Called from several threads.
     ///
     /// - Parameter simulation: one that `keepsServing`.
     package func note(_ simulation: ClusterSimulation, _ outcome: Outcome) {
-        let index = outcome.replication
+        let index = outcome.runNumber
         if index < RunEndDetails.most {
             let end = End(
-                seen: FinalStates.Seen(simulation, machines: machines),
+                seen: FinalStates.Seen(simulation, workers: workers),
                 unserved: ExampleRun.unserved(simulation, outcome), restartsEnded: simulation.restartsEnded,
                 situations: (simulation.firstSituation, simulation.lastSituation))
             observations.withLock { $0.ends[index] = end }
@@ -54,7 +54,7 @@ package final class RunEndDetails: Sendable {
         guard !outcome.recovered || !outcome.missing.isEmpty else { return }
         // Runs finish out of order: later ones must not displace earlier ones.
         let before = observations.withLock { $0.remains.keys.count { $0 < index } }
-        guard before < EndState.looks else { return }
+        guard before < EndState.inspectedRuns else { return }
         let sentence = reader.sentence(simulation, outcome)
         observations.withLock { $0.remains[index] = sentence }
     }
@@ -62,7 +62,7 @@ package final class RunEndDetails: Sendable {
     /// Nil if nothing is wrong at the end.
     package var remains: EndState? {
         let found = observations.withLock { $0.remains }
-        return EndState(found.sorted { $0.key < $1.key }.prefix(EndState.looks).map(\.value))
+        return EndState(found.sorted { $0.key < $1.key }.prefix(EndState.inspectedRuns).map(\.value))
     }
 
     package var endings: FinalStates? { FinalStates(ends.map(\.seen), model) }
@@ -75,8 +75,8 @@ package final class RunEndDetails: Sendable {
     }
 
     /// Nil if it was not recorded.
-    package func unserved(in replication: Int) -> [Range<Int64>]? {
-        observations.withLock { $0.ends[replication]?.unserved }
+    package func unserved(in runNumber: Int) -> [Range<Int64>]? {
+        observations.withLock { $0.ends[runNumber]?.unserved }
     }
 
     private var ends: [End] { observations.withLock { $0.ends }.sorted { $0.key < $1.key }.map(\.value) }

@@ -25,19 +25,19 @@ package struct SafetyTable: Sendable {
     }
 
     package let situations: Situations
-    package let machines: [Row]
+    package let workers: [Row]
     /// Zones and other fault domains, with all their workers, in the order of `StandardFaults.domains`.
     package let domains: [Row]
     package let servers: [Row]
 
     package init(_ state: ClusterState) {
         situations = state.situations
-        machines = state.workers.map { worker in
-            SafetyTable.row(worker, state) { situation, server in situation.machines[server] == worker }
+        workers = state.workers.map { worker in
+            SafetyTable.row(worker, state) { situation, server in situation.workers[server] == worker }
         }
         domains = state.domains.map { domain in
             SafetyTable.row(domain.displayName, state, domain) { situation, server in
-                situation.machines[server].map(domain.machines.contains) ?? false
+                situation.workers[server].map(domain.workers.contains) ?? false
             }
         }
         servers = state.servers.indices.map { lost in SafetyTable.row(state.servers[lost].id, state) { $1 == lost } }

@@ -57,14 +57,14 @@ package struct ScenarioEffect {
         let order = after.indices.sorted { (after[$0].outage, $0) < (after[$1].outage, $1) }
         trial = BestChange.Trial(
             model: plan.after.model, scenario: scenario, names: plan.fixes.compactMap(\.names).last,
-            replication: order[order.count / 2], outage: then.p50.value)
+            runNumber: order[order.count / 2], outage: then.p50.value)
     }
 }
 
 extension Scenario {
     /// The events of the overview that this scenario is an instance of.
     package func events(in model: SystemModel) -> Set<FaultKind> {
-        let isZonal = timeline.map(\.action).filter { $0.kind == .workerFault }.flatMap(\.machines).count > 1
+        let isZonal = timeline.map(\.action).filter { $0.kind == .workerFault }.flatMap(\.workers).count > 1
         return Set(timeline.compactMap { $0.action.event(isZonal: isZonal && !model.faultDomains.isEmpty) })
     }
 }

@@ -5,7 +5,7 @@ package import Statistics
 
 /// How many shards refuse writes at each moment after a fault, over all runs.
 package struct ShardRecovery: Sendable {
-    package let replications: Int
+    package let runCount: Int
     /// Shards in which some slots have no master that accepts writes.
     package let unwritable: RecoveryCurve
     /// The unwritable shards whose master is gone and has not been replaced.
@@ -45,7 +45,7 @@ package struct ShardRecovery: Sendable {
         else {
             return nil
         }
-        (self.unwritable, self.masterless, replications) = (allUnwritable, allMasterless, courses.count)
+        (self.unwritable, self.masterless, runCount) = (allUnwritable, allMasterless, courses.count)
     }
 
     /// A round step size that needs at most 60 steps, ns.

@@ -32,8 +32,8 @@ package struct TimeoutTradeoff: Sendable {
     private static let runsForDecision = 12
 
     /// The number of runs needed, with `each` runs per case.
-    package static func replications(_ model: SystemModel, timeouts: [Int64], each: Int) -> Int {
-        timeouts.count * (each + FalseFailovers.replications(model, each: each))
+    package static func runCount(_ model: SystemModel, timeouts: [Int64], each: Int) -> Int {
+        timeouts.count * (each + FalseFailovers.runCount(model, each: each))
     }
 
     /// - Parameter timeouts: ms, ascending.
@@ -47,7 +47,7 @@ package struct TimeoutTradeoff: Sendable {
     /// The curve whose knee is recommended.
     static func decisive(for model: SystemModel, _ effort: Effort) throws(Interrupted) -> TimeoutTradeoff {
         let curve = TimeoutTradeoff(
-            curveOf: model, timeouts: timeouts(of: model), effort.with(replications: runsForDecision))
+            curveOf: model, timeouts: timeouts(of: model), effort.with(runCount: runsForDecision))
         guard curve.isComplete else { throw Interrupted() }
         return curve
     }

@@ -48,7 +48,7 @@ package struct WriteLossStudy: Sendable {
     package let isComplete: Bool
 
     /// The number of runs needed, with `each` runs per case.
-    package static func replications(_ model: SystemModel, each: Int) -> Int {
+    package static func runCount(_ model: SystemModel, each: Int) -> Int {
         // One run shows both the loss without protection and the writes that WAIT would have saved.
         faults(model).count * 3 * each
     }
@@ -78,11 +78,11 @@ package struct WriteLossStudy: Sendable {
             standard.scenario(
                 "a master hangs for \(freeze / 1_000_000_000) s", .freeze(.masters(count: 1), duration: freeze)),
         ]
-        for machine in standard.machines where standard.machines.count > 1 {
-            faults.append(standard.crash(machine))
+        for worker in standard.workers where standard.workers.count > 1 {
+            faults.append(standard.crash(worker))
             faults.append(
                 standard.scenario(
-                    "cut off \(machine) for 1 min", .cutNode(.node(machine), duration: 60_000_000_000),
+                    "cut off \(worker) for 1 min", .cutNode(.node(worker), duration: 60_000_000_000),
                     horizon: standard.horizon + 60_000_000_000))
         }
         return faults
@@ -143,8 +143,8 @@ package struct WriteLossStudy: Sendable {
     /// The round trip between a master and a replica on another worker, plus one iteration of the replica's loop. WAIT
     /// sends REPLCONF GETACK at once, and a replica answers at once (replication.c). Pending stream data is sent first.
     private static func latency(_ model: SystemModel, seed: UInt64) -> (p50: Double, p99: Double) {
-        var rng = RandomStream(seed: seed, replication: 0, purpose: .network, entity: 0)
-        let isSpread = StandardFaults(model).machines.count > 1
+        var rng = RandomStream(seed: seed, runNumber: 0, purpose: .network, entity: 0)
+        let isSpread = StandardFaults(model).workers.count > 1
         let way = isSpread ? model.environment.network.betweenHosts : model.environment.network.withinHost
         let turn = model.environment.process.packetCost
         let samples = (0..<10_000).map { _ in
@@ -161,7 +161,7 @@ private struct ConfirmationObserver: WorldObserver {
     private(set) var total = 0.0
     private(set) var isUnconfirmed = false
 
-    mutating func look(at time: Int64, _ world: ClusterSimulation) -> Int64? {
+    mutating func observe(at time: Int64, _ world: ClusterSimulation) -> Int64? {
         isUnconfirmed = (0..<world.slotPieceCount).contains { part in
             let server = world.server(ofPart: part)
             return server < 0 || !world.hasReplicaInSync(server, at: time)

@@ -78,7 +78,7 @@ package final class Assessment {
     /// The run with the median downtime, and a simulation that repeats it.
     package func medianRun(of result: FaultResult) -> (simulation: ClusterSimulation, run: Int) {
         let median = result.trials.sorted { $0.downtime < $1.downtime }[result.trials.count / 2]
-        return (store(of: median.fault.kind).simulation(repeating: median), median.outcome.replication)
+        return (store(of: median.fault.kind).simulation(repeating: median), median.outcome.runNumber)
     }
 
     // MARK: Sampling
@@ -96,10 +96,10 @@ package final class Assessment {
 
     private func sample(_ faults: FaultClass) throws(Interrupted) -> [Trial] {
         let size = SampleSize(model)
-        let most = maxRuns(of: faults, wanted: effort.replications)
+        let most = maxRuns(of: faults, wanted: effort.runCount)
         // A gate may have made more runs, and the screen should not contradict it.
         let least = max(known(faults).count, effort.isFixed ? most : coverage(of: faults))
-        var found = try trials(of: faults, count: max(least, min(most, 2 * size.looks)))
+        var found = try trials(of: faults, count: max(least, min(most, 2 * size.pilotRuns)))
         if isSettledFailure(faults, found) { return found }
         found = try trials(of: faults, count: max(least, min(most, size.minRuns)))
         return isPreciseEnough(found, faults.members[0].kind) ? found : try trials(of: faults, count: max(least, most))
@@ -134,7 +134,7 @@ package final class Assessment {
         var results = separate(faults, trials)
         for (index, result) in results.enumerated() where result.verdict.harm == nil {
             let test = LoadTest(result.trials, defaultLimit: defaultLimit(of: result.kind))
-            guard let failure = try failureIfFull(faults, test, runs: SampleSize(model).looks),
+            guard let failure = try failureIfFull(faults, test, runs: SampleSize(model).pilotRuns),
                 let undecided = FaultResult(result.faults, verdict(of: result.faults, .failsIfFull), result.trials)
             else { continue }
             results[index] = undecided

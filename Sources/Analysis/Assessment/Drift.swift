@@ -66,7 +66,7 @@ package struct Drift: Sendable {
 extension Drift.Reason {
     fileprivate init(_ loss: Fault, in situation: Situation) {
         let workers = loss.workers ?? []
-        let left = situation.losing { situation.machines[$0].map(workers.contains) ?? false }
+        let left = situation.losing { situation.workers[$0].map(workers.contains) ?? false }
         if !left.hasMajority {
             self = .masters(left.mastersLost.count, of: situation.shards.count)
         } else {
@@ -79,7 +79,7 @@ extension ClusterState {
     /// The roles once the failback job has run. They are unchanged without one, or while a server is missing.
     package func afterFailback(_ situation: Situation) -> Situation {
         guard model.environment.operations.failback != nil, allowsFailback else { return situation }
-        let indices = situation.machines.map { $0.flatMap(workers.firstIndex) ?? -1 }
+        let indices = situation.workers.map { $0.flatMap(workers.firstIndex) ?? -1 }
         guard situation.masters.allSatisfy({ indices[$0] >= 0 }) else { return situation }
         func canFailOver(_ replica: Int) -> Bool {
             indices[replica] >= 0 && !servers[replica].conf.value.replicaNoFailover
@@ -87,7 +87,7 @@ extension ClusterState {
         let shards = situation.shards.map { shard in shard.filter { $0 == shard[0] || canFailOver($0) } }
         let plan = FailbackPlan(
             shards: shards, masters: situation.masters, workerOfServer: indices,
-            zoneOfWorker: workers.map { worker in zones.firstIndex { $0.machines.contains(worker) } ?? -1 })
+            zoneOfWorker: workers.map { worker in zones.firstIndex { $0.workers.contains(worker) } ?? -1 })
         return plan.promotions.reduce(situation) { $0.promoting($1) }
     }
 

@@ -9,11 +9,11 @@ package import SystemModel
 /// numbers, so any number of threads gives the same answer.
 package struct Effort: Sendable {
     /// Runs per scenario.
-    package private(set) var replications: Int
+    package private(set) var runCount: Int
     /// The user asked for this number of runs, so sampling does not stop earlier.
     package private(set) var isFixed: Bool
     package let seed: UInt64
-    private let workers: Int
+    private let threads: Int
     private let shouldStop: @Sendable () -> Bool
     private let onProgress: @Sendable (Int) -> Void
     /// Shared by all copies, so that progress never runs backwards.
@@ -22,18 +22,18 @@ package struct Effort: Sendable {
     private final class Counter: Sendable { let value = Atomic<Int>(0) }
 
     /// - Parameters:
-    ///   - replications: the runs per scenario, at least 1.
-    ///   - workers: threads, at least 1.
+    ///   - runCount: the runs per scenario, at least 1.
+    ///   - threads: threads, at least 1.
     ///   - shouldStop: asked before each run.
     ///   - onProgress: called with the number of runs finished so far, on the thread that started them.
     package init(
-        replications: Int, isFixed: Bool = true, seed: UInt64, workers: Int,
+        runCount: Int, isFixed: Bool = true, seed: UInt64, threads: Int,
         shouldStop: @escaping @Sendable () -> Bool = { false }, onProgress: @escaping @Sendable (Int) -> Void = { _ in }
     ) {
-        self.replications = max(1, replications)
+        self.runCount = max(1, runCount)
         self.isFixed = isFixed
         self.seed = seed
-        self.workers = max(1, workers)
+        self.threads = max(1, threads)
         self.shouldStop = shouldStop
         self.onProgress = onProgress
     }
@@ -70,27 +70,27 @@ package struct Effort: Sendable {
             map(model, longer, numbers: numbers) { simulation, index in simulation.replicate(index) }
         }
         // A few runs show whether waiting changes anything: most permanent losses stay permanent.
-        let looks = SampleSize(model).looks
-        guard let first = rerun(Array(unrecovered.prefix(looks))) else { return nil }
+        let pilotRuns = SampleSize(model).pilotRuns
+        guard let first = rerun(Array(unrecovered.prefix(pilotRuns))) else { return nil }
         guard first.contains(where: \.recovered) else { return outcomes }
-        guard let rest = rerun(Array(unrecovered.dropFirst(looks))) else { return nil }
+        guard let rest = rerun(Array(unrecovered.dropFirst(pilotRuns))) else { return nil }
         for (index, outcome) in zip(unrecovered, first + rest) { outcomes[index] = outcome }
         return outcomes
     }
 
     /// A copy with at most this many runs per scenario.
-    package func limited(to most: Int) -> Effort { with(replications: min(replications, most)) }
+    package func limited(to most: Int) -> Effort { with(runCount: min(runCount, most)) }
 
     /// A copy that stops sampling once a result is precise enough.
     package func adaptive(upTo most: Int) -> Effort {
-        var effort = with(replications: most)
+        var effort = with(runCount: most)
         effort.isFixed = false
         return effort
     }
 
-    package func with(replications: Int) -> Effort {
+    package func with(runCount: Int) -> Effort {
         var effort = self
-        effort.replications = max(1, replications)
+        effort.runCount = max(1, runCount)
         return effort
     }
 
@@ -101,7 +101,7 @@ package struct Effort: Sendable {
         _ model: SystemModel, _ scenario: Scenario, count: Int? = nil,
         _ body: @escaping @Sendable (ClusterSimulation, Int) -> Result
     ) -> [Result]? {
-        map(model, scenario, numbers: Array(0..<max(1, count ?? replications)), body)
+        map(model, scenario, numbers: Array(0..<max(1, count ?? runCount)), body)
     }
 
     /// The result of `body` for each of the given run numbers; nil if interrupted.
@@ -129,7 +129,7 @@ package struct Effort: Sendable {
         let order = jobs.indices.sorted { (jobs[$0].scenario, $0) < (jobs[$1].scenario, $1) }
         let before = finished.value.load(ordering: .relaxed)
         let results = ParallelRuns.map(
-            0..<jobs.count, workers: workers, shouldStop: shouldStop, onProgress: { onProgress(before + $0) },
+            0..<jobs.count, threads: threads, shouldStop: shouldStop, onProgress: { onProgress(before + $0) },
             means: { LastSimulation() },
             body: { [seed] last, index in
                 let job = jobs[order[index]]

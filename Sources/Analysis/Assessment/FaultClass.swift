@@ -115,7 +115,7 @@ extension ClusterState {
         }
         guard !first.kind.isPlanned else {
             let likeliest = best { fault in
-                situations.probability { way in way.masters.contains { way.machines[$0] == fault.workers?.first } }
+                situations.probability { way in way.masters.contains { way.workers[$0] == fault.workers?.first } }
             }
             return [FaultClass(members: faults, simulated: [likeliest.fault])]
         }

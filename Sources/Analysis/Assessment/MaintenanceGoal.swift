@@ -87,8 +87,8 @@ package struct MaintenanceGoal: Sendable {
     }
 
     private func isOn(_ workers: [String], _ pod: Int, _ simulation: ClusterSimulation) -> Bool {
-        let machine = simulation.machine(of: pod)
+        let worker = simulation.worker(of: pod)
         let nodes = deployment.objects.nodes
-        return nodes.indices.contains(machine) && workers.contains(nodes[machine].name)
+        return nodes.indices.contains(worker) && workers.contains(nodes[worker].name)
     }
 }

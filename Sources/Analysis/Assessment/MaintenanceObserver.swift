@@ -14,7 +14,7 @@ package struct MaintenanceObserver: WorldObserver {
     /// When a pod or its server was last seen to change, ns.
     package private(set) var changedAt: Int64 = 0
     /// The time of the latest poll, ns.
-    private(set) var lastLook: Int64 = 0
+    private(set) var lastPoll: Int64 = 0
 
     package private(set) var canStop = false
     /// How long nothing may change before the cluster counts as stuck, during the work and after it, ns; nil stops
@@ -23,7 +23,7 @@ package struct MaintenanceObserver: WorldObserver {
 
     private struct PodView: Equatable {
         var life: UInt32
-        var machine: Int
+        var worker: Int
         var isReady: Bool
         var removals: Int32
     }
@@ -39,11 +39,11 @@ package struct MaintenanceObserver: WorldObserver {
         stallTimeouts = (max(settling, PodReplacementTime(model, goal.deployment).longest) + waiting, settling)
     }
 
-    package mutating func look(at time: Int64, _ world: ClusterSimulation) -> Int64? {
-        lastLook = time
+    package mutating func observe(at time: Int64, _ world: ClusterSimulation) -> Int64? {
+        lastPoll = time
         let views = (0..<world.processCount).map { p in
             PodView(
-                life: world.life(of: p), machine: world.machine(of: p), isReady: world.isEndpoint(p),
+                life: world.life(of: p), worker: world.worker(of: p), isReady: world.isEndpoint(p),
                 removals: world.removals(of: p))
         }
         guard !latest.isEmpty else {

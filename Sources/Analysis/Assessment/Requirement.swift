@@ -50,11 +50,11 @@ extension Assessment {
         _ faults: FaultClass, limit: Double, isThorough: Bool
     ) throws(Interrupted) -> ([Trial], SimulatedResult) {
         let size = SampleSize(model)
-        let least = max(effort.isFixed ? effort.replications : 0, faults.simulated.count)
+        let least = max(effort.isFixed ? effort.runCount : 0, faults.simulated.count)
         let steps =
             size.isLarge ? [8, 100, Self.runsForDecision, 600] : [24, Self.runsForDecision, 600, 1200, 2400, 4800]
         var found: [Trial] = []
-        for count in isThorough ? steps : [min(steps[0], effort.replications)] {
+        for count in isThorough ? steps : [min(steps[0], effort.runCount)] {
             found = try trials(of: faults, count: max(count, isThorough ? least : 1))
             if let harm = found.harm { return (found, .failed(harm)) }
             guard let late = Proportion(found.count { $0.downtime > limit }, of: found.count) else { break }

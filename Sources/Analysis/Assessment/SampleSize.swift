@@ -27,7 +27,7 @@ package struct SampleSize: Sendable {
     }
 
     /// The default number of runs per fault, at most. A median needs six to have an interval.
-    package var replications: Int {
+    package var runCount: Int {
         if isHuge { return 3 }
         return isLarge ? max(12, Self.usual * Self.large * Self.large / (2 * servers * servers)) : Self.usual
     }
@@ -35,16 +35,16 @@ package struct SampleSize: Sendable {
     /// Runs per fault before sampling may stop early.
     var minRuns: Int {
         switch tier {
-        case .small: min(replications, 48)
-        case .medium: min(replications, 24)
-        case .large, .huge: min(replications, 12)
+        case .small: min(runCount, 48)
+        case .medium: min(runCount, 24)
+        case .large, .huge: min(runCount, 12)
         }
     }
 
     /// Runs of a rolling restart, each of which restarts every server.
     var rollingRestarts: Int {
         switch tier {
-        case .small, .medium: replications
+        case .small, .medium: runCount
         case .large: 6
         case .huge: 1
         }
@@ -60,7 +60,7 @@ package struct SampleSize: Sendable {
     }
 
     /// Runs that are watched to the end, to see whether anything changes after the cluster has settled.
-    package var looks: Int {
+    package var pilotRuns: Int {
         switch tier {
         case .small, .medium: 4
         case .large: 2

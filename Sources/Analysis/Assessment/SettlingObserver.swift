@@ -16,7 +16,7 @@ package struct SettlingObserver: WorldObserver {
     private var firstResult: Double?
     package private(set) var canStop = false
     /// The time of the latest poll, ns.
-    private(set) var lastLook: Int64 = 0
+    private(set) var lastPoll: Int64 = 0
     /// When every server was back in sync, ns.
     package private(set) var restoredAt: Int64?
 
@@ -29,8 +29,8 @@ package struct SettlingObserver: WorldObserver {
         self.waitsForKubernetes = waitsForKubernetes
     }
 
-    package mutating func look(at time: Int64, _ world: ClusterSimulation) -> Int64? {
-        lastLook = time
+    package mutating func observe(at time: Int64, _ world: ClusterSimulation) -> Int64? {
+        lastPoll = time
         guard time >= begins else { return begins }
         canStop = world.isInResyncLoop && !world.refusesWrites
         if canStop { return nil }

@@ -7,11 +7,11 @@ package struct StandardFaults: Sendable {
     package let model: SystemModel
     /// The workers that have or could get a server. With manifests, those that no pod of the set could run on are
     /// excluded.
-    package let machines: [String]
+    package let workers: [String]
 
     package init(_ model: SystemModel) {
         self.model = model
-        machines =
+        workers =
             switch model.deployment {
             case .processes(let deployment): deployment.hosts
             case .kubernetes(let deployment): deployment.usableWorkers
@@ -20,8 +20,8 @@ package struct StandardFaults: Sendable {
 
     /// Workers that can be lost with servers on them: a cordoned worker keeps its pods.
     package var occupied: [String] {
-        guard let deployment, let placement = deployment.placement else { return machines }
-        let held = Set(placement.compactMap(\.self)).union(machines)
+        guard let deployment = model.kubernetes, let placement = deployment.placement else { return workers }
+        let held = Set(placement.compactMap(\.self)).union(workers)
         return deployment.objects.nodes.map(\.name).filter(held.contains)
     }
 
@@ -32,11 +32,7 @@ package struct StandardFaults: Sendable {
     /// that has not recovered by this horizon will not recover by itself.
     package var horizon: Int64 { 30_000_000_000 + 8 * model.longestNodeTimeout * 1_000_000 }
 
-    package var isKubernetes: Bool { deployment != nil }
-
-    package var deployment: KubernetesDeployment? {
-        if case .kubernetes(let deployment) = model.deployment { deployment } else { nil }
-    }
+    package var isKubernetes: Bool { model.kubernetes != nil }
 
     package var hasNFS: Bool { model.isOnNFS }
 
@@ -71,8 +67,8 @@ package struct StandardFaults: Sendable {
     }
 
     /// A worker loses power permanently.
-    package func crash(_ machine: String) -> Scenario {
-        scenario("lose \(machine)", .crashNode(.node(machine), duration: nil))
+    package func crash(_ worker: String) -> Scenario {
+        scenario("lose \(worker)", .crashNode(.node(worker), duration: nil))
     }
 
     /// The storage server stops responding for a minute. The name states the write load, because idle servers do not

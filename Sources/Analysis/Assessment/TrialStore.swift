@@ -27,9 +27,9 @@ final class TrialStore {
     /// The first `count` runs of a class, which take its faults in turn.
     func trials(of faults: [Fault], count: Int) throws(Interrupted) -> [Trial] {
         // The first runs wait for Kubernetes. The others do so only if that changed the result of one of these.
-        let looks = SampleSize(model).looks
-        try extend(faults, to: min(count, looks), waits: true)
-        try extend(faults, to: count, waits: known(faults).prefix(looks).contains(where: \.changedLate))
+        let pilotRuns = SampleSize(model).pilotRuns
+        try extend(faults, to: min(count, pilotRuns), waits: true)
+        try extend(faults, to: count, waits: known(faults).prefix(pilotRuns).contains(where: \.changedLate))
         return Array(known(faults).prefix(count))
     }
 
@@ -56,7 +56,8 @@ final class TrialStore {
         let standard = StandardFaults(model)
         let model = model(for: faults[0])
         let goals = faults.map { fault in
-            fault.maintenance.flatMap { work in standard.deployment.map { MaintenanceGoal(work: work, deployment: $0) }
+            fault.maintenance.flatMap { work in
+                standard.model.kubernetes.map { MaintenanceGoal(work: work, deployment: $0) }
             }
         }
         let stallTimeout = 2 * standard.horizon + (faults[0] == .restartAll ? model.addressRepairTime : 0)
@@ -76,7 +77,7 @@ final class TrialStore {
                 return Trial(
                     fault: faults[member], outcome: outcome,
                     isDone: goal.replacesNoPod || goal.isReached(outcome, simulation), isFinal: true,
-                    restoredAt: nil, length: watch.lastLook, changedLate: false,
+                    restoredAt: nil, length: watch.lastPoll, changedLate: false,
                     situations: (simulation.firstSituation, simulation.lastSituation),
                     resyncFailure: model.resyncFailure(after: outcome))
             }
@@ -84,7 +85,7 @@ final class TrialStore {
             let outcome = simulation.replicate(run, observedBy: &watch, from: 0)
             return Trial(
                 fault: faults[member], outcome: outcome, isDone: true, isFinal: waits || !simulation.mayRestartServers,
-                restoredAt: watch.restoredAt, length: watch.lastLook, changedLate: watch.hasChangedLate(outcome),
+                restoredAt: watch.restoredAt, length: watch.lastPoll, changedLate: watch.hasChangedLate(outcome),
                 situations: (simulation.firstSituation, simulation.lastSituation),
                 resyncFailure: model.resyncFailure(after: outcome))
         }
@@ -111,7 +112,7 @@ extension Fault {
         switch self {
         case .loseWorker(let worker), .loseUnknownZone(let worker): .crashNode(.node(worker), duration: nil)
         case .loseWorkerOfMaster: .crashNode(.workerOf(.masters(count: 1)), duration: nil)
-        case .loseDomain(let domain): .crashNode(.union(domain.machines.map { .node($0) }), duration: nil)
+        case .loseDomain(let domain): .crashNode(.union(domain.workers.map { .node($0) }), duration: nil)
         case .drain(let worker), .spotInterruption(let worker): Maintenance.drain(workers: [worker]).action
         case .upgrade(let workers): Maintenance.upgrade(workers: workers).action
         case .master(let what, let master): what.action(on: master.map(Target.process) ?? .masters(count: 1))

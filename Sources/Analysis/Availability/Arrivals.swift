@@ -30,7 +30,7 @@ struct Arrivals {
 
     init(rates: [(cause: EventRate.Cause, perYear: Double)], seed: UInt64) {
         (self.rates, self.seed) = (rates, seed)
-        var stream = RandomStream(seed: seed, replication: 0, purpose: .fault, entity: .max)
+        var stream = RandomStream(seed: seed, runNumber: 0, purpose: .fault, entity: .max)
         offset = stream.uniform()
     }
 
@@ -38,7 +38,7 @@ struct Arrivals {
     func of(year: Int) -> [Arrival] {
         var arrivals: [Arrival] = []
         for (index, (cause, rate)) in rates.enumerated() where rate > 0 {
-            var stream = RandomStream(seed: seed, replication: UInt64(year), purpose: .fault, entity: UInt64(index))
+            var stream = RandomStream(seed: seed, runNumber: UInt64(year), purpose: .fault, entity: UInt64(index))
             func spread(_ dimension: Int) -> Double {
                 let value = offset + Double(year) * Self.steps[3 * index + dimension]
                 return min(max(value - value.rounded(.down), 1e-12), 1 - 1e-12)

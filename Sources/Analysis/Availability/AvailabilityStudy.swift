@@ -46,7 +46,7 @@ package struct AvailabilityStudy {
 
     private static func runs(_ assessment: Assessment) -> SimulatedCosts.Runs {
         let (size, effort) = (SampleSize(assessment.model), assessment.effort)
-        return effort.isFixed ? (effort.replications, effort.replications) : (size.runsWithFix, size.comparisons)
+        return effort.isFixed ? (effort.runCount, effort.runCount) : (size.runsWithFix, size.comparisons)
     }
 
     private static func extent(for model: SystemModel, years: Int?) -> YearForecaster.YearLimit {
@@ -144,7 +144,7 @@ private final class FullestYear {
     /// Seconds at the high rates. It is infinite if the year needs repairs, and 0 if there is no such dataset.
     private(set) lazy var downtime: Double = {
         guard let full = assessment.model.fullest.map(assessment.assessing) else { return 0 }
-        let runs = SampleSize(full.model).looks
+        let runs = SampleSize(full.model).pilotRuns
         let forecaster = YearForecaster(full.state, costs: SimulatedCosts(full, runs: (runs, runs)), full.effort)
         guard let year = try? forecaster.forecast(at: .high, .init(years: 1250, work: 500_000)), !year.leavesDamage
         else { return .infinity }

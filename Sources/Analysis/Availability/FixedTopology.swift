@@ -56,7 +56,7 @@ struct FixedTopology {
         workers = indices(state.workers)
         interruptibleWorkers = indices(state.interruptibleWorkers)
 
-        let labelled = model.evidence.workers.isKnown ? state.zones.map { indices($0.machines) } : []
+        let labelled = model.evidence.workers.isKnown ? state.zones.map { indices($0.workers) } : []
         let unlabelled = Set(workers).subtracting(labelled.joined()).sorted()
         zones = labelled + (unlabelled.isEmpty ? [] : [unlabelled])
         zoneOfWorker = Self.groupOfMember(zones, count: names.count)

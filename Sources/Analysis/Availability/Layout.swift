@@ -56,11 +56,11 @@ struct Layout {
 
     /// Servers that can't take over have no worker, as in every situation.
     func situation(_ site: borrowing FixedTopology) -> Situation {
-        let machines = workerOfServer.indices.map { server -> String? in
+        let workers = workerOfServer.indices.map { server -> String? in
             let counts = site.state.servers[server].health.value == .ready || isMaster(server, site)
             return counts && workerOfServer[server] >= 0 ? site.workerNames[workerOfServer[server]] : nil
         }
         let shards = zip(masters, site.shards).map { master, servers in [master] + servers.filter { $0 != master } }
-        return Situation(machines: machines, shards: shards)
+        return Situation(workers: workers, shards: shards)
     }
 }

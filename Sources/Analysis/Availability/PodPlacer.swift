@@ -38,12 +38,12 @@ final class PodPlacer {
         let scheduler = kubernetes.map { Rescheduler(objects: $0.objects, roster: $0.roster, version: $0.version) }
         self.scheduler = scheduler
         starts = Self.sample(state.situations, count: SampleSize(state.model).isLarge ? 4 : 32).map { situation in
-            let machines = state.servers.indices.map { situation.machines[$0] ?? state.servers[$0].worker.value }
+            let workers = state.servers.indices.map { situation.workers[$0] ?? state.servers[$0].worker.value }
             let layout = Layout(
-                workerOfServer: machines.map { $0.flatMap(site.workerNames.firstIndex) ?? -1 },
+                workerOfServer: workers.map { $0.flatMap(site.workerNames.firstIndex) ?? -1 },
                 masters: situation.masters, isAway: site.workerNames.map { _ in false },
-                isStopped: machines.map { _ in false })
-            return Start(layout: layout, volumes: scheduler?.volumes(placedAt: machines))
+                isStopped: workers.map { _ in false })
+            return Start(layout: layout, volumes: scheduler?.volumes(placedAt: workers))
         }
     }
 

@@ -103,7 +103,7 @@ package final class SimulatedCosts: EventCosts {
         let action = Action.restartServers(atOnce: 1, downtime: 3_000_000_000, handsOver: handsOver)
         let scenario = StandardFaults(model).scenario(
             "rolling restart", action, horizon: Maintenance.longestHorizon(model))
-        let count = min(runs.today, SampleSize(model).looks)
+        let count = min(runs.today, SampleSize(model).pilotRuns)
         guard let outcomes = assessment.effort.outcomes(model, scenario, count: count) else { throw Interrupted() }
         let promotions = Double(outcomes.reduce(0) { $0 + $1.promotions }) / Double(count * model.shape.masters)
         return EventCost(downtimes: outcomes.map { $0.anySlotOutage / 1e9 }, promotion: min(1, promotions))
@@ -135,8 +135,8 @@ package final class SimulatedCosts: EventCosts {
     private static func promotions(in trials: [Trial], from worker: String, alongside: Bool) -> Double {
         var (stopped, replaced) = (0, 0)
         for (first, last) in trials.map(\.situations) {
-            for (shard, after) in zip(first.shards, last?.shards ?? []) where first.machines[shard[0]] == worker {
-                guard shard.allSatisfy({ first.machines[$0] ?? worker == worker }) == alongside else { continue }
+            for (shard, after) in zip(first.shards, last?.shards ?? []) where first.workers[shard[0]] == worker {
+                guard shard.allSatisfy({ first.workers[$0] ?? worker == worker }) == alongside else { continue }
                 stopped += 1
                 if after[0] != shard[0] { replaced += 1 }
             }
@@ -149,7 +149,7 @@ extension SystemModel {
     /// The workers that have pods today still have their image when these have moved away.
     fileprivate var keepingImages: SystemModel {
         guard case .kubernetes(var kubernetes) = deployment, upgradeStrategy == .inPlace else { return self }
-        let occupied = Set(Situations(self).likeliest.machines.compactMap(\.self))
+        let occupied = Set(Situations(self).likeliest.workers.compactMap(\.self))
         let image = NodeImage(names: kubernetes.containers.map(\.taggedImage), sizeBytes: 0)
         var nodes = kubernetes.objects.nodes
         for index in nodes.indices where occupied.contains(nodes[index].name) { nodes[index].images.append(image) }

@@ -81,7 +81,7 @@ package struct YearForecast: Sendable {
 package final class YearForecaster {
     package enum Rates: Sendable { case low, expected, high }
 
-    /// How many years to simulate. Large clusters get fewer: the limit counts work, so it is the same on every machine.
+    /// How many years to simulate. Large clusters get fewer: the limit counts work, so it is the same on every worker.
     package struct YearLimit: Sendable {
         package var years: Int
         /// The work limit. One unit is about a microsecond of CPU time.

@@ -68,7 +68,7 @@ final class YearSimulation {
 
     private func reset(year: Int) {
         layout = placer.begin(year: year)
-        random = RandomStream(seed: seed, replication: UInt64(year), purpose: .election, entity: 0)
+        random = RandomStream(seed: seed, runNumber: UInt64(year), purpose: .election, entity: 0)
         awayUntil = layout.isAway.map { _ in 0 }
         (now, timers, outage, isStuck) = (0, [], nil, false)
         (maintenance, record) = (MaintenanceQueue(), YearRecord())

@@ -39,7 +39,7 @@ package struct ClusterLayout: Sendable, Hashable {
             let master = run * copies + run * divisor / shards
             return [master] + stride(from: master % shards, to: servers, by: shards).filter { $0 != master }
         }
-        return Situation(machines: seats.map(Self.name(ofWorker:)), shards: members)
+        return Situation(workers: seats.map(Self.name(ofWorker:)), shards: members)
     }
 
     /// "3 shards with 1 replica each, on 3 workers in 3 zones"

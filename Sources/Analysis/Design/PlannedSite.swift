@@ -48,7 +48,7 @@ package struct PlannedSite {
         let seats = situation.masters + situation.replicas
         let replicaShards = situation.replicas.compactMap { seat in situation.shards.firstIndex { $0.contains(seat) } }
         let placement = seats.enumerated().map { pod, seat in
-            Fragment.Entry("\(statefulSet)-\(pod)", .string(situation.machines[seat] ?? ""))
+            Fragment.Entry("\(statefulSet)-\(pod)", .string(situation.workers[seat] ?? ""))
         }
         let shape: [Fragment.Entry] = [
             .init("masters", .plain("\(layout.shards)")), .init("replicasPerMaster", .plain("\(layout.replicas)")),

@@ -15,8 +15,8 @@ package enum UnschedulablePods {
             model.shape.nodes * model.shape.nodes * deployment.objects.nodes.count <= maxWork
         else { return [] }
         var drawing = PlacementSampler(deployment.placementStudy)
-        var choice = RandomStream(seed: 1, replication: 0, purpose: .scheduler, entity: 0)
-        var binding = RandomStream(seed: 1, replication: 0, purpose: .volumeBinding, entity: 0)
+        var choice = RandomStream(seed: 1, runNumber: 0, purpose: .scheduler, entity: 0)
+        var binding = RandomStream(seed: 1, runNumber: 0, purpose: .volumeBinding, entity: 0)
         let assignment = drawing.draw(choice: &choice, binding: &binding).assignment
         let waiting = assignment.indices.filter { assignment[$0].node == nil }
         guard let first = waiting.first, case .pending(let reason) = assignment[first] else { return [] }

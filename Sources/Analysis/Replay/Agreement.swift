@@ -94,7 +94,7 @@ package struct Agreement: Sendable {
         let ranks = findings.compactMap(\.rank)
         let test = KolmogorovSmirnov(ranks) { $0 }
         let shares = findings.map { finding in
-            (finding.share * Double(finding.prediction.replications) + 1) / Double(finding.prediction.replications + 2)
+            (finding.share * Double(finding.prediction.runCount) + 1) / Double(finding.prediction.runCount + 2)
         }
         let observed = findings.compactMap { finding -> Double? in
             guard let after = finding.after, let before = finding.before else { return nil }

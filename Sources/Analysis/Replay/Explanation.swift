@@ -11,7 +11,7 @@ package struct Explanation: Sendable {
 
     /// A smaller gain is not significant.
     static let minGain = 0.25
-    private static let replications = 100
+    private static let runCount = 100
     private static let maxRecordings = 5
     /// The number of best changes for the first recording that are also tried on the others.
     private static let finalists = 4
@@ -27,7 +27,7 @@ package struct Explanation: Sendable {
         let before = tried.reduce(0) { $0 + $1.misfit }
         guard before > 0, let first = tried.first else { return nil }
         func misfit(_ replay: RecordingReplay, _ change: Change) -> Double {
-            replay.misfit(with: change, replications: replications, jobs: jobs, shouldStop: shouldStop)
+            replay.misfit(with: change, runCount: runCount, jobs: jobs, shouldStop: shouldStop)
         }
         let screened = changes(first, tried).enumerated().map { order, change in
             (order: order, change: change, misfit: misfit(first, change))
@@ -169,11 +169,11 @@ extension Distribution {
 extension RecordingReplay {
     /// Infinite if it was stopped before the first run.
     fileprivate func misfit(
-        with change: Explanation.Change, replications: Int, jobs: Int, shouldStop: @escaping @Sendable () -> Bool
+        with change: Explanation.Change, runCount: Int, jobs: Int, shouldStop: @escaping @Sendable () -> Bool
     ) -> Double {
         var changed = simulation
         change.apply(&changed)
-        let runs = changed.run(replications: replications, jobs: jobs, shouldStop: shouldStop)
+        let runs = changed.run(runCount: runCount, jobs: jobs, shouldStop: shouldStop)
         guard !runs.isEmpty else { return .infinity }
         return Predictions(runs, victims: Set(victims)).misfit(of: seen, horizon: horizon)
     }

@@ -40,13 +40,13 @@ struct OutlierTest {
     private static func rarest(_ seen: [Seen], _ predictions: Predictions, isReplication: Bool) -> Double {
         let present = Set(seen.map(\.viewChange))
         let own = isReplication ? 1 : 0
-        let all = Double(predictions.replications - own + 1)
+        let all = Double(predictions.runCount - own + 1)
         var rarest = 0.0
         for viewChange in present {
             rarest = max(rarest, -log(Double(predictions[viewChange].times.count - own + 1) / all))
         }
         for viewChange in predictions.viewChanges where !present.contains(viewChange) {
-            let others = predictions.replications - predictions[viewChange].times.count - own
+            let others = predictions.runCount - predictions[viewChange].times.count - own
             rarest = max(rarest, -log(Double(others + 1) / all))
         }
         return rarest

@@ -3,19 +3,19 @@ package struct Prediction: Sendable, Equatable {
     /// The times from the runs in which it happened, ascending.
     package let times: [Int64]
     /// The total number of runs.
-    package let replications: Int
+    package let runCount: Int
 
-    package init(times: [Int64], replications: Int) {
+    package init(times: [Int64], runCount: Int) {
         self.times = times.sorted()
-        self.replications = replications
+        self.runCount = runCount
     }
 
     /// The fraction of runs in which it happened.
-    package var share: Double { replications > 0 ? Double(times.count) / Double(replications) : 0 }
+    package var share: Double { runCount > 0 ? Double(times.count) / Double(runCount) : 0 }
 
     /// The fraction of runs in which it had happened by a time, ns after the fault.
     package func share(by time: Int64) -> Double {
-        replications > 0 ? Double(count(atMost: time)) / Double(replications) : 0
+        runCount > 0 ? Double(count(atMost: time)) / Double(runCount) : 0
     }
 
     /// The quantile `p` of the time, over the runs in which it happened; nil if there is none.
@@ -59,11 +59,11 @@ package struct Prediction: Sendable, Equatable {
     /// their mean distance from each other (Gneiting and Raftery 2007). If it did not happen, in a run or in reality,
     /// `horizon` is used as its time.
     func score(of observed: Int64?, horizon: Int64) -> Double {
-        guard replications > 0 else { return 0 }
+        guard runCount > 0 else { return 0 }
         let y = Double(min(observed ?? horizon, horizon))
-        let n = Double(replications)
+        let n = Double(runCount)
         var (distance, spread) = (0.0, 0.0)
-        for rank in 0..<replications {
+        for rank in 0..<runCount {
             let x = rank < times.count ? Double(min(times[rank], horizon)) : Double(horizon)
             distance += (x - y).magnitude
             spread += x * (2 * Double(rank + 1) - n - 1)
@@ -89,32 +89,32 @@ package struct RankRange: Sendable, Equatable {
 package struct Predictions: Sendable {
     /// Every sighting of any run, in order.
     package let viewChanges: [ViewChange]
-    package let replications: Int
+    package let runCount: Int
     private let byViewChange: [ViewChange: Prediction]
     private let byStage: [Prediction]
     /// In the order of `Span.all`; ns from one stage to the other.
     package let spans: [Prediction]
 
     init(_ runs: [[Seen]], victims: Set<Int>) {
-        replications = runs.count
+        runCount = runs.count
         var times: [ViewChange: [Int64]] = [:]
         for run in runs {
             for seen in run { times[seen.viewChange, default: []].append(seen.before) }
         }
         viewChanges = times.keys.sorted()
-        byViewChange = times.mapValues { Prediction(times: $0, replications: runs.count) }
+        byViewChange = times.mapValues { Prediction(times: $0, runCount: runs.count) }
         byStage = Stage.allCases.map { stage in
             Prediction(
-                times: runs.compactMap { stage.time(in: $0, victims: victims)?.before }, replications: runs.count)
+                times: runs.compactMap { stage.time(in: $0, victims: victims)?.before }, runCount: runs.count)
         }
         spans = Span.all.map { span in
             Prediction(
-                times: runs.compactMap { span.length(in: $0, victims: victims)?.before }, replications: runs.count)
+                times: runs.compactMap { span.length(in: $0, victims: victims)?.before }, runCount: runs.count)
         }
     }
 
     package subscript(_ viewChange: ViewChange) -> Prediction {
-        byViewChange[viewChange] ?? Prediction(times: [], replications: replications)
+        byViewChange[viewChange] ?? Prediction(times: [], runCount: runCount)
     }
 
     package subscript(_ stage: Stage) -> Prediction { byStage[stage.rawValue] }

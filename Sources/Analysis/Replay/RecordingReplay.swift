@@ -89,7 +89,7 @@ package struct RecordingReplay: Sendable {
             blindSpots: implied.blindSpots.since(origin), seed: options.seed &+ UInt64(number) &* 1_000_003)
         let victims = Set(implied.steps.filter { $0.action.makesUnavailable }.flatMap(\.targets))
         let runs = simulation.run(
-            replications: options.replications, jobs: options.jobs, shouldStop: options.shouldStop)
+            runCount: options.runCount, jobs: options.jobs, shouldStop: options.shouldStop)
         guard runs.count >= OutlierTest.enough else { throw ReplayError("it was interrupted") }
         let predictions = Predictions(runs, victims: victims)
         // To judge one recording, compare it with runs that are cut off at the same time.
@@ -98,7 +98,7 @@ package struct RecordingReplay: Sendable {
             of: seen, against: alike, outlook == horizon ? predictions : Predictions(alike, victims: victims),
             victims: victims, resolution: simulation.polling.views,
             faultWidth: max(0, fault.before.microsecondsLater(than: fault.after)) * 1000)
-        var rng = RandomStream(seed: options.seed, replication: UInt64(number), purpose: .replay, entity: 0)
+        var rng = RandomStream(seed: options.seed, runNumber: UInt64(number), purpose: .replay, entity: 0)
 
         self.reconstruction = reconstruction
         scenario = implied
@@ -203,16 +203,16 @@ package struct RecordingReplay: Sendable {
 /// How a recording is replayed.
 package struct ReplayOptions: Sendable {
     /// At least 100.
-    package var replications: Int
+    package var runCount: Int
     package var seed: UInt64
     package var jobs: Int
     package var shouldStop: @Sendable () -> Bool
 
     package init(
-        replications: Int = 1000, seed: UInt64 = 1, jobs: Int = 1,
+        runCount: Int = 1000, seed: UInt64 = 1, jobs: Int = 1,
         shouldStop: @escaping @Sendable () -> Bool = { false }
     ) {
-        self.replications = replications
+        self.runCount = runCount
         self.seed = seed
         self.jobs = jobs
         self.shouldStop = shouldStop

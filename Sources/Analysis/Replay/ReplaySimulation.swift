@@ -36,9 +36,9 @@ package struct ReplaySimulation: Sendable {
     /// Returns the sightings of runs 0..<count, simulated on at most `jobs` threads. The result does not depend on
     /// `jobs`. If `shouldStop` becomes true, only the first runs are returned.
     package func run(
-        replications count: Int, jobs: Int, shouldStop: @escaping @Sendable () -> Bool = { false }
+        runCount count: Int, jobs: Int, shouldStop: @escaping @Sendable () -> Bool = { false }
     ) -> [[Seen]] {
-        ParallelRuns.map(0..<count, workers: jobs, shouldStop: shouldStop) {
+        ParallelRuns.map(0..<count, threads: jobs, shouldStop: shouldStop) {
             let simulation = ClusterSimulation(model: model, scenario: scenario, seed: seed)
             simulation.beginning = beginning
             return simulation
@@ -54,7 +54,7 @@ package struct ReplaySimulation: Sendable {
         _ simulation: ClusterSimulation, _ index: Int, names: [NodeName], polling: Polling,
         _ blindSpots: BlindSpots = .none
     ) -> [Seen] {
-        let rng = RandomStream(seed: simulation.seed, replication: UInt64(index), purpose: .replay, entity: 1)
+        let rng = RandomStream(seed: simulation.seed, runNumber: UInt64(index), purpose: .replay, entity: 1)
         let horizon = simulation.scenario?.horizon ?? 0
         return SimulatedViewChanges.of(simulation.watch, names: names, polling: polling, blindSpots, rng: rng)
             .filter { $0.before >= 0 && $0.shownBefore <= horizon }

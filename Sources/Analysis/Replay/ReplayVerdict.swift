@@ -55,15 +55,15 @@ package struct Judgement: Sendable {
 
     /// Recordings that are more extreme than all but at most two runs, if there are more of them than chance explains.
     private static func outliers(_ replays: [RecordingReplay]) -> [String] {
-        guard let replications = replays.map(\.predictions.replications).min() else { return [] }
-        let level = 2.0 / Double(replications + 1)
+        guard let runCount = replays.map(\.predictions.runCount).min() else { return [] }
+        let level = 2.0 / Double(runCount + 1)
         var reasons: [String] = []
         let strange = replays.filter { $0.occurrenceSurprise <= level * 1.0001 }
         if tail(strange.count, of: replays.count, level) <= singleRecordingLevel, let first = strange.first {
             if let finding = first.firstUnpredicted {
                 reasons.append(
                     "\(first.sentence(finding.seen.viewChange)) at \(seconds(finding.seen.before)), "
-                        + "which happened in none of \(replications) runs")
+                        + "which happened in none of \(runCount) runs")
             } else if let missing = first.missing.first {
                 reasons.append(
                     "it never happened that \(first.sentence(missing)), "
@@ -79,7 +79,7 @@ package struct Judgement: Sendable {
             let far = replay.farthest,
             let low = far.prediction.times.first, let high = far.prediction.times.last
         {
-            let range = "than in all \(replications) runs: \(seconds(low)) to \(seconds(high))"
+            let range = "than in all \(runCount) runs: \(seconds(low)) to \(seconds(high))"
             let isLow = far.middle < low
             switch far.what {
             case .viewChange(let viewChange):
@@ -96,8 +96,8 @@ package struct Judgement: Sendable {
     /// With few recordings: those that have more transitions outside all runs than any run has outside the other runs.
     /// With several recordings the stages show this instead.
     private static func outlierRecordings(_ replays: [RecordingReplay]) -> [String] {
-        guard let replications = replays.map(\.predictions.replications).min() else { return [] }
-        let level = 2.0 / Double(replications + 1)
+        guard let runCount = replays.map(\.predictions.runCount).min() else { return [] }
+        let level = 2.0 / Double(runCount + 1)
         let lonely = replays.filter { !$0.isLate && $0.outlierSurprise <= level * 1.0001 }
         guard tail(lonely.count, of: replays.count, level) <= singleRecordingLevel, let replay = lonely.first else {
             return []
@@ -108,7 +108,7 @@ package struct Judgement: Sendable {
         let direction = first.seen.middle < low ? "earlier" : "later"
         return [
             "\(replay.sentence(first.seen.viewChange)) at \(seconds(first.seen.middle)), \(direction) than in all "
-                + "\(replications) runs: \(seconds(low)) to \(seconds(high)); and so are \(beyond.count) of "
+                + "\(runCount) runs: \(seconds(low)) to \(seconds(high)); and so are \(beyond.count) of "
                 + "\(replay.findings.count) transitions"
         ]
     }
@@ -164,7 +164,7 @@ package struct Judgement: Sendable {
         if usable.count < several, let late = usable.map(\.lateness).max(), usable.contains(where: \.isLate) {
             return ["answers came up to \(seconds(late)) late: a server stalled, which the model does not include"]
         }
-        if usable.count < several, usable.contains(where: { $0.predictions.replications < minRuns }) {
+        if usable.count < several, usable.contains(where: { $0.predictions.runCount < minRuns }) {
             return ["a single recording needs at least \(minRuns) runs"]
         }
         return []

@@ -10,7 +10,7 @@ package struct StageForecast: Sendable {
 
     package init(model: SystemModel, scenario: Scenario, polling: Polling, options: ReplayOptions) {
         let (seed, timeline) = (options.seed, scenario.timeline)
-        let runs = ParallelRuns.map(0..<options.replications, workers: options.jobs, shouldStop: options.shouldStop) {
+        let runs = ParallelRuns.map(0..<options.runCount, threads: options.jobs, shouldStop: options.shouldStop) {
             ClusterSimulation(model: model, scenario: scenario, seed: seed)
         } body: { simulation, index -> [Int64?] in
             _ = simulation.watch(index, askedEvery: polling.views)
@@ -23,7 +23,7 @@ package struct StageForecast: Sendable {
             return Stage.allCases.map { $0.time(in: seen, victims: victims)?.before }
         }
         predictions = Stage.allCases.indices.map { stage in
-            Prediction(times: runs.compactMap { $0[stage] }, replications: runs.count)
+            Prediction(times: runs.compactMap { $0[stage] }, runCount: runs.count)
         }
     }
 

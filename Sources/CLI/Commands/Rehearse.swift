@@ -1,18 +1,18 @@
+import Answers
 import ArgumentParser
+import Assessment
 import Experiments
 import Foundation
 import Lab
 import LiveCapacity
 import LiveCluster
-import ModelFile
 import RedisClient
-import Reports
 import SavedText
 import Wording
 
 /// The command and its exit statuses.
 struct Rehearse: ParsableCommand {
-    static let version = "0.1.0"
+    static let version = ResultHeader.currentVersion
     /// The user's files, scenario or `--set` are wrong.
     static let invalidInput: Int32 = 1
 
@@ -81,6 +81,10 @@ package enum Program {
             try command.run()
         } catch is CancellationError {
             exit(Interruption.exitStatus)
+        } catch is Interrupted {
+            exit(Interruption.exitStatus)
+        } catch let error as UsageError {
+            end(with: ValidationError(error.description))
         } catch {
             guard let status = status(of: error) else { end(with: error) }
             Console.error("\(error)")
@@ -93,9 +97,7 @@ package enum Program {
     }
 
     private static func print(answer: String) {
-        let stream = ResultStream()
-        stream.write(answer + "\n")
-        stream.flush()
+        ResultStream.print(answer + "\n")
     }
 
     /// Files without a command mean the overview.
@@ -115,7 +117,8 @@ package enum Program {
         case let error as LabError: error.isOutput ? ResultStream.writeFailure : Rehearse.invalidInput
         case let error as JournalError: error.isOutput ? ResultStream.writeFailure : Rehearse.invalidInput
         case let error as LiveClusterError: error == .stopped ? Interruption.exitStatus : RecordCommand.noAnswer
-        case is ClusterReading.Failure: RecordCommand.noAnswer
+        case is ClusterReading.Failure, is MissingProgramError: RecordCommand.noAnswer
+        case is OutputError: ResultStream.writeFailure
         default: nil
         }
     }

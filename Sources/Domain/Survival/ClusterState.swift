@@ -65,7 +65,7 @@ package final class ClusterState: Sendable {
         (zones, domains) = (model.zones, model.faultDomains)
         situations = Situations(model)
         placementRules = evidence.placement == .unknown ? PlacementRules(model) : nil
-        let zoneNames = Dictionary(zones.flatMap { zone in zone.machines.map { ($0, zone.name) } }) { first, _ in first
+        let zoneNames = Dictionary(zones.flatMap { zone in zone.workers.map { ($0, zone.name) } }) { first, _ in first
         }
         servers = (0..<model.shape.nodes).map { number in
             let (record, worker) = (model.servers[number], placement?[number])
@@ -113,7 +113,7 @@ package final class ClusterState: Sendable {
 
     /// Occupied workers whose zone the input does not show.
     package var workersWithoutZone: [String] {
-        let labelled = model.evidence.workers.isKnown ? Set(zones.flatMap(\.machines)) : []
+        let labelled = model.evidence.workers.isKnown ? Set(zones.flatMap(\.workers)) : []
         return occupiedWorkers.filter { !labelled.contains($0) }
     }
 
@@ -138,7 +138,7 @@ package final class ClusterState: Sendable {
         case .loseZone:
             let racks = domains.filter { $0.key == domains.first?.key }
             let occupied = Set(occupiedWorkers)
-            return (zones.isEmpty ? racks : zones).filter { $0.machines.contains(where: occupied.contains) }
+            return (zones.isEmpty ? racks : zones).filter { $0.workers.contains(where: occupied.contains) }
                 .map(Fault.loseDomain) + workersWithoutZone.map(Fault.loseUnknownZone)
         case .loseWorker: return occupiedWorkers.map(Fault.loseWorker)
         case .drain: return occupiedWorkers.map(Fault.drain)

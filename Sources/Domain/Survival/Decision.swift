@@ -74,9 +74,9 @@ extension ClusterState {
         switch fault {
         case .loseWorker(let worker), .loseUnknownZone(let worker):
             return harm(in: situation, losing: isOn([worker], in: situation))
-        case .loseDomain(let domain): return harm(in: situation, losing: isOn(domain.machines, in: situation))
+        case .loseDomain(let domain): return harm(in: situation, losing: isOn(domain.workers, in: situation))
         case .loseWorkerOfMaster:
-            let workers = situation.masters.compactMap { situation.machines[$0] }
+            let workers = situation.masters.compactMap { situation.workers[$0] }
             return workers.lazy.compactMap { self.harm(of: .loseWorker($0), in: situation) }.first
         case .master(let what, let master) where isPermanent(what):
             let masters = master.map { [$0] } ?? situation.masters
@@ -95,7 +95,7 @@ extension ClusterState {
     func isOn(_ workers: [String], in situation: Situation) -> (Int) -> Bool {
         let lost = Set(workers)
         return { [servers] server in
-            (situation.machines[server] ?? servers[server].worker.value).map(lost.contains) ?? false
+            (situation.workers[server] ?? servers[server].worker.value).map(lost.contains) ?? false
         }
     }
 

@@ -49,7 +49,7 @@ package enum Fault: Sendable, Hashable {
         switch self {
         case .loseWorker(let worker), .loseUnknownZone(let worker), .drain(let worker), .spotInterruption(let worker):
             [worker]
-        case .loseDomain(let domain): domain.machines
+        case .loseDomain(let domain): domain.workers
         case .loseWorkerOfMaster, .master, .restartAll, .rollingRestart, .storageStall, .upgrade: nil
         }
     }

@@ -41,14 +41,14 @@ extension ClusterState {
 
     /// The servers that may be the shard's master afterwards.
     private func candidates(of shard: [Int], in situation: Situation, _ isLost: (Int) -> Bool) -> [Int] {
-        let left = shard.filter { !isLost($0) && situation.machines[$0] != nil }
+        let left = shard.filter { !isLost($0) && situation.workers[$0] != nil }
         if left.first == shard[0] { return [shard[0]] }
         return left.filter { !servers[$0].conf.value.replicaNoFailover }
     }
 
     /// The server is a master, or a replica that acknowledges writes, even one that must not fail over.
     private func isLinked(_ server: Int, in situation: Situation) -> Bool {
-        situation.machines[server] != nil
+        situation.workers[server] != nil
             || servers[server].health.value == .ready && servers[server].worker.value != nil
     }
 
@@ -86,7 +86,7 @@ extension ClusterState {
     package var presentHarm: Harm? {
         guard situations.isKnown || !model.servers.down.isEmpty else {
             // Pods that the scheduler can't place are a result of each run, not a state of the cluster.
-            let placed = Situation(machines: servers.map(\.id), shape: model.shape).counting(model)
+            let placed = Situation(workers: servers.map(\.id), shape: model.shape).counting(model)
             return harm(in: placed) { _ in false }
         }
         return harm(in: situations.likeliest) { _ in false }

@@ -64,7 +64,7 @@ struct PlacementRules: Sendable {
     var exposuresOfWorker: [Exposure] { groups.keys.sorted().compactMap { exposure($0, capacity: 1) } }
 
     func exposures(of domain: FaultDomain) -> [Exposure] {
-        [exposure(Self.hostname, capacity: domain.machines.count), exposure(domain.key, capacity: 1)].compactMap(\.self)
+        [exposure(Self.hostname, capacity: domain.workers.count), exposure(domain.key, capacity: 1)].compactMap(\.self)
     }
 
     private func exposure(_ key: String, capacity: Int) -> Exposure? {

@@ -115,9 +115,9 @@ extension Action {
     package var impact: ActionFacts.Impact { facts.impact }
     package var endsProcess: Bool { if case .ends = impact { true } else { false } }
     /// The workers that it drains.
-    package var drainedWorkers: [String] { if case .drain = self { machines } else { [] } }
+    package var drainedWorkers: [String] { if case .drain = self { workers } else { [] } }
     /// The workers that the action names.
-    package var machines: [String] { targets.flatMap(\.machines) }
+    package var workers: [String] { targets.flatMap(\.workers) }
 
     /// The servers that may lose their slots because of the action; nil if it hits no server directly.
     package var victims: Target? {

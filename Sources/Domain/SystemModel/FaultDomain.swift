@@ -7,12 +7,12 @@ package struct FaultDomain: Sendable, Hashable {
     /// The label's value.
     package let name: String
     /// In the order of the nodes.
-    package let machines: [String]
+    package let workers: [String]
 
-    package init(key: String, name: String, machines: [String]) {
+    package init(key: String, name: String, workers: [String]) {
         self.key = key
         self.name = name
-        self.machines = machines
+        self.workers = workers
     }
 
     /// The kind of domain: the last part of the label.
@@ -26,8 +26,8 @@ extension FaultDomain {
     /// several labels.
     fileprivate static func dividing(_ topologies: [[FaultDomain]]) -> [FaultDomain] {
         var kept: [[FaultDomain]] = []
-        for places in topologies where places.count > 1 && places.contains(where: { $0.machines.count > 1 }) {
-            if !kept.contains(where: { $0.map(\.machines) == places.map(\.machines) }) { kept.append(places) }
+        for places in topologies where places.count > 1 && places.contains(where: { $0.workers.count > 1 }) {
+            if !kept.contains(where: { $0.map(\.workers) == places.map(\.workers) }) { kept.append(places) }
         }
         return kept.flatMap { $0.sorted { $0.name < $1.name } }
     }
@@ -65,16 +65,16 @@ extension KubernetesDeployment {
         let workers = objects.nodes.filter { held.contains($0.name) }
         var topologies: [[FaultDomain]] = []
         for key in topologyKeys(of: workers) {
-            var places: [(name: String, machines: [String])] = []
+            var places: [(name: String, workers: [String])] = []
             for worker in workers {
                 guard let name = worker.labels[key] else { continue }
                 if let index = places.firstIndex(where: { $0.name == name }) {
-                    places[index].machines.append(worker.name)
+                    places[index].workers.append(worker.name)
                 } else {
                     places.append((name, [worker.name]))
                 }
             }
-            topologies.append(places.map { FaultDomain(key: key, name: $0.name, machines: $0.machines) })
+            topologies.append(places.map { FaultDomain(key: key, name: $0.name, workers: $0.workers) })
         }
         return topologies
     }

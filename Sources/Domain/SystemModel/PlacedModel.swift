@@ -15,27 +15,27 @@ extension SystemModel {
         }
         // A replica that is never promoted, or a failed server, has no worker in a situation but stays where it is.
         let staying = Set(impairedReplicas.keys).union(servers.down)
-        let machines = ordered(
-            situation.machines.enumerated().map { staying.contains($0.offset) ? machine(of: $0.offset) : $0.element })
+        let workers = ordered(
+            situation.workers.enumerated().map { staying.contains($0.offset) ? worker(of: $0.offset) : $0.element })
         model.servers = servers.reordered(order)
         model.initialState.nodeIDs = initialState.nodeIDs.map(ordered)
         model.initialState.addresses = initialState.addresses.map(ordered)
         model.initialState.endpoints = initialState.endpoints.map(ordered)
         switch deployment {
         case .processes(var processes):
-            processes.placement = machines.map { name in name.flatMap { processes.hosts.firstIndex(of: $0) } ?? 0 }
+            processes.placement = workers.map { name in name.flatMap { processes.hosts.firstIndex(of: $0) } ?? 0 }
             processes.names = (0..<shape.nodes).map { processes.name(of: order[$0]) }
             model.deployment = .processes(processes)
         case .kubernetes(var kubernetes):
             let seats = kubernetes.roster.seats
             kubernetes.changeRoster { $0 = PodRoster($0.sets, order: order.map { seats[$0] }) }
-            kubernetes.placement = machines
+            kubernetes.placement = workers
             model.deployment = .kubernetes(kubernetes)
         }
         return model
     }
 
-    private func machine(of server: Int) -> String? {
+    private func worker(of server: Int) -> String? {
         switch deployment {
         case .processes(let processes): processes.hosts[processes.placement[server]]
         case .kubernetes(let kubernetes): kubernetes.placement?[server]

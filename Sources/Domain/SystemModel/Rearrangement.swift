@@ -37,7 +37,7 @@ package struct Rearrangement: Sendable, Equatable {
         }
         func sum(_ shards: [[Int]]) -> Int { shards.reduce(0) { $0 + together($1) } }
         guard sum(shards) < sum(situation.shards) else { return nil }
-        result = Situation(machines: situation.machines, shards: shards)
+        result = Situation(workers: situation.workers, shards: shards)
         moves = zip(situation.shards, shards).flatMap { before, after in
             after.dropFirst().filter { !before.contains($0) }.map { Move(replica: $0, master: after[0]) }
         }.sorted { $0.replica < $1.replica }
@@ -57,15 +57,15 @@ package struct Rearrangement: Sendable, Equatable {
 extension Situation {
     /// Each server's location by topology, workers first. A server without a domain shares it with no other.
     fileprivate func places(in domains: [FaultDomain]) -> [[String]] {
-        let alone = machines.indices.map { "#\($0)" }
-        var places = [machines.map { $0 ?? "" }]
+        let alone = workers.indices.map { "#\($0)" }
+        var places = [workers.map { $0 ?? "" }]
         var keys: [String] = []
         for key in domains.map(\.key) where !keys.contains(key) {
             keys.append(key)
             let ofKey = domains.filter { $0.key == key }
             places.append(
-                zip(machines, alone).map { machine, alone in
-                    ofKey.first { domain in machine.map(domain.machines.contains) ?? false }?.name ?? alone
+                zip(workers, alone).map { worker, alone in
+                    ofKey.first { domain in worker.map(domain.workers.contains) ?? false }?.name ?? alone
                 })
         }
         return places
@@ -82,10 +82,10 @@ package struct Promotions: Sendable, Equatable {
 
     /// Tries every choice of masters if there are at most `limit`; nil if nothing improves.
     package init?(
-        spreading situation: Situation, machines: [String], domains: [FaultDomain] = [], limit: Int = 4096
+        spreading situation: Situation, workers: [String], domains: [FaultDomain] = [], limit: Int = 4096
     ) {
         func fatal(_ situation: Situation) -> Set<String> {
-            Set(machines.filter { !situation.losing(machine: $0).recovers })
+            Set(workers.filter { !situation.losing(worker: $0).recovers })
                 .union(domains.filter { !situation.losing($0).recovers }.map(\.displayName))
         }
         var choices = 1
@@ -104,7 +104,7 @@ package struct Promotions: Sendable, Equatable {
                 return
             }
             visit(shard + 1, promoted, reached)
-            for replica in situation.shards[shard].dropFirst() where situation.machines[replica] != nil {
+            for replica in situation.shards[shard].dropFirst() where situation.workers[replica] != nil {
                 visit(shard + 1, promoted + [replica], reached.promoting(replica))
             }
         }

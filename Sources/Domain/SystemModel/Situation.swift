@@ -3,18 +3,18 @@ import Kubernetes
 /// One placement of the servers on workers, and which of them are masters.
 package struct Situation: Sendable, Equatable {
     /// The worker of each server; nil for a pod that no node takes.
-    package let machines: [String?]
+    package let workers: [String?]
     /// For each shard its servers, the master first.
     package let shards: [[Int]]
 
-    package init(machines: [String?], shards: [[Int]]) {
-        self.machines = machines
+    package init(workers: [String?], shards: [[Int]]) {
+        self.workers = workers
         self.shards = shards
     }
 
     /// The roles as the cluster was created.
-    package init(machines: [String?], shape: ClusterShape) {
-        self.machines = machines
+    package init(workers: [String?], shape: ClusterShape) {
+        self.workers = workers
         shards = (0..<shape.masters).map { [$0] + shape.replicas(of: $0) }
     }
 
@@ -26,13 +26,13 @@ package struct Situation: Sendable, Equatable {
         let shards = shards.map { shard in
             shard.contains(replica) ? [replica] + shard.filter { $0 != replica } : shard
         }
-        return Situation(machines: machines, shards: shards)
+        return Situation(workers: workers, shards: shards)
     }
 
     package var replicas: [Int] { shards.flatMap { $0.dropFirst() }.sorted() }
 
     /// Every replica that the next failover can promote; none if there is no quorum of running masters.
-    package var successors: [Int] { losing { _ in false }.hasMajority ? replicas.filter { machines[$0] != nil } : [] }
+    package var successors: [Int] { losing { _ in false }.hasMajority ? replicas.filter { workers[$0] != nil } : [] }
 
     /// Replicas that are never promoted don't count as copies: they are treated as unplaced. Masters without slots have
     /// no vote and nothing to lose; the CLUSTER NODES reader puts them last.
@@ -42,7 +42,7 @@ package struct Situation: Sendable, Equatable {
         let owning = (initialState.slots?.lastIndex { $0 != nil } ?? shards.count - 1) + 1
         guard !impaired.isEmpty || owning < shards.count else { return self }
         return Situation(
-            machines: machines.enumerated().map { impaired[$0.offset] != nil ? nil : $0.element },
+            workers: workers.enumerated().map { impaired[$0.offset] != nil ? nil : $0.element },
             shards: Array(shards.prefix(owning)))
     }
 
@@ -50,11 +50,11 @@ package struct Situation: Sendable, Equatable {
     /// may have replaced it. The result lists every possibility, all equally likely, and is never empty.
     func afterFailovers(down: [Int]) -> [Situation] {
         guard !down.isEmpty else { return [self] }
-        let machines = machines.enumerated().map { down.contains($0.offset) ? nil : $0.element }
-        var ways = [Situation(machines: machines, shards: shards)]
+        let workers = workers.enumerated().map { down.contains($0.offset) ? nil : $0.element }
+        var ways = [Situation(workers: workers, shards: shards)]
         guard losing(down.contains).hasMajority else { return ways }
         for shard in shards where down.contains(shard[0]) {
-            let candidates = shard.dropFirst().filter { machines[$0] != nil }
+            let candidates = shard.dropFirst().filter { workers[$0] != nil }
             guard !candidates.isEmpty else { continue }
             let tried = candidates.prefix(max(1, Self.maxCombinations / ways.count))
             ways = ways.flatMap { way in tried.map(way.promoting) }
@@ -69,7 +69,7 @@ package struct Situation: Sendable, Equatable {
     /// The cluster that remains after these servers are lost permanently.
     package func losing(_ lost: (Int) -> Bool) -> Loss {
         func gone(_ server: Int) -> Bool {
-            lost(server) || machines[server] == nil
+            lost(server) || workers[server] == nil
         }
         let mastersLost = masters.filter(gone)
         let uncovered = shards.indices.filter { shards[$0].allSatisfy(gone) }
@@ -78,14 +78,14 @@ package struct Situation: Sendable, Equatable {
             shardsWithoutCopy: uncovered)
     }
 
-    package func losing(machine: String) -> Loss {
-        losing { machines[$0] == machine }
+    package func losing(worker: String) -> Loss {
+        losing { workers[$0] == worker }
     }
 
     /// The loss of all workers in a domain.
     package func losing(_ domain: FaultDomain) -> Loss {
-        let lost = Set(domain.machines)
-        return losing { server in machines[server].map(lost.contains) ?? false }
+        let lost = Set(domain.workers)
+        return losing { server in workers[server].map(lost.contains) ?? false }
     }
 
     /// The cluster after the loss of some servers, by the rules of cluster.c alone.
@@ -119,19 +119,19 @@ package struct Situations: Sendable {
     package init(_ model: SystemModel) {
         switch model.deployment {
         case .processes(let deployment):
-            let machines = deployment.placement.map { Optional(deployment.hosts[$0]) }
-            self.init(model, machines: machines, down: model.servers.down)
+            let workers = deployment.placement.map { Optional(deployment.hosts[$0]) }
+            self.init(model, workers: workers, down: model.servers.down)
         case .kubernetes(let deployment):
             if let placement = deployment.placement {
-                self.init(model, machines: placement, down: model.servers.down)
+                self.init(model, workers: placement, down: model.servers.down)
             } else {
                 self.init(model, scheduling: deployment)
             }
         }
     }
 
-    private init(_ model: SystemModel, machines: [String?], down: [Int]) {
-        let ways = Situation(machines: machines, shape: model.shape).counting(model)
+    private init(_ model: SystemModel, workers: [String?], down: [Int]) {
+        let ways = Situation(workers: workers, shape: model.shape).counting(model)
             .afterFailovers(down: down)
         all = ways.map { WeightedSituation(situation: $0, probability: 1 / Double(ways.count)) }
         isKnown = true
@@ -142,7 +142,7 @@ package struct Situations: Sendable {
         let distribution = deployment.likelyPlacements
         let (impaired, down) = (model.impairedReplicas, model.servers.down)
         all = distribution.outcomes.flatMap { outcome in
-            let ways = Situation(machines: outcome.assignment.map(\.node), shape: model.shape)
+            let ways = Situation(workers: outcome.assignment.map(\.node), shape: model.shape)
                 .counting(model.initialState, impaired).afterFailovers(down: down)
             return ways.map { WeightedSituation(situation: $0, probability: outcome.probability / Double(ways.count)) }
         }

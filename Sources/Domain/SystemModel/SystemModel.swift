@@ -147,3 +147,10 @@ package struct HostResources: Sendable, Equatable {
         self.diskBytes = diskBytes
     }
 }
+
+extension SystemModel {
+    /// Nil if the servers are processes on hosts.
+    package var kubernetes: KubernetesDeployment? {
+        if case .kubernetes(let kubernetes) = deployment { kubernetes } else { nil }
+    }
+}

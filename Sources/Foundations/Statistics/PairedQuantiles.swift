@@ -53,7 +53,7 @@ package enum PairedQuantiles {
         let (one, other) = (Ranking(first), Ranking(second))
         var weights = [Int32](repeating: 0, count: first.count)
         return (0..<resamples).map { resample in
-            var rng = RandomStream(seed: seed, replication: UInt64(resample), purpose: .resampling, entity: 0)
+            var rng = RandomStream(seed: seed, runNumber: UInt64(resample), purpose: .resampling, entity: 0)
             for index in weights.indices { weights[index] = 0 }
             for _ in weights.indices { weights[rng.below(weights.count)] += 1 }
             return plain(other.quantile(p, weights)) - plain(one.quantile(p, weights))

@@ -5,10 +5,10 @@ package enum ResidualRiskText {
     package static let withoutKeys = "a shard has lost keys"
 
     /// Names the workers whose loss would be fatal at the end; nil if there are none.
-    package static func nextLoss(_ machines: [String]) -> String? {
-        guard !machines.isEmpty else { return nil }
+    package static func nextLoss(_ workers: [String]) -> String? {
+        guard !workers.isEmpty else { return nil }
         let names =
-            machines.count > 4 ? "any of \(machines.count) workers or hosts" : machines.joined(separator: " or ")
+            workers.count > 4 ? "any of \(workers.count) workers or hosts" : workers.joined(separator: " or ")
         return "After that, losing \(names) too would leave slots without a server."
     }
 

@@ -31,35 +31,20 @@ package struct SourceFile: Sendable {
     /// Split at line feeds, with or without a carriage return before them.
     package static func lines(of text: String) -> [Substring] { TextBytes.lines(of: text) }
 
-    /// Texts that replace files, by path, while a change is evaluated.
-    @TaskLocal package static var edited: [String: String] = [:]
-
     /// Reads a regular text file in any supported encoding (see `DecodedText`). Links are followed.
     package static func read(_ path: String) throws(Diagnostic) -> SourceFile {
-        if let text = edited[path] { return SourceFile(path: path, text: text) }
-        return try decoded(contents(of: path), path)
-    }
-
-    /// Reads a file that the user names for one command; `-` is standard input. The file may be a pipe, such as a
-    /// shell's `<(...)`, in which case this waits for the writer.
-    package static func read(named name: String) throws(Diagnostic) -> SourceFile {
-        if let file = GeneratedText.named(name)?.file {
-            return edited[file.path].map { SourceFile(path: file.path, text: $0) } ?? file
-        }
-        if let text = edited[isStandardInput(name) ? standardInput : name] {
-            return SourceFile(path: isStandardInput(name) ? standardInput : name, text: text)
-        }
-        if isStandardInput(name) { return try decoded(piped.get(), standardInput) }
-        return try Pipes.isOne(name) ? decoded(Pipes.contents(of: name), name) : read(name)
+        try decoded(contents(of: path), path)
     }
 
     /// Whether a name stands for standard input or a pipe.
     package static func isPiped(_ name: String) -> Bool {
-        name == standardInput || isStandardInput(name) || Pipes.isOne(name)
+        var status = stat()
+        return name == standardInput || isStandardInput(name)
+            || stat(name, &status) == 0 && status.st_mode & S_IFMT == S_IFIFO
     }
 
     /// Whether a name is one of the names of standard input.
-    private static func isStandardInput(_ name: String) -> Bool {
+    static func isStandardInput(_ name: String) -> Bool {
         name == "-" || ["/dev/stdin", "/dev/fd/0", "/proc/self/fd/0"].contains(name)
     }
 
@@ -77,13 +62,6 @@ package struct SourceFile: Sendable {
             })
     }
 
-    /// Standard input is cached: it can be read only once, and a command may read its model again.
-    private static let piped: Result<[UInt8], Diagnostic> = {
-        do throws(Diagnostic) { return .success(try contents(of: STDIN_FILENO, standardInput)) } catch {
-            return .failure(error)
-        }
-    }()
-
     /// The size of a file in bytes; 0 if it can't be read.
     package static func size(of path: String) -> Int {
         var status = stat()
@@ -93,7 +71,7 @@ package struct SourceFile: Sendable {
     /// The name of standard input in messages.
     package static let standardInput = "<stdin>"
 
-    private static func decoded(_ bytes: [UInt8], _ path: String) throws(Diagnostic) -> SourceFile {
+    static func decoded(_ bytes: [UInt8], _ path: String) throws(Diagnostic) -> SourceFile {
         SourceFile(path: path, text: try DecodedText.of(bytes, path: path), bytes: bytes)
     }
 

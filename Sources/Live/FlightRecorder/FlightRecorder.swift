@@ -122,7 +122,7 @@ package struct FlightRecorder: Sendable {
     }
 
     /// Checks whether an incident is over.
-    package mutating func look(at now: Int64) -> [Write] {
+    package mutating func observe(at now: Int64) -> [Write] {
         guard let incident else {
             guard let closedConnection, now - closedConnection.time >= ClusterHistory.shortest else { return [] }
             return [begin(closedConnection.words, at: closedConnection.time)]

@@ -105,7 +105,7 @@ struct ObservedModel {
         var deployment = ProcessDeployment(
             hosts: names, placement: workers.map { $0.flatMap { numbers[$0] } ?? 0 }, storage: .local)
         deployment.places = Set(names.compactMap { zones[$0] }).sorted().map { zone in
-            FaultDomain(key: KubernetesNode.zoneKeys[0], name: zone, machines: names.filter { zones[$0] == zone })
+            FaultDomain(key: KubernetesNode.zoneKeys[0], name: zone, workers: names.filter { zones[$0] == zone })
         }
         model.deployment = .processes(deployment)
         model.evidence.placement = .server

@@ -107,7 +107,7 @@ package struct Lab: Sendable {
     }
 
     private func runTrial(_ number: Int, on cluster: LabCluster, _ writer: TrialWriter) async throws -> TrialOutcome {
-        var rng = RandomStream(seed: options.seed, replication: UInt64(number), purpose: .fault, entity: 0)
+        var rng = RandomStream(seed: options.seed, runNumber: UInt64(number), purpose: .fault, entity: 0)
         try await cluster.start()
         try await cluster.create()
         try await Task.sleep(for: .nanoseconds(options.settle))

@@ -93,7 +93,7 @@ package struct ClusterReading: Sendable {
                 }
                 if asksOwnLines { server.ownLine = try await entry.queries.ownLine() }
                 server.ownsSlots = owners?.contains(entry.address)
-                if server.isMaster { try await look(into: &server, entry.queries, sample) }
+                if server.isMaster { try await sampleKeys(into: &server, entry.queries, sample) }
                 // All servers are assumed to be the same build.
                 if servers.isEmpty { server.hasBundledAllocator = try await entry.queries.hasBundledAllocator() }
                 servers.append(server)
@@ -106,7 +106,7 @@ package struct ClusterReading: Sendable {
     }
 
     /// Samples a master's keys.
-    private mutating func look(
+    private mutating func sampleKeys(
         into server: inout ServerReading, _ queries: ServerQueries, _ sample: Int
     ) async throws(RedisError) {
         if server.after["loading"] == "1" {

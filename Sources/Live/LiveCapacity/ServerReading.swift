@@ -160,7 +160,7 @@ struct ServerQueries {
                     nameLength: Double(name.utf8.count), type: type, bytes: Double(bytes), length: length)
                 found.append((name, key))
             }
-            keys += try await look(into: found, &savable)
+            keys += try await measureValues(into: found, &savable)
         }
         return (keys, nil)
     }
@@ -174,7 +174,7 @@ struct ServerQueries {
     private static let counts = ["hash": "HLEN", "list": "LLEN", "set": "SCARD", "zset": "ZCARD"]
 
     /// Reads the values' element counts and snapshot sizes. Anything that the user may not read stays nil.
-    private func look(
+    private func measureValues(
         into found: [(name: String, key: ServerReading.SampledKey)], _ savable: inout Double
     ) async throws(RedisError) -> [ServerReading.SampledKey] {
         var queries: [[String]] = []

@@ -39,7 +39,7 @@ struct PollingRate {
     }
 
     /// Checks the elapsed time. Returns whether the pace changed.
-    mutating func look(at now: Instant) -> Bool {
+    mutating func observe(at now: Instant) -> Bool {
         guard options.idleInterval != nil, !isAtRest, now >= fastUntil else { return false }
         isAtRest = true
         return true

@@ -219,7 +219,7 @@ final class RecorderCore {
     private func handle(_ output: ClusterFollower.Output, from place: ClusterFollower.AddressID?) {
         record(output.entries)
         if !output.actions.isEmpty, pace.resize(servers: follower.places.count) { applyInterval() }
-        if output.isUnusualActivity { noteActivity() } else if pace.look(at: .now) { applyInterval() }
+        if output.isUnusualActivity { noteActivity() } else if pace.observe(at: .now) { applyInterval() }
         if let problem = output.problem, let place, let address = address(of: place) {
             report("\(address): \(problem)")
         }

@@ -65,7 +65,7 @@ package struct LiveModel: Sendable {
             contact: contact, servers: servers, trips: await trips,
             slow: await SlowWrites.read(members, connection), objects: objects,
             password: connection.credentials?.password,
-            machine: ProcessInfo.processInfo.hostName, day: CivilDate(days: Int(Date().timeIntervalSince1970 / 86_400)))
+            host: ProcessInfo.processInfo.hostName, day: CivilDate(days: Int(Date().timeIntervalSince1970 / 86_400)))
         try model.write(asked, name)
         return model
     }
@@ -79,7 +79,7 @@ package struct LiveModel: Sendable {
         var objects: KubernetesObjects?
         var password: Password?
         /// Where and when the import runs.
-        var machine: String
+        var host: String
         var day: CivilDate
     }
 
@@ -93,7 +93,7 @@ package struct LiveModel: Sendable {
         if let objects = asked.objects, !found.isOfPods { found.hosts = hosts(objects, asked.contact) }
         let demand = demand(asked, name)
         var settings = MeasuredSettings()
-        settings.add(asked.trips, from: asked.machine, on: asked.day)
+        settings.add(asked.trips, from: asked.host, on: asked.day)
         settings.addForks(asked.servers)
         if let demand {
             let masters = asked.servers.filter(\.isMaster)

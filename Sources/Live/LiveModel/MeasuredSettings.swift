@@ -14,9 +14,9 @@ struct MeasuredSettings {
     private static let month = 30 * 86_400.0
 
     /// - Parameter day: the date of the measurement, for the sources.
-    mutating func add(_ trips: RoundTrips, from machine: String, on day: CivilDate) {
+    mutating func add(_ trips: RoundTrips, from worker: String, on day: CivilDate) {
         func source(_ samples: [Double]) -> String {
-            "measured: half the round trips of \(samples.count) TCP handshakes from \(machine) on \(day)"
+            "measured: half the round trips of \(samples.count) TCP handshakes from \(worker) on \(day)"
         }
         add("network.withinHost", \.network.withinHost, trips.withinHost.map { $0 / 2 }, source(trips.withinHost))
         add(

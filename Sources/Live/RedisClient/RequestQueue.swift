@@ -93,10 +93,10 @@ final class RequestQueue {
     private func watch() {
         guard timer == nil, let oldest else { return }
         let bound = Bound(self, to: queue)
-        timer = queue.execute(at: oldest.sent + options.replyTimeout) { bound.value.look() }
+        timer = queue.execute(at: oldest.sent + options.replyTimeout) { bound.value.checkDeadline() }
     }
 
-    private func look() {
+    private func checkDeadline() {
         timer = nil
         guard let oldest else { return }
         guard oldest.sent + options.replyTimeout <= .now else { return watch() }

@@ -25,9 +25,9 @@ package final class RequestTap: Sendable {
     }
 
     /// Accepts connections on behalf of a server, as soon as that server listens.
-    package func stand(inFor server: String) async throws {
+    package func startProxy(for server: String) async throws {
         let core = core
-        try await queue.run { core.value.stand(inFor: server) }
+        try await queue.run { core.value.startProxy(for: server) }
     }
 
     /// Records the time of the fault.
@@ -71,7 +71,7 @@ private final class Core {
         (self.keys, self.ledger) = (keys, ledger)
     }
 
-    func stand(inFor server: String) {
+    func startProxy(for server: String) {
         guard listeners[server] == nil, server.hasPrefix(prefix.server), !isOver else { return }
         let tap = RequestTap.standIn(for: server, prefix)
         let gate = TapListener(
@@ -86,11 +86,11 @@ private final class Core {
         let number = made
         connections[number] = TapConnection(client: client, server: server, queue, keys, names) {
             [unowned self] event in
-            take(event, of: number)
+            handle(event, from: number)
         }
     }
 
-    private func take(_ event: TapConnection.Event, of connection: Int) {
+    private func handle(_ event: TapConnection.Event, from connection: Int) {
         guard !isOver else { return }
         let time = UInt64(Instant.now.nanoseconds)
         switch event {

@@ -5,31 +5,31 @@ import Randomness
 package struct ClientObserver: WorldObserver {
     private let pairs: [(client: ClientBehaviour, access: ClientAccess)]
     private let seed: UInt64
-    private let replication: Int
+    private let runNumber: Int
     private let start: Int64
     private let pause: Int64?
     private var clients: [SimulatedClient] = []
     private var due: [Int64] = []
 
     package init(
-        pairs: [(client: ClientBehaviour, access: ClientAccess)], seed: UInt64, replication: Int, start: Int64,
+        pairs: [(client: ClientBehaviour, access: ClientAccess)], seed: UInt64, runNumber: Int, start: Int64,
         pause: Int64?
     ) {
         self.pairs = pairs
         self.seed = seed
-        self.replication = replication
+        self.runNumber = runNumber
         self.start = start
         self.pause = pause
     }
 
-    package mutating func look(at time: Int64, _ world: ClusterSimulation) -> Int64? {
+    package mutating func observe(at time: Int64, _ world: ClusterSimulation) -> Int64? {
         if clients.isEmpty {
             clients = pairs.map { pair in
                 let entity = ClientObserver.entity(pair.client, pair.access)
                 return SimulatedClient(
                     pair.client, pair.access, parts: world.slotPieceCount, start: start, pause: pause
                 ) {
-                    RandomStream(seed: seed, replication: UInt64(replication), purpose: .client, entity: entity + $0)
+                    RandomStream(seed: seed, runNumber: UInt64(runNumber), purpose: .client, entity: entity + $0)
                 }
             }
             due = Array(repeating: time, count: clients.count)

@@ -70,7 +70,7 @@ package final class ClusterSimulation {
     var availability = Availability()
     package var recorder = Recorder()
     package internal(set) var watch = Watch()
-    var outcome = Outcome(replication: 0)
+    var outcome = Outcome(runNumber: 0)
 
     package init(model: SystemModel, scenario: Scenario?, seed: UInt64) {
         self.model = model
@@ -121,7 +121,7 @@ package final class ClusterSimulation {
     func wall(_ time: Int64) -> Milliseconds { clock.milliseconds(at: time) }
 
     func stream(_ purpose: StreamPurpose, _ entity: Int) -> RandomStream {
-        RandomStream(seed: seed, replication: UInt64(outcome.replication), purpose: purpose, entity: UInt64(entity))
+        RandomStream(seed: seed, runNumber: UInt64(outcome.runNumber), purpose: purpose, entity: UInt64(entity))
     }
 
     // MARK: A run

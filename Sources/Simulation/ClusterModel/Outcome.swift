@@ -3,7 +3,7 @@ package import Quantities
 
 /// The result of one run. Times are ns after the fault; -1 if it never happened.
 package struct Outcome: Sendable, Equatable {
-    package var replication: Int
+    package var runNumber: Int
     package var milestones = [Int64](repeating: -1, count: Milestone.allCases.count)
     /// Durations are ns.
     package var figures = [Double](repeating: 0, count: Figure.allCases.count)
@@ -24,7 +24,7 @@ package struct Outcome: Sendable, Equatable {
     /// The other things that are missing at the horizon, whether or not every slot accepts writes.
     package var missing: Missing = []
 
-    package init(replication: Int) { self.replication = replication }
+    package init(runNumber: Int) { self.runNumber = runNumber }
 
     package subscript(_ milestone: Milestone) -> Int64 {
         get { milestones[milestone.rawValue] }
@@ -116,7 +116,7 @@ package struct StoryLine: Sendable, Equatable {
     /// CLUSTER NODES lines that changed for this observer, before and after.
     package var changedLines: [(before: String, after: String)]
     /// A key shared by all servers that report the same observation. Nil for a server's own actions.
-    package var news: String?
+    package var deduplicationKey: String?
     /// In a large cluster: how many others report the same, and when the last one did, ns after the fault.
     package var others = 0
     package var until: Int64 = 0

@@ -6,7 +6,7 @@ import SystemModel
 /// The initial state of a run: a long-running cluster at a random moment.
 extension ClusterSimulation {
     package func prepare(_ index: Int) {
-        outcome = Outcome(replication: index)
+        outcome = Outcome(runNumber: index)
         setClocks()
         reset()
         pods?.prepare(self)

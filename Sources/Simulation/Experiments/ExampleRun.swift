@@ -5,7 +5,7 @@ package import SystemModel
 package struct ExampleRun: Sendable {
     /// `median`.
     package let name: String
-    package let replication: Int
+    package let runNumber: Int
     /// When some slot had no master that accepted writes, ns after the fault.
     package let unserved: [Range<Int64>]
 
@@ -22,14 +22,14 @@ package struct ExampleRun: Sendable {
         func outage(_ index: Int) -> Int64 { table[index].unservedAtHorizon ? .max : table[index].anySlotUnserved }
         let order = (0..<table.count).sorted { (outage($0), $0) < (outage($1), $1) }
         return [("median", 0.5), ("99th percentile", 0.99)].map { name, share in
-            let replication = order[min(Int(share * Double(order.count)), order.count - 1)]
-            if let unserved = known(replication) {
-                return ExampleRun(name: name, replication: replication, unserved: unserved)
+            let runNumber = order[min(Int(share * Double(order.count)), order.count - 1)]
+            if let unserved = known(runNumber) {
+                return ExampleRun(name: name, runNumber: runNumber, unserved: unserved)
             }
             let simulation = ClusterSimulation(model: model, scenario: scenario, seed: seed)
             simulation.recorder.keepsServing = true
-            let outcome = simulation.replicate(replication)
-            return ExampleRun(name: name, replication: replication, unserved: unserved(simulation, outcome))
+            let outcome = simulation.replicate(runNumber)
+            return ExampleRun(name: name, runNumber: runNumber, unserved: unserved(simulation, outcome))
         }
     }
 

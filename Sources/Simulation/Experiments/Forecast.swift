@@ -5,7 +5,7 @@ package import Statistics
 /// The forecast for a fault, from a table of runs: probabilities, times and causes, each with its 95 % interval.
 package struct Forecast: Sendable {
     /// The number of runs counted; at least 1.
-    package let replications: Int
+    package let runCount: Int
     package let promoted: Share
     /// At the horizon every slot accepts writes and every running node's cluster_state is ok.
     package let recovered: Share
@@ -41,7 +41,7 @@ package struct Forecast: Sendable {
             let anySlot = Self.downtime(in: table, \.anySlotUnserved),
             let worstSlot = Self.downtime(in: table, \.worstSlotUnserved)
         else { return nil }
-        replications = table.count
+        runCount = table.count
         self.promoted = promoted
         self.recovered = recovered
         self.withoutReplica = withoutReplica

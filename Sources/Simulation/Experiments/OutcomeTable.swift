@@ -105,21 +105,21 @@ package final class OutcomeTable: @unchecked Sendable {
     /// Rows 0..<count are all written.
     func close(count: Int) { self.count = count }
 
-    package subscript(_ replication: Int) -> Row {
-        precondition(replication < count)
-        return rows[replication]
+    package subscript(_ runNumber: Int) -> Row {
+        precondition(runNumber < count)
+        return rows[runNumber]
     }
 
     /// Nanoseconds after the fault; nil if the milestone was not reached.
-    package func time(of milestone: Milestone, in replication: Int) -> Int64? {
-        precondition(replication < count)
-        let time = times[replication * OutcomeTable.width + milestone.rawValue]
+    package func time(of milestone: Milestone, in runNumber: Int) -> Int64? {
+        precondition(runNumber < count)
+        let time = times[runNumber * OutcomeTable.width + milestone.rawValue]
         return time < 0 ? nil : time
     }
 
     /// A number, or ns of a duration.
-    package func figure(_ figure: Figure, in replication: Int) -> Double {
-        precondition(replication < count)
-        return figures[replication * OutcomeTable.figureWidth + figure.rawValue]
+    package func figure(_ figure: Figure, in runNumber: Int) -> Double {
+        precondition(runNumber < count)
+        return figures[runNumber * OutcomeTable.figureWidth + figure.rawValue]
     }
 }

@@ -14,21 +14,21 @@ package enum ParallelRuns {
     /// so the completed numbers have no gap.
     ///
     /// - Parameters:
-    ///   - workers: the thread count, at least 1. At most one thread per number is started.
+    ///   - threads: the thread count, at least 1. At most one thread per number is started.
     ///   - shouldStop: checked by every thread before each number.
     ///   - onProgress: called on the calling thread about ten times a second with how many are done.
     ///   - means: creates a thread's context, on that thread.
     ///   - body: called concurrently for different numbers, with the calling thread's context.
     /// - Returns: how many are done.
     package static func forEach<Means>(
-        _ range: Range<Int>, workers: Int, shouldStop: @escaping @Sendable () -> Bool = { false },
+        _ range: Range<Int>, threads: Int, shouldStop: @escaping @Sendable () -> Bool = { false },
         onProgress: (Int) -> Void = { _ in }, means: @escaping @Sendable () -> Means,
         body: @escaping @Sendable (Means, Int) -> Void
     ) -> Int {
         guard !range.isEmpty else { return 0 }
         let count = Counters(next: range.lowerBound)
         let group = DispatchGroup()
-        for _ in 0..<max(1, min(workers, range.count)) {
+        for _ in 0..<max(1, min(threads, range.count)) {
             group.enter()
             let thread = Thread {
                 let own = means()
@@ -52,12 +52,12 @@ package enum ParallelRuns {
     /// The results of `body` for every number of a range, in order; only the first ones if `shouldStop` turned true.
     /// Otherwise as `forEach`.
     package static func map<Means, Result: Sendable>(
-        _ range: Range<Int>, workers: Int, shouldStop: @escaping @Sendable () -> Bool = { false },
+        _ range: Range<Int>, threads: Int, shouldStop: @escaping @Sendable () -> Bool = { false },
         onProgress: (Int) -> Void = { _ in }, means: @escaping @Sendable () -> Means,
         body: @escaping @Sendable (Means, Int) -> Result
     ) -> [Result] {
         let results = Results<Result>(count: range.count)
-        _ = forEach(range, workers: workers, shouldStop: shouldStop, onProgress: onProgress, means: means) {
+        _ = forEach(range, threads: threads, shouldStop: shouldStop, onProgress: onProgress, means: means) {
             let result = body($0, $1)
             results.set($1 - range.lowerBound, result)
         }

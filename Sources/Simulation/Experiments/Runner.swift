@@ -29,27 +29,27 @@ package struct Runner: Sendable {
     ///
     /// - Parameters:
     ///   - count: at least 1.
-    ///   - workers: threads, at least 1; no more than `count` are started.
+    ///   - threads: threads, at least 1; no more than `count` are started.
     ///   - shouldStop: checked by every thread before each run.
     ///   - onProgress: called on the calling thread about ten times a second with the number of finished runs.
     package func run(
-        replications count: Int, workers: Int, shouldStop: @escaping @Sendable () -> Bool = { false },
+        runCount count: Int, threads: Int, shouldStop: @escaping @Sendable () -> Bool = { false },
         onProgress: (Int) -> Void = { _ in }
     ) -> OutcomeTable {
         let table = OutcomeTable(capacity: count)
-        extend(table, to: count, workers: workers, shouldStop: shouldStop, onProgress: onProgress)
+        extend(table, to: count, threads: threads, shouldStop: shouldStop, onProgress: onProgress)
         return table
     }
 
     /// Adds runs to a table up to `count`, which must not exceed its capacity. Otherwise like `run`.
     package func extend(
-        _ table: OutcomeTable, to count: Int, workers: Int, shouldStop: @escaping @Sendable () -> Bool = { false },
+        _ table: OutcomeTable, to count: Int, threads: Int, shouldStop: @escaping @Sendable () -> Bool = { false },
         onProgress: (Int) -> Void = { _ in }
     ) {
         guard count > table.count else { return }
         let (known, offset) = (table.count, first)
         let done = ParallelRuns.forEach(
-            known..<count, workers: workers, shouldStop: shouldStop, onProgress: { onProgress(known + $0) },
+            known..<count, threads: threads, shouldStop: shouldStop, onProgress: { onProgress(known + $0) },
             means: {
                 let simulation = ClusterSimulation(model: model, scenario: scenario, seed: seed)
                 simulation.recorder.keepsServing = onEnd != nil

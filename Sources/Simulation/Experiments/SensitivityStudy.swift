@@ -21,33 +21,33 @@ package struct SensitivityStudy: Sendable {
     }
 
     /// - Parameters:
-    ///   - table: the forecast's own runs, at least `replications` of them.
-    ///   - replications: how many of the first runs are compared, at least 2.
-    package init(scenario: Scenario, seed: UInt64, table: OutcomeTable, replications: Int) {
+    ///   - table: the forecast's own runs, at least `runCount` of them.
+    ///   - runCount: how many of the first runs are compared, at least 2.
+    package init(scenario: Scenario, seed: UInt64, table: OutcomeTable, runCount: Int) {
         self.scenario = scenario
         self.seed = seed
-        base = SensitivityStudy.outages(of: table, replications)
-        basePromoted = (0..<replications).count { table[$0].promoted }
+        base = SensitivityStudy.outages(of: table, runCount)
+        basePromoted = (0..<runCount).count { table[$0].promoted }
     }
 
-    package var replications: Int { base.count }
+    package var runCount: Int { base.count }
     package var baseMean: Double { base.reduce(0, +) / Double(base.count) }
     package var basePromotedFraction: Double { Double(basePromoted) / Double(base.count) }
 
     /// Nil if `shouldStop` became true before the result was known.
     package func effect(
-        of changed: SystemModel, workers: Int, shouldStop: @escaping @Sendable () -> Bool,
+        of changed: SystemModel, threads: Int, shouldStop: @escaping @Sendable () -> Bool,
         onProgress: (Int) -> Void = { _ in }
     ) -> Effect? {
         let table = Runner(model: changed, scenario: scenario, seed: seed).run(
-            replications: replications, workers: workers, shouldStop: shouldStop, onProgress: onProgress)
-        guard table.count == replications else { return nil }
-        let outages = SensitivityStudy.outages(of: table, replications)
+            runCount: runCount, threads: threads, shouldStop: shouldStop, onProgress: onProgress)
+        guard table.count == runCount else { return nil }
+        let outages = SensitivityStudy.outages(of: table, runCount)
         guard let difference = PairedDifference(first: base, second: outages) else { return nil }
-        let promoted = (0..<replications).count { table[$0].promoted }
+        let promoted = (0..<runCount).count { table[$0].promoted }
         return Effect(
             difference: difference.meanEstimate(), mean: outages.reduce(0, +) / Double(outages.count),
-            promoted: Double(promoted) / Double(replications))
+            promoted: Double(promoted) / Double(runCount))
     }
 
     private static func outages(of table: OutcomeTable, _ count: Int) -> [Double] {

@@ -6,8 +6,8 @@ package import SystemModel
 extension OutcomeTable {
     /// A quantity of one run: ns, 1 or 0 for yes or no, or an amount. It is infinite for anything that did not end or
     /// happen within the horizon, so "p99 below 12 s" means that it happens within 12 s in 99 % of runs.
-    package func value(of quantity: Quantity, in replication: Int) -> Double {
-        let row = self[replication]
+    package func value(of quantity: Quantity, in runNumber: Int) -> Double {
+        let row = self[runNumber]
         func unserved(_ length: Int64) -> Double { row.unservedAtHorizon ? .infinity : Double(length) }
         switch quantity {
         case .promoted: return row.promoted ? 1 : 0
@@ -16,8 +16,8 @@ extension OutcomeTable {
         case .withoutPod: return row.recovered && row.missing.contains(.pod) ? 1 : 0
         case .anySlotUnserved: return unserved(row.anySlotUnserved)
         case .worstSlotUnserved: return unserved(row.worstSlotUnserved)
-        case .milestone(let milestone): return time(of: milestone, in: replication).map(Double.init) ?? .infinity
-        case .figure(let figure): return self.figure(figure, in: replication)
+        case .milestone(let milestone): return time(of: milestone, in: runNumber).map(Double.init) ?? .infinity
+        case .figure(let figure): return self.figure(figure, in: runNumber)
         }
     }
 
@@ -26,8 +26,8 @@ extension OutcomeTable {
 
     /// The same for the first runs only.
     func values(of statistic: Statistic, first limit: Int) -> [Double] {
-        (0..<min(limit, count)).map { replication in
-            let value = value(of: statistic.quantity, in: replication)
+        (0..<min(limit, count)).map { runNumber in
+            let value = value(of: statistic.quantity, in: runNumber)
             if case .probability(let event) = statistic { return event.holds(for: value) ? 1 : 0 }
             return value
         }

@@ -8,14 +8,14 @@ struct WorkerScaling {
     let model: SystemModel
     let scenario: Scenario
 
-    private static let replications = 1000
+    private static let runCount = 1000
 
     func run(targets: inout Targets) {
         let runner = Runner(model: model, scenario: scenario, seed: 1)
-        let one = spent { _ = runner.run(replications: Self.replications, workers: 1) }
-        let two = spent { _ = runner.run(replications: Self.replications, workers: 2) }
+        let one = spent { _ = runner.run(runCount: Self.runCount, threads: 1) }
+        let two = spent { _ = runner.run(runCount: Self.runCount, threads: 2) }
         let speedUp = one.wall / two.wall
-        print("\(name), \(Self.replications) runs on 2 threads")
+        print("\(name), \(Self.runCount) runs on 2 threads")
         print("  \(fixed(speedUp, 2)) times as fast as on 1 \(targets.judge("two threads", speedUp >= 1.8, "1.8"))")
         print(
             "  \(fixed(two.cpu / one.cpu, 2)) times the CPU time; 1 thread had \(fixed(one.cpu / one.wall, 2)) cores"

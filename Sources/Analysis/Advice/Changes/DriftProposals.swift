@@ -14,7 +14,7 @@ extension Proposals {
     /// Without the constraint, a round of drains in place leaves the last worker empty, and the failback job can't put
     /// a master there.
     var hostnameSpread: Proposal? {
-        guard let roster, let deployment = faults.deployment, deployment.version == .current,
+        guard let roster, let deployment = faults.model.kubernetes, deployment.version == .current,
             !isSpread(roster, over: Self.hostname), state.usableWorkers.count > 2
         else { return nil }
         let constraint = TopologySpreadConstraint(
@@ -45,7 +45,7 @@ extension Proposals {
     /// With one pod per worker, no assignment of roles makes a worker fatal.
     var workerPerPod: Proposal? {
         let missing = model.shape.nodes - state.usableWorkers.count
-        guard let placement = faults.deployment.map(\.placement), (1...6).contains(missing), !state.assumesWorkers
+        guard let placement = faults.model.kubernetes.map(\.placement), (1...6).contains(missing), !state.assumesWorkers
         else { return nil }
         var (grown, names): (SystemModel, [String]) = (model, [])
         for _ in 0..<missing {

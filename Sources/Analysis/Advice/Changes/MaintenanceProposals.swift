@@ -8,13 +8,15 @@ import SystemModel
 extension Proposals {
     /// Nil if the pods already fail over before they stop.
     var handOver: Proposal? {
-        guard let deployment = faults.deployment, !deployment.handsOver, model.shape.isReplicated else { return nil }
+        guard let deployment = faults.model.kubernetes, !deployment.handsOver, model.shape.isReplicated else {
+            return nil
+        }
         return Proposal(kind: .handOver, title: "Add a \(FailoverHook.summary)", files: FailoverHook.change(for: model))
     }
 
     /// Valkey 9 hands over by itself, so it needs no hook and no restart.
     var shutdownFailover: Proposal? {
-        guard let deployment = faults.deployment, !deployment.handsOver, model.shape.isReplicated,
+        guard let deployment = faults.model.kubernetes, !deployment.handsOver, model.shape.isReplicated,
             model.engine.rules.handsOverAtShutdown, !model.conf.failoverAtShutdown,
             deployment.stops.allSatisfy({ $0.signalReachesServer && !$0.sendsShutdown })
         else { return nil }
@@ -41,12 +43,14 @@ extension Proposals {
 
     /// Stops the next pod only once the previous one has its data again; nil if that is already so.
     var dataBeforeNext: Proposal? {
-        guard let deployment = faults.deployment, !deployment.waitsForSync, model.shape.isReplicated else { return nil }
+        guard let deployment = faults.model.kubernetes, !deployment.waitsForSync, model.shape.isReplicated else {
+            return nil
+        }
         return Proposal(kind: .dataBeforeNext, title: "Add a \(SyncProbe.summary)", files: SyncProbe.change(for: model))
     }
 
     var disruptionBudget: Proposal? {
-        guard let deployment = faults.deployment, !deployment.hasPDB else { return nil }
+        guard let deployment = faults.model.kubernetes, !deployment.hasPDB else { return nil }
         let budget = deployment.oneAtATime
         let object: Fragment = [
             "apiVersion": .string(deployment.budgetVersion), "kind": "PodDisruptionBudget",

@@ -30,16 +30,16 @@ struct NewReplicas {
         let (places, cordons) = NewReplicas.steered(grown, deployment, beside: before, on: placement)
         self.cordons = cordons
         let zones = deployment.objects.nodes.reduce(into: [String: Set<String>]()) { zones, node in
-            zones[node.name] = Set(domains.filter { $0.machines.contains(node.name) }.map(\.name))
+            zones[node.name] = Set(domains.filter { $0.workers.contains(node.name) }.map(\.name))
         }
-        func meet(_ new: Int, _ master: Int, _ places: [Placement]) -> (machine: Bool, zone: Bool) {
+        func meet(_ new: Int, _ master: Int, _ places: [Placement]) -> (worker: Bool, zone: Bool) {
             guard let one = places[masters + new].node, let other = places[master].node else { return (false, false) }
             return (one == other, !(zones[one] ?? []).isDisjoint(with: zones[other] ?? []))
         }
         // A shared zone costs less than a shared worker, whatever the probabilities.
         func sharingCost(_ new: Int, _ master: Int, _ places: [Placement]) -> Int {
             let shared = meet(new, master, places)
-            let workerCost = shared.machine ? 20 : 0
+            let workerCost = shared.worker ? 20 : 0
             let zoneCost = shared.zone ? 1 : 0
             return workerCost + zoneCost
         }
@@ -65,12 +65,12 @@ struct NewReplicas {
         mayShareWithMasters = places.contains { draw in
             pairs.enumerated().contains {
                 let met = meet($0.offset, $0.element, draw.places)
-                return met.machine || met.zone && isApart
+                return met.worker || met.zone && isApart
             }
         }
         model = grown.settled(at: likeliest, beside: masters)
         situation = Situation(
-            machines: likeliest.map(\.node),
+            workers: likeliest.map(\.node),
             shards: (0..<masters).map { master in
                 [master] + pairs.indices.filter { pairs[$0] == master }.map { masters + $0 }
             })
@@ -111,7 +111,7 @@ struct NewReplicas {
     ) -> [(places: [Placement], weight: Int)] {
         let old = before.shape.nodes
         let draws = max(4, min(24, 400 / max(1, grown.shape.nodes - old)))
-        var rng = RandomStream(seed: 1, replication: 0, purpose: .scheduler, entity: 0)
+        var rng = RandomStream(seed: 1, runNumber: 0, purpose: .scheduler, entity: 0)
         let order = cordons.isEmpty ? nil : cordons.flatMap(\.masters).map { old + $0 }
         let closed = Dictionary(
             uniqueKeysWithValues: cordons.flatMap { cordon in cordon.masters.map { (old + $0, cordon.workers) } })

@@ -7,7 +7,7 @@ import SystemModel
 /// Rules for the scheduler.
 extension Proposals {
     private var antiAffinity: PodAffinityTerm? {
-        faults.deployment.map {
+        faults.model.kubernetes.map {
             PodAffinityTerm(labelSelector: $0.serverSelector, topologyKey: "kubernetes.io/hostname")
         }
     }
@@ -16,7 +16,7 @@ extension Proposals {
     var hasWorkerForEachPod: Bool { state.usableWorkers.count >= model.shape.nodes || state.assumesWorkers }
 
     var requiredAntiAffinity: Proposal? {
-        guard var term = antiAffinity, let deployment = faults.deployment else { return nil }
+        guard var term = antiAffinity, let deployment = faults.model.kubernetes else { return nil }
         let existing = deployment.roster.sets.flatMap(\.template.spec.affinity.podAnti.required)
         if let own = existing.first {
             // The user's rule stays, except that it no longer applies to Jobs.

@@ -57,7 +57,7 @@ struct Proposals {
 
     var situations: Situations { state.situations }
 
-    var roster: PodRoster? { faults.deployment?.roster }
+    var roster: PodRoster? { faults.model.kubernetes?.roster }
 
     /// Each server is named after the one that has its role in the situation.
     func names(in situation: Situation) -> [String] {

@@ -10,7 +10,7 @@ extension Proposals {
     /// change the addresses that clients are redirected to. A name must also fit into 45 characters, and stays wrong
     /// for as long as it is cached, even after a single pod has restarted.
     var rejoin: Proposal? {
-        guard let deployment = faults.deployment, model.shape.nodes > 1, !deployment.hasRejoinHook,
+        guard let deployment = faults.model.kubernetes, model.shape.nodes > 1, !deployment.hasRejoinHook,
             deployment.announced.allSatisfy({ $0 == .podAddress })
         else { return nil }
         let roster = deployment.roster

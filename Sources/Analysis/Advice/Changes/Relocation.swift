@@ -19,19 +19,19 @@ struct Relocation: Sendable, Equatable {
     ///
     /// - Parameters:
     ///   - movable: the replicas that can run on the new worker; by default all.
-    ///   - machines: all workers that can take servers, including the new one.
+    ///   - workers: all workers that can take servers, including the new one.
     ///   - domains: the workers' zones. A new zone is worth a server even if each worker has only one.
     init?(
-        of situation: Situation, moving movable: [Int]? = nil, to machine: String, among machines: [String],
+        of situation: Situation, moving movable: [Int]? = nil, to worker: String, among workers: [String],
         domains: [FaultDomain] = [],
         keepsShards: Bool = false, limit: Int = 500
     ) {
         func fatal(_ situation: Situation) -> Int {
-            machines.count { !situation.losing(machine: $0).recovers }
+            workers.count { !situation.losing(worker: $0).recovers }
                 + domains.count { !situation.losing($0).recovers }
         }
         let replicas = movable ?? situation.replicas
-        let even = situation.machines.count / max(1, machines.count)
+        let even = situation.workers.count / max(1, workers.count)
         let share = min(domains.isEmpty ? even : max(1, even), replicas.count)
         guard share > 0 else { return nil }
         var best: Relocation?
@@ -41,7 +41,7 @@ struct Relocation: Sendable, Equatable {
             guard chosen.count < share else {
                 seen += 1
                 let candidate = Relocation(
-                    moving: chosen, of: situation, to: machine, among: machines, domains: domains,
+                    moving: chosen, of: situation, to: worker, among: workers, domains: domains,
                     keepsShards: keepsShards)
                 if best.map({ (fatal(candidate.result), candidate.steps) < (fatal($0.result), $0.steps) }) ?? true {
                     best = candidate
@@ -58,15 +58,15 @@ struct Relocation: Sendable, Equatable {
     private var steps: Int { pairs.count + promoted.count }
 
     private init(
-        moving moved: [Int], of situation: Situation, to machine: String, among machines: [String],
+        moving moved: [Int], of situation: Situation, to worker: String, among workers: [String],
         domains: [FaultDomain], keepsShards: Bool
     ) {
-        var places = situation.machines
-        for server in moved { places[server] = machine }
-        let placed = Situation(machines: places, shards: situation.shards)
+        var places = situation.workers
+        for server in moved { places[server] = worker }
+        let placed = Situation(workers: places, shards: situation.shards)
         let apart = keepsShards ? nil : Rearrangement(separating: placed, domains: domains)
         let paired = apart?.result ?? placed
-        let spread = Promotions(spreading: paired, machines: machines, domains: domains)
+        let spread = Promotions(spreading: paired, workers: workers, domains: domains)
         self.moved = moved
         pairs = apart?.moves ?? []
         promoted = spread?.replicas ?? []

@@ -12,7 +12,7 @@ extension Proposals {
         let replicas = model.shape.replicasPerMaster
         // A third replica is only worth its memory if masters need two to accept writes.
         guard replicas < 2 || model.conf.minReplicasToWrite >= replicas else { return nil }
-        if let deployment = faults.deployment, let resource = deployment.resource {
+        if let deployment = faults.model.kubernetes, let resource = deployment.resource {
             return deployment.clusterOperator == nil ? nil : self.replicas(addedTo: resource)
         }
         // A second pod of a Deployment would share the first one's claim.
@@ -21,7 +21,7 @@ extension Proposals {
         let first = NewReplicas(of: larger, beside: model, domains: faults.domains)
         let settled = first?.model ?? larger.scheduledAlongside(model)
         let count = model.shape.masters
-        let news = (0..<count).map { model.shape.nodes + $0 }
+        let newServers = (0..<count).map { model.shape.nodes + $0 }
         // Each new server follows a master on another worker, as far as possible.
         let situation = first?.situation ?? Situations(settled).likeliest
         let apart =
@@ -30,7 +30,7 @@ extension Proposals {
         let chosen = first?.situation ?? apart?.result
         let changed = chosen.map(settled.placed) ?? settled
         let shards = (chosen ?? situation).shards
-        let pairs = news.enumerated().map { index, server in
+        let pairs = newServers.enumerated().map { index, server in
             (server: server, master: shards.first { $0.contains(server) }?.first ?? index)
         }
         var steps = workers.map { join($0, in: settled) }
@@ -38,7 +38,7 @@ extension Proposals {
             faults.isKubernetes
             ? scaling(to: settled, pairs, first?.cordons ?? []) : starting(pairs, situation, in: settled)
         if first?.mayShareWithMasters == true {
-            if pairs.allSatisfy({ situation.machines[$0.server] != situation.machines[$0.master] }) {
+            if pairs.allSatisfy({ situation.workers[$0.server] != situation.workers[$0.master] }) {
                 steps.append(ServerShell(settled).keepApart(pairs).as(.scaling))
             }
             steps.append(
@@ -46,8 +46,8 @@ extension Proposals {
                     "kubectl get pods -o wide: if a new pod shares a worker with its master, run rehearse again")
             )
         }
-        steps += shell.replicate(moves: apart?.moves.filter { !news.contains($0.replica) } ?? [])
-        steps += ServerShell(settled).awaitSync(news).map { $0.as(.scaling) }
+        steps += shell.replicate(moves: apart?.moves.filter { !newServers.contains($0.replica) } ?? [])
+        steps += ServerShell(settled).awaitSync(newServers).map { $0.as(.scaling) }
         var proposal = Proposal(
             kind: .anotherReplica, title: replicaTitle(newWorkers: workers.count), layout: changed, steps: steps,
             names: chosen.map { chosen in
@@ -132,7 +132,7 @@ extension Proposals {
     }
 
     private func grownSets(of changed: SystemModel) -> [StatefulSet] {
-        guard let roster, let larger = StandardFaults(changed).deployment?.roster else { return [] }
+        guard let roster, let larger = changed.kubernetes?.roster else { return [] }
         return larger.sets.filter { set in !roster.sets.contains { ($0.name, $0.replicas) == (set.name, set.replicas) }
         }
     }
@@ -144,14 +144,14 @@ extension Proposals {
         let starts = pairs.map { server, master in
             Step.manual(
                 "start a new, empty server (\(grown.name(ofProcess: server))) "
-                    + "on host \(situation.machines[server] ?? "-"), "
+                    + "on host \(situation.workers[server] ?? "-"), "
                     + "with the configuration of \(faults.name(of: master)), a free port and its own directory")
         }
         return starts + pairs.flatMap { ServerShell(grown).add($0.server, asReplicaOf: $0.master) }
     }
 
     private func scaling(to changed: SystemModel, _ pairs: [Pair], _ cordons: [NewReplicas.Cordon]) -> [Step] {
-        guard let grown = StandardFaults(changed).deployment else { return [] }
+        guard let grown = changed.kubernetes else { return [] }
         let shell = ServerShell(changed)
         let isByHand = !grown.objects.persistentVolumes.isEmpty && !grown.makesVolumes
         let volumes =

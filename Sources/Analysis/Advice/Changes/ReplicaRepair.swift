@@ -9,7 +9,7 @@ import Wording
 extension Proposals {
     /// For servers that are down, except pods without a worker; nil if there is none.
     var runningServers: Proposal? {
-        let placement = faults.deployment?.placement
+        let placement = faults.model.kubernetes?.placement
         let broken = model.servers.down.filter { server in placement.map { $0[server] != nil } ?? true }
         guard !broken.isEmpty else { return nil }
         var repaired = model
@@ -19,8 +19,8 @@ extension Proposals {
             return running(
                 broken, in: repaired, steps: [.manual("fix the errors logged by \(displayName(broken)); \(next)")])
         }
-        let looks = broken.map { shell.describe($0) }
-        return running(broken, in: repaired, steps: looks + [.manual("fix the errors in the pod events; \(next)")])
+        let queries = broken.map { shell.describe($0) }
+        return running(broken, in: repaired, steps: queries + [.manual("fix the errors in the pod events; \(next)")])
     }
 
     /// A master that was replaced comes back as a replica. If several could replace it, the worst one is assumed.
@@ -29,7 +29,7 @@ extension Proposals {
         let ways = situations.all.map { way in
             way.situation.masters.filter { !whole.masters.contains($0) }.reduce(whole) { $0.promoting($1) }
         }
-        func fatal(_ way: Situation) -> Int { faults.machines.count { !way.losing(machine: $0).recovers } }
+        func fatal(_ way: Situation) -> Int { faults.workers.count { !way.losing(worker: $0).recovers } }
         let after = ways.max { fatal($0) < fatal($1) }.flatMap { $0 == whole ? nil : $0 }
         return Proposal(
             kind: .connection, title: "Get \(displayName(servers)) running again",
@@ -39,7 +39,7 @@ extension Proposals {
 
     /// A StatefulSet has yet to create some pod, or the dump lacks it.
     var lacksPods: Bool {
-        guard let deployment = faults.deployment else { return false }
+        guard let deployment = faults.model.kubernetes else { return false }
         let existing = Set(deployment.objects.pods.map(\.name))
         return model.servers.down.contains { !existing.contains(deployment.roster.name(of: $0)) }
     }

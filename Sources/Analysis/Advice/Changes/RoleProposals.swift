@@ -18,7 +18,7 @@ extension Proposals {
 
     var mastersElsewhere: Proposal? {
         guard situations.isKnown,
-            let moved = Promotions(spreading: situations.likeliest, machines: faults.occupied, domains: faults.domains)
+            let moved = Promotions(spreading: situations.likeliest, workers: faults.occupied, domains: faults.domains)
         else { return nil }
         return Proposal(
             kind: .mastersElsewhere,
@@ -29,7 +29,7 @@ extension Proposals {
 
     /// Where the new masters must be, as a phrase: on other workers if a shard shares one, otherwise in other zones.
     private func place(_ situation: Situation) -> String {
-        let isOnOne = faults.occupied.contains { !situation.losing(machine: $0).shardsWithoutCopy.isEmpty }
+        let isOnOne = faults.occupied.contains { !situation.losing(worker: $0).shardsWithoutCopy.isEmpty }
         if !isOnOne, let kind = faults.domains.first?.kind { return "in other \(kind)s" }
         return faults.isKubernetes ? "on other workers" : "on other hosts"
     }

@@ -6,7 +6,7 @@ import SystemModel
 /// Proposals that spread pods over zones.
 extension Proposals {
     var zoneSpread: Proposal? {
-        guard let roster, let deployment = faults.deployment, deployment.version == .current,
+        guard let roster, let deployment = faults.model.kubernetes, deployment.version == .current,
             let first = faults.domains.first, !isSpread(roster, over: first.key)
         else { return nil }
         let constraint = TopologySpreadConstraint(
@@ -19,7 +19,7 @@ extension Proposals {
 
     /// If replicas can't get other masters, the pods of each shard have to move apart.
     var shardSpread: Proposal? {
-        guard model.hasFixedShards, model.shape.isReplicated, let deployment = faults.deployment,
+        guard model.hasFixedShards, model.shape.isReplicated, let deployment = faults.model.kubernetes,
             // Earlier releases drop matchLabelKeys.
             deployment.simulatedRelease >= KubernetesRelease(major: 1, minor: 27)
         else { return nil }

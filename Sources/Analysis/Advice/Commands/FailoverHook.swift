@@ -25,7 +25,7 @@ package enum FailoverHook {
     /// so the reason also goes to the container's log and to its termination message.
     private static func script(for model: SystemModel) -> [String] {
         let cli = RedisCLI(model)
-        let deployment = StandardFaults(model).deployment
+        let deployment = model.kubernetes
         let grace = deployment?.roster.sets.map(\.template.spec.terminationGraceSeconds).min() ?? 30
         let sleep = Int((deployment?.stops.map(\.longestSleep).max() ?? 0) / 1_000_000_000)
         // One iteration takes 0.1 s plus the time that redis-cli needs.

@@ -61,7 +61,7 @@ struct Comparison {
             // Replicas that are never promoted count as having no worker, which would mislead here.
             if isKubernetes, before.model.impairedReplicas.isEmpty {
                 exact("every pod has a node", mustNotRegress: true) { state in
-                    state.estimate(state.situations.probability { !$0.machines.contains(nil) })
+                    state.estimate(state.situations.probability { !$0.workers.contains(nil) })
                 }
             }
         }

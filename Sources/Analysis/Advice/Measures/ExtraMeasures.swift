@@ -69,16 +69,16 @@ struct ExtraMeasures {
 
     private var writesLost: [Measure]? {
         let faults = StandardFaults(before)
-        guard let machine = faults.machines.first, faults.machines.count > 1 else { return [] }
+        guard let worker = faults.workers.first, faults.workers.count > 1 else { return [] }
         let cut = faults.scenario(
-            "cut off \(machine) for 1 min", .cutNode(.node(machine), duration: 60_000_000_000))
+            "cut off \(worker) for 1 min", .cutNode(.node(worker), duration: 60_000_000_000))
         func lost(_ model: SystemModel) -> Estimate? {
             effort.settledOutcomes(model.underLoad, cut).flatMap { Summary($0.map(\.writesLost)) }?.meanEstimate()
         }
         guard let before = lost(before), let after = lost(after) else { return nil }
         return [
             Measure(
-                name: "writes lost when \(machine) is cut off for 1 min", unit: .amount, isBetterWhenSmaller: true,
+                name: "writes lost when \(worker) is cut off for 1 min", unit: .amount, isBetterWhenSmaller: true,
                 before: before, after: after)
         ]
     }

@@ -89,7 +89,7 @@ extension Planner {
         let runs = SampleSize(today.model).comparisons
         var measures = try Comparison(before: before, after: after, runs: runs).measures(of: fix.kind.traits.cures)
         measures += try ExtraMeasures(
-            before: before.model, after: after.model, effort: today.effort.with(replications: runs)
+            before: before.model, after: after.model, effort: today.effort.with(runCount: runs)
         )
         .of(fix.kind)
         if let now = try old.year?.forecast(), let then = try new.year?.forecast() {

@@ -83,7 +83,7 @@ struct EventGrouping {
 
     private var workersOfMasters: Set<String> {
         let situation = state.situations.likeliest
-        return Set(situation.masters.compactMap { situation.machines[$0] })
+        return Set(situation.masters.compactMap { situation.workers[$0] })
     }
 
     private func words(_ what: Fault.MasterFault, _ faults: [Fault], total: Int, isLast: Bool) -> String {

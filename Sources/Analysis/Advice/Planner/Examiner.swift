@@ -54,7 +54,7 @@ final class Examiner {
     }
 
     /// Whether more runs than those of the search would be simulated for the overview.
-    var hasThoroughRuns: Bool { !size.isLarge && baseline.assessment.effort.replications > size.comparisons }
+    var hasThoroughRuns: Bool { !size.isLarge && baseline.assessment.effort.runCount > size.comparisons }
 
     func sample(_ kind: FaultKind) -> Candidate.Sample {
         Candidate.Sample(kind: kind, runs: thorough.contains(kind) && hasThoroughRuns ? nil : size.comparisons)
@@ -86,7 +86,7 @@ final class Examiner {
             let ruled = candidate.sequence.layout.severity(byRulesOf: kind)
             if ruled > other.severity { return Self.deficit(byRules: ruled, kind) }
             if other.severity == .none, candidate.patched != nil {
-                let events = try candidate.events(Candidate.Sample(kind: kind, runs: size.looks))
+                let events = try candidate.events(Candidate.Sample(kind: kind, runs: size.pilotRuns))
                 switch events.lazy.compactMap(goal.problem).first {
                 // So few runs can't tell how often roles drift.
                 case .drifts?, .leavesServerMissing?, nil: break

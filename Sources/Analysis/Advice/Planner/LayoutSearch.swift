@@ -123,7 +123,7 @@ enum Severity: Int, Comparable {
 }
 
 extension ClusterState {
-    fileprivate var unplacedProbability: Double { situations.probability { $0.machines.contains(nil) } }
+    fileprivate var unplacedProbability: Double { situations.probability { $0.workers.contains(nil) } }
 
     /// The severity of a loss without a simulation; `none` for the faults after which servers come back.
     func severity(byRulesOf kind: FaultKind) -> Severity {
@@ -146,7 +146,7 @@ extension ClusterState {
 
     private func withBestRoles(_ situation: Situation) -> Situation {
         let paired = model.separation(of: situation, domains: domains)?.result ?? situation
-        return Promotions(spreading: paired, machines: workers, domains: domains, limit: 64)?.result ?? paired
+        return Promotions(spreading: paired, workers: workers, domains: domains, limit: 64)?.result ?? paired
     }
 
     /// Exposure below this fraction of the year is not worth a change.

@@ -20,7 +20,7 @@ package final class YearOutlook {
         if let other {
             costs = SimulatedCosts(assessment, like: other.costs) { if case .evacuation = $0 { false } else { true } }
         } else {
-            costs = SimulatedCosts(assessment, runs: (size.comparisons, size.isLarge ? 1 : size.looks))
+            costs = SimulatedCosts(assessment, runs: (size.comparisons, size.isLarge ? 1 : size.pilotRuns))
         }
         forecaster = YearForecaster(assessment.state, costs: costs, assessment.effort)
         limit = .init(years: 200, work: size.isLarge ? 1_000_000 : 60_000)

@@ -61,13 +61,13 @@ struct LoadSimulation {
     ///   - seconds: the simulated time, more than 0.
     ///   - timeout: the clients' timeout, seconds.
     init(
-        _ setup: LoadSetup, factor: Double, seconds: Double, timeout: Double, seed: UInt64, replication: Int
+        _ setup: LoadSetup, factor: Double, seconds: Double, timeout: Double, seed: UInt64, runNumber: Int
     ) {
         self.setup = setup
         horizon = Int64(seconds * 1e9)
         self.timeout = Int64(min(timeout, 1e9) * 1e9)
         func stream(_ purpose: StreamPurpose, _ entity: Int) -> RandomStream {
-            RandomStream(seed: seed, replication: UInt64(replication), purpose: purpose, entity: UInt64(entity))
+            RandomStream(seed: seed, runNumber: UInt64(runNumber), purpose: purpose, entity: UInt64(entity))
         }
         servers = setup.servers.enumerated().map { index, server in
             Server(

@@ -7,19 +7,19 @@ package struct LoadStudy {
     package let expectations: Demand.Expectations
     package let seed: UInt64
     /// Independent runs, at least 1.
-    package let replications: Int
+    package let runCount: Int
     /// Checked before each run. A stopped study has no result.
     private let shouldStop: () -> Bool
 
     package init(
-        _ setup: LoadSetup, expectations: Demand.Expectations, seed: UInt64, replications: Int,
+        _ setup: LoadSetup, expectations: Demand.Expectations, seed: UInt64, runCount: Int,
         shouldStop: @escaping () -> Bool = { false }
     ) {
         self.shouldStop = shouldStop
         self.setup = setup
         self.expectations = expectations
         self.seed = seed
-        self.replications = max(1, replications)
+        self.runCount = max(1, runCount)
     }
 
     /// Latencies and freezes at one load. Times are ns.
@@ -43,7 +43,7 @@ package struct LoadStudy {
     ]
 
     package func answers(factor: Double = 1) -> Answers? {
-        guard let outcomes = replicate({ outcome(factor: factor, replication: $0) }) else { return nil }
+        guard let outcomes = replicate({ outcome(factor: factor, runNumber: $0) }) else { return nil }
         let requests = outcomes.reduce(0) { $0 + $1.latency.count }
         guard requests > 0, let failed = Summary(outcomes.map(\.failedShare)),
             let commits = Summary(outcomes.map(\.commitsPerSecond)), let busy = Summary(outcomes.map(\.storageBusy))
@@ -72,8 +72,8 @@ package struct LoadStudy {
         let loads = LoadScale(highest: 1.2 * (1 - min(setup.housekeeping, 0.99)) / one)
         // Runs differ little, so each search starts from the previous result.
         var found: Int?
-        return replicate { replication in
-            found = loads.last(near: found) { meets(outcome(factor: $0, replication: replication)) }
+        return replicate { runNumber in
+            found = loads.last(near: found) { meets(outcome(factor: $0, runNumber: runNumber)) }
             return found.map(loads.between) ?? 0
         }
         .flatMap(Summary.init).map { bounded($0.meanEstimate(), 0, .infinity) }
@@ -82,9 +82,9 @@ package struct LoadStudy {
     /// The result of each run; nil if the study is stopped.
     private func replicate<Result>(_ run: (Int) -> Result) -> [Result]? {
         var results: [Result] = []
-        for replication in 0..<replications {
+        for runNumber in 0..<runCount {
             if shouldStop() { return nil }
-            results.append(run(replication))
+            results.append(run(runNumber))
         }
         return results
     }
@@ -94,10 +94,10 @@ package struct LoadStudy {
             && outcome.failedShare <= 1 - expectations.availability
     }
 
-    private func outcome(factor: Double, replication: Int) -> LoadOutcome {
+    private func outcome(factor: Double, runNumber: Int) -> LoadOutcome {
         var simulation = LoadSimulation(
             setup, factor: factor, seconds: seconds(factor), timeout: expectations.timeout, seed: seed,
-            replication: replication)
+            runNumber: runNumber)
         return simulation.run()
     }
 

@@ -12,7 +12,7 @@ package struct FullResync: Sendable {
     /// The part before that, in which the replica frees the data that it loaded at its start.
     private(set) var freeingSeconds = 0.0
     /// The bytes of the stream that the replica buffers itself, because it receives them in parallel with the snapshot
-    /// (`repl-rdb-channel`, and Valkey's `dual-channel-replication-enabled`).
+    /// (`repl-rdb-channel`, and Valkey's `dual-channel-runNumber-enabled`).
     let bufferOnReplica: Double
     /// The bytes of the stream that the master buffers before it disconnects the replica.
     ///

@@ -16,7 +16,7 @@ package struct CapacityPlan: Sendable {
     package let commitsPerSecond: Double
     package let bytesToStorage: Double
     package let seed: UInt64
-    package let replications: Int
+    package let runCount: Int
 
     /// Worker properties that the model does not state.
     package let unknown: [Unknown]
@@ -28,11 +28,11 @@ package struct CapacityPlan: Sendable {
 
     /// Runs the simulations and searches, which takes a few seconds for a large load.
     package init(
-        _ model: CapacityModel, seed: UInt64, replications: Int, shouldStop: @escaping () -> Bool = { false }
+        _ model: CapacityModel, seed: UInt64, runCount: Int, shouldStop: @escaping () -> Bool = { false }
     ) {
         self.model = model
         self.seed = seed
-        self.replications = replications
+        self.runCount = runCount
         let demand = model.demand
         now = model.uses(demand)
         workers = model.workers(now)
@@ -41,7 +41,7 @@ package struct CapacityPlan: Sendable {
         for (situation, rewriting) in [("now", 0), ("one child writes", 1), ("all children write", now.count)] {
             guard let setup = model.loadSetup(demand, rewriting: rewriting) else { continue }
             let study = LoadStudy(
-                setup, expectations: demand.expectations, seed: seed, replications: replications,
+                setup, expectations: demand.expectations, seed: seed, runCount: runCount,
                 shouldStop: shouldStop)
             guard let result = study.answers() else { continue }
             answers.append((situation, result))
@@ -92,16 +92,16 @@ extension CapacityModel {
     /// The properties of the workers that matter for this workload, and that the model does not state.
     package func unknown(at amounts: Demand) -> [CapacityPlan.Unknown] {
         let uses = uses(amounts)
-        let machines = usedWorkers(uses).map { site.workers[$0] }
+        let used = usedWorkers(uses).map { site.workers[$0] }
         var unknown: [CapacityPlan.Unknown] = []
         // A pod always gets what it requested, whatever the size of the worker.
         let (memory, cores) = (uses.largest(\.largest.resident), uses.largest(\.thread))
-        if machines.contains(where: { $0.memoryBytes == nil }), memory > site.memoryRequest ?? 0 {
+        if used.contains(where: { $0.memoryBytes == nil }), memory > site.memoryRequest ?? 0 {
             unknown.append(.memory)
         }
-        if machines.contains(where: { $0.cores == nil }), cores > site.coreRequest ?? 0 { unknown.append(.cores) }
+        if used.contains(where: { $0.cores == nil }), cores > site.coreRequest ?? 0 { unknown.append(.cores) }
         let hasFiles = site.isBare && !site.onNFS && uses.contains { $0.files.peak > 0 }
-        if hasFiles, machines.contains(where: { $0.diskBytes == nil }) { unknown.append(.disk) }
+        if hasFiles, used.contains(where: { $0.diskBytes == nil }) { unknown.append(.disk) }
         return unknown
     }
 }

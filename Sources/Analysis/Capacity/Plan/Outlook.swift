@@ -75,7 +75,7 @@ package struct LossLoad: Sendable {
         let used = model.usedWorkers(uses)
         let workers = used.map { (name: site.workers[$0].name, lost: Set([$0])) }
         let zones = model.model.zones.map { zone in
-            (name: zone.name, lost: Set(site.workers.indices.filter { zone.machines.contains(site.workers[$0].name) }))
+            (name: zone.name, lost: Set(site.workers.indices.filter { zone.workers.contains(site.workers[$0].name) }))
         }.filter { !$0.lost.isDisjoint(with: used) }
         return [(Kind.worker, workers), (.zone, zones)].compactMap { kind, candidates in
             let loads = candidates.map { LossLoad(kind, $0.name, without: $0.lost, model, sizing.demand, uses) }

@@ -106,8 +106,8 @@ extension KubernetesDeployment {
         if let placement { return placement }
         guard roster.seats.count * roster.seats.count * objects.nodes.count <= Self.maxWork else { return nil }
         var drawing = PlacementSampler(placementStudy)
-        var choice = RandomStream(seed: 1, replication: 0, purpose: .scheduler, entity: 0)
-        var binding = RandomStream(seed: 1, replication: 0, purpose: .volumeBinding, entity: 0)
+        var choice = RandomStream(seed: 1, runNumber: 0, purpose: .scheduler, entity: 0)
+        var binding = RandomStream(seed: 1, runNumber: 0, purpose: .volumeBinding, entity: 0)
         return drawing.draw(choice: &choice, binding: &binding).assignment.map(\.node)
     }
 

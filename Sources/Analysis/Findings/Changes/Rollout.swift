@@ -68,7 +68,7 @@ package struct Rollout {
         let volumes = scheduler.volumes(placedAt: today)
         let isClosed = deployment.objects.nodes.map { !$0.ready }
         return (0..<(today.count > 24 ? 8 : 64)).map { trial in
-            var random = RandomStream(seed: 1, replication: UInt64(trial), purpose: .scheduler, entity: 0)
+            var random = RandomStream(seed: 1, runNumber: UInt64(trial), purpose: .scheduler, entity: 0)
             var nodes = today.map { $0.flatMap(names.firstIndex(of:)) ?? -1 }
             for pod in order where nodes[pod] >= 0 {
                 let node = scheduler.node(

@@ -7,7 +7,7 @@ extension ClusterState {
         let situation = situations.likeliest
         return placesOfHosts(with: .noQuorum).map { fault, object in
             let held = situation.masters.count {
-                situation.machines[$0].map { fault.workers?.contains($0) == true } ?? false
+                situation.workers[$0].map { fault.workers?.contains($0) == true } ?? false
             }
             return Finding(
                 .problem, object,

@@ -8,9 +8,9 @@ extension ClusterState {
         let situation = situations.likeliest
         let places =
             workers.map { (object: "host/\($0)", hosts: [$0]) }
-            + domains.map { (object: "\($0.kind)/\($0.name)", hosts: $0.machines) }
+            + domains.map { (object: "\($0.kind)/\($0.name)", hosts: $0.workers) }
         return situation.shards.compactMap { shard in
-            let copies = shard.compactMap { situation.machines[$0] }
+            let copies = shard.compactMap { situation.workers[$0] }
             // A master without a replica that can take over has its own finding.
             guard copies.count > 1, let place = places.first(where: { copies.allSatisfy($0.hosts.contains) }) else {
                 return nil

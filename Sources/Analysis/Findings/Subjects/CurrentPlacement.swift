@@ -31,18 +31,18 @@ struct CurrentPlacement {
 
     /// Nil if the files don't say where all pods are.
     init?(_ model: SystemModel, _ deployment: KubernetesDeployment, usableWorkers: Int, _ domains: [FaultDomain]) {
-        guard let situation = model.placedPods, situation.machines.count == model.shape.nodes else { return nil }
+        guard let situation = model.placedPods, situation.workers.count == model.shape.nodes else { return nil }
         self.model = model
-        idleServers = Set(situation.machines.indices.filter { situation.machines[$0] == nil })
+        idleServers = Set(situation.workers.indices.filter { situation.workers[$0] == nil })
         roster = deployment.roster
-        let workers = deployment.objects.nodes.map(\.name).filter(situation.machines.contains)
+        let workers = deployment.objects.nodes.map(\.name).filter(situation.workers.contains)
         apart = model.separation(of: situation, domains: domains)
         let after = apart?.result
-        spread = Promotions(spreading: situation, machines: workers, domains: domains)
-        let machines = workers.map { name in
+        spread = Promotions(spreading: situation, workers: workers, domains: domains)
+        let ofWorkers = workers.map { name in
             FailureDomain(
                 object: "node/\(name)", kind: "worker", key: "kubernetes.io/hostname", count: usableWorkers,
-                verdict: situation.losing(machine: name), verdictApart: after?.losing(machine: name))
+                verdict: situation.losing(worker: name), verdictApart: after?.losing(worker: name))
         }
         let alike = domains.map { domain in
             FailureDomain(
@@ -50,7 +50,7 @@ struct CurrentPlacement {
                 count: domains.count { $0.key == domain.key }, verdict: situation.losing(domain),
                 verdictApart: after?.losing(domain))
         }
-        places = machines + alike
+        places = ofWorkers + alike
     }
 
     var shape: ClusterShape { model.shape }

@@ -12,7 +12,7 @@ struct SameKindDomains {
         self.odds = odds
         domains = odds.domains.filter { $0.key == key }
         names = domains.reduce(into: [:]) { names, domain in
-            for machine in domain.machines { names[machine] = domain.name }
+            for worker in domain.workers { names[worker] = domain.name }
         }
     }
 

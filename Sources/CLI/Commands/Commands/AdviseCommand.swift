@@ -1,8 +1,5 @@
-import Advice
+import Answers
 import ArgumentParser
-import Assessment
-import ModelFile
-import Survival
 
 /// Finds the single failures that are fatal, and recommends fixes.
 struct AdviseCommand: ParsableCommand {
@@ -22,7 +19,7 @@ struct AdviseCommand: ParsableCommand {
             commands or YAML that apply it. Changes with a trade-off, such as another node timeout, follow the plan.
             """.reflowed)
 
-    @OptionGroup var options: StudyOptions
+    @OptionGroup var options: StudyArguments<DetailedFormats>
 
     @OptionGroup var planning: PlanOptions
 
@@ -30,18 +27,8 @@ struct AdviseCommand: ParsableCommand {
 
     func run() throws {
         let request = try planning.request()
-        let loaded = try options.system.loadForSimulation()
-        let options = options.withDefaultRuns(to: loaded.model)
-        let reader = options.system.patchReader(of: loaded)
-        let (study, today) = options.study(total: nil) { effort in
-            let today = Assessment(ClusterState(loaded.modelWithWorkload), effort)
-            return (AdviceStudy(Planner(today, goal: request.goal, reader: reader)), today)
-        }
-        let plan = study.plan.map { PlanReport(plan: $0, today: today, reader: reader, conditions: request.conditions) }
-        if let plan { try patch.write(plan.plan.fixes, reader, from: options.system) }
-        let report = AdviceReport(
-            model: loaded.model, study: study, plan: plan, options: options, arguments: planning.arguments,
-            loaded: loaded)
-        try options.finish(report.result, StudyEnd(isComplete: study.isComplete))
+        let answer = try AdviseResult.answer(options.values(), plan: request, arguments: planning.arguments)
+        try patch.write(answer.patch)
+        try options.finish(answer)
     }
 }

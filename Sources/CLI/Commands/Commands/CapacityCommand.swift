@@ -1,17 +1,11 @@
-import Survival
-import Advice
-import Assessment
+import Answers
 import ArgumentParser
-import Capacity
-import Findings
+import Assessment
 import Foundation
 import LiveCapacity
-import ModelFile
 import RedisClient
-import Results
-import SavedText
+import Reports
 import SystemModel
-import Wording
 
 /// Reports whether a cluster is large enough, and which sizes it needs.
 struct CapacityCommand: ParsableCommand {
@@ -58,7 +52,12 @@ struct CapacityCommand: ParsableCommand {
 
     var system: ModelOptions { input.options }
 
-    @Option(help: GoalRequest.help)
+    @Option(
+        help: ArgumentHelp(
+            "Find the cheapest new cluster that meets these --fail-on conditions, such as "
+                + "lose-zone:15s,availability:99.95%. With a model, find the smallest change that meets them. "
+                + "See rehearse man design.",
+            valueName: "conditions"))
     var goal: String?
 
     @Option(
@@ -88,7 +87,7 @@ struct CapacityCommand: ParsableCommand {
     var failOn: Condition?
 
     @Option(name: .runs, help: ArgumentHelp("Number of runs under load, 2 to 1000.", valueName: "n"))
-    var replications = 8
+    var runCount = 8
 
     @OptionGroup var random: RandomOptions
 
@@ -110,9 +109,9 @@ struct CapacityCommand: ParsableCommand {
             throw ValidationError(
                 "--goal can't be used with --from: run rehearse import, then pass its folder or demand.yaml")
         }
-        guard (2...CapacityCommand.maxRuns).contains(replications) else {
+        guard (2...CapacityCommand.maxRuns).contains(runCount) else {
             throw ValidationError(
-                "--runs \(replications) is out of range: use 2 to \(CapacityCommand.maxRuns)")
+                "--runs \(runCount) is out of range: use 2 to \(CapacityCommand.maxRuns)")
         }
         if let later, MonthsArgument(later) == nil {
             throw ValidationError("--in \(later) is not a valid period: use a number with d, w, months or y, up to 50y")
@@ -126,39 +125,18 @@ struct CapacityCommand: ParsableCommand {
     }
 
     func run() throws {
-        if let goal {
-            return try GoalRequest(
-                text: goal, system: system, demandFile: demand, later: later, seed: random.seed, steps: steps,
-                patch: patch
-            ).run(output)
-        }
-        try system.renderChart()
-        let (loaded, wanted, files) = try inputs()
-        InvariantFailure.install(context: "It happened in capacity of \(system.model) with --seed \(random.seed).")
-        let model = CapacityModel(
-            loaded.model, directives: try loaded.sizingDirectives(), volumeBytes: loaded.dataVolumeBytes,
-            demand: wanted)
-        Interruption.install()
-        let plan = CapacityPlan(
-            model, seed: UInt64(random.seed), replications: replications, shouldStop: { Interruption.isRequested })
-        let months = later.flatMap(MonthsArgument.init)?.months ?? 0
-        let sizing = Sizing(model, limits: plan.limitsByDate, months: months)
-        if sizing == nil { Console.error("warning: no sizes: the workload is empty or needs more than 1,000 shards") }
-        let report = CapacityReport(
-            plan: plan, months: months, sizing: sizing, modelPath: system.paths, overrides: system.overrides,
-            arguments: arguments, inputs: files, loaded: loaded,
-            breakingPoints: loaded.isTooLargeToSimulate ? [] : breakingPoints(of: loaded.model))
-        var result = report.result
-        (result.breakingPoints, result.notes) = (report.eventLimits, report.notes)
-        let conditions = report.headline.conditions
-        if failOn != nil {
-            result.gate = .init(passed: conditions.allSatisfy { $0.verdict == .passed }, conditions: conditions)
-        }
+        if let goal { return try run(goal: goal) }
+        let options = StudyOptions(
+            try system.inputBesideScenario(), runs: runCount, seed: random.seed, threads: ThreadOptions.cores)
+        var request = CapacityRequest(options)
+        (request.demandFile, request.months) = (demand, later.flatMap(MonthsArgument.init)?.months ?? 0)
+        (request.isGate, request.arguments) = (failOn != nil, workloadOptions)
+        if !from.isEmpty { request.measure = measure }
+        let (answer, conditions) = try request.answer()
+        var result = answer.result
         result.patch = patch.folder
         try output.emit(result) { _, stream in stream.write(JUnit.text(of: conditions)) }
-        try patch.write(
-            [report.resizing?.proposal].compactMap(\.self), system.patchReader(of: loaded), from: system,
-            preview: .init(command: "capacity", options: workloadOptions))
+        try patch.write(answer.patch)
         if Interruption.isRequested {
             Console.error("interrupted: the results under load and for the largest load are incomplete")
             throw ExitCode(Interruption.exitStatus)
@@ -166,88 +144,67 @@ struct CapacityCommand: ParsableCommand {
         for condition in result.gate?.conditions ?? [] where condition.verdict != .passed {
             Console.error("--fail-on full: \(condition.verdict.rawValue): \(condition.found)")
         }
-        try Gate.check(result.gate?.conditions ?? [])
-        switch plan.isEnough {
+        try ExpectationStatus.check(result.gate?.conditions ?? [])
+        switch result.fits {
         case true?: return
         case false?: throw ExitCode(CapacityCommand.doesNotFit)
         case nil: throw ExitCode(ExpectationStatus.undecided)
         }
     }
 
-    /// Empty if the command is interrupted.
-    private func breakingPoints(of model: SystemModel) -> [BreakingPoint] {
-        let size = SampleSize(model)
-        let effort = Effort(
-            replications: size.comparisons, isFixed: false, seed: UInt64(random.seed),
-            workers: ProcessInfo.processInfo.activeProcessorCount, shouldStop: { Interruption.isRequested })
-        var study = OverviewStudy(Assessment(ClusterState(model), effort))
-        try? study.simulate(study.kindsWithBreakingPoint)
-        try? study.findBreakingPoints()
-        return study.breakingPoints
+    private func run(goal: String) throws {
+        let isNew = system.words.isEmpty
+        if isNew, system.chartOptions.chart == nil, !system.values.isEmpty {
+            throw ValidationError("--values needs --chart PATH")
+        }
+        if !isNew { try system.validate() }
+        let cluster = try isNew ? ClusterInput([], overrides: system.overrides, host: Terminal()) : system.input()
+        var request = GoalRequest(goal, StudyOptions(cluster, seed: random.seed, threads: ThreadOptions.cores))
+        (request.demandFile, request.later, request.patchFolder) = (demand, later, patch.folder)
+        (request.steps, request.stepArguments) = (try steps.goal(), steps.arguments)
+        request.chart = system.chartOptions.source(values: system.values)
+        (request.release, request.namespace) = (system.chartOptions.release, system.chartOptions.namespace)
+        do { try show(request.answer()) } catch is Interrupted {
+            Console.error("interrupted before the goal was decided: nothing was written")
+            throw ExitCode(Interruption.exitStatus)
+        }
     }
 
-    /// The model and the workload, which comes from the named file, the model's own file, or a live cluster. A live
-    /// cluster's directives are treated as part of the model. The user's settings override both.
-    private func inputs() throws -> (LoadedModel, Demand, files: [InputFile]) {
-        let (ofDemand, ofModel) = DemandReader.split(system.overrides)
-        // Read the model first, so that typos are reported before a live cluster is queried.
-        let loaded = try ModelWithDataset.readForSizing(system.paths, overrides: ofModel)
-        printWarnings(of: loaded)
-        var files = loaded.inputFiles(scenario: nil)
-        // The model's own workload file is already among its files.
-        let stated =
-            try demand.map { path in try DemandReader.read(path, overrides: ofDemand) { files.append($0) } }
-            ?? loaded.demand(changedBy: ofDemand)
-        func inputs(_ demand: Demand, observed: [String] = []) throws -> (LoadedModel, Demand, [InputFile]) {
-            (
-                try ModelWithDataset.readForSizing(
-                    system.paths, observed: observed, overrides: ofModel, demand: demand), demand, files
-            )
+    private func show(_ answer: GoalOutput) throws {
+        var result = answer.result
+        if let folder = patch.folder, answer.hasFiles {
+            try answer.write(to: folder)
+            result.patch = folder
         }
-        if !from.isEmpty {
-            let base = try stated ?? DemandReader.read(overrides: ofDemand)
-            let live = LiveDemand(try observe())
-            live.disagreements.forEach { Console.error($0) }
-            return try inputs(live.replacing(base), observed: live.directives)
+        try output.emit(result) { _, stream in stream.write(JUnit.text(of: result.testCases)) }
+        if patch.folder != nil {
+            let reason = result.outcome == .met ? "no change is needed" : "nothing meets the goal"
+            let lines = answer.hasFiles ? answer.instructions : ["--patch: \(reason), so nothing was written"]
+            lines.forEach { Console.error($0) }
         }
-        if let stated { return try inputs(stated) }
-        // A key count is enough: the rest is estimated, and the estimates are shown.
-        if !ofDemand.isEmpty {
-            let demand = try DemandReader.read(overrides: ofDemand)
-            if demand.keys.value > 0 { return try inputs(demand) }
+        switch result.outcome {
+        case .met: return
+        case .unmet: throw ExitCode(ExpectationStatus.missed)
+        case .undecided: throw ExitCode(ExpectationStatus.undecided)
         }
-        throw ModelError([
-            Diagnostic(
-                at: loaded.demandPlace, "no workload", "the number of keys, reads and writes is not set",
-                instead: "add --set demand.keys=2M, pass a file with --demand, or measure a live cluster with "
-                    + "--from HOST:PORT")
-        ])
-    }
-
-    private func printWarnings(of loaded: LoadedModel) {
-        let waiting = UnschedulablePods.warnings(of: loaded.model, path: ModelReader.location(of: system.paths))
-        for warning in loaded.warnings + waiting { Console.error("warning: \(warning)") }
-    }
-
-    /// The arguments that affect the numbers. Formatting options are left out.
-    private var arguments: [String] {
-        system.paths + workloadOptions + ["--runs", "\(replications)", "--seed", "\(random.seed)"]
     }
 
     private var workloadOptions: [String] {
         let demand = demand.map { ["--demand", $0] } ?? []
         let live = from.flatMap { ["--from", "\($0)"] }
-        let looks = from.isEmpty ? [] : ["--watch", watch.defaultValueDescription, "--sample", "\(sample)"]
-        return demand + live + looks + (later.map { ["--in", $0] } ?? [])
+        let sampling = from.isEmpty ? [] : ["--watch", watch.defaultValueDescription, "--sample", "\(sample)"]
+        return demand + live + sampling + (later.map { ["--in", $0] } ?? [])
     }
 
-    private func observe() throws -> ClusterReading {
+    private func measure(_ base: Demand) throws -> (demand: Demand, directives: [String]) {
         let (seeds, options, count) = (from, try connection.options(), sample)
         let time = Duration.nanoseconds(watch.nanoseconds)
         let reading = try AsynchronousWork.run {
             try await ClusterReading.read(seeds, options: options, watch: time, sample: count)
         }
         reading.problems.forEach { Console.error($0) }
-        return reading
+        let live = LiveDemand(reading)
+        live.disagreements.forEach { Console.error($0) }
+        return (live.replacing(base), live.directives)
     }
 }

@@ -1,11 +1,10 @@
-import ArgumentParser
-import Findings
 import Kubernetes
+import Answers
+import ArgumentParser
 import ModelFile
-import Results
+import Reports
 import Runbook
 import SavedText
-import Survival
 import SystemModel
 
 /// Shows how a model was interpreted, and reports findings.
@@ -48,38 +47,27 @@ struct CheckCommand: ParsableCommand {
     }
 
     func run() throws {
-        let loaded = try system.load()
+        let input = try system.input()
+        let loaded = try input.load()
         if serversToAsk {
             let stream = ResultStream()
             for line in Self.serversToAsk(in: loaded.model) { stream.line(line) }
             stream.flush()
             return
         }
-        if starter {
-            let stream = ResultStream()
-            stream.write(try StarterEnvironment.text(of: loaded))
-            stream.flush()
-            return
+        if starter { return ResultStream.print(try StarterEnvironment.text(of: loaded)) }
+        let answer = CheckAnswer(loaded, from: input, gate: failOn)
+        try output.emit(answer.result, isWide: verbose) { format, stream in
+            guard format == .sarif else { return stream.write(JUnit.text(of: answer.conditions)) }
+            JSONWriter(output: stream).write(answer.sarif)
         }
-        let report = loaded.checkReport()
-        let roles = RoleNotice("check", loaded, arguments: system.paths, settings: system.overrides)
-        var result = CheckResult(report, roles: roles, command: system.command("check"))
-        let evidence = MissingEvidenceText(state: ClusterState(loaded.model), rolesCommand: roles.source.command)
-        let conditions = (failOn ?? .problem).conditions(of: report, evidence)
-        if failOn != nil {
-            result.gate = .init(passed: conditions.allSatisfy { $0.verdict == .passed }, conditions: conditions)
-        }
-        try output.emit(result, isWide: verbose) { format, stream in
-            guard format == .sarif else { return stream.write(JUnit.text(of: conditions)) }
-            JSONWriter(output: stream).write(SARIF.document(of: report.findings, loaded.places, roles: roles))
-        }
-        guard report.scenarioErrors.isEmpty else { throw ModelError(report.scenarioErrors) }
+        guard answer.scenarioErrors.isEmpty else { throw ModelError(answer.scenarioErrors) }
         // The page may have gone to a file, so the reason for status 3 goes to standard error.
-        for condition in result.gate?.conditions ?? [] where condition.verdict == .undecided {
+        for condition in answer.result.gate?.conditions ?? [] where condition.verdict == .undecided {
             Console.error("undecided: \(condition.found)")
             for command in (condition.needs ?? []).compactMap(\.command) { Console.error("  to decide: \(command)") }
         }
-        try Gate.check(result.gate?.conditions ?? [])
+        try ExpectationStatus.check(answer.result.gate?.conditions ?? [])
     }
 
     /// One line each for the namespace, redis-cli's options, the login command, the fields of INFO and the directives.
@@ -98,3 +86,5 @@ struct CheckCommand: ParsableCommand {
             }
     }
 }
+
+extension FindingGate: ExpressibleByArgument {}

@@ -1,7 +1,6 @@
-import Advice
+import Answers
 import ArgumentParser
 import Clients
-import ModelFile
 import SavedText
 
 /// Forecasts when the application recovers from a fault.
@@ -24,7 +23,7 @@ struct ClientsCommand: ParsableCommand {
             """.reflowed + "\n\nPRESETS\n"
                 + ClientBehaviour.presets.map { "  \($0.name): \($0.summary) (\($0.source))" }.joined(separator: "\n"))
 
-    @OptionGroup var options: StudyOptions
+    @OptionGroup var options: StudyArguments<DetailedFormats>
 
     @Option(
         help: """
@@ -48,22 +47,7 @@ struct ClientsCommand: ParsableCommand {
     }
 
     func run() throws {
-        let loaded = try options.system.loadForScenario(scenario)
-        let scenario = try options.system.named(scenario)
-        let faults =
-            try scenario.map { [try loaded.scenario(named: $0, overrides: options.system.overrides)] }
-            ?? ClientFaults(loaded.model).all
-        let chosen = clients.isEmpty ? ClientBehaviour.presets : clients.compactMap(ClientBehaviour.preset(named:))
-        let answers = options.study(total: faults.count * options.replications) { effort in
-            faults.map { fault in
-                ClientsReport.Answer(
-                    scenario: fault, study: ClientStudy(loaded.model, fault, clients: chosen, effort))
-            }
-        }
-        let arguments = (scenario.map { ["--scenario", $0] } ?? []) + clients.flatMap { ["--client", $0] }
-        try options.finish(
-            ClientsReport(
-                answers: answers, fileName: scenario, options: options, loaded: loaded, arguments: arguments
-            ).result, StudyEnd(isComplete: answers.allSatisfy(\.study.isComplete)))
+        let values = try options.values(for: options.system.inputBesideScenario(isQuiet: options.quiet))
+        try options.finish(ClientsResult.answer(values, scenario: options.system.named(scenario), clients: clients))
     }
 }

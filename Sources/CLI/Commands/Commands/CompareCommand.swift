@@ -1,3 +1,6 @@
+import SystemModel
+import Wording
+import Answers
 import ArgumentParser
 import Foundation
 import LiveCluster
@@ -5,8 +8,6 @@ import ModelFile
 import Recording
 import RedisClient
 import Replay
-import SystemModel
-import Wording
 
 /// Compares a live cluster with a forecast in real time.
 struct CompareCommand: ParsableCommand {
@@ -42,34 +43,35 @@ struct CompareCommand: ParsableCommand {
     @OptionGroup var polling: PollingOptions
 
     @Option(name: .runs, help: ArgumentHelp("Number of runs, 1000 to 1000000.", valueName: "n"))
-    var replications = 1000
+    var runCount = 1000
 
     @OptionGroup var random: RandomOptions
 
-    @OptionGroup var workers: WorkerOptions
+    @OptionGroup var threads: ThreadOptions
 
     @OptionGroup var connection: ConnectionArguments
 
     @OptionGroup var reporting: ReportOptions
 
     func validate() throws {
-        guard (1000...1_000_000).contains(replications) else {
-            throw ValidationError("--runs \(replications) is out of range: use 1000 to 1000000")
+        guard (1000...1_000_000).contains(runCount) else {
+            throw ValidationError("--runs \(runCount) is out of range: use 1000 to 1000000")
         }
     }
 
     func run() throws {
         // Check that the report can be written before the user injects a fault.
         let writer = try reporting.writer()
-        let loaded = try system.loadForSimulation()
-        let scenario = try system.scenario(scenario, of: loaded)
+        let input = try system.input()
+        let loaded = try input.loadForSimulation()
+        let scenario = try input.scenario(scenario, of: loaded)
         let connection = try connection.options()
         try checkConnection(connection)
         Interruption.install()
         let options = ReplayOptions(
-            replications: replications, seed: UInt64(random.seed), jobs: workers.count,
+            runCount: runCount, seed: UInt64(random.seed), jobs: threads.count,
             shouldStop: { Interruption.isRequested })
-        Console.error("simulating \(scenario.name) \(Phrase.count(replications, "time")), then recording")
+        Console.error("simulating \(scenario.name) \(Phrase.count(runCount, "time")), then recording")
         let interval = polling.interval.nanoseconds
         let forecast = StageForecast(
             model: loaded.model, scenario: scenario, polling: Polling(views: interval, states: interval),

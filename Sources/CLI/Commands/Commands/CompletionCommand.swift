@@ -29,8 +29,6 @@ struct CompletionCommand: ParsableCommand {
     var shell: Shell
 
     func run() {
-        let stream = ResultStream()
-        stream.write(Completion.script(for: shell) + "\n")
-        stream.flush()
+        ResultStream.print(Completion.script(for: shell) + "\n")
     }
 }

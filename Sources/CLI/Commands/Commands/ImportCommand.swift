@@ -1,12 +1,12 @@
+import SystemModel
+import ModelFile
+import SavedText
+import Answers
 import ArgumentParser
 import Foundation
 import LiveCluster
 import LiveModel
-import ModelFile
 import RedisClient
-import Reports
-import SavedText
-import SystemModel
 import Wording
 
 /// Creates a model from a running cluster.
@@ -113,7 +113,7 @@ struct ImportCommand: ParsableCommand {
 
     /// Prints the known and the estimated values, reading the model as any command would.
     private func printSummary(_ model: LiveModel) throws {
-        let loaded = try ModelWithDataset.read([output])
+        let loaded = try ClusterInput([output]).read()
         for warning in loaded.warnings { Console.error(warning.description) }
         let stream = ResultStream()
         func paragraph(_ heading: String, _ lines: [String]) {

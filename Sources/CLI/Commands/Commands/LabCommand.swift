@@ -1,8 +1,9 @@
+import Quantities
+import ModelFile
+import Answers
 import ArgumentParser
 import Foundation
 import Lab
-import ModelFile
-import Quantities
 import Synchronization
 import SystemModel
 import Wording
@@ -109,12 +110,12 @@ struct LabCommand: ParsableCommand {
     }
 
     func run() throws {
-        var reporter = WarningReporter()
+        var reporter = WarningReporter(host: Terminal())
         // With --scenario a single word can only be the model.
         let words = PositionalArguments(
             [model, named, last].compactMap(\.self), ifNone: scenario == nil ? LabCommand.standardModel : nil)
         try words.refuseSecondScenario()
-        let loaded = try reporter.readForSimulation(words.paths, overrides)
+        let loaded = try reporter.readForSimulation(ClusterInput(words.paths, overrides: overrides))
         // The lab kills real servers, so it never picks a default scenario.
         guard let name = try words.scenario(or: scenario) ?? (loaded.isScenarioGiven ? loaded.firstScenario : nil)
         else {
@@ -147,7 +148,7 @@ struct LabCommand: ParsableCommand {
         if options.application != nil, held > 0,
             let forecast = ApplicationReport.forecast(
                 loaded.model, scenario, on: binary.engine, seed: options.seed,
-                workers: ProcessInfo.processInfo.activeProcessorCount)
+                threads: ProcessInfo.processInfo.activeProcessorCount)
         {
             report.show(forecast)
         }

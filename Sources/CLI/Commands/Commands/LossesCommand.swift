@@ -1,7 +1,5 @@
-import Advice
+import Answers
 import ArgumentParser
-import ModelFile
-import SystemModel
 
 /// Forecasts the loss of acknowledged writes.
 struct LossesCommand: ParsableCommand {
@@ -19,7 +17,7 @@ struct LossesCommand: ParsableCommand {
             """.reflowed,
         aliases: ["lost-writes"])
 
-    @OptionGroup var options: StudyOptions
+    @OptionGroup var options: StudyArguments<DetailedFormats>
 
     @Option(help: "Writes per second per master. (default: the model's load, or 60 if it has none)")
     var load: Double?
@@ -31,15 +29,6 @@ struct LossesCommand: ParsableCommand {
     }
 
     func run() throws {
-        let loaded = try options.system.loadForSimulation()
-        let own = loaded.model.environment.load
-        let total = WriteLossStudy.replications(loaded.model, each: options.replications)
-        let study = options.study(total: total) { effort in
-            WriteLossStudy(loaded.model, load: load ?? (own > 0 ? own : 60), effort)
-        }
-        let arguments = load.map { ["--load", "\($0)"] } ?? []
-        try options.finish(
-            LossesReport(study: study, options: options, loaded: loaded, arguments: arguments).result,
-            StudyEnd(isComplete: study.isComplete))
+        try options.finish(LossesResult.answer(options.values(), load: load))
     }
 }

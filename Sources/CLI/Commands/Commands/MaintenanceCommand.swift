@@ -1,8 +1,5 @@
-import Advice
+import Answers
 import ArgumentParser
-import ModelFile
-import SavedText
-import SystemModel
 
 /// Forecasts rolling restarts and drains.
 struct MaintenanceCommand: ParsableCommand {
@@ -21,34 +18,16 @@ struct MaintenanceCommand: ParsableCommand {
             every 5 s.
             """.reflowed)
 
-    @OptionGroup var options: StudyOptions
+    @OptionGroup var options: StudyArguments<DetailedFormats>
 
     @OptionGroup var steps: StepOptions
 
     @OptionGroup var patch: PatchOptions
 
     func run() throws {
-        let loaded = try options.system.loadForSimulation()
-        guard case .kubernetes = loaded.model.deployment else {
-            throw ModelError([
-                Diagnostic(
-                    at: .start(of: options.system.model), "maintenance needs a Kubernetes model",
-                    "rollouts and drains apply only to pods",
-                    instead: "use a model with manifests in kubernetes/, or run: rehearse run MODEL rolling-restart")
-            ])
-        }
-        let options = options.withDefaultRuns(to: loaded.model)
-        let (reader, goal) = (options.system.patchReader(of: loaded), try steps.goal())
-        let (study, plan, best) = options.study(total: nil) { effort in
-            let study = MaintenanceStudy(loaded.model, effort)
-            let plan = PartialPlan(
-                for: MaintenanceStudy.events, reader, goal: goal, isWritten: patch.folder != nil, effort)?.plan
-            let effect = plan.flatMap { $0.steps.isEmpty ? nil : study.effect(of: $0, effort) }
-            return (study, plan, plan.flatMap { plan in effect.map { BestChange(plan, measure: $0, reader) } })
-        }
-        if let plan { try patch.write(plan.fixes, reader, from: options.system) }
-        try options.finish(
-            MaintenanceReport(study: study, best: best, options: options, loaded: loaded).result,
-            StudyEnd(isComplete: study.isComplete && plan != nil))
+        let answer = try MaintenanceResult.answer(
+            options.values(), goal: steps.goal(), isPatchWanted: patch.folder != nil)
+        try patch.write(answer.patch)
+        try options.finish(answer)
     }
 }

@@ -35,9 +35,7 @@ struct ManCommand: ParsableCommand {
         }
         let page = try page(of: manual)
         if isatty(STDOUT_FILENO) == 1 { Pager.show(page.text) }
-        let stream = ResultStream()
-        stream.write(page.text)
-        stream.flush()
+        ResultStream.print(page.text)
     }
 
     private func page(of manual: Manual) throws -> Manual.Page {

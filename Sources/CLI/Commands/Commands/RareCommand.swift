@@ -2,7 +2,7 @@ import ArgumentParser
 import Experiments
 import Foundation
 import ModelFile
-import Results
+import Answers
 import SystemModel
 
 /// Estimates the probability of a rare event.
@@ -42,13 +42,13 @@ struct RareCommand: ParsableCommand {
     var round = 1000
 
     @Option(
-        name: [.customLong("max-runs"), .long],
+        name: [.customLong("max-runs"), .customLong("max-replications")],
         help: ArgumentHelp("Maximum number of runs for the estimate, 100 to 10000000.", valueName: "n"))
-    var maxReplications = 20_000
+    var maxRuns = 20_000
 
     @OptionGroup var random: RandomOptions
 
-    @OptionGroup var workers: WorkerOptions
+    @OptionGroup var threads: ThreadOptions
 
     @Flag(help: "Hide the progress bar.")
     var quiet = false
@@ -68,9 +68,9 @@ struct RareCommand: ParsableCommand {
         guard (100...1_000_000).contains(round) else {
             throw ValidationError("--round \(round) is out of range: use 100 to 1000000")
         }
-        guard (100...ReplicationOptions.most).contains(maxReplications) else {
+        guard (100...RunCountOptions.most).contains(maxRuns) else {
             throw ValidationError(
-                "--max-runs \(maxReplications) is out of range: use 100 to \(ReplicationOptions.most)")
+                "--max-runs \(maxRuns) is out of range: use 100 to \(RunCountOptions.most)")
         }
     }
 
@@ -80,9 +80,8 @@ struct RareCommand: ParsableCommand {
     /// - Returns: false if the parts belong to another model.
     func answer(from parts: RareParts? = nil, emit: (RareResult) throws -> Void) throws -> Bool {
         let event = try Expressions.event(event, option: "--event")
-        let loaded = try system.loadForScenario(scenario)
-        let scenario = loaded.watched(
-            try system.asked(scenario, of: loaded), seed: random.seed, workers: workers.count)
+        let study = StudyOptions(try system.inputBesideScenario(), seed: random.seed, threads: threads.count)
+        let (loaded, scenario) = try study.load(scenario: system.named(scenario))
         InvariantFailure.install(
             context: "It happened in a search in scenario \(scenario.name) of \(system.model), --seed \(random.seed).")
         Interruption.install()
@@ -97,10 +96,9 @@ struct RareCommand: ParsableCommand {
             Console.error("interrupted before the event could be counted: its probability is still unknown")
             throw ExitCode(Interruption.exitStatus)
         }
-        let report = RareEventReport(
-            model: loaded.model, scenario: scenario, overrides: system.overrides, seed: random.seed, event: event,
-            estimate: estimate, envelope: envelope(of: loaded, scenario))
-        try emit(report.result)
+        try emit(
+            RareResult.answer(
+                study, loaded, scenario: scenario, event: event, estimate: estimate, arguments: options(scenario)))
         if Interruption.isRequested { throw ExitCode(Interruption.exitStatus) }
         if estimate.isUnreliable { throw ExitCode(ExpectationStatus.undecided) }
         return true
@@ -112,7 +110,7 @@ struct RareCommand: ParsableCommand {
         var bar = ProgressBar(total: nil, isWanted: !quiet)
         defer { bar.clear() }
         return sampler.estimate(
-            exploration: round, maximum: maxReplications, precision: precision, workers: workers.count,
+            exploration: round, maximum: maxRuns, precision: precision, threads: threads.count,
             onProgress: { bar.show($0) })
     }
 
@@ -125,12 +123,12 @@ struct RareCommand: ParsableCommand {
         // Use the name as given, because a shipped model may have another path on other machines.
         let command =
             ["rare"] + system.words + options(scenario) + system.overrides.flatMap { ["--set", $0] }
-        if sharing.printJob(scenario.name, command, workers) { return true }
+        if sharing.printJob(scenario.name, command, threads) { return true }
         guard let part = try sharing.chosen else { return false }
         try PartOptions.run(part, into: resume, isQuiet: quiet) { path, onProgress in
             try sampler.run(
-                part, into: path, digest: digest, command: command, exploration: round, maximum: maxReplications,
-                workers: workers.count, onProgress: onProgress)
+                part, into: path, digest: digest, command: command, exploration: round, maximum: maxRuns,
+                threads: threads.count, onProgress: onProgress)
         }
         return true
     }
@@ -145,13 +143,7 @@ struct RareCommand: ParsableCommand {
     private func options(_ scenario: Scenario) -> [String] {
         [
             "--scenario", scenario.name, "--event", event, "--within", "\(within)", "--round", "\(round)",
-            "--max-replications", "\(maxReplications)", "--seed", "\(random.seed)",
+            "--max-replications", "\(maxRuns)", "--seed", "\(random.seed)",
         ]
-    }
-
-    private func envelope(of loaded: LoadedModel, _ scenario: Scenario) -> ResultEnvelope {
-        ResultEnvelope(
-            "rare", arguments: system.paths + options(scenario), loaded: loaded, scenario: scenario.name,
-            settings: system.overrides)
     }
 }

@@ -1,3 +1,4 @@
+import Answers
 import ArgumentParser
 import Recording
 import Replay
@@ -49,11 +50,11 @@ struct ReplayCommand: ParsableCommand {
             Runs per recording, 100 to 1000000. A single recording needs no more than 1000. (default: 1000, or 200 \
             for 5 or more recordings)
             """, valueName: "n"))
-    var replications: Int?
+    var runCount: Int?
 
     @OptionGroup var random: RandomOptions
 
-    @OptionGroup var workers: WorkerOptions
+    @OptionGroup var threads: ThreadOptions
 
     @Flag(help: "Hide the progress bar.")
     var quiet = false
@@ -61,8 +62,8 @@ struct ReplayCommand: ParsableCommand {
     @OptionGroup var output: OutputOptions<BasicFormats>
 
     func validate() throws {
-        if let replications, !(100...1_000_000).contains(replications) {
-            throw ValidationError("--runs \(replications) is out of range: use 100 to 1000000")
+        if let runCount, !(100...1_000_000).contains(runCount) {
+            throw ValidationError("--runs \(runCount) is out of range: use 100 to 1000000")
         }
     }
 
@@ -71,8 +72,8 @@ struct ReplayCommand: ParsableCommand {
         InvariantFailure.install(context: "It happened in a replay with --seed \(random.seed).")
         Interruption.install()
         let options = ReplayOptions(
-            replications: replications ?? Judgement.sufficientRuns(recordings: inputs.recordings.count),
-            seed: UInt64(random.seed), jobs: workers.count, shouldStop: { Interruption.isRequested })
+            runCount: runCount ?? Judgement.sufficientRuns(recordings: inputs.recordings.count),
+            seed: UInt64(random.seed), jobs: threads.count, shouldStop: { Interruption.isRequested })
         var isReadable = false
         let replays = try replay(&inputs, options, &isReadable)
         if replays.isEmpty {

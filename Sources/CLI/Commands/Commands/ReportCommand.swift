@@ -1,6 +1,5 @@
 import ArgumentParser
 import Foundation
-import ModelFile
 import Reports
 import SavedText
 
@@ -63,9 +62,7 @@ struct ReportCommand: ParsableCommand {
 
     private func writeText(_ text: String) throws {
         if let output { return try ReportWriter.replace(output, by: text) }
-        let stream = ResultStream()
-        stream.write(text)
-        stream.flush()
+        ResultStream.print(text)
     }
 
     private static func read(_ path: String) throws -> ResultFile {

@@ -1,9 +1,5 @@
-import Advice
+import Answers
 import ArgumentParser
-import Assessment
-import ModelFile
-import RedisCluster
-import SystemModel
 
 /// Simulates the race between a server's restart and the failover that replaces it.
 struct RestartCommand: ParsableCommand {
@@ -19,7 +15,7 @@ struct RestartCommand: ParsableCommand {
             address (a replaced pod).
             """.reflowed)
 
-    @OptionGroup var options: StudyOptions
+    @OptionGroup var options: StudyArguments<DetailedFormats>
 
     @Option(help: "How long the server is down, as a comma-separated list. (default: 0.2 to 2 node timeouts)")
     var times: DurationList?
@@ -29,29 +25,6 @@ struct RestartCommand: ParsableCommand {
     }
 
     func run() throws {
-        let loaded = try options.system.loadForSimulation()
-        let timeout = loaded.model.conf.nodeTimeout * 1_000_000
-        let multiples = [2, 4, 6, 8, 9, 10, 11, 12, 13, 14, 16, 20]
-        let asked = times?.values ?? multiples.map { timeout / 10 * Int64($0) }
-        let total = RestartRace.replications(times: asked, each: options.replications)
-        let (race, best) = options.study(total: total) { effort in
-            let race = RestartRace(loaded.model, times: asked, effort)
-            return (race, race.isComplete ? change(for: loaded, effort) : nil)
-        }
-        let arguments = times.map { ["--times", $0.defaultValueDescription] } ?? []
-        try options.finish(
-            RestartReport(race: race, options: options, loaded: loaded, arguments: arguments, best: best).result,
-            StudyEnd(isComplete: race.isComplete))
-    }
-
-    /// The part of the plan for a master's pod that is deleted, or for its process that is killed.
-    private func change(for loaded: LoadedModel, _ effort: Effort) -> BestChange? {
-        let fault = StandardFaults(loaded.model).lose(.masters(count: 1), named: "a master")
-        guard effort.replications >= ScenarioEffect.leastRuns,
-            let before = effort.limited(to: 40).outcomes(loaded.model, fault)
-        else { return nil }
-        let reader = options.system.patchReader(of: loaded)
-        return PartialPlan(for: fault.events(in: loaded.model), reader, goal: PlanGoal(), isWritten: false, effort)?
-            .change(to: fault, before: before.map(ScenarioEffect.End.init), effort)
+        try options.finish(RestartResult.answer(options.values(), times: times))
     }
 }

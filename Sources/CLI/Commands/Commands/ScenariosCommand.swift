@@ -1,8 +1,6 @@
+import Answers
 import ArgumentParser
-import ModelFile
-import Results
 import SavedText
-import SystemModel
 
 /// Lists the scenarios of a model.
 struct ScenariosCommand: ParsableCommand {
@@ -20,13 +18,8 @@ struct ScenariosCommand: ParsableCommand {
     @OptionGroup var output: OutputOptions<StoryFormats>
 
     func run() throws {
-        let loaded = try system.load()
-        let (scenarios, errors) = loaded.scenarioListing()
-        try output.emit(
-            ScenariosResult(
-                format: ScenariosResult.format, version: Rehearse.version, model: loaded.model.name,
-                scenarios: scenarios.map(\.inResults), scenarioErrors: errors.map(\.description),
-                command: system.command("scenarios")))
+        let (result, errors) = try ScenariosResult.answer(system.input())
+        try output.emit(result)
         guard errors.isEmpty else { throw ModelError(errors) }
     }
 }

@@ -1,7 +1,6 @@
-import ArgumentParser
-import ClusterModel
-import ModelFile
 import SystemModel
+import Answers
+import ArgumentParser
 
 /// Shows the timeline of one run.
 struct TimelineCommand: ParsableCommand {
@@ -11,7 +10,7 @@ struct TimelineCommand: ParsableCommand {
         discussion: """
             EXAMPLES
               rehearse timeline models/two-nodes-six-pods --scenario delete-pod --seed 1
-              rehearse timeline models/six-processes --scenario kill-master --replication 17
+              rehearse timeline models/six-processes --scenario kill-master --run 17
 
             Shows each CLUSTER NODES line that changed, and the servers that saw the change.
             """.reflowed)
@@ -24,38 +23,27 @@ struct TimelineCommand: ParsableCommand {
     @OptionGroup var random: RandomOptions
 
     @Option(
-        name: [.customLong("run"), .long], parsing: .unconditional,
+        name: [.customLong("run"), .customLong("replication")], parsing: .unconditional,
         help: ArgumentHelp("The number of the run to show, 0 to 9999999.", valueName: "n"))
-    var replication = 0
+    var runNumber = 0
 
     @OptionGroup var output: OutputOptions<StoryFormats>
 
     func validate() throws {
-        guard (0..<RunCommand.maxRuns).contains(replication) else {
+        guard (0..<RunCommand.maxRuns).contains(runNumber) else {
             throw ValidationError(
-                "--run \(replication) is out of range: use 0 to \(RunCommand.maxRuns - 1)")
+                "--run \(runNumber) is out of range: use 0 to \(RunCommand.maxRuns - 1)")
         }
     }
 
     func run() throws {
-        let loaded = try system.loadForScenario(scenario)
-        let scenario = loaded.watched(
-            try system.asked(scenario, of: loaded), seed: random.seed, workers: WorkerOptions.cores)
+        let options = StudyOptions(try system.inputBesideScenario(), seed: random.seed, threads: ThreadOptions.cores)
+        let (loaded, scenario) = try options.load(scenario: system.named(scenario))
         InvariantFailure.install(
             context:
                 "It happened in scenario \(scenario.name) of \(system.model), --seed \(random.seed) "
-                + "--run \(replication)."
+                + "--run \(runNumber)."
         )
-        let simulation = ClusterSimulation(model: loaded.model, scenario: scenario, seed: UInt64(random.seed))
-        let arguments =
-            system.paths + [
-                "--scenario", scenario.name, "--seed", "\(random.seed)", "--run", "\(replication)",
-            ]
-        let report = TimelineReport(
-            model: loaded.model, scenario: scenario, seed: random.seed,
-            scene: StoryScene(of: replication, in: simulation),
-            envelope: ResultEnvelope(
-                "timeline", arguments: arguments, loaded: loaded, scenario: scenario.name, settings: system.overrides))
-        try output.emit(report.result)
+        try output.emit(TimelineResult.answer(options, loaded, scenario: scenario, run: runNumber))
     }
 }

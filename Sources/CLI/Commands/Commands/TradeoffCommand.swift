@@ -1,9 +1,5 @@
-import Advice
+import Answers
 import ArgumentParser
-import ModelFile
-import RedisCluster
-import SavedText
-import SystemModel
 
 /// Helps to choose a node timeout.
 struct TradeoffCommand: ParsableCommand {
@@ -25,7 +21,7 @@ struct TradeoffCommand: ParsableCommand {
             """.reflowed,
         aliases: ["node-timeout"])
 
-    @OptionGroup var options: StudyOptions
+    @OptionGroup var options: StudyArguments<DetailedFormats>
 
     @Option(help: "Comma-separated timeouts. (default: 10 values from 1s to 30s, and the model's own)")
     var timeouts: DurationList?
@@ -35,48 +31,6 @@ struct TradeoffCommand: ParsableCommand {
     }
 
     func run() throws {
-        let loaded = try options.system.loadForSimulation()
-        let milliseconds = timeouts?.values.map { $0 / 1_000_000 } ?? TimeoutTradeoff.timeouts(of: loaded.model)
-        let total = TimeoutTradeoff.replications(loaded.model, timeouts: milliseconds, each: options.replications)
-        let tradeoff = options.study(total: total) { TimeoutTradeoff(loaded.model, timeouts: milliseconds, $0) }
-        let arguments = timeouts.map { ["--timeouts", $0.defaultValueDescription] } ?? []
-        try options.finish(
-            TradeoffReport(tradeoff: tradeoff, options: options, loaded: loaded, arguments: arguments).result,
-            StudyEnd(isComplete: tradeoff.isComplete))
-    }
-}
-
-/// A list of durations such as `1s,2s,5s`, sorted in ascending order and without duplicates.
-struct DurationList: ExpressibleByArgument {
-    private(set) var values: [Int64]
-    private let text: String
-
-    init(_ text: String) {
-        self.text = text
-        values = DurationList.read(text) ?? []
-    }
-
-    init?(argument: String) {
-        guard let values = DurationList.read(argument) else { return nil }
-        self.values = values
-        text = argument
-    }
-
-    var defaultValueDescription: String { text }
-
-    private static func read(_ text: String) -> [Int64]? {
-        let parts = text.split(separator: ",", omittingEmptySubsequences: false).map { part in
-            DurationText.nanoseconds(String(part.drop { $0 == " " }).withoutTrailingBlanks)
-        }
-        guard !parts.contains(nil) else { return nil }
-        var values: [Int64] = []
-        for value in parts.compactMap(\.self).sorted() where values.last != value { values.append(value) }
-        return values
-    }
-
-    func validate(_ option: String, _ range: ClosedRange<Int64>, _ words: String) throws {
-        guard !values.isEmpty, values.allSatisfy(range.contains) else {
-            throw ValidationError("\(option) \(text): use durations from \(words), such as 1s,2s,5s")
-        }
+        try options.finish(TradeoffResult.answer(options.values(), timeouts: timeouts))
     }
 }

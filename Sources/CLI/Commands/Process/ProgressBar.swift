@@ -1,8 +1,8 @@
-import Reports
+import Answers
 import Wording
 
 /// A progress line on a terminal's standard error, shown if the work takes longer than 1 s.
-struct ProgressBar {
+struct ProgressBar: ProgressDisplay {
     /// Nil if the amount of work is not known in advance. The line then has a count, but no bar and no estimate.
     var total: Int?
     /// The current activity, shown before the bar.

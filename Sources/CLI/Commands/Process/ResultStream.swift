@@ -1,9 +1,5 @@
 import Foundation
-
-/// A destination for the text of a result.
-protocol TextOutput {
-    func write(_ text: String)
-}
+import Reports
 
 /// Buffered standard output, for results only. Incomplete output is an error.
 final class ResultStream: TextOutput {
@@ -12,6 +8,13 @@ final class ResultStream: TextOutput {
 
     private var buffer: [UInt8] = []
     private static let chunk = 1 << 16
+
+    /// Writes a whole result.
+    static func print(_ text: String) {
+        let stream = ResultStream()
+        stream.write(text)
+        stream.flush()
+    }
 
     func write(_ text: String) {
         buffer.append(contentsOf: text.utf8)

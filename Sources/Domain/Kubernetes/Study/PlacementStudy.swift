@@ -63,8 +63,8 @@ package struct PlacementStudy: Sendable {
     package func run(trials: Int, seed: UInt64) -> [Trial] {
         var drawing = PlacementSampler(self)
         return (0..<max(trials, 0)).map { index in
-            var choice = RandomStream(seed: seed, replication: UInt64(index), purpose: .scheduler, entity: 0)
-            var binding = RandomStream(seed: seed, replication: UInt64(index), purpose: .volumeBinding, entity: 0)
+            var choice = RandomStream(seed: seed, runNumber: UInt64(index), purpose: .scheduler, entity: 0)
+            var binding = RandomStream(seed: seed, runNumber: UInt64(index), purpose: .volumeBinding, entity: 0)
             return drawing.draw(choice: &choice, binding: &binding)
         }
     }

@@ -32,7 +32,7 @@ package struct SpotInterruption: Sendable, Equatable {
 
     private init(_ worker: KubernetesNode, hasHandler: Bool) {
         switch worker.cloud {
-        // The machine runs for another 15 s, but the kubelet stops the system's pods in that time.
+        // The worker runs for another 15 s, but the kubelet stops the system's pods in that time.
         case .gke: (warning, notice) = (.nodeShutdown, 15_000_000_000)
         case .aks: notice = 30_000_000_000
         case .eks, .karpenter, nil: break

@@ -50,7 +50,7 @@ extension KubernetesModelReader {
 
     /// Beside a dump, a HelmRelease or an Application from Git describes a change that only `--chart` can show.
     private mutating func doubtUnrenderedReleases(among objects: [ListedObject], _ deployment: KubernetesDeployment) {
-        guard !directory.files.keys.contains(where: { GeneratedText.at(path: $0) != nil }),
+        guard !directory.files.keys.contains(where: { directory.inputFiles.generatedText(at: $0) != nil }),
             let running = objects.first(where: {
                 $0.isLive && $0.key.isWorkload && $0.key.name == deployment.roster.sets[0].name
             })

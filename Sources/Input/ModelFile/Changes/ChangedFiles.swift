@@ -81,7 +81,7 @@ package struct ChangedFiles: Sendable {
         let owned = loaded.editable.listed.first { object in
             let isHelms =
                 object.node["metadata"]?["annotations"]?["meta.helm.sh/release-name"] != nil
-                || object.node.place.file.flatMap { GeneratedText.at(path: $0) } != nil
+                || object.node.place.file.flatMap { loaded.generatedText(at: $0) } != nil
             return isHelms && keys.contains(where: object.key.matches)
         }
         if let owned { throw UnsafeEdit("Helm owns \(owned.key.reference), so it must change in your values") }
@@ -187,7 +187,7 @@ package struct ChangedFiles: Sendable {
         let isDump = loaded.editable.objects(inFile: path).contains {
             $0.key.kind == "Pod" || $0.isLive && !$0.key.isState
         }
-        return isDump || GeneratedText.at(path: path) != nil ? nil : loaded.modelFiles.first { $0.path == path }
+        return isDump || loaded.generatedText(at: path) != nil ? nil : loaded.modelFiles.first { $0.path == path }
     }
 
     /// The input is the user's own files, without a dump, a rendered chart or an earlier patch.

@@ -1,4 +1,4 @@
-import SavedText
+package import SavedText
 package import SystemModel
 
 /// The files of a model, for writing a patch.
@@ -9,8 +9,11 @@ extension LoadedModel {
     /// The files that the model was read from, by path: enough to read it again. A rendered chart is left out, because
     /// it has passwords.
     package var fileTexts: [(path: String, text: String)] {
-        modelFiles.filter { GeneratedText.at(path: $0.path) == nil }.map { ($0.path, $0.text) }
+        modelFiles.filter { generatedText(at: $0.path) == nil }.map { ($0.path, $0.text) }
     }
+
+    /// The rendered chart at a path; nil for a file.
+    package func generatedText(at path: String) -> GeneratedText? { generatedTexts.first { $0.file.path == path } }
 
     /// The user's own scenario files, by path.
     package var ownScenarioTexts: [(path: String, text: String)] {

@@ -33,8 +33,8 @@ package struct GitOpsRelease: Sendable {
     }
 
     /// The objects of a model's files; empty if they can't be read.
-    package static func objects(in paths: [String]) -> [YAMLNode] {
-        guard !paths.isEmpty, let directory = try? ModelDirectory.read(paths, DiagnosticLog()) else { return [] }
+    package static func objects(in input: ModelInput) -> [YAMLNode] {
+        guard !input.paths.isEmpty, let directory = try? ModelDirectory.read(input, DiagnosticLog()) else { return [] }
         return directory.manifests
     }
 

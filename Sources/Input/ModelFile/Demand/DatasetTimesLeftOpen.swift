@@ -5,6 +5,7 @@ package import SystemModel
 extension LoadedModel {
     /// The source given for times derived from the workload, whose numbers are rarely measured.
     static let workloadDatasetSource = "guess (the dataset of demand.yaml)"
+    static let copyTimeSource = "guess (at least as long as process.loading)"
 
     /// The times that environment.yaml omits.
     private var omittedSettings: [Workload.Setting] {
@@ -105,7 +106,7 @@ extension LoadedModel {
         let loading = model.environment.process.loading
         loaded.model.environment.process.fullCopy = loading
         loaded.model.environment.recordDefault(
-            "process.fullCopy", loading.description, "guess (at least as long as process.loading)",
+            "process.fullCopy", loading.description, LoadedModel.copyTimeSource,
             insteadOf: SettingsReader.noDataset)
         loaded.guessed = ModelInterpretation.guesses(of: loaded.model)
         return loaded

@@ -15,10 +15,11 @@ package enum DemandReader {
     ///
     /// - Parameter noting: called with the file that was read.
     package static func read(
-        _ path: String, overrides: [String] = [], noting: (InputFile) -> Void = { _ in }
+        _ path: String, in files: InputFiles = InputFiles(), overrides: [String] = [],
+        noting: (InputFile) -> Void = { _ in }
     ) throws(ModelError) -> Demand {
         let file: SourceFile
-        do { file = try SourceFile.read(named: path) } catch { throw ModelError([error]) }
+        do { file = try files.read(named: path) } catch { throw ModelError([error]) }
         noting(InputFile(path: file.path, sha256: file.sha256))
         let log = DiagnosticLog()
         let demand = read(file, overrides: overrides, log)

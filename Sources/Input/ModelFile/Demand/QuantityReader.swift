@@ -128,7 +128,7 @@ struct QuantityReader {
                 return nil
             }
             if let text = parts.value.text, let number = NumberText.whole(text), number > 0,
-                expected.hasPrefix("a size")
+                parse("\(number)GiB") != nil
             {
                 log.error(
                     at: parts.value.place, "\(parts.value.displayName) as \(prefix)\(key)", "a size needs its unit",

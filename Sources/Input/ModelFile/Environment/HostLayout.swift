@@ -45,10 +45,10 @@ struct HostLayout {
                     deployment.hosts.append("\(name)-\(number + 1)")
                 }
                 let hosts = Array(deployment.hosts.suffix(servers.count))
-                racksWithHosts.append(FaultDomain(key: "rack", name: name, machines: hosts))
+                racksWithHosts.append(FaultDomain(key: "rack", name: name, workers: hosts))
             }
             let hosts = Array(deployment.hosts[first...])
-            zonesWithHosts.append(FaultDomain(key: "zone", name: Self.letter(zone), machines: hosts))
+            zonesWithHosts.append(FaultDomain(key: "zone", name: Self.letter(zone), workers: hosts))
         }
         deployment.places = zonesWithHosts + (racksPerZone == nil ? [] : racksWithHosts)
         return deployment

@@ -25,7 +25,7 @@ enum HostTopology {
         _ kind: String, _ hosts: [EnvironmentFile.Host], _ name: KeyPath<EnvironmentFile.Host, String?>
     ) -> [FaultDomain] {
         Set(hosts.compactMap { $0[keyPath: name] }).sorted().map { place in
-            FaultDomain(key: kind, name: place, machines: hosts.filter { $0[keyPath: name] == place }.map(\.name))
+            FaultDomain(key: kind, name: place, workers: hosts.filter { $0[keyPath: name] == place }.map(\.name))
         }
     }
 
@@ -38,7 +38,7 @@ enum HostTopology {
             let places = deployment.places.filter { $0.kind == kind }
             guard !places.isEmpty else { return nil }
             let servers = places.map { place in
-                let names = Set(place.machines)
+                let names = Set(place.workers)
                 return homes.indices.filter { names.contains(homes[$0]) }
             }
             let masters = servers.map { $0.count { $0 < shape.masters } }

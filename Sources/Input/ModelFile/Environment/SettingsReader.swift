@@ -245,7 +245,7 @@ struct SettingsReader {
     /// A number without a source is treated as an estimate.
     private func source(_ stated: String?, _ node: YAMLNode) -> String {
         if case .option = node.place { return "--set" }
-        return stated ?? "guess (the file names no source)"
+        return stated ?? QuantityReader.missingSource
     }
 
     /// A switch is a decision, not a measurement, so its default source is the file itself.

@@ -42,7 +42,7 @@ struct StartDefaults {
         }
     }
 
-    private var source: String {
+    var source: String {
         let usual =
             switch runtime {
             case .cri: "containerd"

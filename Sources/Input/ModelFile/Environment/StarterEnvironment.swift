@@ -57,11 +57,16 @@ package enum StarterEnvironment {
         "kubernetesTimings.startRetryProbability", LoadedModel.neighbours, "load",
     ]
 
+    /// These sources describe a file that lacks the value, so they would be wrong in a file that has it.
+    private static let builtInSources = [
+        SettingsReader.builtIn, QuantityReader.missingSource, LoadedModel.copyTimeSource,
+    ]
+
     /// A setting's value in the file's syntax; nil if the release determines it.
     private static func value(of setting: Environment.Provenance) -> String? {
         // Omitted, so that it continues to be derived from the workload.
         if [SettingsReader.noDataset, LoadedModel.workloadDatasetSource].contains(setting.source) { return nil }
-        let isBuiltIn = setting.source.hasPrefix("guess (")
+        let isBuiltIn = builtInSources.contains(setting.source)
         let source = isBuiltIn ? "guess" : quoted(setting.source)
         if switches.contains(setting.path) || setting.path.hasSuffix("PerMonth") {
             if setting.source == Environment.Provenance.defaultSource { return quoted(setting.value) }

@@ -74,7 +74,7 @@ extension StarterEnvironment {
             let stated = [
                 ("memory", resources.memoryBytes), ("cores", resources.cores), ("disk", resources.diskBytes),
             ].compactMap { key, value in value.map { ", \(key): \($0)" } }
-            let places = deployment.places.filter { $0.machines.contains(name) }.map {
+            let places = deployment.places.filter { $0.workers.contains(name) }.map {
                 ", \($0.kind): \(quoted($0.name))"
             }
             return "    - {name: \(quoted(name))\(places.joined()), processes: \(processes)\(stated.joined())}"

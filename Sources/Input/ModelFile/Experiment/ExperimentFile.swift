@@ -17,26 +17,26 @@ package struct ExperimentFile: Sendable {
     package var statistics: [Statistic] = []
     package var expectations: [ForecastExpectation] = []
     package var precision: PrecisionGoal?
-    package var replications: Int?
-    package var minimumReplications: Int?
-    package var maximumReplications: Int?
+    package var runCount: Int?
+    package var minimumRuns: Int?
+    package var maximumRuns: Int?
     package var seed: Int?
 
     /// Whether a file is an experiment. Files of other kinds are models or parts of models.
-    package static func isOne(_ path: String) -> Bool {
-        guard path != "-", let file = try? SourceFile.read(named: path), !PastedListing.isOne(file) else {
+    package static func isOne(_ path: String, in files: InputFiles) -> Bool {
+        guard path != "-", let file = try? files.read(named: path), !PastedListing.isOne(file) else {
             return false
         }
         return file.text.contains("rehearse/") || !file.text.contains("apiVersion")
     }
 
     /// Reads an experiment; `-` is standard input. The thrown error lists all problems.
-    package static func read(_ path: String) throws(ModelError) -> ExperimentFile {
+    package static func read(_ path: String, in files: InputFiles = InputFiles()) throws(ModelError) -> ExperimentFile {
         let log = DiagnosticLog()
         let file: SourceFile
         let documents: [YAMLNode]
         do throws(Diagnostic) {
-            file = try SourceFile.read(named: path)
+            file = try files.read(named: path)
             documents = try YAMLReader.documents(of: file)
         } catch {
             throw ModelError([error])
@@ -82,9 +82,9 @@ package struct ExperimentFile: Sendable {
         statistics = ExpressionList.statistics(spec.take("statistics"), log)
         expectations = ExpressionList.expectations(spec.take("expect"), log)
         precision = ExpressionList.precision(spec.take("precision"), log)
-        replications = spec.count("replications", in: 1...10_000_000)
-        minimumReplications = spec.count("minReplications", in: 1...10_000_000)
-        maximumReplications = spec.count("maxReplications", in: 1...10_000_000)
+        runCount = spec.count("replications", in: 1...10_000_000)
+        minimumRuns = spec.count("minReplications", in: 1...10_000_000)
+        maximumRuns = spec.count("maxReplications", in: 1...10_000_000)
         seed = spec.count("seed", in: 0...Int.max)
         spec.finish()
     }

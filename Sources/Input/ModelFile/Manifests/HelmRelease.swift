@@ -6,8 +6,8 @@ package struct HelmRelease: Hashable, Sendable {
     package let namespace: String?
 
     /// The releases of the live Redis and Valkey workloads in these files; empty if the files can't be read.
-    package static func all(in paths: [String]) -> [HelmRelease] {
-        guard !paths.isEmpty, let directory = try? ModelDirectory.read(paths, DiagnosticLog()) else { return [] }
+    package static func all(in input: ModelInput) -> [HelmRelease] {
+        guard !input.paths.isEmpty, let directory = try? ModelDirectory.read(input, DiagnosticLog()) else { return [] }
         var releases: [HelmRelease] = []
         for object in ListedObject.all(in: directory.manifests) where object.key.isWorkload {
             let containers = object.node["spec"]?["template"]?["spec"]?["containers"]?.elements ?? []

@@ -37,7 +37,6 @@ final class ManifestNotes {
             all.ignored[position].count += 1
             return false
         }
-        suspectKind(path, at: place)
         positions[path] = all.ignored.count
         all.ignored.append(IgnoredField(path: path, count: 1, first: place))
         return true
@@ -63,10 +62,14 @@ final class ManifestNotes {
         "StorageClass", "PodDisruptionBudget", "Namespace", "ReplicaSet", "ReplicationController", "Deployment",
     ]
 
-    /// Warns about an ignored kind (`configmap objects`) that is a misspelling of one that is read.
-    private func suspectKind(_ path: String, at place: Place) {
-        guard positions[path] == nil, path.hasSuffix(" objects") else { return }
-        let kind = String(path.dropLast(" objects".count))
+    /// Records an object of a kind that is not read, and warns once if the kind looks misspelt.
+    func ignore(kind: String, at place: Place) {
+        let path = "\(kind) objects"
+        if positions[path] == nil { suspectKind(kind, at: place) }
+        ignore(path, at: place)
+    }
+
+    private func suspectKind(_ kind: String, at place: Place) {
         guard
             let meant = Self.kinds.first(where: { Spelling.plain($0) == Spelling.plain(kind) })
                 ?? Suggestion.typoCorrection(kind, of: Self.kinds)

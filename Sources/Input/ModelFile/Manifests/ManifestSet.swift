@@ -158,7 +158,7 @@ struct ManifestSet {
         guard let fields = ManifestFields(node, kind, notes) else { return }
         fields.skip("apiVersion", "kind")
         guard let name = read(fields, kind: kind) else {
-            if kind != "NetworkPolicy" { notes.ignore("\(kind) objects", at: node.place) }
+            if kind != "NetworkPolicy" { notes.ignore(kind: kind, at: node.place) }
             return
         }
         fields.finish()

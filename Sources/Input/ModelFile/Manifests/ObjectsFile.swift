@@ -14,7 +14,7 @@ package enum ObjectsFile {
         let notes = ManifestNotes(log: log)
         var manifests = ManifestSet(notes: notes)
         do {
-            for document in try YAMLReader.manifests(of: SourceFile.read(named: path)) { manifests.add(document) }
+            for document in try YAMLReader.manifests(of: InputFiles().read(named: path)) { manifests.add(document) }
         } catch {
             log.add(error)
         }

@@ -46,7 +46,7 @@ extension ModelDirectory {
         let names = entries.filter { !$0.hasPrefix(".") && !own.contains($0) }.sorted()
         for name in names.prefix(Self.fileLimit) where Self.mayHoldText(name) {
             let path = "\(self.path)/\(name)"
-            guard let file = try? SourceFile.read(path) else { continue }
+            guard let file = try? inputFiles.read(path) else { continue }
             files[path] = file
             guard Self.isYAML(name) else {
                 if !takeText(file) { files[path] = nil }
@@ -93,7 +93,7 @@ extension ModelDirectory {
         let path = tree.path(file)
         if hasManifests, Self.name(of: file) == "redis.conf" { return addConfiguration(at: path, log) }
         guard Self.isYAML(file) || Self.isClearly(manifest: path) else {
-            guard Self.mayHoldText(file), let text = try? SourceFile.read(path), takeText(text) else {
+            guard Self.mayHoldText(file), let text = try? inputFiles.read(path), takeText(text) else {
                 if hasManifests { recordSkipped(path) }
                 return
             }

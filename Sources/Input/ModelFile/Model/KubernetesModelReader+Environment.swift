@@ -32,11 +32,11 @@ extension KubernetesModelReader {
         let name = workers.lazy.compactMap(\.runtimeVersion).first { ContainerRuntime($0) != nil }
         let rules = KubernetesRelease(major: 1, minor: deployment.version == .v117 ? 17 : 35)
         let runtime = name.flatMap { ContainerRuntime($0) } ?? ContainerRuntime(usualIn: release ?? rules)
-        StartDefaults(runtime: runtime, name: name, asksRegistry: asksRegistry)
-            .fillIn(&environment, insteadOf: SettingsReader.builtIn)
+        let defaults = StartDefaults(runtime: runtime, name: name, asksRegistry: asksRegistry)
+        defaults.fillIn(&environment, insteadOf: SettingsReader.builtIn)
         ObservedPodTimings(manifests, deployment.roster, deployment.containers)
             .fillIn(&environment, asksRegistry: asksRegistry) {
-                $0 == SettingsReader.builtIn || $0.hasPrefix("guess: usual for ")
+                $0 == SettingsReader.builtIn || $0 == defaults.source
             }
     }
 }

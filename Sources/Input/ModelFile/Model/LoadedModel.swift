@@ -36,6 +36,7 @@ package struct LoadedModel: Sendable {
     let isDirectory: Bool
     /// The files that were read, excluding scenarios.
     let modelFiles: [SourceFile]
+    let generatedTexts: [GeneratedText]
     /// Directives that are not simulated, plus `save`, of which only on or off is simulated.
     let otherDirectives: [(name: String, arguments: [String], place: Place)]
 
@@ -71,6 +72,7 @@ package struct LoadedModel: Sendable {
         isScenarioGiven = given.count == 1
         firstScenario = given.count == 1 ? given[0].name : BuiltInScenarios.first(of: model)
         modelFiles = directory.files.values.sorted { $0.path < $1.path }
+        generatedTexts = modelFiles.compactMap { directory.inputFiles.generatedText(at: $0.path) }
         demandFile = directory.demand
         replacedObjects = directory.overlay.replacements.map(\.key.reference)
         (directoryPath, place) = (directory.path, directory.place)

@@ -14,6 +14,7 @@ struct ModelDirectory {
     let place: Place
     /// The model's name, unless it states one.
     let name: String
+    let inputFiles: InputFiles
     /// The texts by path, used to locate positions inside block scalars.
     var files: [String: SourceFile] = [:]
     var manifests: [YAMLNode] = []
@@ -80,16 +81,18 @@ struct ModelDirectory {
     }
 
     /// Creates an empty model, to which the files are added one by one.
-    init(of files: [String]) {
-        firstFile = files.first.map { GeneratedText.named($0) == nil ? $0 : "" }
+    init(of files: [String], in inputFiles: InputFiles) {
+        self.inputFiles = inputFiles
+        firstFile = files.first.map { inputFiles.generated[$0] == nil ? $0 : "" }
         path = files.map { $0 == "-" ? SourceFile.standardInput : $0 }.joined(separator: " ")
-        manifestRoot = ModelReader.location(of: files)
+        manifestRoot = ModelInput(files, files: inputFiles).location
         place = .start(of: manifestRoot)
         let first = files.first { !SourceFile.isPiped($0) }
-        name = first.map { GeneratedText.named($0)?.title ?? Self.stem(of: $0) } ?? "cluster"
+        name = first.map { inputFiles.generated[$0]?.title ?? Self.stem(of: $0) } ?? "cluster"
     }
 
-    init(_ directory: String, log: DiagnosticLog) {
+    init(_ directory: String, in inputFiles: InputFiles, log: DiagnosticLog) {
+        self.inputFiles = inputFiles
         path = directory.count > 1 && directory.hasSuffix("/") ? String(directory.dropLast()) : directory
         manifestRoot = path + "/kubernetes"
         place = .start(of: path)
@@ -169,7 +172,7 @@ struct ModelDirectory {
     mutating func source(at file: String, isNamed: Bool = false, _ log: DiagnosticLog) -> SourceFile? {
         guard size <= Self.sizeLimit else { return nil }
         do {
-            let read = try isNamed ? SourceFile.read(named: file) : SourceFile.read(file)
+            let read = try isNamed ? inputFiles.read(named: file) : inputFiles.read(file)
             guard fitsLimits(for: read.text.utf8.count, at: read.path, log) else { return nil }
             files[read.path] = read
             return read

@@ -11,7 +11,7 @@ enum ModelLimits {
     /// The memory for one node's view of another in a simulation, in bytes. Measured at 1,000 and 2,000 nodes.
     private static let view = 250.0
     /// Kubernetes supports clusters of no more than 5,000 nodes (kubernetes.io, "Considerations for large clusters").
-    static let machines = 5000
+    static let workers = 5000
 
     /// False, with an error logged, if the cluster is too large.
     static func admit(_ shape: ClusterShape, at place: Place, _ log: DiagnosticLog) -> Bool {
@@ -29,9 +29,9 @@ enum ModelLimits {
 
     /// False, with an error logged, if there are too many hosts or workers (`hosts`, `Nodes`).
     static func admit(_ count: Int, _ noun: String, at place: Place, _ log: DiagnosticLog) -> Bool {
-        if count <= machines { return true }
+        if count <= workers { return true }
         log.error(
-            at: place, "\(count) \(noun)", "at most \(machines) are modelled",
+            at: place, "\(count) \(noun)", "at most \(workers) are modelled",
             instead: "keep only those on which Redis can run")
         return false
     }

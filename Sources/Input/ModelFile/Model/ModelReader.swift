@@ -5,49 +5,21 @@ import SystemModel
 
 /// Reads files into a validated model, or reports all their errors.
 package enum ModelReader {
-    /// Reads a model with `--set` options applied. Overrides are texts of the form KEY=VALUE; those of scenario
-    /// parameters are left to `LoadedModel.scenario(named:overrides:)`.
-    ///
-    /// - Parameter paths: a directory, files, or both; `-` is standard input.
-    package static func read(_ paths: [String], overrides texts: [String] = []) throws(ModelError) -> LoadedModel {
-        try read(paths, observed: [], texts, isForSizing: false)
+    /// Reads files on disk, with `--set` options applied.
+    package static func read(_ paths: [String], overrides: [String] = []) throws(ModelError) -> LoadedModel {
+        try read(ModelInput(paths, overrides: overrides))
     }
 
-    package static func read(directory path: String, overrides texts: [String] = []) throws(ModelError) -> LoadedModel {
-        try read([path], overrides: texts)
+    package static func read(directory path: String, overrides: [String] = []) throws(ModelError) -> LoadedModel {
+        try read([path], overrides: overrides)
     }
 
-    /// Reads one side of a comparison.
-    package static func read(
-        _ paths: [String], overrides texts: [String], _ context: ReadingContext
-    ) throws(ModelError) -> LoadedModel {
-        try read(paths, observed: [], texts, isForSizing: false, context)
-    }
-
-    /// Reads a model for sizing, which uses more directives.
-    ///
-    /// - Parameter observed: further overrides from a live cluster. The user's overrides win, and only those cause
-    ///   warnings.
-    package static func readForSizing(
-        _ paths: [String], observed: [String] = [], overrides texts: [String]
-    ) throws(ModelError) -> LoadedModel {
-        try read(paths, observed: observed, texts, isForSizing: true)
-    }
-
-    /// The paths as messages name them: standard input and a rendered chart by their own names.
-    package static func location(of paths: [String]) -> String {
-        paths.map { $0 == "-" ? SourceFile.standardInput : GeneratedText.named($0)?.file.path ?? $0 }
-            .joined(separator: " ")
-    }
-
-    private static func read(
-        _ paths: [String], observed: [String], _ texts: [String], isForSizing: Bool, _ context: ReadingContext = .none
-    ) throws(ModelError) -> LoadedModel {
+    package static func read(_ input: ModelInput) throws(ModelError) -> LoadedModel {
         let log = DiagnosticLog()
-        let typed = texts.compactMap { Override($0, log: log) }
-        let directory = try ModelDirectory.read(paths, log, context)
+        let typed = input.overrides.compactMap { Override($0, log: log) }
+        let directory = try ModelDirectory.read(input, log)
         let ofPatches = directory.outcomes.flatMap(\.settings)
-        let overrides = (observed + ofPatches).compactMap { Override($0, log: log) } + typed
+        let overrides = (input.observed + ofPatches).compactMap { Override($0, log: log) } + typed
         // Stop here: a parse error would later look like missing input.
         try log.throwIfFailed()
         let environment = environmentNode(of: directory, overrides, log)
@@ -61,7 +33,7 @@ package enum ModelReader {
             ])
         }
         let file = EnvironmentFile(environment, log: log)
-        let ofDemand = DemandReader.split(texts).demand
+        let ofDemand = DemandReader.split(input.overrides).demand
         var demand = directory.demand.map { DemandReader.read($0, overrides: ofDemand, log) }
         if demand == nil, !ofDemand.isEmpty { demand = try DemandReader.read(overrides: ofDemand) }
         let loaded =
@@ -75,7 +47,7 @@ package enum ModelReader {
                     instead: "compare it with one of the shipped models")
             ])
         }
-        let ineffective = OverrideWarnings(model: loaded.model, hasWorkload: isForSizing || demand != nil).all(
+        let ineffective = OverrideWarnings(model: loaded.model, hasWorkload: input.isForSizing || demand != nil).all(
             of: typed)
         loaded.warnings = ineffective + loaded.warnings
         if directory.demand == nil,

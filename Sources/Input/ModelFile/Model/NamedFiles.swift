@@ -3,17 +3,16 @@ import SavedText
 
 /// A model from files that the user names one by one or pipes in. Each is recognised by its content.
 extension ModelDirectory {
-    /// - Parameter paths: at most one directory, and any number of files; `-` is standard input.
-    static func read(_ named: [String], _ log: DiagnosticLog, _ context: ReadingContext = .none) throws(ModelError)
-        -> ModelDirectory
-    {
+    /// - Parameter input: at most one directory, and any number of files.
+    static func read(_ input: ModelInput, _ log: DiagnosticLog) throws(ModelError) -> ModelDirectory {
+        let (named, files) = (input.paths, input.patchedFiles)
         let patches = PatchIndex.folders(among: named)
         let cluster = try PatchIndex.cluster(among: named, besides: patches)
         var paths: [String] = []
         for path in folder(writtenOutAs: cluster).map({ [$0] }) ?? cluster where !paths.contains(path) {
             paths.append(path)
         }
-        let kinds = try paths.map(Kind.init)
+        let kinds = try paths.map { path throws(ModelError) in files.generated[path] == nil ? try Kind(path) : .file }
         let directories = zip(paths, kinds).filter { $0.1 == .directory }.map(\.0)
         guard directories.count < 2 else {
             throw ModelError([
@@ -22,11 +21,13 @@ extension ModelDirectory {
                     instead: "pass only one directory, plus any extra files")
             ])
         }
-        var model = directories.first.map { ModelDirectory($0, log: log) } ?? ModelDirectory(of: paths)
+        var model =
+            directories.first.map { ModelDirectory($0, in: files, log: log) } ?? ModelDirectory(of: paths, in: files)
         for (path, kind) in zip(paths, kinds) where kind == .file { model.add(path, log) }
-        model.context = context
+        model.context = input.context
         model.resolve(log)
-        model.applyPatches(in: patches, log)
+        for folder in patches where log.errors.isEmpty { model.applyPatchFolder(folder, log) }
+        if let patch = input.patch, log.errors.isEmpty { model.applyPatch(patch, log) }
         return model
     }
 
@@ -69,7 +70,7 @@ extension ModelDirectory {
 
         init(_ path: String) throws(ModelError) {
             var isDirectory: ObjCBool = false
-            if path == "-" || GeneratedText.named(path) != nil {
+            if path == "-" {
                 self = .file
             } else if !path.isEmpty, !path.contains("\0"),
                 FileManager.default.fileExists(atPath: path, isDirectory: &isDirectory)
@@ -134,7 +135,7 @@ extension ModelDirectory {
                 "a model has an Environment, a Demand, Scenarios and ServerReports",
                 instead: "write one of these; pass an Experiment to rehearse sweep")
         }
-        let namespace = GeneratedText.at(path: file.path)?.namespace
+        let namespace = inputFiles.generatedText(at: file.path)?.namespace
         let objects = others.filter(Self.isObject).map { $0.placed(inNamespace: namespace) }
         if !objects.isEmpty {
             manifests += Self.apart(objects)

@@ -1,4 +1,4 @@
-package import SavedText
+import SavedText
 import SystemModel
 
 /// Changes that are applied to a model's files as they are read: from a `--patch` folder, or a patch under evaluation.
@@ -22,9 +22,6 @@ package struct ModelPatch: Sendable {
         (objects + patches + equivalentObjects + equivalentPatches).isEmpty && texts.isEmpty && outcome == nil
     }
 
-    /// The patch under evaluation.
-    @TaskLocal static var tried: ModelPatch?
-
     init(values: String? = nil) { self.values = values }
 
     init(patches: [Fragment], objects: [Fragment] = [], at place: Place) {
@@ -44,38 +41,9 @@ package struct ModelRereader: Sendable {
     }
 }
 
-extension ModelReader {
-    /// Reads a model as it would be with a patch, and with other texts in some of its files.
-    package static func read(
-        _ paths: [String], overrides: [String] = [], with texts: [String: String] = [:], patch: ModelPatch?
-    ) throws(ModelError) -> LoadedModel {
-        let all = texts.merging(patch?.texts ?? [:]) { first, _ in first }
-        let result = SourceFile.$edited.withValue(all) {
-            ModelPatch.$tried.withValue(patch) { () -> Result<LoadedModel, ModelError> in
-                do throws(ModelError) { return .success(try read(paths, overrides: overrides)) } catch {
-                    return .failure(error)
-                }
-            }
-        }
-        return try result.get()
-    }
-
-    package static func read(
-        _ paths: [String], overrides: [String] = [], with texts: [String: String]
-    ) throws(ModelError) -> LoadedModel {
-        try read(paths, overrides: overrides, with: texts, patch: nil)
-    }
-}
-
 extension ModelDirectory {
-    /// Applies the patch folders to the files, and then the patch under evaluation.
-    mutating func applyPatches(in folders: [String], _ log: DiagnosticLog) {
-        for folder in folders where log.errors.isEmpty { applyPatchFolder(folder, log) }
-        if let tried = ModelPatch.tried, log.errors.isEmpty { applyPatch(tried, log) }
-    }
-
     mutating func applyPatch(_ patch: ModelPatch, _ log: DiagnosticLog) {
-        let isRendered = patch.areEquivalentsOfValues && files.keys.contains { GeneratedText.at(path: $0) != nil }
+        let isRendered = patch.areEquivalentsOfValues && files.keys.contains { inputFiles.generatedText(at: $0) != nil }
         for object in (isRendered ? [] : patch.equivalentObjects) + patch.objects {
             guard let key = ObjectKey(object) else { continue }
             if let old = ListedObject.all(in: manifests).last(where: { $0.key.matches(key) }) {

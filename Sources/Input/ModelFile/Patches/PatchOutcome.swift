@@ -52,17 +52,17 @@ package struct PatchOutcome: Sendable {
             }
             workers += [copies.min { $0.labels.count < $1.labels.count }].compactMap(\.self)
         }
-        guard before.machines != nil, let machines = after.machines else { return }
+        guard before.workers != nil, let placement = after.workers else { return }
         servers = (0..<after.shape.nodes).map { server in
             let name = after.name(ofProcess: server)
             let isRepaired =
                 names.firstIndex(of: name).map { before.needsRepair($0) && !after.needsRepair(server) } ?? true
             return Server(
-                name: name, worker: machines[server],
+                name: name, worker: placement[server],
                 master: after.shape.master(of: server).map(after.name(ofProcess:)),
                 isRepaired: isRepaired)
         }
-        let isSame = servers.map(\.name) == names && machines == before.machines && after.shape == before.shape
+        let isSame = servers.map(\.name) == names && placement == before.workers && after.shape == before.shape
         if isSame, !servers.contains(where: \.isRepaired) { servers = [] }
     }
 
@@ -152,14 +152,14 @@ package struct PatchOutcome: Sendable {
                 instead: Self.remedy)
         }
         let byName = Dictionary(servers.map { ($0.name, $0) }) { first, _ in first }
-        let machines = names.map { byName[$0]?.worker }
+        let placement = names.map { byName[$0]?.worker }
         for (number, name) in names.enumerated() where byName[name]?.isRepaired == true { model.repair(number) }
-        model.setPlacement(names: names, on: machines)
+        model.setPlacement(names: names, on: placement)
         model.shape = ClusterShape(masters: masters.count, attachments: attachments)
         let shards = masters.map { master in
             ([master] + servers.filter { $0.master == master }.map(\.name)).compactMap(names.firstIndex)
         }
-        model = model.placed(Situation(machines: machines, shards: shards))
+        model = model.placed(Situation(workers: placement, shards: shards))
         if model.evidence.roles.source != .assumed { model.evidence.roles = RoleKnowledge(.stated) }
         if model.servers.down.isEmpty { model.evidence.hasStaleAddresses = false }
     }
@@ -198,7 +198,7 @@ extension SystemModel {
     }
 
     /// The worker or host of each server; nil if the scheduler places the pods.
-    fileprivate var machines: [String?]? {
+    fileprivate var workers: [String?]? {
         switch deployment {
         case .processes(let processes): processes.placement.map { processes.hosts[$0] }
         case .kubernetes(let deployment): deployment.placement
@@ -220,20 +220,20 @@ extension SystemModel {
     }
 
     /// Makes room for servers that the input does not have.
-    fileprivate mutating func setPlacement(names: [String], on machines: [String?]) {
+    fileprivate mutating func setPlacement(names: [String], on placement: [String?]) {
         if initialState.nodeIDs?.count != names.count { initialState.nodeIDs = nil }
         if initialState.addresses?.count != names.count { initialState.addresses = nil }
         if initialState.endpoints?.count != names.count { initialState.endpoints = nil }
         switch deployment {
         case .processes(var processes):
             processes.names = names
-            processes.placement = machines.map { $0.flatMap(processes.hosts.firstIndex) ?? 0 }
+            processes.placement = placement.map { $0.flatMap(processes.hosts.firstIndex) ?? 0 }
             deployment = .processes(processes)
         case .kubernetes(var kubernetes):
             let existing = Set(kubernetes.objects.pods.map(\.name))
             let new = names.indices.filter { !existing.isEmpty && !existing.contains(names[$0]) }
-            for pod in new { kubernetes.pinVolumes(of: pod..<pod + 1, to: machines) }
-            kubernetes.placement = machines
+            for pod in new { kubernetes.pinVolumes(of: pod..<pod + 1, to: placement) }
+            kubernetes.placement = placement
             deployment = .kubernetes(kubernetes)
         }
     }

@@ -27,9 +27,10 @@ package struct PlannedInputs {
         var root = Self.document("Demand", named: "planned", spec: [:]).node(at: .start(of: "--set"))
         if let demandFile {
             var read: [InputFile] = []
-            demand = try DemandReader.read(demandFile, overrides: ofDemand) { read.append($0) }
+            let input = InputFiles()
+            demand = try DemandReader.read(demandFile, in: input, overrides: ofDemand) { read.append($0) }
             files = read
-            do { root = try YAMLReader.documents(of: SourceFile.read(named: demandFile)).first ?? root } catch {
+            do { root = try YAMLReader.documents(of: input.read(named: demandFile)).first ?? root } catch {
                 throw ModelError([error])
             }
         } else {

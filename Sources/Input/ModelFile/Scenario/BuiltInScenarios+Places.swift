@@ -36,10 +36,10 @@ extension BuiltInScenarios {
         guard case .kubernetes = model.deployment else { return places[0] }
         let fatal = model.placedPods.flatMap { situation in
             places.first { place in
-                !situation.losing { situation.machines[$0].map(place.nodes.contains) ?? false }.recovers
+                !situation.losing { situation.workers[$0].map(place.nodes.contains) ?? false }.recovers
             }
         }
-        return fatal ?? places.first { place in machine.map(place.nodes.contains) ?? false } ?? places[0]
+        return fatal ?? places.first { place in defaultWorker.map(place.nodes.contains) ?? false } ?? places[0]
     }
 
     /// Restarts 5 % of the servers at a time, so that 1,000 servers take no longer than a few dozen.

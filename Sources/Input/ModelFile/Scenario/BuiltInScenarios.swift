@@ -22,15 +22,15 @@ struct BuiltInScenarios {
     let model: SystemModel
     /// A worker or host whose loss is fatal, if there is one; otherwise one that runs a master, so that the scenario
     /// has an effect.
-    let machine: String?
+    let defaultWorker: String?
 
     init(_ model: SystemModel) {
         self.model = model
         names = SystemNames(model)
-        machine = Self.machine(of: model)
+        defaultWorker = Self.defaultWorker(of: model)
     }
 
-    private static func machine(of model: SystemModel) -> String? {
+    private static func defaultWorker(of model: SystemModel) -> String? {
         switch model.deployment {
         case .processes(let deployment):
             workerToLose(Situations(model)) ?? deployment.placement.first.map { deployment.hosts[$0] }
@@ -47,19 +47,21 @@ struct BuiltInScenarios {
 
     /// A worker or host whose loss may be fatal, or else the first that runs a server. Masters come first.
     private static func workerToLose(_ situations: Situations) -> String? {
-        let machines = situations.likeliest.machines.compactMap(\.self)
-        return machines.first { name in situations.all.contains { !$0.situation.losing(machine: name).recovers } }
-            ?? machines.first
+        let workers = situations.likeliest.workers.compactMap(\.self)
+        return workers.first { name in situations.all.contains { !$0.situation.losing(worker: name).recovers } }
+            ?? workers.first
     }
 
     /// If the scheduler places the pods, a worker that is named beforehand may hold none. So it is named only if its
     /// loss is more likely fatal than not.
-    private static func workerToFail(of model: SystemModel, otherwise machine: String) -> String {
-        guard case .kubernetes(let deployment) = model.deployment, deployment.placement == nil else { return machine }
+    private static func workerToFail(of model: SystemModel, otherwise defaultWorker: String) -> String {
+        guard case .kubernetes(let deployment) = model.deployment, deployment.placement == nil else {
+            return defaultWorker
+        }
         let situations = Situations(model)
-        let used = Set(situations.likeliest.machines.compactMap(\.self))
+        let used = Set(situations.likeliest.workers.compactMap(\.self))
         let fatal = deployment.objects.nodes.map(\.name).first { worker in
-            used.contains(worker) && situations.probability { !$0.losing(machine: worker).recovers } > 0.5
+            used.contains(worker) && situations.probability { !$0.losing(worker: worker).recovers } > 0.5
         }
         return fatal ?? SystemNames.nodeOfMaster
     }
@@ -83,11 +85,11 @@ struct BuiltInScenarios {
     }
 
     private var workerTurnoverScenarios: [ScenarioFile] {
-        guard let machine else { return [] }
+        guard let defaultWorker else { return [] }
         let strategy =
             "strategy: {type: choice, choices: [inPlace, surge], default: \(model.upgradeStrategy.rawValue), "
             + "description: whether workers are upgraded or replaced}"
-        let worker = StarterEnvironment.quoted(model.spotWorkers.first ?? machine)
+        let worker = StarterEnvironment.quoted(model.spotWorkers.first ?? defaultWorker)
         let spot = SpotInterruption(model)
         let notice = DurationText.text(ofNanoseconds: Double(spot.notice))
         let (verb, story) =
@@ -214,7 +216,7 @@ struct BuiltInScenarios {
     private func workerScenarioFile(
         _ name: String, _ question: String, _ verb: String, lasts: Bool = true, then intervention: Intervention? = nil
     ) -> [ScenarioFile] {
-        guard let machine else { return [] }
+        guard let defaultWorker else { return [] }
         var parameters: [String] = []
         if lasts { parameters.append("for: {type: duration, default: forever, description: how long it is down}") }
         if let intervention {
@@ -223,7 +225,7 @@ struct BuiltInScenarios {
         }
         let steps = ["\(verb): {node: $node\(lasts ? ", for: $for" : "")}"]
         let scenario = ScenarioFile(builtIn: name) { [model, parameters] in
-            let node = lasts ? Self.workerToFail(of: model, otherwise: machine) : machine
+            let node = lasts ? Self.workerToFail(of: model, otherwise: defaultWorker) : defaultWorker
             let which = "node: {type: node, default: \(StarterEnvironment.quoted(node)), description: which one}"
             return Self.text(name, question, parameters: [which] + parameters, steps: steps, later: intervention)
         }

@@ -36,9 +36,9 @@ struct PlaceReader {
                 instead: "write 50%")
             return nil
         }
-        let machines = target.machines
-        let count = Int((Double(machines.count) * value).rounded(.up))
-        return .union(machines.prefix(count).map { .node($0) })
+        let workers = target.workers
+        let count = Int((Double(workers.count) * value).rounded(.up))
+        return .union(workers.prefix(count).map { .node($0) })
     }
 
     private func target(_ name: String, in places: [SystemNames.TopologyDomain]) -> Target {
@@ -100,7 +100,7 @@ extension SystemNames {
     /// The domains of a kind (`zone`, `rack`, or any label), by name.
     func places(_ kind: String) -> [TopologyDomain] {
         if !isKubernetes {
-            return hostPlaces.filter { $0.kind == kind }.map { TopologyDomain(name: $0.name, nodes: $0.machines) }
+            return hostPlaces.filter { $0.kind == kind }.map { TopologyDomain(name: $0.name, nodes: $0.workers) }
         }
         var places: [TopologyDomain] = []
         for node in labelled {

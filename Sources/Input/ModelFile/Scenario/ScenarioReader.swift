@@ -173,7 +173,7 @@ struct ScenarioReader {
     /// The longest time that a rolling restart of bare processes or an upgrade of workers may take, in ns.
     private func longestRestart(_ action: Action) -> Int64 {
         if case .upgradeWorkers(let workers, _) = action {
-            return Int64(min(workers.machines.count, model.shape.nodes)) * UpgradeProcedure(model).timeBetweenDrains
+            return Int64(min(workers.workers.count, model.shape.nodes)) * UpgradeProcedure(model).timeBetweenDrains
         }
         guard case .restartServers(let atOnce, let downtime, _) = action else { return 0 }
         let process = model.environment.process

@@ -85,11 +85,11 @@ struct StepReader {
         case .drain: return mapping(entry) { drain($0, place) }
         case .shutdown: return mapping(entry) { shutdown($0, place) }
         case .upgrade: return mapping(entry) { upgrade($0, place) }
-        case .uncordon: return mapping(entry) { targets.machines($0).flatMap { uncordon($0, place) } }
+        case .uncordon: return mapping(entry) { targets.workers($0).flatMap { uncordon($0, place) } }
         case .outOfService:
             return mapping(entry) { fields in
                 requireKubernetes(place, "outOfService", "only a Kubernetes worker can be tainted")
-                return targets.machines(fields).map { .outOfService($0) }
+                return targets.workers(fields).map { .outOfService($0) }
             }
         case .preStop: return preStop(entry)
         case .create: return create(entry)
@@ -137,18 +137,18 @@ struct StepReader {
 
     private func drain(_ fields: Fields, _ place: Place) -> Action? {
         requireKubernetes(place, "drain", "only a Kubernetes worker can be drained")
-        return targets.machines(fields).map { .drain($0) }
+        return targets.workers(fields).map { .drain($0) }
     }
 
     private func shutdown(_ fields: Fields, _ place: Place) -> Action? {
         requireKubernetes(place, "shutdown", "only a kubelet stops the pods of its worker")
-        return targets.machines(fields).map { .shutDownNode($0) }
+        return targets.workers(fields).map { .shutDownNode($0) }
     }
 
     private func upgrade(_ fields: Fields, _ place: Place) -> Action? {
         requireKubernetes(place, "upgrade", "only Kubernetes workers can be drained")
         let strategy = fields.choice("strategy", UpgradeStrategy.self)
-        return targets.machines(fields).map { .upgradeWorkers($0, strategy) }
+        return targets.workers(fields).map { .upgradeWorkers($0, strategy) }
     }
 
     private func uncordon(_ target: Target, _ place: Place) -> Action? {
@@ -159,7 +159,7 @@ struct StepReader {
             return nil
         }
         let cordoned = targets.earlier.drained + names.cordoned
-        guard let free = target.machines.first(where: { !cordoned.contains($0) }) else { return .uncordon(target) }
+        guard let free = target.workers.first(where: { !cordoned.contains($0) }) else { return .uncordon(target) }
         log.error(
             at: place, "uncordon of \(free), which is not cordoned", "it already accepts pods",
             instead: "write a step before it: drain: {node: \(free)}")

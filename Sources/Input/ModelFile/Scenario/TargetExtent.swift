@@ -19,20 +19,20 @@ struct TargetExtent {
         }
     }
 
-    private func processes(on machine: String) -> Set<Int>? {
+    private func processes(on worker: String) -> Set<Int>? {
         switch model.deployment {
         case .processes(let deployment):
             let placement = deployment.placement
-            return Set(placement.indices.filter { deployment.hosts[placement[$0]] == machine })
+            return Set(placement.indices.filter { deployment.hosts[placement[$0]] == worker })
         case .kubernetes(let deployment):
             guard let placement = deployment.placement else { return nil }
-            return Set(placement.indices.filter { placement[$0] == machine })
+            return Set(placement.indices.filter { placement[$0] == worker })
         }
     }
 
     /// The servers that both targets certainly hit, in words; nil if they may be disjoint.
     func overlap(_ first: Target, _ second: Target) -> String? {
-        if let machine = first.machines.first(where: second.machines.contains) { return "node \(machine)" }
+        if let worker = first.workers.first(where: second.workers.contains) { return "node \(worker)" }
         guard let left = processes(of: first), let right = processes(of: second),
             let shared = left.intersection(right).min()
         else { return nil }

@@ -63,16 +63,16 @@ struct TargetReader {
         }
     }
 
-    /// Like `machines`, and also accepts `node: with-master`.
+    /// Like `workers`, and also accepts `node: with-master`.
     func failingWorkers(_ fields: Fields) -> Target? {
         guard fields.take("node").map(names.isNodeOfMaster) == true,
             !fields.keys.contains(where: PlaceReader.keys.contains)
-        else { return machines(fields) }
+        else { return workers(fields) }
         return stepOnNodeOfMaster.map { .workerOf(.sameAs(step: $0)) } ?? Self.nodeOfMaster
     }
 
     /// The workers or hosts that a step's keys select; nil, with an error logged, if there are none.
-    func machines(_ fields: Fields) -> Target? {
+    func workers(_ fields: Fields) -> Target? {
         let present = fields.keys.filter { $0 == "node" || PlaceReader.keys.contains($0) }
         guard present.count < 2 else {
             log.error(

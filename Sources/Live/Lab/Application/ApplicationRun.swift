@@ -75,7 +75,7 @@ final class ApplicationRun: Sendable {
 
     /// Updates the servers' addresses, which may have changed.
     func follow(_ cluster: LabCluster) async throws {
-        for address in await cluster.addresses { try await tap.stand(inFor: address.host) }
+        for address in await cluster.addresses { try await tap.startProxy(for: address.host) }
     }
 
     /// Waits up to `limit` until every shard answers again, and returns the outcome.
@@ -119,7 +119,7 @@ extension LabCluster {
         }
         let keys = CommandKeys(try await ask(0, ["COMMAND"]))
         let tap = RequestTap(port: port, prefix: prefix, keys, RequestLedger(shards: shards))
-        for address in addresses { try await tap.stand(inFor: address.host) }
+        for address in addresses { try await tap.startProxy(for: address.host) }
         return (tap, masters)
     }
 

@@ -27,7 +27,7 @@ package actor Trial {
     private var fault: Int64 = 0
 
     /// The interval for reading the logs. Log lines carry their own timestamps.
-    private static let look = Duration.milliseconds(100)
+    private static let logInterval = Duration.milliseconds(100)
     /// The maximum delay of a step, in ns. A later step would change the scenario.
     private static let tolerance: Int64 = 100_000_000
 
@@ -67,7 +67,7 @@ package actor Trial {
             let isDone = schedule.isEmpty && returning.isEmpty
             if isDone, progress.isSettled(at: now / 1000, lastStep: lastDone / 1000) { break }
             if fault != 0, now >= scenario.horizon { break }
-            let wake = min(now + Trial.look.nanoseconds, schedule.next ?? .max, scenario.horizon)
+            let wake = min(now + Trial.logInterval.nanoseconds, schedule.next ?? .max, scenario.horizon)
             try await Task.sleep(until: start + .nanoseconds(wake), tolerance: .zero)
         }
         readLogs()

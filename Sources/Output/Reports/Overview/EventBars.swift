@@ -1,4 +1,4 @@
-import Results
+import Answers
 import Wording
 
 /// The events of an overview in HTML, each with its downtime as bars and a run to replay.

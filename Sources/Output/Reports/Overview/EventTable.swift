@@ -1,4 +1,4 @@
-import Results
+import Answers
 import Wording
 
 /// The events of an overview as a table for a terminal. The explanation of an event is on the line below it.

@@ -1,5 +1,5 @@
 import Foundation
-import Results
+import Answers
 import Wording
 
 /// The availability in a year, on a scale of nines with the objective.

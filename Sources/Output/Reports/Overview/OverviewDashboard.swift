@@ -1,4 +1,4 @@
-import Results
+import Answers
 import Wording
 
 /// An overview as the body of an HTML page: verdicts, availability and topology first, then events, fixes and capacity.

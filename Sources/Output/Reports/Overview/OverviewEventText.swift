@@ -1,19 +1,8 @@
-import Results
+import Answers
 import Wording
 
 /// The words for one event of an overview, shared by the screen, the page and `diff`.
 extension ClusterOverview.Event {
-    /// Times of 1 s or more are rounded to whole seconds.
-    static func time(_ milliseconds: Double?) -> String {
-        guard let milliseconds else { return "no end" }
-        if milliseconds < 1 { return "0 s" }
-        if milliseconds < 1000 { return "<1 s" }
-        return Phrase.workingTime(milliseconds * 1e6)
-    }
-
-    /// Unknown facts could change its result.
-    var isUndecided: Bool { dependsOnRoles || verdict.verdict == .undecided }
-
     /// The label at the start of its line.
     var label: String {
         accepted == nil ? status.label + (isUndecided && status != .unknown ? "*" : "") : ClusterOverview.acceptedLabel
@@ -23,16 +12,6 @@ extension ClusterOverview.Event {
 
     /// The user has nothing to do about it.
     var isHarmless: Bool { status != .down && status != .warn }
-
-    /// Never says "never": such writes wait for an operator, or for the lost component to return.
-    var downtimeColumns: (p50: String, p99: String) {
-        switch ends {
-        case .afterAction: return ("until you act", delayAfterAction.map { "+\(Self.time($0))" } ?? "")
-        case .withTheFault: return ("until it's back", "")
-        case .never: return ("kubectl hangs", "")
-        case .alone: return (Self.time(downtime.p50), Self.time(downtime.p99))
-        }
-    }
 
     var downtimeText: String { downtimeColumns.p50 }
 
@@ -69,28 +48,10 @@ extension ClusterOverview.Event {
         return "applies to \(subjects.joined(separator: ", "))"
     }
 
-    /// Nil if writes resume at once, or if downtime that begins after the fault is shorter than the operator's delay.
-    private var delayAfterAction: Double? {
-        guard let then, let downtime = then.outage.p50, downtime - then.at >= 1 else { return nil }
-        return downtime - then.at
-    }
-
     /// The step that helps, and the downtime with all steps.
     var fixColumn: String? {
         guard let fix, let left = fix.downtime.p50 else { return nil }
         return "[\(fix.step)] \(Self.time(left))"
     }
 
-    var thenColumn: String {
-        [consequence ?? consequenceInOldResult, drift?.words ?? ""].filter { !$0.isEmpty }.joined(separator: "; ")
-    }
-
-    /// Results of earlier releases have no sentence, so the most serious consequences are read from their numbers.
-    private var consequenceInOldResult: String {
-        if ends == .alone, downtime.unended > 0 {
-            return "\(Phrase.percent(Double(downtime.unended) / Double(downtime.count))) of runs never recover"
-        }
-        if let title = then?.title { return title.prefix(1).lowercased() + title.dropFirst() }
-        return withoutKeys?.value ?? 0 > 0 ? ResidualRiskText.withoutKeys : ""
-    }
 }

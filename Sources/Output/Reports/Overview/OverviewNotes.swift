@@ -1,4 +1,4 @@
-import Results
+import Answers
 import Wording
 
 /// The sentences of an overview that are not about one event.

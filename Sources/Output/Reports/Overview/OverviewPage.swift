@@ -1,4 +1,4 @@
-package import Results
+package import Answers
 import Wording
 
 /// `rehearse.overview/v1` as a report. An HTML page shows a dashboard in place of the sections.

@@ -1,4 +1,4 @@
-package import Results
+package import Answers
 import Wording
 
 /// A cluster on one screen: its events with the worst first, the fixes, and the assumptions. Verdicts are ASCII words,

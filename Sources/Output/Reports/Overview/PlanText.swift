@@ -1,4 +1,4 @@
-import Results
+import Answers
 import Wording
 
 /// The sentences about a plan, shared by the screen and the pages.

@@ -1,3 +1,5 @@
+import Wording
+
 /// The basis of a result, shown at the end of its page: a short summary, with the rest folded.
 extension HTMLPage {
     func basis(of report: Report) -> String {

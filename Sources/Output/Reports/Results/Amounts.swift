@@ -1,5 +1,5 @@
 import Quantities
-import Results
+import Answers
 import Wording
 
 /// Formats a result's numbers for display. A result has its times in ms, and null for an open end of an interval.
@@ -87,12 +87,4 @@ enum Amounts {
 
     /// Formats a count from a result.
     static func grouped(_ value: Double) -> String { Phrase.amount(value.rounded()) }
-}
-
-extension Phrase {
-    /// The duration of a restart or drain, given in ns; rounded, because tenths of a second don't matter for planning.
-    package static func workingTime(_ time: Double) -> String {
-        guard time.isFinite else { return "no end" }
-        return time < 120e9 ? "\(Digits.fixed(time / 1e9, 0)) s" : "\(Digits.shortest(time / 60e9, 1)) min"
-    }
 }

@@ -1,4 +1,4 @@
-import Results
+import Answers
 import Wording
 
 /// The charts of a year: downtime by cause, and one year as a timeline.

@@ -1,4 +1,4 @@
-import Results
+import Answers
 import Wording
 
 /// A year of a cluster (`rehearse.availability/v1`) as a report.

@@ -1,4 +1,4 @@
-import Results
+import Answers
 import Wording
 
 /// Describes the most helpful change of a result.

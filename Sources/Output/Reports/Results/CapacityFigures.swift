@@ -1,4 +1,4 @@
-import Results
+import Answers
 import Wording
 
 /// The charts of a sizing.

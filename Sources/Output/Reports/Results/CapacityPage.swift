@@ -1,4 +1,4 @@
-package import Results
+package import Answers
 import Wording
 
 /// A sizing (`rehearse.capacity/v1`) as a report.
@@ -123,15 +123,7 @@ package struct CapacityPage {
         limit.months == nil ? "never" : SizeSections.when(limit.months, date: limit.date)
     }
 
-    package static func amount(_ value: Double?, _ unit: CapacityLimit.Unit) -> String {
-        guard let value else { return "-" }
-        switch unit {
-        case .bytes: return KubernetesUnits.approximate(value)
-        case .bytesPerSecond: return "\(KubernetesUnits.approximate(value))/s"
-        case .share: return Phrase.use(value)
-        case .seconds: return Amounts.duration(value * 1e3)
-        }
-    }
+    package static func amount(_ value: Double?, _ unit: CapacityLimit.Unit) -> String { value.map(unit.text) ?? "-" }
 
     // MARK: Memory
 

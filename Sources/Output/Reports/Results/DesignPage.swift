@@ -1,4 +1,4 @@
-package import Results
+package import Answers
 import Wording
 
 extension DesignResult: Reportable {

@@ -1,4 +1,4 @@
-import Results
+import Answers
 import Wording
 
 /// The placement and roles at the end of a scenario, and which loss would then be fatal.

@@ -1,4 +1,4 @@
-import Results
+import Answers
 import Wording
 
 /// The parts that all results share: how to reproduce them, their assumptions and their validation.

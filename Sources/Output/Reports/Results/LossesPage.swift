@@ -1,4 +1,4 @@
-import Results
+import Answers
 import Wording
 
 /// Lost acknowledged writes (`rehearse.losses/v1`) as a report.

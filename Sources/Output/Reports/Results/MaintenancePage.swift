@@ -1,4 +1,4 @@
-import Results
+import Answers
 import Wording
 
 /// Rolling restarts and drains (`rehearse.maintenance/v1`) as a report.

@@ -1,4 +1,4 @@
-import Results
+import Answers
 import Wording
 
 /// The observations of a real incident (`observed` of a forecast), beside the forecast.

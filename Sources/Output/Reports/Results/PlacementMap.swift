@@ -1,4 +1,4 @@
-import Results
+import Answers
 import SystemModel
 import Wording
 

@@ -1,4 +1,4 @@
-import Results
+import Answers
 import Wording
 
 /// One recording of a replay: its faults, whether it matches the simulation, and each stage beside its prediction.

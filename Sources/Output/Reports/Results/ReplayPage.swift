@@ -1,4 +1,4 @@
-import Results
+import Answers
 import Wording
 
 /// Recordings compared with the simulation (`rehearse.replay/v1`) as a report.

@@ -1,4 +1,4 @@
-import Results
+import Answers
 
 /// Builds reports from results.
 package enum ReportBuilder {

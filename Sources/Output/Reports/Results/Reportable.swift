@@ -1,4 +1,4 @@
-package import Results
+package import Answers
 
 /// A result that has a page.
 package protocol Reportable: CommandResult {

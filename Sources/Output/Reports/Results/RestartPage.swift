@@ -1,4 +1,4 @@
-import Results
+import Answers
 import Wording
 
 /// The race between a restart and a failover (`rehearse.restart/v1`) as a report.

@@ -1,5 +1,5 @@
 import Quantities
-import Results
+import Answers
 import Wording
 
 /// The charts of a forecast; nil if the result lacks their numbers.
@@ -203,8 +203,4 @@ struct RunFigures {
         guard let sensitivity = result.sensitivity else { return nil }
         return Tornado(sensitivity: sensitivity).figure
     }
-}
-
-extension String {
-    package var capitalizedFirst: String { prefix(1).uppercased() + dropFirst() }
 }

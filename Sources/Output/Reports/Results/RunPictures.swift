@@ -1,4 +1,4 @@
-import Results
+import Answers
 import Wording
 
 /// The pictures of a forecast: the cluster before the fault, the outcome of the median run, and the outcome with the

@@ -1,4 +1,4 @@
-import Results
+import Answers
 import Wording
 
 /// The scenarios of a model (`rehearse.scenarios/v1`) as a report.

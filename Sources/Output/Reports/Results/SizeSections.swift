@@ -1,4 +1,4 @@
-import Results
+import Answers
 import Wording
 
 /// The answer of a capacity report: the table of sizes, their use over time, and the load after a loss.

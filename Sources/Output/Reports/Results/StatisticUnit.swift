@@ -1,4 +1,4 @@
-package import Results
+package import Answers
 import Wording
 
 /// The values of a statistic in words. Times are in ns here.

@@ -1,4 +1,4 @@
-import Results
+import Answers
 import Wording
 
 /// The common frame around the tables of every study's report.

@@ -1,4 +1,4 @@
-import Results
+import Answers
 import Wording
 
 /// The timeline of one run (`rehearse.timeline/v1`) as a report.

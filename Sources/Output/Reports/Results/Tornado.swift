@@ -1,4 +1,4 @@
-import Results
+import Answers
 import Wording
 
 /// A tornado chart of the assumptions that affect the answer most. It shows the change of the mean downtime when each

@@ -1,4 +1,4 @@
-import Results
+import Answers
 import Wording
 
 /// Downtime against false failovers (`rehearse.tradeoff/v1`) as a report.

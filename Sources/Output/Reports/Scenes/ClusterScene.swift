@@ -1,4 +1,4 @@
-import Results
+import Answers
 
 /// The placement and roles at one moment, as a picture shows them.
 package struct ClusterScene: Sendable, Equatable {

@@ -1,4 +1,4 @@
-import Results
+import Answers
 
 /// A result's picture over time, from which single moments can be taken.
 struct SceneHistory {

@@ -1,4 +1,4 @@
-import Results
+import Answers
 import Wording
 
 /// An element of the picture.

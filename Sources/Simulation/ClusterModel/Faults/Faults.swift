@@ -165,12 +165,12 @@ extension ClusterSimulation {
             for p in targets { hit(p) { pods?.delete(self, p, grace) } }
         case .rollingRestart(let inTurn): pods?.rollOut(self, inTurn: inTurn)
         case .restartServers: beginRestarts(step)
-        case .drain(let target): pods?.drain(self, nodes: target.machines)
+        case .drain(let target): pods?.drain(self, nodes: target.workers)
         case .upgradeWorkers(let target, let strategy):
-            pods?.upgrade(self, nodes: target.machines, UpgradeProcedure(model, strategy: strategy))
-        case .shutDownNode(let target): pods?.shutDown(self, nodes: target.machines)
-        case .uncordon(let target): pods?.uncordon(self, nodes: target.machines)
-        case .outOfService(let target): pods?.takeOutOfService(self, nodes: target.machines)
+            pods?.upgrade(self, nodes: target.workers, UpgradeProcedure(model, strategy: strategy))
+        case .shutDownNode(let target): pods?.shutDown(self, nodes: target.workers)
+        case .uncordon(let target): pods?.uncordon(self, nodes: target.workers)
+        case .outOfService(let target): pods?.takeOutOfService(self, nodes: target.workers)
         case .handOverBeforeStop: pods?.handOverBeforeStop()
         case .create: beginCreation()
         }

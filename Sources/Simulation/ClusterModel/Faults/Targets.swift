@@ -72,12 +72,12 @@ extension ClusterSimulation {
     }
 
     private func neighbours(of servers: [Int]) -> [Int] {
-        (0..<count).filter { p in machine(of: p) >= 0 && servers.contains { machine(of: $0) == machine(of: p) } }
+        (0..<count).filter { p in worker(of: p) >= 0 && servers.contains { worker(of: $0) == worker(of: p) } }
     }
 
     /// The names of the workers that a step hits, given the processes that its target resolved to.
     func workers(of target: Target, _ resolved: [Int]) -> [String] {
-        guard case .workerOf = target, let pods else { return target.machines }
+        guard case .workerOf = target, let pods else { return target.workers }
         return resolved.map { pods.workers[pods.worker(of: $0)].name }
     }
 

@@ -106,7 +106,7 @@ extension ClusterSimulation {
             flush(p, at: time)
         }
         process.pointee.busyUntil = time
-        if watch.isOn { look(p, at: time) }
+        if watch.isOn { observe(p, at: time) }
         let planned = process.pointee.tickAt
         setTick(process, computedAt: computed, time)
         if process.pointee.inboxCount > 0 { scheduleWake(p) }
@@ -271,7 +271,7 @@ extension ClusterSimulation {
             if underLoad || nodes[p].todo.rawValue != 0 { perform(.beforeSleep, p, &time) }
         } while !queues.outgoing.isEmpty
         processes[p].busyUntil = max(processes[p].busyUntil, time)
-        if watch.isOn { look(p, at: time) }
+        if watch.isOn { observe(p, at: time) }
         guard processes[p].state == .running else { return }
         setTick(processes + p, computedAt: computed, time)
         ensureTick(p)

@@ -20,7 +20,7 @@ extension ClusterSimulation {
         guard end - time > ClusterSimulation.longWait else { return }
         // The writes of this loop iteration have been executed, but not yet sent to the replicas. Under `always` they
         // have not been answered either.
-        if underLoad, availability.grows(p), model.conf.appendFsync != .always { leaveWriteUnsent(p, at: time) }
+        if underLoad, availability.acceptsWrites(p), model.conf.appendFsync != .always { leaveWriteUnsent(p, at: time) }
         tallyStall(p, from: time, until: end)
         processes[p].stalledUntil = end
         note(p, at: time, "waits for storage")

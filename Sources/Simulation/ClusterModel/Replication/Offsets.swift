@@ -9,7 +9,7 @@ extension ClusterSimulation {
         if links[p].state == .connected, links[p].source >= 0 {
             return processes[p].state == .running ? received(p, at: time) : links[p].offset
         }
-        guard availability.grows(p) else { return links[p].offset }
+        guard availability.acceptsWrites(p) else { return links[p].offset }
         return links[p].offset
             + Int64(Double(max(0, time - links[p].offsetTime)) * writeBytesPerNanosecond)
     }
@@ -80,7 +80,7 @@ extension ClusterSimulation {
 
     /// Whether writes reach its AOF: it is a master that accepts writes, or a replica in sync with one.
     func writesReach(_ p: Int) -> Bool {
-        availability.grows(links[p].state == .connected && links[p].source >= 0 ? Int(links[p].source) : p)
+        availability.acceptsWrites(links[p].state == .connected && links[p].source >= 0 ? Int(links[p].source) : p)
     }
 
     /// A write that a master executes just before it stalls reaches no replica until the master resumes.

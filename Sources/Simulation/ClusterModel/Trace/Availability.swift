@@ -36,7 +36,7 @@ struct Availability {
         for p in growing.indices { growing[p] = false }
     }
 
-    func grows(_ p: Int) -> Bool { p < growing.count && growing[p] }
+    func acceptsWrites(_ server: Int) -> Bool { server < growing.count && growing[server] }
 
     mutating func setGrows(_ p: Int, _ grows: Bool) {
         while growing.count <= p { growing.append(false) }
@@ -111,7 +111,7 @@ extension ClusterSimulation {
         availability.beginScan()
         for p in 0..<count {
             let grows = acceptsWrites(p, at: time)
-            if grows != availability.grows(p) {
+            if grows != availability.acceptsWrites(p) {
                 updateOffset(p, at: time)
                 availability.setGrows(p, grows)
                 if grows { countUnwritten(p) }

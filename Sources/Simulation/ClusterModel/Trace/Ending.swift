@@ -50,27 +50,27 @@ extension ClusterSimulation {
 
     /// Workers whose loss alone would now make slots permanently unavailable, because they hold the only copies or so
     /// many masters that no replica could be promoted.
-    package var fatalMachines: [Int] {
-        var isFatal = [Bool](repeating: false, count: 1 + (0..<count).reduce(-1) { max($0, machine(of: $1)) })
+    package var fatalWorkers: [Int] {
+        var isFatal = [Bool](repeating: false, count: 1 + (0..<count).reduce(-1) { max($0, worker(of: $1)) })
         var masters = isFatal.map { _ in 0 }
         var (voters, size) = (0, 0)
         for server in 0..<count where ownsSlots(server) {
-            let home = machine(of: server)
+            let home = worker(of: server)
             guard home >= 0 else { continue }
             voters += 1
             size = max(size, nodes[server].size)
             masters[home] += 1
             let isElsewhereToo = (0..<count).contains { replica in
-                machine(of: replica) != home && processes[replica].state == .running && follows(replica, server)
+                worker(of: replica) != home && processes[replica].state == .running && follows(replica, server)
             }
             if !isElsewhereToo { isFatal[home] = true }
         }
         for server in 0..<count {
-            guard let master = lostMaster(of: server), machine(of: server) >= 0 else { continue }
+            guard let master = lostMaster(of: server), worker(of: server) >= 0 else { continue }
             let isElsewhereToo = (0..<count).contains {
-                machine(of: $0) != machine(of: server) && lostMaster(of: $0) == master
+                worker(of: $0) != worker(of: server) && lostMaster(of: $0) == master
             }
-            if !isElsewhereToo { isFatal[machine(of: server)] = true }
+            if !isElsewhereToo { isFatal[worker(of: server)] = true }
         }
         for home in isFatal.indices
         where masters[home] > 0 && !Quorum(of: size).isKept(losing: size - voters + masters[home]) {

@@ -9,16 +9,16 @@ extension ClusterSimulation {
         let down = model.servers.down
         // A replica may have replaced a master that is down already.
         if !down.isEmpty, case let situations = Situations(model), situations.isKnown { return situations.likeliest }
-        let machines = (0..<count).map { p in
-            down.contains(p) ? nil : workerName(pods?.pods[p].firstWorker ?? machine(of: p))
+        let workers = (0..<count).map { p in
+            down.contains(p) ? nil : workerName(pods?.pods[p].firstWorker ?? worker(of: p))
         }
-        return Situation(machines: machines, shape: shape).counting(model)
+        return Situation(workers: workers, shape: shape).counting(model)
     }
 
     /// The situation once the missing servers are back on their last workers as replicas. Nil if some shard has no
     /// master.
     package var lastSituation: Situation? {
-        let first = Situation(machines: [], shape: shape).shards
+        let first = Situation(workers: [], shape: shape).shards
         let masters = first.map { shard in shard.first { role(of: $0) == .master } }
         var shards: [[Int]] = []
         for (number, master) in masters.enumerated() where model.initialState.part(ofMaster: number) != nil {
@@ -27,13 +27,13 @@ extension ClusterSimulation {
             let staying = first[number].filter { $0 != master && source(of: $0) == nil }
             shards.append([master] + (0..<count).filter { follows($0, master) } + staying)
         }
-        let machines = (0..<count).map { p -> String? in
-            guard let pod = pods?.pods[p] else { return workerName(machine(of: p)) }
+        let workers = (0..<count).map { p -> String? in
+            guard let pod = pods?.pods[p] else { return workerName(worker(of: p)) }
             return workerName(pod.worker >= 0 ? pod.worker : pod.volumesAt)
         }
         let isOutOfUse = Set(model.impairedReplicas.keys).union(model.servers.down).subtracting(shards.map { $0[0] })
         return Situation(
-            machines: machines.enumerated().map { isOutOfUse.contains($0.offset) ? nil : $0.element }, shards: shards)
+            workers: workers.enumerated().map { isOutOfUse.contains($0.offset) ? nil : $0.element }, shards: shards)
     }
 
     private func workerName(_ index: Int) -> String? {

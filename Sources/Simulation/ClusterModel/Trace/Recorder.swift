@@ -55,19 +55,19 @@ package struct Recorder {
 
     /// True if another process recently reported the same and this one has not since; it is then counted on that line
     /// instead of getting its own. Repeated failure reports to one server are merged too.
-    mutating func isCounted(_ news: SharedObservation, _ time: Int64, _ process: Int) -> Bool {
-        if var known = shared[news], time - known.latest < Recorder.episode,
-            !known.observers.contains(process) || news.kind.isReport
+    mutating func isCounted(_ deduplicationKey: SharedObservation, _ time: Int64, _ process: Int) -> Bool {
+        if var known = shared[deduplicationKey], time - known.latest < Recorder.episode,
+            !known.observers.contains(process) || deduplicationKey.kind.isReport
         {
             let isFirst = known.observers.insert(process).inserted
             known.latest = max(known.latest, time)
-            shared[news] = known
+            shared[deduplicationKey] = known
             guard isFirst else { return true }
             story[known.index].others += 1
             story[known.index].until = known.latest
             return true
         }
-        shared[news] = SharedLine(index: story.count, latest: time, observers: [process])
+        shared[deduplicationKey] = SharedLine(index: story.count, latest: time, observers: [process])
         return false
     }
 
@@ -157,7 +157,7 @@ extension ClusterSimulation {
         guard time >= faultTime, faultTime > 0, time <= horizon, faults.haveBegun else { return }
         let after = time - faultTime
         recorder.keep(observation, after, p)
-        traceObservation(observation, p, after)
+        trace(observation, by: p, at: after)
         tally(observation, p)
         if observation.kind == .demoted, faults.isReturning(p) { reach(.demoted, after) }
         if !faults.isVictim(p) { mark(observation, after) }
@@ -233,7 +233,7 @@ extension ClusterSimulation {
         outcome[.shardsEmptied] = Double(emptied)
         if emptied > 0 { outcome.missing.insert(.keys) }
         outcome[.serversAway] = Double(serversAway)
-        outcome[.fatalMachines] = Double(fatalMachines.count)
+        outcome[.fatalMachines] = Double(fatalWorkers.count)
         // A master that every resync kills may be up just now, but its downtime never ends.
         if resyncFailure(repeated: 2) == .masterMemory { outcome.unservedAtHorizon = true }
         let failure = resyncFailure(repeated: 1)

@@ -9,13 +9,13 @@ extension ClusterSimulation {
 
     private func describe(_ target: Target, _ step: Int, _ one: String, _ several: String) -> String? {
         guard case .processes(let deployment) = model.deployment else { return nil }
-        let machines = Set(target.machines)
-        guard machines.count > 1, let place = deployment.places.last(where: { machines.isSubset(of: $0.machines) })
+        let workers = Set(target.workers)
+        guard workers.count > 1, let place = deployment.places.last(where: { workers.isSubset(of: $0.workers) })
         else { return nil }
         let what =
-            machines.count == place.machines.count
+            workers.count == place.workers.count
             ? "\(place.displayName) \(one)"
-            : "\(machines.count) of the \(place.machines.count) hosts in \(place.displayName) \(several)"
+            : "\(workers.count) of the \(place.workers.count) hosts in \(place.displayName) \(several)"
         let masters = faults.parts[step].count
         return "\(what), with \(faults.targets[step].count) servers, \(masters) of them masters"
     }

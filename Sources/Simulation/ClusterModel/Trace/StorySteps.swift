@@ -86,8 +86,8 @@ extension ClusterSimulation {
 
     /// The zone or other fault domain that consists of exactly these workers, or else their names.
     private func location(_ target: Target) -> String {
-        let workers = Set(target.machines)
-        guard workers.count > 1, let domain = model.faultDomains.first(where: { Set($0.machines) == workers })
+        let workers = Set(target.workers)
+        guard workers.count > 1, let domain = model.faultDomains.first(where: { Set($0.workers) == workers })
         else { return place(target) }
         return domain.displayName
     }

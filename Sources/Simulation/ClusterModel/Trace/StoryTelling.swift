@@ -17,7 +17,7 @@ package struct Story: Sendable {
 
 /// Traces a run for `rehearse timeline`. Tracing does not affect it: the outcome is that of `replicate`.
 extension ClusterSimulation {
-    package func tell(_ index: Int) -> Story {
+    package func trace(run index: Int) -> Story {
         recorder.keepsStory = true
         defer { recorder.keepsStory = false }
         prepare(index)
@@ -32,7 +32,7 @@ extension ClusterSimulation {
         // A process runs ahead of the others by the length of a save, so lines are not recorded in order.
         let lines = recorded.enumerated().sorted { ($0.element.time, $0.offset) < ($1.element.time, $1.offset) }
         return Story(
-            initialNodeLines: initialNodeLines, lines: gathered(lines.map(\.element)), outcome: outcome,
+            initialNodeLines: initialNodeLines, lines: mergingChangedLines(lines.map(\.element)), outcome: outcome,
             end: horizon - faultTime,
             missing: missing)
     }
@@ -46,7 +46,7 @@ extension ClusterSimulation {
     }
 
     /// One packet may produce several sentences; the lines that it changed go after the last.
-    private func gathered(_ recorded: [StoryLine]) -> [StoryLine] {
+    private func mergingChangedLines(_ recorded: [StoryLine]) -> [StoryLine] {
         var lines = recorded
         for index in lines.indices.dropLast()
         where lines[index].time == lines[index + 1].time && lines[index].process == lines[index + 1].process {
@@ -57,14 +57,14 @@ extension ClusterSimulation {
     }
 
     /// Records the log message, and the lines of this observer's CLUSTER NODES that changed since its last entry.
-    func traceObservation(_ observation: Observation, _ p: Int, _ after: Int64) {
+    func trace(_ observation: Observation, by p: Int, at after: Int64) {
         guard recorder.keepsStory, recorder.views.count == count else { return }
         let sentence = self.sentence(observation)
-        let news = sentence == nil ? nil : SharedObservation(observation)
+        let deduplicationKey = sentence == nil ? nil : SharedObservation(observation)
         var changes: [(before: String, after: String)] = []
         if count <= ClusterSimulation.maxReporters {
             changes = changedLines(p)
-        } else if sentence == nil || news.map({ recorder.isCounted($0, after, p) }) == true {
+        } else if sentence == nil || deduplicationKey.map({ recorder.isCounted($0, after, p) }) == true {
             return
         } else {
             changes = changedLines(p, about: [processes[p].nodeID, observation.subject].filter { $0 != noNode })
@@ -72,9 +72,10 @@ extension ClusterSimulation {
         guard sentence != nil || !changes.isEmpty else { return }
         var line = StoryLine(
             time: after, process: p, text: sentence ?? "sees the cluster change", changedLines: changes)
-        line.news = news.map { news in
-            let subject = news.subject == noNode ? "" : " \(name(of: news.subject))"
-            return "\(news.kind)\(subject)\(news.value == 0 ? "" : " \(news.value)")"
+        line.deduplicationKey = deduplicationKey.map { deduplicationKey in
+            let subject = deduplicationKey.subject == noNode ? "" : " \(name(of: deduplicationKey.subject))"
+            return
+                "\(deduplicationKey.kind)\(subject)\(deduplicationKey.value == 0 ? "" : " \(deduplicationKey.value)")"
         }
         recorder.keep(line)
     }

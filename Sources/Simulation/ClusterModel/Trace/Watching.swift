@@ -131,7 +131,7 @@ extension ClusterSimulation {
         watch.isOn = true
         defer { watch.isOn = false }
         for p in 0..<count where processes[p].state == .running {
-            look(p, at: nil)
+            observe(p, at: nil)
             watch.beginning[p] = nodes[p].clusterView(bus)
         }
         if let interval { startPolling(every: interval) }
@@ -142,7 +142,7 @@ extension ClusterSimulation {
     }
 
     /// Records the view of process `p` at the end of an iteration at `time`. Without a time, only updates the baseline.
-    func look(_ p: Int, at time: Int64?) {
+    func observe(_ p: Int, at time: Int64?) {
         if let time, time >= ClusterSimulation.never { return }
         // Under its new ID it is a different observer, which is not polled.
         guard !processes[p].isRenamed else { return }

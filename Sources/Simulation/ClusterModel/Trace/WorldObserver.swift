@@ -5,7 +5,7 @@ import SystemModel
 package protocol WorldObserver {
     /// Samples the simulation `time` ns after the fault (before it if negative). Returns the time of the next sample,
     /// which must be later, or nil to stop.
-    mutating func look(at time: Int64, _ world: ClusterSimulation) -> Int64?
+    mutating func observe(at time: Int64, _ world: ClusterSimulation) -> Int64?
 
     /// The run may end after the last sample, since nothing relevant can happen any more.
     var canStop: Bool { get }
@@ -24,7 +24,7 @@ extension ClusterSimulation {
         var next: Int64? = start
         while let time = next, faultTime + time <= horizon {
             run(until: faultTime + time)
-            next = observer.look(at: time, self).map { max($0, time + 1) }
+            next = observer.observe(at: time, self).map { max($0, time + 1) }
             if observer.canStop { (horizon, next) = (faultTime + time, nil) }
         }
         runToHorizon()
@@ -98,7 +98,7 @@ extension ClusterSimulation {
         let owner = nodes[p].owners[part]
         guard nodes[p].stateIsOk, owner != noPeer else { return .refused }
         if owner != ClusterNode.myself { return .moved(nodes[p].table.peers[Int(owner)].address) }
-        if availability.grows(p) { return .done }
+        if availability.acceptsWrites(p) { return .done }
         if faults.hasFullDisk(p, at: instant) { return .refused }
         return processes[p].writesPausedUntil > instant || processes[p].stalledUntil > instant ? .silence : .refused
     }
@@ -158,5 +158,5 @@ extension ClusterSimulation {
     package func predecessor(of p: Int) -> Int? { pods?.predecessor(of: p) }
 
     /// The worker of a process, by index; -1 if it has none.
-    package func machine(of p: Int) -> Int { network.host(of: p) }
+    package func worker(of p: Int) -> Int { network.host(of: p) }
 }

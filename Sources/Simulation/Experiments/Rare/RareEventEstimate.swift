@@ -5,7 +5,7 @@ package import Statistics
 /// The result of a search for a rare event.
 package struct RareEventEstimate: Sendable {
     /// Runs behind the estimate, and those in which the event occurred.
-    package let replications: Int
+    package let runCount: Int
     package let hits: Int
     /// Runs of all stages.
     package let searched: Int
@@ -45,7 +45,7 @@ package struct RareEventEstimate: Sendable {
         let weights = observations.map { $0.score >= sampler.threshold ? $0.weight : 0 }
         guard let all = Summary(weights), let ratios = Summary(observations.map(\.weight)) else { return nil }
         self.searched = searched
-        replications = observations.count
+        runCount = observations.count
         hits = weights.count { $0 > 0 }
         let total = weights.reduce(0, +)
         let squares = weights.reduce(0) { $0 + $1 * $1 }

@@ -93,23 +93,23 @@ package struct RareEventSampler: Sendable {
     ///   - precision: the interval's half-width, relative to the estimate, at which to stop.
     ///   - onProgress: called periodically with the number of finished runs over all stages.
     package func estimate(
-        exploration: Int, maximum: Int, precision: Double, workers: Int, onProgress: (Int) -> Void = { _ in }
+        exploration: Int, maximum: Int, precision: Double, threads: Int, onProgress: (Int) -> Void = { _ in }
     ) -> RareEventEstimate? {
-        let search = search(exploration: exploration, workers: workers, onProgress: onProgress)
+        let search = search(exploration: exploration, threads: threads, onProgress: onProgress)
         return estimate(after: search, exploration: exploration, maximum: maximum, precision: precision) { range in
-            run(search.searched + range.lowerBound..<search.searched + range.upperBound, search.proposal, workers) {
+            run(search.searched + range.lowerBound..<search.searched + range.upperBound, search.proposal, threads) {
                 onProgress(search.searched + range.lowerBound + $0)
             }
         }
     }
 
     /// Finds how much to tilt each delay.
-    func search(exploration: Int, workers: Int, onProgress: (Int) -> Void = { _ in }) -> RareSearch {
+    func search(exploration: Int, threads: Int, onProgress: (Int) -> Void = { _ in }) -> RareSearch {
         var next = 0
         func observe(_ count: Int, _ proposal: TailProposal) -> [Observation] {
             let first = next
             next += count
-            return run(first..<next, proposal, workers) { onProgress(first + $0) }
+            return run(first..<next, proposal, threads) { onProgress(first + $0) }
         }
         var proposal = firstProposal(observe(RareEventSampler.pilot, untilted))
         for _ in 0..<RareEventSampler.maxRounds where !shouldStop() {
@@ -222,13 +222,13 @@ package struct RareEventSampler: Sendable {
     /// The runs' observations in order, regardless of the thread count; only the first ones if `shouldStop` became
     /// true.
     func run(
-        _ range: Range<Int>, _ proposal: TailProposal, _ workers: Int, onProgress: (Int) -> Void
+        _ range: Range<Int>, _ proposal: TailProposal, _ threads: Int, onProgress: (Int) -> Void
     ) -> [Observation] {
         ParallelRuns.map(
-            range, workers: workers, shouldStop: shouldStop, onProgress: onProgress, means: { makeTrial(proposal) },
-            body: { trial, replication in
+            range, threads: threads, shouldStop: shouldStop, onProgress: onProgress, means: { makeTrial(proposal) },
+            body: { trial, runNumber in
                 trial.meter.reset()
-                let score = trial.score(replication)
+                let score = trial.score(runNumber)
                 return Observation(
                     score: score, logWeight: trial.meter.logWeight,
                     tallies: trial.meter.tallies.map { Draws(draws: $0.draws, lower: $0.lower, upper: $0.upper) })

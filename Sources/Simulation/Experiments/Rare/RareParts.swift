@@ -22,7 +22,7 @@ struct RarePartHeader: PartHeading {
     var command: [String]
     var search: RareSearch
 
-    func size(of part: SweepPart) -> Int { part.size(alternatives: 1, replications: replications) }
+    func size(of part: SweepPart) -> Int { part.size(alternatives: 1, runCount: replications) }
 }
 
 /// One run under the tilt.
@@ -34,8 +34,8 @@ private struct ObservationLine: Codable {
     /// By delay: draws, and those of them from the lower and the upper tail.
     var tallies: [[Int]]
 
-    init(_ replication: Int, _ observation: RareEventSampler.Observation) {
-        self.replication = replication
+    init(_ runNumber: Int, _ observation: RareEventSampler.Observation) {
+        replication = runNumber
         score = observation.score
         logWeight = observation.logWeight
         tallies = observation.tallies.map { [$0.draws, $0.lower, $0.upper] }
@@ -62,11 +62,11 @@ extension RareEventSampler {
     /// - Returns: whether the part is complete.
     package func run(
         _ part: SweepPart, into path: String, digest: String, command: [String], exploration: Int, maximum: Int,
-        workers: Int, onProgress: (Int, Int) -> Void = { _, _ in }
+        threads: Int, onProgress: (Int, Int) -> Void = { _, _ in }
     ) throws(JournalError) -> Bool {
-        let size = part.size(alternatives: 1, replications: maximum)
+        let size = part.size(alternatives: 1, runCount: maximum)
         let all = RareEventSampler.most(exploration: exploration, maximum: size)
-        let search = search(exploration: exploration, workers: workers) { onProgress($0, all) }
+        let search = search(exploration: exploration, threads: threads) { onProgress($0, all) }
         if shouldStop() { return false }
         let header = RarePartHeader(
             digest: digest, replications: maximum, part: part.number, parts: part.count, command: command,
@@ -80,12 +80,12 @@ extension RareEventSampler {
                 throw JournalError(path, why: "it contains a different part, or a part of a different study")
             }
         }
-        for share in part.shares(alternatives: 1, replications: maximum) {
-            var next = share.replications.lowerBound + known
-            while next < share.replications.upperBound {
-                let end = min(next + RareEventSampler.chunk, share.replications.upperBound)
-                let (first, before) = (next, next - share.replications.lowerBound)
-                let found = run(search.searched + next..<search.searched + end, search.proposal, workers) {
+        for share in part.shares(alternatives: 1, runCount: maximum) {
+            var next = share.runs.lowerBound + known
+            while next < share.runs.upperBound {
+                let end = min(next + RareEventSampler.chunk, share.runs.upperBound)
+                let (first, before) = (next, next - share.runs.lowerBound)
+                let found = run(search.searched + next..<search.searched + end, search.proposal, threads) {
                     onProgress(search.searched + before + $0, search.searched + size)
                 }
                 try file.append(found.enumerated().map { ObservationLine(first + $0.offset, $0.element) })

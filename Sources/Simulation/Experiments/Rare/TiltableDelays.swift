@@ -59,8 +59,8 @@ extension RareEventSampler {
             }
             let simulation = ClusterSimulation(model: tilted, scenario: scenario, seed: seed)
             let row = OutcomeTable(capacity: 1)
-            return WeightedTrial(meter: meter) { replication in
-                row.set(0, simulation.replicate(replication))
+            return WeightedTrial(meter: meter) { runNumber in
+                row.set(0, simulation.replicate(runNumber))
                 row.close(count: 1)
                 return score.score(of: row.value(of: event.quantity, in: 0))
             }

@@ -23,15 +23,15 @@ struct OutcomeLine: Codable {
     }
 
     /// - Parameter offset: the number of the run in the table's first row.
-    init(alternative: Int, replication: Int, of table: OutcomeTable, from offset: Int = 0) {
-        let row = table[replication - offset]
+    init(alternative: Int, runNumber: Int, of table: OutcomeTable, from offset: Int = 0) {
+        let row = table[runNumber - offset]
         facts = Facts(
-            alternative: alternative, replication: replication, recovered: row.recovered,
+            alternative: alternative, replication: runNumber, recovered: row.recovered,
             unservedAtHorizon: row.unservedAtHorizon, obstacle: String(describing: row.obstacle),
             missing: row.missing.rawValue, anySlotUnserved: row.anySlotUnserved,
             worstSlotUnserved: row.worstSlotUnserved,
-            milestones: Milestone.allCases.map { table.time(of: $0, in: replication - offset) ?? -1 })
-        figures = Figure.allCases.map { table.figure($0, in: replication - offset) }
+            milestones: Milestone.allCases.map { table.time(of: $0, in: runNumber - offset) ?? -1 })
+        figures = Figure.allCases.map { table.figure($0, in: runNumber - offset) }
     }
 
     init(from decoder: any Decoder) throws {

@@ -19,12 +19,12 @@ package struct PartMerger {
         for (part, lines) in files.inOrder {
             var begin = lines.begin
             for share in part.shares(
-                alternatives: header.alternatives.count, replications: header.replications)
+                alternatives: header.alternatives.count, runCount: header.replications)
             {
-                let end = PartMerger.end(of: share.replications.count, linesFrom: begin, in: lines.data)
+                let end = PartMerger.end(of: share.runs.count, linesFrom: begin, in: lines.data)
                 try file.append(lines.data.subdata(in: begin..<end))
                 begin = end
-                guard share.replications.upperBound == header.replications else { continue }
+                guard share.runs.upperBound == header.replications else { continue }
                 try file.append(
                     [AlternativeEndLine(alternative: share.alternative, replications: header.replications)])
             }

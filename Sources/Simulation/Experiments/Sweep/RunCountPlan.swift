@@ -9,9 +9,9 @@ package struct RunCountPlan: Sendable, Equatable {
     package let goal: PrecisionGoal?
 
     /// A fixed number of runs, at least 1.
-    package init(replications: Int) {
-        minimum = replications
-        maximum = replications
+    package init(runCount: Int) {
+        minimum = runCount
+        maximum = runCount
         goal = nil
     }
 
@@ -64,17 +64,17 @@ extension Runner {
     ///
     /// - Returns: whether the plan was completed; false if `shouldStop` became true first.
     package func run(
-        _ plan: RunCountPlan, into table: OutcomeTable, workers: Int,
+        _ plan: RunCountPlan, into table: OutcomeTable, threads: Int,
         shouldStop: @escaping @Sendable () -> Bool = { false }, onProgress: (Int) -> Void = { _ in }
     ) -> Bool {
         run(
-            plan, into: table, workers: workers, chunk: .max, shouldStop: shouldStop, onProgress: onProgress,
+            plan, into: table, threads: threads, chunk: .max, shouldStop: shouldStop, onProgress: onProgress,
             onRows: { _ in })
     }
 
     /// - Parameter onRows: called with the new rows' numbers, in order and without a gap, after every `chunk` of them.
     func run(
-        _ plan: RunCountPlan, into table: OutcomeTable, workers: Int, chunk: Int,
+        _ plan: RunCountPlan, into table: OutcomeTable, threads: Int, chunk: Int,
         shouldStop: @escaping @Sendable () -> Bool, onProgress: (Int) -> Void, onRows: (Range<Int>) throws -> Void
     ) rethrows -> Bool {
         var looked = 0
@@ -83,7 +83,7 @@ extension Runner {
             while table.count < looked {
                 let first = table.count
                 let target = min(looked, chunk < looked - first ? first + chunk : looked)
-                extend(table, to: target, workers: workers, shouldStop: shouldStop, onProgress: onProgress)
+                extend(table, to: target, threads: threads, shouldStop: shouldStop, onProgress: onProgress)
                 if table.count > first { try onRows(first..<table.count) }
                 if table.count < target { return false }
             }

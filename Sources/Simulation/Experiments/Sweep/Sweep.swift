@@ -47,7 +47,7 @@ package struct Sweep: Sendable {
 
     /// The results of one alternative. Only the reported values of its runs are kept.
     struct Samples {
-        var replications: Int
+        var runCount: Int
         /// By statistic.
         var values: [[Double]]
         var verdicts: [Verdict]
@@ -68,7 +68,7 @@ package struct Sweep: Sendable {
     ///   - journal: stores new results, and supplies those that it already has.
     ///   - onProgress: called with the alternative's index and the number of its finished runs.
     package func run(
-        workers: Int, journal: SweepJournal? = nil, shouldStop: @escaping @Sendable () -> Bool = { false },
+        threads: Int, journal: SweepJournal? = nil, shouldStop: @escaping @Sendable () -> Bool = { false },
         onProgress: (Int, Int) -> Void = { _, _ in }
     ) throws -> SweepResult {
         var samples: [Samples] = []
@@ -77,14 +77,14 @@ package struct Sweep: Sendable {
             try journal?.restore(index, into: table, asked: asked)
             let runner = Runner(model: alternative.model, scenario: alternative.scenario, seed: seed)
             let isComplete = try runner.run(
-                plan, into: table, workers: workers, chunk: journal == nil ? .max : Sweep.chunk,
+                plan, into: table, threads: threads, chunk: journal == nil ? .max : Sweep.chunk,
                 shouldStop: shouldStop, onProgress: { onProgress(index, $0) },
                 onRows: { try journal?.append($0, of: index, table) })
-            if isComplete { try journal?.end(index, replications: table.count) }
+            if isComplete { try journal?.end(index, runCount: table.count) }
             guard table.count > 0 else { break }
             samples.append(
                 Samples(
-                    replications: table.count, values: statistics.map { table.values(of: $0) },
+                    runCount: table.count, values: statistics.map { table.values(of: $0) },
                     verdicts: expectations(of: alternative).map { Verdict($0, in: table) },
                     reached: plan.reached(by: table), isComplete: isComplete))
         }
@@ -101,7 +101,7 @@ package struct Sweep: Sendable {
 package struct SweepResult: Sendable {
     package struct Row: Sendable {
         package let alternative: Alternative
-        package let replications: Int
+        package let runCount: Int
         /// False if it was interrupted.
         package let isComplete: Bool
         /// By statistic.
@@ -144,7 +144,7 @@ package struct SweepResult: Sendable {
                     sweep.statistics[statistic], reference.values[statistic], sample.values[statistic], sweep.seed)
             }
             return Row(
-                alternative: sweep.alternatives[index], replications: sample.replications,
+                alternative: sweep.alternatives[index], runCount: sample.runCount,
                 isComplete: sample.isComplete, estimates: estimates, differences: differences,
                 verdicts: sample.verdicts, reached: sample.reached)
         }

@@ -61,13 +61,13 @@ package final class SweepJournal {
     }
 
     func append(_ rows: Range<Int>, of alternative: Int, _ table: OutcomeTable) throws(JournalError) {
-        try file.append(rows.map { OutcomeLine(alternative: alternative, replication: $0, of: table) })
+        try file.append(rows.map { OutcomeLine(alternative: alternative, runNumber: $0, of: table) })
     }
 
     /// Marks the alternative as complete, and flushes it to disk.
-    func end(_ alternative: Int, replications: Int) throws(JournalError) {
+    func end(_ alternative: Int, runCount: Int) throws(JournalError) {
         guard !ended[alternative] else { return }
-        try file.append([AlternativeEndLine(alternative: alternative, replications: replications)])
+        try file.append([AlternativeEndLine(alternative: alternative, replications: runCount)])
         try file.sync()
     }
 
@@ -76,7 +76,7 @@ package final class SweepJournal {
     /// The read position: the next line expected.
     private struct Progress {
         var alternative = 0
-        var replication = 0
+        var runNumber = 0
     }
 
     private func check(_ line: Data, _ header: JournalHeader, _ decoder: JSONDecoder) throws(JournalError) {
@@ -96,20 +96,20 @@ package final class SweepJournal {
     ) throws(JournalError) {
         if let row = try? decoder.decode(OutcomeLine.self, from: line),
             row.facts.alternative == place.alternative, known.indices.contains(place.alternative),
-            row.facts.replication == place.replication
+            row.facts.replication == place.runNumber
         {
             known[place.alternative].append(row)
-            place.replication += 1
+            place.runNumber += 1
         } else if let end = try? decoder.decode(AlternativeEndLine.self, from: line),
             end.alternative == place.alternative, known.indices.contains(end.alternative),
-            end.replications == place.replication
+            end.replications == place.runNumber
         {
             ended[end.alternative] = true
             place = Progress(alternative: end.alternative + 1)
         } else {
             throw JournalError(
                 path, line: number,
-                why: "expected run \(place.replication) of alternative \(place.alternative)",
+                why: "expected run \(place.runNumber) of alternative \(place.alternative)",
                 isOutput: false)
         }
     }

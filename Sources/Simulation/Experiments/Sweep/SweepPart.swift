@@ -17,19 +17,19 @@ package struct SweepPart: Sendable, Equatable, CustomStringConvertible {
     package var description: String { "\(number)/\(count)" }
 
     /// The part's runs, by alternative.
-    func shares(alternatives: Int, replications: Int) -> [(alternative: Int, replications: Range<Int>)] {
-        let total = alternatives * replications
+    func shares(alternatives: Int, runCount: Int) -> [(alternative: Int, runs: Range<Int>)] {
+        let total = alternatives * runCount
         let (begin, end) = (total * (number - 1) / count, total * number / count)
         return (0..<alternatives).compactMap { alternative in
-            let first = alternative * replications
-            let range = max(begin, first)..<max(begin, first, min(end, first + replications))
+            let first = alternative * runCount
+            let range = max(begin, first)..<max(begin, first, min(end, first + runCount))
             return range.isEmpty ? nil : (alternative, range.lowerBound - first..<range.upperBound - first)
         }
     }
 
     /// How many runs it has in all.
-    func size(alternatives: Int, replications: Int) -> Int {
-        shares(alternatives: alternatives, replications: replications).reduce(0) { $0 + $1.replications.count }
+    func size(alternatives: Int, runCount: Int) -> Int {
+        shares(alternatives: alternatives, runCount: runCount).reduce(0) { $0 + $1.runs.count }
     }
 }
 
@@ -48,7 +48,7 @@ struct PartHeader: PartHeading {
     var command: [String]
     var timeUnit = "ns"
 
-    func size(of part: SweepPart) -> Int { part.size(alternatives: alternatives.count, replications: replications) }
+    func size(of part: SweepPart) -> Int { part.size(alternatives: alternatives.count, runCount: replications) }
 }
 
 extension Sweep {
@@ -60,7 +60,7 @@ extension Sweep {
     ///   - onProgress: called with the number of finished runs and their total.
     /// - Returns: whether the part is complete.
     package func run(
-        _ part: SweepPart, into path: String, digest: String, command: [String], workers: Int,
+        _ part: SweepPart, into path: String, digest: String, command: [String], threads: Int,
         shouldStop: @escaping @Sendable () -> Bool = { false }, onProgress: (Int, Int) -> Void = { _, _ in }
     ) throws(JournalError) -> Bool {
         let header = PartHeader(
@@ -75,22 +75,22 @@ extension Sweep {
                 throw JournalError(path, why: "it contains a different part, or a part of a different study")
             }
         }
-        let size = part.size(alternatives: alternatives.count, replications: plan.maximum)
+        let size = part.size(alternatives: alternatives.count, runCount: plan.maximum)
         var (done, left) = (known, known)
-        for share in part.shares(alternatives: alternatives.count, replications: plan.maximum) {
-            var next = share.replications.lowerBound + min(left, share.replications.count)
-            left -= min(left, share.replications.count)
+        for share in part.shares(alternatives: alternatives.count, runCount: plan.maximum) {
+            var next = share.runs.lowerBound + min(left, share.runs.count)
+            left -= min(left, share.runs.count)
             let alternative = alternatives[share.alternative]
-            while next < share.replications.upperBound {
-                let chunk = min(Sweep.chunk, share.replications.upperBound - next)
+            while next < share.runs.upperBound {
+                let chunk = min(Sweep.chunk, share.runs.upperBound - next)
                 let runner = Runner(model: alternative.model, scenario: alternative.scenario, seed: seed, first: next)
                 let before = done
-                let table = runner.run(replications: chunk, workers: workers, shouldStop: shouldStop) {
+                let table = runner.run(runCount: chunk, threads: threads, shouldStop: shouldStop) {
                     onProgress(before + $0, size)
                 }
                 try file.append(
                     (next..<next + table.count).map {
-                        OutcomeLine(alternative: share.alternative, replication: $0, of: table, from: next)
+                        OutcomeLine(alternative: share.alternative, runNumber: $0, of: table, from: next)
                     })
                 next += table.count
                 done += table.count

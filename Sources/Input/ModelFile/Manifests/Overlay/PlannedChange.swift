@@ -16,12 +16,14 @@ package struct PlannedChange {
     private let added: [ObjectKey]
     private let written: [ObjectKey]
     private let obstacles: [Diagnostic]
+    private let files: InputFiles
 
     /// Nil if the two sides must be read independently: the new one is a dump or a whole model, or there is no dump.
     ///
     /// - Parameter old: manifests, or a dump.
-    package init?(live: [String], old: [String], new: [String]) throws(ModelError) {
-        let (before, after) = (try Side(old), try Side(new))
+    package init?(live: [String], old: [String], new: [String], files: InputFiles) throws(ModelError) {
+        self.files = files
+        let (before, after) = (try Side(old, in: files), try Side(new, in: files))
         let isEmptied = before.isManifests && after.isFolder && after.objects.isEmpty
         guard after.isManifests || isEmptied, before.isManifests || before.isDump || old.isEmpty else { return nil }
         guard before.isDump ? !(before.isFolder && after.isFolder) : !live.isEmpty else { return nil }
@@ -33,7 +35,7 @@ package struct PlannedChange {
             return !object.key.isState && policy != "keep" && !keys.contains(where: object.key.matches)
         }.map(\.key)
         obstacles = after.obstacles
-        let known = before.objects + (try Side(live).objects)
+        let known = before.objects + (try Side(live, in: files).objects)
         let pairs = after.objects.filter { !$0.key.isState }.map { object in
             (new: object, old: known.first { $0.key.matches(object.key) })
         }
@@ -47,11 +49,19 @@ package struct PlannedChange {
     }
 
     package func before(overrides: [String]) throws(ModelError) -> LoadedModel {
-        try ModelReader.read(live + old, overrides: overrides, ReadingContext(written: old))
+        try read(old, removing: [], overrides: overrides)
     }
 
     package func after(overrides: [String]) throws(ModelError) -> LoadedModel {
-        try ModelReader.read(live + new, overrides: overrides, ReadingContext(written: new, removed: removed))
+        try read(new, removing: removed, overrides: overrides)
+    }
+
+    private func read(_ written: [String], removing removed: [ObjectKey], overrides: [String]) throws(ModelError)
+        -> LoadedModel
+    {
+        var input = ModelInput(live + written, overrides: overrides, files: files)
+        input.context = ReadingContext(written: written.map(files.path), removed: removed)
+        return try ModelReader.read(input)
     }
 
     /// The objects that are changed, added and deleted, as a sentence; nil if there are none.
@@ -112,11 +122,11 @@ package struct PlannedChange {
         /// Why some objects could not be read.
         var obstacles: [Diagnostic] = []
 
-        init(_ paths: [String]) throws(ModelError) {
+        init(_ paths: [String], in files: InputFiles) throws(ModelError) {
             guard !paths.isEmpty else { return }
             // Errors in the files are reported when the model is read.
             let log = DiagnosticLog()
-            let directory = try ModelDirectory.read(paths, log)
+            let directory = try ModelDirectory.read(ModelInput(paths, files: files), log)
             obstacles = log.errors + directory.unrendered.prefix(1).map(\.refusal)
             objects = ListedObject.all(in: directory.manifests)
             isFolder = directory.isFolder

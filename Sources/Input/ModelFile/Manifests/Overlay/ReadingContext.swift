@@ -2,8 +2,8 @@ package import Kubernetes
 import SavedText
 
 /// Facts about a model's files that only a comparison of two models knows.
-package struct ReadingContext {
-    /// The files and folders whose objects override those of the others.
+package struct ReadingContext: Sendable {
+    /// The paths of the files and folders whose objects override those of the others.
     var written: [String] = []
     /// Objects that are deleted from the dump.
     var removed: [ObjectKey] = []
@@ -17,9 +17,8 @@ package struct ReadingContext {
     /// Nil if the object's own fields decide.
     func isWritten(_ place: Place) -> Bool? {
         guard !written.isEmpty, let file = place.file else { return nil }
-        return written.contains { word in
-            let path = word == "-" ? SourceFile.standardInput : GeneratedText.named(word)?.file.path ?? word
-            return file == path || file.hasPrefix(path.hasSuffix("/") ? path : path + "/")
+        return written.contains { path in
+            file == path || file.hasPrefix(path.hasSuffix("/") ? path : path + "/")
         }
     }
 

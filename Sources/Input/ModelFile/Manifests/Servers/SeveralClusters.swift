@@ -4,9 +4,9 @@ import SavedText
 extension ModelReader {
     /// If these files contain several clusters, returns the names of each cluster's workloads, in the form of
     /// `environment.redis.statefulSet`. Empty if there is one cluster or the files can't be read.
-    package static func clusters(in paths: [String]) -> [[String]] {
+    package static func clusters(in input: ModelInput) -> [[String]] {
         let log = DiagnosticLog()
-        guard let directory = try? ModelDirectory.read(paths, log), log.errors.isEmpty, directory.hasManifests,
+        guard let directory = try? ModelDirectory.read(input, log), log.errors.isEmpty, directory.hasManifests,
             directory.environment?["spec"]?["redis"] == nil
         else { return [] }
         var manifests = ManifestSet(notes: ManifestNotes(log: log))

@@ -1,0 +1,188 @@
+import Assessment
+import Kubernetes
+import Runbook
+import Survival
+import SystemModel
+import Wording
+
+/// More workers.
+extension Proposals {
+    var anotherWorker: Proposal? {
+        // With two zones, one always holds the majority.
+        let zones = faults.domains.filter { $0.key == faults.domains.first?.key }
+        let zone = zones.count == 2 ? zones.first : zoneOfTwoWorkers
+        // An existing worker that is empty is cheaper than a new one.
+        if zones.count != 2, let empty = emptyWorker { return empty }
+        guard faults.isKubernetes, faults.workers.count < 3 || zone != nil else { return nil }
+        let name = newWorker(besides: [])
+        let grown = model.withAnotherWorker(named: name, alone: zone?.key)
+        let place = zone.map { " in a third \($0.kind)" } ?? ""
+        let join = join(name, place)
+        // Running pods stay where they are; only deleted ones can move to the new worker.
+        if situations.isKnown {
+            let one = relocation(to: name, "Add worker \(name)\(place)", in: grown, [join])
+            guard let one, let zone, one.layout?.strandsPods == true else { return one }
+            // If pods must be spread evenly, a new domain needs room for its share of them.
+            let second = newWorker(besides: [name])
+            let larger = grown.withAnotherWorker(named: second, alone: zone.key)
+            let two = relocation(
+                to: name, "Add workers \(name) and \(second)\(place)", in: larger,
+                [join, self.join(second, place)])
+            return two ?? one
+        }
+        return Proposal(
+            kind: .anotherWorker, title: "Add worker \(name)\(place) before the pods are created", layout: grown,
+            steps: [join])
+    }
+
+    /// One of the zones, if there are two workers in separate zones. Such zones are not fault domains yet, but a third
+    /// worker in one would make it one.
+    private var zoneOfTwoWorkers: FaultDomain? {
+        let workers = faults.model.kubernetes?.objects.nodes.filter { faults.workers.contains($0.name) } ?? []
+        guard workers.count == 2 else { return nil }
+        return KubernetesNode.zoneKeys.lazy.compactMap { key -> FaultDomain? in
+            guard let one = workers[0].labels[key], let other = workers[1].labels[key], one != other else { return nil }
+            return FaultDomain(key: key, name: one, workers: [workers[0].name])
+        }.first
+    }
+
+    /// A name that no worker has.
+    func newWorker(besides others: [String]) -> String {
+        let taken = (faults.model.kubernetes?.objects.nodes.map(\.name) ?? []) + others
+        return (1...(taken.count + 1)).map { "node\($0)" }.first { !taken.contains($0) } ?? "another-node"
+    }
+
+    /// The step that adds a worker, in the zone that it has in the model.
+    func join(_ worker: String, in grown: SystemModel) -> Step {
+        let nodes = grown.kubernetes?.objects.nodes ?? []
+        return join(worker, nodes.first { $0.name == worker }?.zone.map { " in \($0)" } ?? "")
+    }
+
+    private func join(_ worker: String, _ place: String) -> Step {
+        let label = place.isEmpty ? "" : "; cloud providers set the zone label, otherwise use kubectl label node"
+        return .manual(
+            "add worker \(worker)\(place) and wait until it is Ready "
+                + "(kubeadm: kubeadm token create --print-join-command)\(label)"
+        )
+    }
+
+    /// Moves replicas to a worker that has none of the pods, such as the last one of a round of drains.
+    private var emptyWorker: Proposal? {
+        guard let deployment = faults.model.kubernetes, let placement = deployment.placement,
+            state.survivalProbability(of: state.faults(of: .loseWorker) + state.domains.map(Fault.loseDomain)) < 1
+        else { return nil }
+        let empty = deployment.objects.nodes.filter { node in
+            !placement.contains(node.name) && (node.unschedulable || faults.workers.contains(node.name))
+        }
+        // Only the first empty worker of each zone is tried.
+        var tried: [KubernetesNode] = []
+        for node in empty
+        where !tried.contains(where: { ($0.zone, $0.unschedulable) == (node.zone, node.unschedulable) }) {
+            tried.append(node)
+            let (state, preparation) =
+                node.unschedulable ? ("cordoned", [shell.uncordon(node.name)]) : ("empty", [])
+            let title = "Use the \(state) worker \(node.name)"
+            if let found = relocation(to: node.name, title, in: model.uncordoning(node.name), preparation) {
+                return found
+            }
+        }
+        return nil
+    }
+
+    private func relocation(
+        to worker: String, _ title: String, in grown: SystemModel, _ join: [Step]
+    ) -> Proposal? {
+        guard case .kubernetes(let deployment) = grown.deployment else { return nil }
+        let (now, study) = (situations.likeliest, deployment.placementStudy)
+        let places = now.workers.map { $0.map(Placement.node) ?? .notCreated }
+        let movable = now.replicas.filter { pod in
+            study.recreate(pod: pod, given: places).nodes.contains { $0.node == worker && $0.feasible }
+        }
+        guard
+            let plan = Relocation(
+                of: now, moving: movable, to: worker, among: state.occupiedWorkers + [worker],
+                domains: deployment.faultDomains, keepsShards: model.hasFixedShards)
+        else { return nil }
+        let others = StandardFaults(grown).workers.filter { $0 != worker }
+        let pods = plan.moved.map(faults.name(of:))
+        let hint = Step.hint("after each deletion, wait for master_link_status:up in that replica's INFO")
+        var steps = join
+        steps += shell.cordoning(
+            others, because: "cordon the other workers, so that deleted pods come back on \(worker)",
+            [hint] + plan.moved.map(shell.recreate))
+        steps += shell.replicate(moves: plan.pairs)
+        if !plan.promoted.isEmpty {
+            steps +=
+                [.hint("wait until all replicas are in sync with their masters")] + plan.promoted.map(shell.promote)
+        }
+        let named = pods.count > 4 ? "\(pods.count) replicas" : Phrase.list(pods)
+        return Proposal(
+            kind: .anotherWorker, title: "\(title) and move \(named) there", layout: grown.placed(plan.result),
+            steps: steps, names: names(in: plan.result))
+    }
+
+    /// Adds a worker like the fullest one whose pods fit nowhere else, so that they can move when it is drained or
+    /// lost.
+    var spareWorker: Proposal? {
+        guard let deployment = faults.model.kubernetes, let placement = deployment.placement else { return nil }
+        let (study, places) = (
+            deployment.placementStudy, placement.map { $0.map { Placement.node($0) } ?? .notCreated }
+        )
+        func isStranding(_ worker: String) -> Bool {
+            let left = places.map { $0.node == worker ? .notCreated : $0 }
+            return placement.indices.contains { pod in
+                placement[pod] == worker
+                    && !study.recreate(pod: pod, given: left).nodes.contains { $0.feasible && $0.node != worker }
+            }
+        }
+        let stranding = faults.workers.filter { placement.contains($0) && isStranding($0) }
+        let fullest = stranding.max { one, other in
+            placement.count { $0 == one } < placement.count { $0 == other }
+        }
+        return fullest.flatMap(spareWorker)
+    }
+
+    private func spareWorker(for worker: String) -> Proposal? {
+        guard let deployment = faults.model.kubernetes,
+            var node = deployment.objects.nodes.first(where: { $0.name == worker })
+        else { return nil }
+        let taken = Set(deployment.objects.nodes.map(\.name))
+        let name = (1...(taken.count + 1)).map { "spare-\($0)" }.first { !taken.contains($0) } ?? "spare"
+        let place = node.zone.map { " in \($0)" } ?? ""
+        node.name = name
+        node.labels["kubernetes.io/hostname"] = name
+        node.podCIDR = nil
+        node.address = nil
+        let spare = node
+        let changed = model.configured { model in
+            guard case .kubernetes(var deployment) = model.deployment else { return }
+            deployment.objects.nodes.append(spare)
+            model.deployment = .kubernetes(deployment)
+        }
+        return Proposal(
+            kind: .spareWorker, title: "Add a spare worker like \(worker)\(place)", layout: changed,
+            steps: [
+                .manual("add a worker like \(worker)\(place), so that the pods and their volumes have somewhere to go")
+            ])
+    }
+}
+
+extension SystemModel {
+    fileprivate func uncordoning(_ worker: String) -> SystemModel {
+        guard case .kubernetes(var kubernetes) = deployment else { return self }
+        kubernetes.uncordon(worker)
+        return configured { $0.deployment = .kubernetes(kubernetes) }
+    }
+
+    /// Whether some pod would be unschedulable if it alone were deleted.
+    fileprivate var strandsPods: Bool {
+        guard case .kubernetes(let deployment) = deployment, let placement = deployment.placement else { return false }
+        let study = deployment.placementStudy
+        return placement.indices.contains { pod in
+            let left = placement.enumerated().map { other, node in
+                other == pod ? .notCreated : node.map { Placement.node($0) } ?? .notCreated
+            }
+            return !study.recreate(pod: pod, given: left).nodes.contains(where: \.feasible)
+        }
+    }
+}

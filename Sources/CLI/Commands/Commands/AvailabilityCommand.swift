@@ -1,0 +1,88 @@
+import Answers
+import ArgumentParser
+import Assessment
+import Reports
+import SavedText
+
+/// Simulates years of failures and maintenance on one cluster.
+struct AvailabilityCommand: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "availability",
+        abstract:
+            "Forecast a year: exposure to fatal failures, downtime by cause, and the chance of meeting an SLO.",
+        discussion: """
+            Only masters vote, and nothing moves a master back after a failover, so a cluster that is safe today rarely
+            stays safe. This command simulates years of failures, worker upgrades and rolling restarts.
+            Rates have published defaults; set your own under environment.rates, or use the counts from rehearse watch.
+
+              rehearse availability my.yaml --slo 99.95%
+              rehearse availability my.yaml --set environment.rates.workerUpgrade=1/month
+              rehearse availability my.yaml --fail-on availability:99.95% --no-advice
+              rehearse availability my.yaml --patch fix
+            """.reflowed)
+
+    @OptionGroup var options: StudyArguments<GateFormats>
+
+    @Option(help: ArgumentHelp("An availability objective, such as 99.95%.", valueName: "percent"))
+    var slo: String?
+
+    @OptionGroup var gate: GateOptions
+
+    @OptionGroup var planning: PlanOptions
+
+    @Option(
+        help: ArgumentHelp("Years to simulate, 10 to 1000000. The default is up to 5000, fewer for large clusters."))
+    var years: Int?
+
+    @Flag(help: "Don't simulate fixes.")
+    var noAdvice = false
+
+    @OptionGroup var patch: PatchOptions
+
+    func validate() throws {
+        if let slo, AvailabilityTarget.fraction(slo) == nil {
+            throw ValidationError(
+                "--slo \(PrintableText.line(of: slo)): \(AvailabilityTarget.expectation), as in 99.95%")
+        }
+        if let years, !(10...1_000_000).contains(years) {
+            throw ValidationError("--years \(years) must be between 10 and 1000000")
+        }
+        try gate.validate(options.output.output.format)
+        if noAdvice, patch.folder != nil { throw ValidationError("--patch needs the fixes: remove --no-advice") }
+    }
+
+    func run() throws {
+        try options.system.refuseScenario()
+        let conditions = try gate.read()
+        let objective = slo.flatMap(AvailabilityTarget.fraction)
+        let plan = try planning.request(gate: conditions, objective: objective)
+        var request = AvailabilityRequest(try options.values())
+        (request.gate, request.isStrict, request.counts) = (conditions, gate.strict, try gate.eventCounts())
+        (request.objective, request.years, request.arguments) = (objective, years, arguments)
+        request.plan = noAdvice ? nil : plan
+        do {
+            try show(request.answer())
+        } catch let failure as AvailabilityRequest.NoYear {
+            Console.error("no forecast for a year: \(failure.condition.found). Run rehearse CLUSTER to see the fix.")
+            if options.output.output.format == .junit { ResultStream.print(JUnit.text(of: [failure.condition])) }
+            throw ExitCode(conditions.isEmpty ? ExpectationStatus.undecided : ExpectationStatus.missed)
+        } catch is Interrupted {
+            Console.error("interrupted before the forecast was complete")
+            throw ExitCode(Interruption.exitStatus)
+        }
+    }
+
+    private func show(_ answer: Answer<AvailabilityResult>) throws {
+        var result = answer.result
+        result.patch = patch.folder
+        try options.output.emit(result) { _, stream in stream.write(JUnit.text(of: result.gate?.conditions ?? [])) }
+        try patch.write(answer.patch)
+        try ExpectationStatus.check(result.gate?.conditions ?? [])
+    }
+
+    /// The options that affect the result, for the command that reproduces it.
+    private var arguments: [String] {
+        let pairs = [("--slo", slo), ("--years", years.map(String.init)), ("--counts", gate.counts)]
+        return pairs.flatMap { name, value in value.map { [name, $0] } ?? [] } + planning.arguments
+    }
+}

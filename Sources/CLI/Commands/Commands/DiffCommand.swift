@@ -1,0 +1,81 @@
+import Answers
+import ArgumentParser
+import Reports
+
+/// Compares two versions of a cluster.
+struct DiffCommand: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "diff",
+        abstract: "Compare two versions of a cluster's files and show what gets worse or better.",
+        usage: "rehearse diff <old> <new> [--on <file> ...] [<options>]",
+        discussion: """
+            Lists new and resolved findings, events that get worse or better, and the change over a year, as Markdown
+            for a pull request. With --on, both versions of the manifests are applied to a dump of the running cluster,
+            and the cluster is simulated after the rollout. With --chart, OLD and NEW are values files.
+
+              rehearse diff main.yaml pr.yaml --on dump.yaml --on nodes.txt --fail-on worse
+              rehearse diff --chart charts/redis old-values.yaml new-values.yaml --on dump.yaml --on nodes.txt
+              rehearse diff dump.yaml pr.yaml --on nodes.txt     # can't see deleted objects
+              rehearse diff before/ after/
+              rehearse diff cluster.yaml fix                     # a folder written by --patch
+              rehearse main.yaml -o json > main.json && rehearse diff main.json mine.yaml
+            """.reflowed)
+
+    enum Threshold: String, ExpressibleByArgument, CaseIterable { case worse }
+
+    @OptionGroup var options: StudyArguments<GateFormats>
+
+    @Option(
+        help: ArgumentHelp(
+            "A file of the running cluster, such as a dump or CLUSTER NODES, that both sides share. Repeatable.",
+            valueName: "file"), completion: .file())
+    var on: [String] = []
+
+    @Option(
+        name: .customLong("fail-on"),
+        help: ArgumentHelp(
+            "Exit with 2 if anything gets worse, and with 3 if that is undecided.", valueName: "worse"))
+    var failOn: Threshold?
+
+    @Flag(help: "Assume nothing: if either input lacks the servers' health or settings, its verdicts are undecided.")
+    var strict = false
+
+    @Flag(help: "Accepted for symmetry with rehearse CLUSTER: diff never simulates fixes.")
+    var noAdvice = false
+
+    func validate() throws {
+        let words = options.system.words
+        let comparesWithDump = words.count == 1 && !on.isEmpty
+        guard words.count == 2 || comparesWithDump else {
+            throw ValidationError(
+                "expected two clusters: rehearse diff OLD NEW. Pass the files of a dump with --on FILE")
+        }
+        guard (words + on + options.system.values).count(where: { $0 == "-" }) < 2 else {
+            throw ValidationError("standard input can be read only once")
+        }
+    }
+
+    private func answer() throws -> DiffResult {
+        let system = options.system
+        let shared = try ClusterInput(
+            on.map(ShippedModels.path), overrides: system.overrides, host: Terminal(isQuiet: options.quiet))
+        let chart = system.chartOptions.source(values: system.values)
+        var survey = DiffSurvey(
+            try options.values(for: shared), sides: chart == nil ? system.words.map(ShippedModels.path) : system.words)
+        (survey.chart, survey.isStrict, survey.isGate) = (chart, strict, failOn != nil)
+        return try survey.answer()
+    }
+
+    func run() throws {
+        let result = try answer()
+        if options.output.output.format.isText {
+            let stream = ResultStream()
+            for line in result.markdown { stream.line(line) }
+            stream.flush()
+            try options.output.reporting.writer()?.write(result)
+        } else {
+            try options.output.emit(result) { _, stream in stream.write(JUnit.text(of: result.conditions)) }
+        }
+        try ExpectationStatus.check(result.gate?.conditions ?? [])
+    }
+}

@@ -1,0 +1,128 @@
+import Answers
+import ArgumentParser
+import Clients
+import Reports
+import SavedText
+
+/// The overview of a cluster on one screen, which `rehearse CLUSTER` runs.
+struct OverviewCommand: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "overview",
+        abstract: "Show which failures stop writes, for how long, and the fixes.",
+        discussion: """
+            This is the default command. It prints a line for each event, the worst first. With --fail-on, the exit
+            status is 2 if the cluster does not survive an event, and 3 if the input is not enough to decide.
+
+              rehearse cluster.yaml nodes.txt
+              rehearse cluster.yaml nodes.txt --slo 99.95% --report cluster.html
+              rehearse cluster.yaml nodes.txt --fail-on lose-worker,drain:5s
+              rehearse cluster.yaml nodes.txt --patch fix
+            """.reflowed)
+
+    @OptionGroup var options: StudyArguments<GateFormats>
+
+    @Option(
+        name: .customLong("client"),
+        help: ArgumentHelp(
+            "The application's client library. Repeatable. (default: jedis, go-redis, lettuce, node-redis)",
+            valueName: "preset"))
+    var clients: [String] = []
+
+    @Option(
+        help: ArgumentHelp(
+            "An availability objective, such as 99.95%, for the year and the plan. It does not affect the exit status.",
+            valueName: "percent"))
+    var slo: String?
+
+    @OptionGroup var gate: GateOptions
+
+    @OptionGroup var planning: PlanOptions
+
+    @Option(
+        help: ArgumentHelp(
+            "Add runs until the median downtime of each event has this precision, as in 5%.", valueName: "width"))
+    var precision: String?
+
+    @Flag(help: "Skip the fixes and the client libraries. With --fail-on or --policy, simulate only the gate's events.")
+    var noAdvice = false
+
+    @OptionGroup var patch: PatchOptions
+
+    private var width: Double? {
+        precision.flatMap { text in
+            text.hasSuffix("%") ? Double(text.dropLast()).map { $0 / 100 } : Double(text)
+        }
+    }
+
+    func validate() throws {
+        if let precision, !(0.001...1).contains(width ?? 0) {
+            throw ValidationError("--precision \(precision) is not from 0.1% to 100%")
+        }
+        if let slo, AvailabilityTarget.fraction(slo) == nil {
+            throw ValidationError(
+                "--slo \(PrintableText.line(of: slo)): \(AvailabilityTarget.expectation), as in 99.95%")
+        }
+        try gate.validate(options.output.output.format)
+        if noAdvice, patch.folder != nil {
+            throw ValidationError("--patch writes the fixes, which --no-advice skips: give only one")
+        }
+        if noAdvice, planning.conditions != nil || !planning.steps.isEmpty {
+            throw ValidationError("--goal, --with and --skip change the plan, which --no-advice skips: give only one")
+        }
+        for name in clients where ClientBehaviour.preset(named: name) == nil {
+            throw ValidationError("no client \"\(name)\": rehearse clients --help lists them")
+        }
+    }
+
+    private func survey() throws -> OverviewSurvey {
+        try options.system.refuseScenario()
+        let conditions = try gate.read()
+        let objective = slo.flatMap(AvailabilityTarget.fraction)
+        let request = try planning.request(gate: conditions, objective: objective)
+        let scopeWithoutAdvice: OverviewSurvey.Scope = conditions.isEmpty ? .events : .gate
+        var survey = OverviewSurvey(options: try options.values(), scope: noAdvice ? scopeWithoutAdvice : .everything)
+        (survey.gate, survey.isStrict, survey.counts) = (conditions, gate.strict, try gate.eventCounts())
+        (survey.clients, survey.objective, survey.request, survey.precision) = (clients, objective, request, width)
+        survey.keepsExamples = try options.output.reporting.file.map(ReportWriter.Form.init) == .html
+        survey.arguments = arguments
+        survey.gateArguments = (gate.policy.map { ["--policy", $0] } ?? []) + (gate.strict ? ["--strict"] : [])
+        return survey
+    }
+
+    func run() throws {
+        let survey = try survey()
+        if patch.folder != nil, survey.choices.count > 1 {
+            throw ValidationError("--patch writes one cluster's files: add --set environment.redis.statefulSet=NAME")
+        }
+        var answer = try survey.answer()
+        answer.result.patch = patch.folder
+        try show(answer.result)
+        try patch.write(answer.patch)
+        guard answer.isComplete else {
+            Console.error("interrupted: the answer covers only what was simulated so far")
+            throw ExitCode(Interruption.exitStatus)
+        }
+        try ExpectationStatus.check(answer.result.gate?.conditions ?? [])
+    }
+
+    private var arguments: [String] {
+        let runs = options.requestedRuns.map(String.init)
+        let values: [(option: String, value: String?)] =
+            [("--slo", slo), ("--fail-on", gate.failOn), ("--policy", gate.policy), ("--counts", gate.counts)]
+            + [("--runs", runs), ("--precision", precision)] + clients.map { ("--client", $0) }
+        let flags = (gate.strict ? ["--strict"] : []) + (noAdvice ? ["--no-advice"] : [])
+        return values.flatMap { option, value in value.map { [option, $0] } ?? [] } + planning.arguments + flags
+    }
+
+    private func show(_ result: OverviewResult) throws {
+        guard options.output.output.format == .table else {
+            return try options.output.emit(result) { _, stream in
+                stream.write(JUnit.text(of: result.gate?.conditions ?? [], isComplete: result.complete))
+            }
+        }
+        let stream = ResultStream()
+        for line in OverviewText(result, width: Console.width).lines { stream.write(Console.render(line) + "\n") }
+        stream.flush()
+        try options.output.reporting.writer()?.write(result)
+    }
+}

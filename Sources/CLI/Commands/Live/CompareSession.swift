@@ -1,0 +1,128 @@
+import Foundation
+import LiveCluster
+import Recording
+import RedisClient
+import RedisCluster
+import Replay
+import Reports
+import Synchronization
+import SystemModel
+import Wording
+
+/// Records a cluster, and reports each stage as it is reached.
+struct CompareSession: Sendable {
+    let node: ServerAddress
+    let model: SystemModel
+    let scenario: Scenario
+    let forecast: StageForecast
+    /// In ns.
+    let interval: Int64
+    let connection: ConnectionOptions
+    /// redis-cli with this cluster's connection options.
+    let client: String
+    let output: String
+    let replaces: Bool
+
+    /// The interval between checks of the recording.
+    private static let pollInterval = Duration.milliseconds(100)
+    /// The command is shown for servers that are found within this time of the first one, in ns.
+    private static let gathering: Int64 = 2_000_000_000
+
+    /// Throws RecordingError or LiveClusterError.
+    func run() async throws {
+        let inbox = EntryInbox()
+        var options = RecordingOptions()
+        options.interval = .nanoseconds(interval)
+        let recorder = try await LiveRecorder.start(
+            seeds: [node], options: options, connection: connection,
+            to: LiveRecorder.Destination(path: output, mode: replaces ? .replace : .create),
+            observer: LiveObserver(entries: inbox.add, problem: { Console.error($0) }))
+        var comparison = LiveComparison(
+            header: Recording.Header(startedAt: 0, interval: interval / 1000), base: model)
+        // `stop` reports why the recorder failed.
+        let failure = Task { do { try await recorder.wait() } catch { inbox.close() } }
+        defer { failure.cancel() }
+        let start = ContinuousClock.now
+        var isShown = false
+        while !Interruption.isRequested, !inbox.isClosed {
+            printStages(comparison.take(inbox.take()))
+            let elapsed = Int64(start.duration(to: .now) / .nanoseconds(1))
+            if !isShown, elapsed > CompareSession.gathering {
+                show(comparison)
+                isShown = true
+            }
+            if let fault = comparison.implied?.fault, elapsed - fault.before * 1000 > scenario.horizon { break }
+            try? await Task.sleep(for: CompareSession.pollInterval)
+        }
+        try await recorder.stop()
+        printStages(comparison.take(inbox.take()))
+    }
+
+    /// Prints the commands to run, and the forecast.
+    private func show(_ comparison: LiveComparison) {
+        if !comparison.differences.isEmpty {
+            let settings = comparison.differences.map { "--set \($0)" }.joined(separator: " ")
+            Console.error("this cluster's settings differ from those of the forecast; start again with \(settings)")
+        }
+        let stream = ResultStream()
+        stream.line("\(Console.heading(scenario.name)): \(scenario.question)")
+        stream.line()
+        let command = FaultCommand(
+            scenario: scenario, model: model, servers: comparison.servers, masters: comparison.masters, client: client)
+        for line in command.lines { stream.line(line) }
+        stream.line()
+        let rows = Stage.allCases.filter { forecast[$0].share >= 0.05 }.map { stage in
+            [stage.words]
+                + [0.05, 0.5, 0.95].map { p in forecast[stage].quantile(p).map { Phrase.duration(Double($0)) } ?? "-" }
+                + [Phrase.percent(forecast[stage].share)]
+        }
+        let table = Report.Table(header: ["forecast, after the fault", "p5", "p50", "p95", "happens in"], rows: rows)
+        for line in table.lines(width: Console.width) { stream.line(line) }
+        stream.line()
+        stream.line("Recording to \(output). Press Ctrl-C to stop.")
+        stream.flush()
+    }
+
+    private func printStages(_ reached: [LiveComparison.Reached]) {
+        guard !reached.isEmpty else { return }
+        let stream = ResultStream()
+        for one in reached {
+            let middle = one.after + (one.before - one.after) / 2
+            let prediction = forecast[one.stage]
+            var line = "\(Digits.fixed(Double(middle) / 1e9, 3)) s  \(one.stage.words)"
+            if let low = prediction.quantile(0.05), let median = prediction.quantile(0.5),
+                let high = prediction.quantile(0.95)
+            {
+                let place = prediction.place(after: one.after, before: one.before).middle
+                line += ": at \(Phrase.percent(place)) of the forecast"
+                let quantiles = zip(["p5", "p50", "p95"], [low, median, high]).map { name, time in
+                    "\(name) \(Phrase.duration(Double(time)))"
+                }
+                line += " (\(quantiles.joined(separator: ", ")))"
+            } else {
+                line += ": never in the forecast"
+            }
+            stream.line(line)
+        }
+        stream.flush()
+    }
+}
+
+/// A queue of entries from the recorder's thread.
+private final class EntryInbox: Sendable {
+    private let state = Mutex((entries: [Recording.Entry](), isClosed: false))
+
+    func add(_ new: [Recording.Entry]) { state.withLock { $0.entries += new } }
+
+    func take() -> [Recording.Entry] {
+        state.withLock { state in
+            defer { state.entries = [] }
+            return state.entries
+        }
+    }
+
+    /// Marks the end of the recording.
+    func close() { state.withLock { $0.isClosed = true } }
+
+    var isClosed: Bool { state.withLock { $0.isClosed } }
+}

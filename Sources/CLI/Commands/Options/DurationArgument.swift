@@ -1,0 +1,27 @@
+import Answers
+import ArgumentParser
+import SavedText
+
+/// A duration on the command line: a number with its unit, as in models.
+struct DurationArgument: ExpressibleByArgument {
+    var nanoseconds: Int64
+
+    init(nanoseconds: Int64) { self.nanoseconds = nanoseconds }
+
+    init(_ duration: Duration) { nanoseconds = Int64(duration / .nanoseconds(1)) }
+
+    init?(argument: String) {
+        guard let nanoseconds = DurationText.nanoseconds(argument) else { return nil }
+        self.nanoseconds = nanoseconds
+    }
+
+    var defaultValueDescription: String { DurationText.text(ofNanoseconds: Double(nanoseconds)) }
+}
+
+extension DurationList: ExpressibleByArgument {
+    func validate(_ option: String, _ range: ClosedRange<Int64>, _ words: String) throws {
+        guard !values.isEmpty, values.allSatisfy(range.contains) else {
+            throw ValidationError("\(option) \(text): use durations from \(words), such as 1s,2s,5s")
+        }
+    }
+}

@@ -1,0 +1,58 @@
+import Answers
+import ArgumentParser
+import Dataset
+import Foundation
+import ModelFile
+import RedisCluster
+import SystemModel
+
+/// Shell completions that depend on a model. Each gets all words typed so far.
+enum ModelCompletion {
+    /// Completes files and, after a model, its scenarios.
+    static let words = CompletionKind.custom { typed, _, prefix in
+        let found = files(prefix) + ShippedModels.names
+        return found + (model(in: typed)?.scenarioNames ?? [])
+    }
+
+    static let scenarios = CompletionKind.custom { typed, _, _ in model(in: typed)?.scenarioNames ?? [] }
+
+    /// Keys of `--set`, up to the equals sign.
+    static let settings = CompletionKind.custom { typed, _, _ in
+        let loaded = model(in: typed)
+        // Offer the estimated settings, because those are the ones that users measure and set.
+        let guesses = loaded?.guessed.map(\.subject).filter { $0.contains(".") }.map { "environment.\($0)" } ?? []
+        let keys =
+            Override.keys + RedisDirective.all.map(\.name)
+            + guesses + Operations.keys + parameters(typed, loaded).map { "scenario.\($0)" }
+            + (typed.dropFirst().first == "capacity" ? demands.map { "demand.\($0)" } : [])
+        return keys.map { "\($0)=" }
+    }
+
+    /// The parameters of the typed scenario, or of the default one.
+    private static func parameters(_ typed: [String], _ loaded: LoadedModel?) -> [String] {
+        guard let loaded else { return [] }
+        let name = typed.last { loaded.scenarioNames.contains($0) } ?? loaded.firstScenario
+        return (try? loaded.scenario(named: name))?.parameters.map(\.name) ?? []
+    }
+
+    /// All workload settings. Each has a default, except the number of keys.
+    private static var demands: [String] {
+        let demand = try? DemandReader.read(overrides: ["demand.keys=1"])
+        return demand?.provenance.map(\.path) ?? []
+    }
+
+    /// Reads the model from the file arguments after the command's name.
+    private static func model(in typed: [String]) -> LoadedModel? {
+        // The word after an option is its value, such as the file of a report.
+        let words = typed.indices.dropFirst(2).filter { !typed[$0 - 1].hasPrefix("-") }.map { typed[$0] }
+        var paths = words.map(ShippedModels.path).filter { FileManager.default.fileExists(atPath: $0) }
+        if paths.isEmpty, typed.dropFirst().first == "lab" { paths = [ShippedModels.path(LabCommand.standardModel)] }
+        return paths.isEmpty ? nil : try? ClusterInput(paths).read()
+    }
+
+    private static func files(_ prefix: String) -> [String] {
+        let folder = prefix.lastIndex(of: "/").map { String(prefix[...$0]) } ?? ""
+        let names = try? FileManager.default.contentsOfDirectory(atPath: folder.isEmpty ? "." : folder)
+        return (names ?? []).filter { !$0.hasPrefix(".") }.sorted().map { folder + $0 }
+    }
+}

@@ -1,0 +1,96 @@
+import Answers
+import ArgumentParser
+import Foundation
+import SavedText
+
+/// The options of every command that reads a model.
+struct ModelOptions: ParsableArguments {
+    static let argumentsHelp = ArgumentHelp(
+        "The cluster: files with the output of kubectl get -o yaml or CLUSTER NODES, - for standard input, or a "
+            + "model directory. Add a scenario name if the command takes one.",
+        valueName: "model")
+    static let overridesHelp = ArgumentHelp(
+        "Override a setting: a redis.conf directive, cluster.masters, cluster.replicas-per-master, "
+            + "cluster.zones, cluster.racks-per-zone, engine, kubernetes, demand.keys, demand.writes, "
+            + "environment.PATH or scenario.NAME. Repeatable.",
+        valueName: "key=value")
+
+    @Argument(help: argumentsHelp, completion: ModelCompletion.words)
+    var words: [String] = []
+
+    @Option(name: .customLong("set"), help: overridesHelp, completion: ModelCompletion.settings)
+    var overrides: [String] = []
+
+    @OptionGroup var chartOptions: ChartOptions
+
+    @Option(name: [.customShort("f"), .long], help: ChartOptions.valuesHelp, completion: .file())
+    var values: [String] = []
+
+    private var parts: PositionalArguments { PositionalArguments(words, ifNone: chartArguments) }
+
+    private var chartArguments: String? { chartOptions.source(values: values)?.word }
+
+    /// The directories and files on the command line.
+    private var files: [String] { parts.paths.filter { $0 != chartArguments } }
+
+    /// The directories and files, followed by the chart's placeholder word (see `ChartSource`).
+    var paths: [String] { files + [chartArguments].compactMap(\.self) }
+
+    func validate() throws {
+        try chartOptions.validate(values: values)
+        if words.isEmpty, chartOptions.chart == nil {
+            throw ValidationError("Missing expected argument '<model> ...', or --chart PATH")
+        }
+    }
+
+    /// The model's name in messages.
+    var model: String { paths.joined(separator: " ") }
+
+    /// The cluster, for a command that takes no scenario. Helm runs each time, so call it once.
+    func input(isQuiet: Bool = false) throws -> ClusterInput {
+        try refuseScenario()
+        return try inputBesideScenario(isQuiet: isQuiet)
+    }
+
+    /// The cluster, for a command that runs a scenario.
+    func inputBesideScenario(isQuiet: Bool = false) throws -> ClusterInput {
+        try parts.refuseSecondScenario()
+        warnIfTerminal()
+        return try ClusterInput(
+            files, overrides: overrides, chart: chartOptions.source(values: values), host: Terminal(isQuiet: isQuiet))
+    }
+
+    func refuseScenario() throws {
+        guard let scenario = parts.scenario else { return }
+        if Rehearse.configuration.subcommands.contains(where: { $0.configuration.commandName == scenario }) {
+            throw ValidationError("the command comes first: rehearse \(scenario) \(model)")
+        }
+        throw ValidationError(
+            "there is no file \"\(PrintableText.line(of: scenario))\", and this command takes no scenario")
+    }
+
+    private func warnIfTerminal() {
+        guard paths.contains("-"), isatty(STDIN_FILENO) == 1 else { return }
+        Console.error("paste the model here, and end it with Ctrl-D")
+    }
+
+    /// The scenario named by a positional argument or by `--scenario`; nil if there is none.
+    func named(_ option: String?) throws -> String? { try parts.scenario(or: option) }
+}
+
+extension ModelOptions {
+    /// For a command that parses its model itself.
+    init(words: [String], overrides: [String]) {
+        var chart = ChartOptions()
+        chart.chart = nil
+        chart.release = nil
+        chart.namespace = nil
+        // Assigning to a property of self would declare its default instead of setting its value.
+        var options = ModelOptions()
+        options.words = words
+        options.overrides = overrides
+        options.chartOptions = chart
+        options.values = []
+        self = options
+    }
+}

@@ -1,0 +1,116 @@
+import Answers
+import ArgumentParser
+import Reports
+
+/// How results are written.
+enum OutputFormat: String, ExpressibleByArgument, CaseIterable {
+    /// Human-readable text; `wide` has more detail.
+    case table, wide
+    /// The same content in Markdown, for issues and wikis.
+    case markdown
+    /// Machine-readable formats.
+    case json, yaml, csv
+    /// CI formats: code scanning and test reports.
+    case sarif, junit
+}
+
+extension OutputFormat {
+    /// Text rather than data.
+    var isText: Bool {
+        switch self {
+        case .table, .wide, .markdown: true
+        case .json, .yaml, .csv, .sarif, .junit: false
+        }
+    }
+
+    /// Whether only some results support the format, so that the command must write it itself.
+    var isSpecial: Bool {
+        switch self {
+        case .csv, .sarif, .junit: true
+        case .table, .wide, .markdown, .json, .yaml: false
+        }
+    }
+
+    /// Writes a result to standard output, as a readable page or as data.
+    ///
+    /// - Parameter isWide: whether to print more detail, in any format.
+    func print(_ result: some Reportable, isWide: Bool = false) {
+        print(Document(result), isWide: isWide, report: result.report(in:))
+    }
+
+    /// Only one of `document` and `report` is evaluated.
+    func print(_ document: @autoclosure () -> Document, isWide: Bool = false, report: (Report.Room) -> Report) {
+        let stream = ResultStream()
+        let room: Report.Room = isWide || self == .wide ? .wide : .narrow
+        switch self {
+        case .table, .wide:
+            TerminalPage(report(room)).lines(width: Console.width, heading: Console.heading).forEach(stream.line)
+        case .markdown: stream.write(TerminalPage(report(room)).markdown)
+        case .json, .csv, .sarif, .junit: JSONWriter(output: stream).write(document())
+        case .yaml: YAMLWriter(output: stream).write(document())
+        }
+        stream.flush()
+    }
+}
+
+/// The set of formats that a command supports.
+protocol OutputFormats {
+    static var all: [OutputFormat] { get }
+    /// Whether reports of these results may have charts.
+    static var haveCharts: Bool { get }
+}
+
+extension OutputFormats {
+    static var haveCharts: Bool { true }
+}
+
+/// For results that have expectations and can be written as CSV.
+enum EveryFormat: OutputFormats {
+    static let all: [OutputFormat] = [.table, .wide, .markdown, .json, .yaml, .csv, .junit]
+}
+
+/// For results that can't be written as CSV.
+enum BasicFormats: OutputFormats { static let all: [OutputFormat] = [.table, .markdown, .json, .yaml] }
+
+/// For results that fit on one screen, with the details in `wide`.
+enum DetailedFormats: OutputFormats { static let all: [OutputFormat] = [.table, .wide, .markdown, .json, .yaml] }
+
+/// The detailed formats, plus a gate's conditions as test results.
+enum GateFormats: OutputFormats { static let all = DetailedFormats.all + [.junit] }
+
+/// For results that consist of text and Rehearse's own pictures.
+enum StoryFormats: OutputFormats {
+    static let all = BasicFormats.all
+    static let haveCharts = false
+}
+
+/// For listings that have more detail than most users need.
+enum ListingFormats: OutputFormats {
+    static let all: [OutputFormat] = [.table, .wide, .markdown, .json, .yaml]
+    static let haveCharts = false
+}
+
+/// The listing formats, plus findings as source annotations.
+enum FindingFormats: OutputFormats {
+    static let all = ListingFormats.all + [.sarif, .junit]
+    static let haveCharts = false
+}
+
+/// One of the formats that a command supports. Its help lists them, and other formats are refused.
+struct OutputChoice<Formats: OutputFormats>: ExpressibleByArgument {
+    let format: OutputFormat
+
+    static var table: OutputChoice { OutputChoice(format: .table) }
+
+    private init(format: OutputFormat) { self.format = format }
+
+    init?(argument: String) {
+        guard let format = Formats.all.first(where: { $0.rawValue == argument }) else { return nil }
+        self.format = format
+    }
+
+    var defaultValueDescription: String { format.rawValue }
+
+    static var allValueStrings: [String] { Formats.all.map(\.rawValue) }
+    static var defaultCompletionKind: CompletionKind { .list(allValueStrings) }
+}

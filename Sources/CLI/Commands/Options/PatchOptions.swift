@@ -1,0 +1,28 @@
+import Answers
+import ArgumentParser
+import Foundation
+import Wording
+
+/// `--patch`, for every command that proposes a change.
+struct PatchOptions: ParsableArguments {
+    @Option(
+        name: .customLong("patch"),
+        help: ArgumentHelp(
+            "Write the plan to a new folder: Helm values, a patch, or your manifests edited, and commands.sh, which "
+                + "applies them.", valueName: "folder"), completion: .directory)
+    var folder: String?
+
+    func validate() throws {
+        guard let folder else { return }
+        if FileManager.default.fileExists(atPath: folder) {
+            throw ValidationError("--patch \(Phrase.shellQuoted(folder)): already exists; choose a new folder")
+        }
+    }
+
+    /// Writes the whole patch or nothing, and lists its contents on standard error.
+    func write(_ patch: PlannedPatch?) throws {
+        guard let folder, let patch else { return }
+        guard !patch.isEmpty else { return Console.error("--patch: the plan has no steps, so nothing was written") }
+        for line in try patch.write(to: folder) { Console.error(line) }
+    }
+}

@@ -1,0 +1,101 @@
+import Advice
+import Answers
+import ArgumentParser
+import SavedText
+
+/// `--with` and `--skip`, for every command that shows a plan.
+struct StepOptions: ParsableArguments {
+    @Option(
+        name: .customLong("with"),
+        help: ArgumentHelp(
+            "Add a step to the plan, such as min-replicas, and plan the rest again. Repeatable.", valueName: "id"),
+        completion: .list(Self.ids))
+    var forced: [String] = []
+
+    @Option(
+        name: .customLong("skip"),
+        help: ArgumentHelp(
+            "Keep a step out of the plan, and plan the rest again. \(Self.newWorkers) skips all that add workers. "
+                + "Repeatable.", valueName: "id"), completion: .list(Self.ids + [Self.newWorkers]))
+    var skipped: [String] = []
+
+    static let newWorkers = PlanRequest.newWorkers
+    private static let ids = Proposal.Kind.allCases.map(\.traits.id)
+
+    var isEmpty: Bool { forced.isEmpty && skipped.isEmpty }
+
+    /// The options, for the command that reproduces a result.
+    var arguments: [String] { forced.flatMap { ["--with", $0] } + skipped.flatMap { ["--skip", $0] } }
+
+    func validate() throws {
+        let goal = try goal()
+        if let both = goal.forced.intersection(goal.skipped).map(\.traits.id).min() {
+            throw ValidationError("--with and --skip both name \(both): give only one")
+        }
+    }
+
+    /// The default goal with these choices.
+    func goal() throws -> PlanGoal {
+        var goal = PlanGoal()
+        goal.allowsNewWorkers = !Self.names(in: skipped).contains(Self.newWorkers)
+        goal.forced = try Self.kinds(named: Self.names(in: forced), option: "--with")
+        goal.skipped = try Self.kinds(named: Self.names(in: skipped).filter { $0 != Self.newWorkers }, option: "--skip")
+        return goal
+    }
+
+    private static func names(in lists: [String]) -> [String] {
+        lists.flatMap { $0.split(separator: ",", omittingEmptySubsequences: false) }.map { name in
+            name.filter { !$0.isWhitespace }.lowercased()
+        }
+    }
+
+    private static func kinds(named names: [String], option: String) throws -> Set<Proposal.Kind> {
+        try Set(
+            names.map { name in
+                if let kind = Proposal.Kind.allCases.first(where: { $0.traits.id == name }) { return kind }
+                let hint = Suggestion.nearest(to: name, among: ids).map { "did you mean \"\($0)\"? " } ?? ""
+                throw ValidationError(
+                    "\(option) \(PrintableText.line(of: name)): no such step; \(hint)a step's ID follows its number "
+                        + "in the plan: \(ids.joined(separator: ", "))")
+            })
+    }
+}
+
+/// The goal of a plan, for the commands that show all of it.
+struct PlanOptions: ParsableArguments {
+    @Option(
+        name: .customLong("goal"),
+        help: ArgumentHelp(
+            "Plan only for these conditions, written as for --fail-on. (default: every event within its default limit)",
+            valueName: "conditions"))
+    var conditions: String?
+
+    @Option(
+        name: .customLong("accept"),
+        help: ArgumentHelp(
+            "Accept the risk of an event, as in 'nfs-stall: NFS is redundant'. It leaves the headline and the plan. "
+                + "Repeatable.", valueName: "id[: reason]"))
+    var accepted: [String] = []
+
+    @OptionGroup var steps: StepOptions
+
+    var arguments: [String] {
+        (conditions.map { ["--goal", $0] } ?? []) + accepted.flatMap { ["--accept", $0] } + steps.arguments
+    }
+
+    /// - Parameters:
+    ///   - gate: the plan meets its conditions too, and leaves out the risks that its policy file accepts.
+    ///   - objective: the availability of `--slo`.
+    func request(gate: Gate = Gate(), objective: Double? = nil) throws -> PlanRequest {
+        var request = PlanRequest(goal: try steps.goal(), accepted: gate.accepted)
+        for text in accepted {
+            let risk = try AcceptedRisk(text, at: .start(of: "--accept"), needsReason: false)
+            request.accepted[risk.kind] = risk.reason
+        }
+        request.goal.events.subtract(request.accepted.keys)
+        if let conditions { request.replaceGoal(by: try Gate(conditions, file: nil, option: "--goal")) }
+        request.require(gate, isExact: false)
+        request.goal.availability = [request.goal.availability, objective].compactMap(\.self).max()
+        return request
+    }
+}

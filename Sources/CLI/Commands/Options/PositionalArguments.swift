@@ -1,0 +1,52 @@
+import Answers
+import ArgumentParser
+import Foundation
+
+/// The positional arguments of a command: a model's files and a scenario, as in `rehearse run MODEL drain` or `rehearse
+/// run drain MODEL`.
+struct PositionalArguments {
+    let paths: [String]
+    /// The last word, or else the first, if it is a name rather than a file.
+    let scenario: String?
+
+    /// - Parameter model: the model to use if no file is named. If nil, the first word is taken as a file.
+    init(_ words: [String], ifNone model: String? = nil) {
+        var paths = words
+        if paths.count > (model == nil ? 1 : 0), let last = paths.last,
+            // A folder with the scenario's name may be given as both model and scenario.
+            PositionalArguments.isName(last) || paths.dropLast().contains(last) && PositionalArguments.isWord(last)
+        {
+            scenario = paths.removeLast()
+        } else if paths.count > 1, let first = paths.first, PositionalArguments.isName(first) {
+            scenario = paths.removeFirst()
+        } else {
+            scenario = nil
+        }
+        self.paths = (paths.isEmpty ? [model].compactMap(\.self) : paths).map(ShippedModels.path)
+    }
+
+    /// Rejects a second scenario name: a word before the last one that is not a file either.
+    func refuseSecondScenario() throws {
+        guard let scenario, let first = paths.first, let last = paths.last, paths.count > 1,
+            let other = [first, last].first(where: PositionalArguments.isName)
+        else { return }
+        let hint = other == last ? ". To name a worker, write --set scenario.node=\(scenario)" : ""
+        throw ValidationError("there is no file \"\(other)\", and only one scenario can be run: \(scenario)\(hint)")
+    }
+
+    private static func isName(_ word: String) -> Bool {
+        isWord(word) && !FileManager.default.fileExists(atPath: word) && ShippedModels.path(word) == word
+    }
+
+    private static func isWord(_ word: String) -> Bool {
+        word != "-" && !word.contains("/") && !word.contains(".") && !ChartSource.isWord(word)
+    }
+
+    /// The scenario named by a positional argument or by `--scenario`.
+    func scenario(or option: String?) throws -> String? {
+        if let option, let scenario, option != scenario {
+            throw ValidationError("both --scenario \(option) and \(scenario) are given: specify only one")
+        }
+        return option ?? scenario
+    }
+}

@@ -1,0 +1,67 @@
+import Answers
+import ArgumentParser
+import Foundation
+import SavedText
+
+/// Finds the recordings and the model in the arguments of `replay`.
+extension ReplayInputs {
+    init(_ arguments: [String], overrides: [String]) throws {
+        var paths = arguments
+        let standard = ShippedModels.path(ReplayCommand.defaultModel)
+        var modelPath = Self.isModel(standard) ? standard : nil
+        if let last = paths.last.map(ShippedModels.path), Self.isModel(last) {
+            modelPath = last
+            paths.removeLast()
+        }
+        let isNamed = paths.count < arguments.count
+        let recordings = try Self.recordings(at: paths)
+        let loaded = try modelPath.map { try ClusterInput([$0], overrides: overrides, host: Terminal()).load() }
+        guard loaded != nil || overrides.isEmpty else {
+            throw ValidationError("--set needs a model: add its directory after the recordings")
+        }
+        self.init(recordings, at: paths, loaded, modelPath, overrides)
+        if !isNamed {
+            let whose = modelPath.map { "the latencies of \($0)" } ?? "built-in latencies"
+            Console.error(
+                "warning: no model given: using \(whose); add a model directory after the recordings")
+        }
+    }
+
+    private static func recordings(at paths: [String]) throws -> [String] {
+        // A recording that is named twice counts once.
+        var known = Set<String>()
+        let all = try paths.flatMap(recordings(at:))
+            .filter { known.insert(URL(filePath: $0).resolvingSymlinksInPath().path).inserted }
+        guard !all.isEmpty else { throw ValidationError("no recording given: specify a file from rehearse record") }
+        return all
+    }
+
+    private static func recordings(at path: String) throws -> [String] {
+        var isDirectory: ObjCBool = false
+        guard FileManager.default.fileExists(atPath: path, isDirectory: &isDirectory) else {
+            throw ModelError([
+                Diagnostic(
+                    at: .start(of: path), "no such recording", "the path does not exist",
+                    instead: "use a file from rehearse record or rehearse lab, or a directory of such files")
+            ])
+        }
+        guard isDirectory.boolValue else { return [path] }
+        let names = (try? FileManager.default.contentsOfDirectory(atPath: path)) ?? []
+        // A lab keeps its trials' milestones beside the recordings.
+        let files = names.filter { $0.hasSuffix(".jsonl") && $0 != "trials.jsonl" && !$0.hasPrefix(".") }.sorted()
+        guard !files.isEmpty else {
+            throw ModelError([
+                Diagnostic(
+                    at: .start(of: path), "no recording", "none of its files ends in .jsonl",
+                    instead: "use the output of rehearse record or rehearse lab")
+            ])
+        }
+        return files.map { path.hasSuffix("/") ? path + $0 : "\(path)/\($0)" }
+    }
+
+    private static func isModel(_ path: String) -> Bool {
+        FileManager.default.fileExists(atPath: path + "/environment.yaml")
+            || FileManager.default.fileExists(atPath: path + "/kubernetes")
+    }
+
+}

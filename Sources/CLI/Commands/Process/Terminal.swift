@@ -1,0 +1,73 @@
+import Answers
+import SavedText
+import Synchronization
+import Wording
+
+/// Shows the warnings and the progress of an answer on standard error, and passes Ctrl-C on.
+final class Terminal: StudyHost {
+    /// All studies of a command share one count, so that it never runs backwards.
+    private struct State {
+        var bar: ProgressBar?
+        var studies = 0
+        var runsOfEarlierStudies = 0
+        var runs = 0
+        /// The rows to erase when the study ends.
+        var temporaryRows = 0
+    }
+
+    private let isQuiet: Bool
+    private let state = Mutex(State())
+
+    init(isQuiet: Bool = false) { self.isQuiet = isQuiet }
+
+    var isInterrupted: Bool { Interruption.isRequested }
+
+    func report(_ message: String) { Console.error(message) }
+
+    func willSimulate(context: String) {
+        Interruption.install()
+        InvariantFailure.install(context: context)
+    }
+
+    func progress(total: Int?, unit: String) -> (any ProgressDisplay)? {
+        ProgressBar(total: total, unit: unit, isWanted: !isQuiet)
+    }
+
+    func show(_ update: StudyUpdate) {
+        state.withLock { state in
+            switch update {
+            case .firstVerdicts(let lines, let isSlow):
+                if !isQuiet, Console.errorWidth != nil || isSlow { state.temporaryRows = Self.show(lines()) }
+            case .began(let total):
+                if state.bar == nil { state.bar = ProgressBar(total: nil, isWanted: !isQuiet) }
+                state.studies += 1
+                state.runsOfEarlierStudies = state.runs
+                state.bar?.total = state.studies == 1 ? total : nil
+            case .step(let step, let steps, let name):
+                let (pass, runs) = (state.studies > 1 ? "pass \(state.studies), " : "", state.runs)
+                state.bar?.label = "\(pass)step \(step) of \(steps): \(name)"
+                state.bar?.show(runs)
+            case .finishedRuns(let runs):
+                let all = state.runsOfEarlierStudies + runs
+                state.runs = all
+                state.bar?.show(all)
+            case .ended:
+                state.bar?.clear()
+                if state.temporaryRows > 0 { Console.write("\r\u{1B}[\(state.temporaryRows)A\u{1B}[J") }
+                state.temporaryRows = 0
+            }
+        }
+    }
+
+    /// Returns the number of rows that can be erased later, which is 0 without a terminal.
+    private static func show(_ texts: [String]) -> Int {
+        let lines = texts.map { PrintableText.line(of: $0) }
+        guard let width = Console.errorWidth else {
+            lines.forEach { Console.error($0) }
+            return 0
+        }
+        // Each line is cut to one row, so that the number of rows is known.
+        Console.write(lines.map { Phrase.shortened($0, to: width - 1) + "\n" }.joined())
+        return lines.count
+    }
+}

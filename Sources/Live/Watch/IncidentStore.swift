@@ -1,0 +1,195 @@
+import FlightRecorder
+import Foundation
+import Recording
+import Synchronization
+
+/// The folder of incidents. It writes the flight recorder's output on its own queue, and removes old incidents.
+package final class IncidentStore: Sendable {
+    package struct Failure: Error, CustomStringConvertible { package var description: String }
+
+    struct Status: Sendable {
+        var bytes: Int64 = 0
+        var errors = 0
+        var growing: String?
+    }
+
+    let folder: String
+    private let retention: Retention
+    private let log: WatchLog
+    /// Called with the path of each completed recording.
+    private let isComplete: @Sendable (String) -> Void
+    private let queue = DispatchQueue(label: "rehearse.incidents")
+    private let status = Mutex(Status())
+    private let writing: WriterState
+
+    /// Accessed only on the queue.
+    private final class WriterState: @unchecked Sendable {
+        var file: IncidentFile?
+        /// The ongoing recording that an earlier recorder left unfinished.
+        var interrupted: String?
+        /// Text that could not be written because the disk was full.
+        var pending = ""
+        /// The same for incidents that are over.
+        var unwritten: [(name: String, text: String)] = []
+        var hasLoggedError = false
+    }
+
+    /// The most bytes that are kept in memory while the disk is full.
+    private static let maxPendingBytes = 16 << 20
+
+    init(
+        folder: String, retention: Retention, log: WatchLog,
+        isComplete: @escaping @Sendable (String) -> Void
+    ) throws {
+        do {
+            try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
+        } catch {
+            throw Failure(description: "\(folder): can't create the directory; choose another one with --output")
+        }
+        self.folder = folder
+        self.retention = retention
+        self.log = log
+        self.isComplete = isComplete
+        writing = WriterState()
+    }
+
+    var current: Status { status.withLock { $0 } }
+
+    /// - Parameters:
+    ///   - wallClock: the recorder's time zero, in µs since 1970.
+    ///   - interval: the polling interval of a server during an incident, in µs.
+    func perform(_ actions: [FlightRecorder.Write], wallClock: Int64, interval: Int64) {
+        guard !actions.isEmpty else { return }
+        queue.async { [self] in
+            for action in actions { perform(action, wallClock, interval) }
+        }
+    }
+
+    /// Recordings that an earlier recorder had no time to evaluate, the newest last.
+    static func unevaluated(in folder: String) -> [Retention.StoredIncident] {
+        kept(in: folder).filter { !FileManager.default.fileExists(atPath: "\(folder)/\($0.name).txt") }
+    }
+
+    /// The next recording continues this one.
+    func resume(_ name: String) { queue.async { [self] in writing.interrupted = name } }
+
+    /// Returns when all requested writes are done.
+    func flush() { queue.sync {} }
+
+    private func perform(_ action: FlightRecorder.Write, _ wallClock: Int64, _ interval: Int64) {
+        switch action {
+        case .begin(let start, let trigger, let entries):
+            let startedAt = wallClock + start
+            let date = Date(timeIntervalSince1970: Double(startedAt) / 1e6)
+            let name = writing.interrupted ?? "incident-" + IncidentStore.stamp(date)
+            writing.interrupted = nil
+            log.say(.warn, "incident started", ("sign", trigger), ("recording", name))
+            status.withLock { $0.growing = name }
+            writing.pending = Recording.Header(startedAt: startedAt, interval: interval).line
+            write(entries)
+        case .append(let entries): write(entries)
+        case .end:
+            write([])
+            guard let name = current.growing else { return }
+            log.say(.info, "incident ended", ("recording", name))
+            status.withLock { $0.growing = nil }
+            if writing.pending.isEmpty {
+                isComplete("\(folder)/\(name).jsonl")
+            } else {
+                writing.unwritten = writing.unwritten.suffix(IncidentStore.maxUnwritten) + [(name, writing.pending)]
+            }
+            writing.file = nil
+            writing.pending = ""
+            clean()
+        }
+    }
+
+    private func write(_ entries: [Recording.Entry]) {
+        var text = writing.pending + entries.map(\.line).joined()
+        guard !text.isEmpty, let name = current.growing else { return }
+        do {
+            if writing.file == nil { writing.file = try IncidentFile(path: "\(folder)/\(name).jsonl") }
+            do {
+                try writing.file?.append(text)
+            } catch {
+                // Remove old incidents to make room for the current one.
+                guard clean(needs: Int64(text.utf8.count)) else { throw error }
+                try writing.file?.append(text)
+            }
+            text = ""
+            writing.hasLoggedError = false
+        } catch {
+            status.withLock { $0.errors += 1 }
+            if !writing.hasLoggedError { log.say(.error, "an incident can't be written", ("reason", "\(error)")) }
+            writing.hasLoggedError = true
+        }
+        // The start of an incident matters most.
+        if text.utf8.count <= IncidentStore.maxPendingBytes { writing.pending = text }
+    }
+
+    private static let maxUnwritten = 3
+
+    /// Retries the pending writes, in case the disk has room again.
+    private func flushPending() {
+        while let (name, text) = writing.unwritten.first {
+            do {
+                var file = try IncidentFile(path: "\(folder)/\(name).jsonl")
+                try file.append(text)
+            } catch {
+                status.withLock { $0.errors += 1 }
+                return
+            }
+            writing.unwritten.removeFirst()
+            isComplete("\(folder)/\(name).jsonl")
+        }
+    }
+
+    // MARK: Retention
+
+    /// Returns whether anything was removed.
+    @discardableResult
+    private func clean(needs: Int64 = 0) -> Bool {
+        var kept = IncidentStore.kept(in: folder)
+        let bytes = kept.reduce(0) { $0 + $1.bytes }
+        var rule = retention
+        if needs > 0 { rule.largest = min(rule.largest, bytes - needs) }
+        let old = rule.outdated(kept, now: Int64(Date().timeIntervalSince1970), growing: current.growing)
+        for incident in old {
+            for ending in IncidentStore.endings { unlink("\(folder)/\(incident.name)\(ending)") }
+            log.say(.info, "old incident removed", ("recording", incident.name))
+        }
+        kept.removeAll { old.contains($0) }
+        status.withLock { $0.bytes = kept.reduce(0) { $0 + $1.bytes } }
+        return !old.isEmpty
+    }
+
+    /// Called periodically.
+    func cleanUp() {
+        queue.async { [self] in
+            flushPending()
+            clean()
+        }
+    }
+
+    private static let endings = [".jsonl", ".json", ".html", ".txt"]
+
+    static func kept(in folder: String) -> [Retention.StoredIncident] {
+        var found: [String: Retention.StoredIncident] = [:]
+        for name in (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? [] {
+            guard name.hasPrefix("incident-"), let ending = endings.first(where: name.hasSuffix) else { continue }
+            var file = stat()
+            guard stat("\(folder)/\(name)", &file) == 0 else { continue }
+            let stem = String(name.dropLast(ending.count))
+            var kept = found[stem] ?? Retention.StoredIncident(name: stem, bytes: 0, time: 0)
+            kept.bytes += Int64(file.st_size)
+            kept.time = max(kept.time, Int64(file.st_mtim.tv_sec))
+            found[stem] = kept
+        }
+        return found.values.sorted { ($0.time, $0.name) < ($1.time, $1.name) }
+    }
+
+    /// `20261223T010203Z`.
+    private static func stamp(_ date: Date) -> String {
+        WatchLog.time(date).filter { $0 != "-" && $0 != ":" }
+    }
+}

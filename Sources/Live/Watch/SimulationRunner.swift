@@ -1,0 +1,228 @@
+import FlightRecorder
+import Foundation
+import Recording
+import RedisClient
+import Synchronization
+
+/// Runs the simulations on a dedicated thread: the forecast of the cluster, and the replay of each incident.
+final class SimulationRunner: Sendable {
+    struct Verdict: Sendable {
+        /// The file name without its folder and extension.
+        var name: String
+        /// `agrees`, `disagrees`, `undecided`.
+        var word: String
+        var sentence: String
+    }
+
+    struct Listener: Sendable {
+        var verdict: @Sendable (Verdict) -> Void
+        var forecast: @Sendable (SimulatedForecast) -> Void
+        /// Called with the workers' zones after each import, or with the reason why it failed.
+        var imported: @Sendable (Result<[String: String], Refusal>) -> Void
+    }
+
+    private let folder: String
+    private let answers: ForecastFolder
+    /// The connection options for `import`.
+    private let access: [String]
+    private let log: WatchLog
+    private let listener: Listener
+    private let origin: Instant
+    private let job: BackgroundJob
+    private let schedule: Mutex<SimulationSchedule>
+
+    init(
+        folder: String, access: [String], niceness: Int, log: WatchLog, origin: Instant, listener: Listener
+    ) {
+        job = BackgroundJob(niceness: niceness)
+        self.folder = folder
+        answers = ForecastFolder(folder: folder + "/forecast")
+        self.access = access
+        self.log = log
+        self.origin = origin
+        self.listener = listener
+        try? FileManager.default.createDirectory(atPath: answers.folder, withIntermediateDirectories: true)
+        let earlier = answers.read()
+        let age = earlier.map { max(0, Date().timeIntervalSince1970 - $0.madeAt) } ?? 0
+        schedule = Mutex(SimulationSchedule(known: earlier?.cluster, age: Int64(age * 1e6)))
+        listener.imported(.success(WorkerZones.read(model: folder + "/model")))
+        if let earlier { listener.forecast(earlier) }
+    }
+
+    private var now: Int64 { (Instant.now - origin).nanoseconds / 1000 }
+
+    /// Verdicts on earlier incidents, the oldest first.
+    static func judged(in folder: String) -> [Verdict] {
+        IncidentStore.kept(in: folder).compactMap { kept in
+            let text = try? String(contentsOfFile: "\(folder)/\(kept.name).txt", encoding: .utf8)
+            let lines = text?.split(separator: "\n", omittingEmptySubsequences: false) ?? []
+            guard lines.count >= 2 else { return nil }
+            return Verdict(name: kept.name, word: String(lines[0]), sentence: String(lines[1]))
+        }
+    }
+
+    func add(recording path: String) { schedule.withLock { $0.add(recording: path) } }
+
+    /// Called once a second.
+    ///
+    /// - Parameters:
+    ///   - cluster: the cluster's `modelText`; nil while it is down or can't be observed.
+    ///   - addresses: the addresses of servers that respond.
+    func observe(_ cluster: String?, addresses: () -> [String]) {
+        let time = now
+        let next = schedule.withLock { schedule in
+            schedule.see(cluster, at: time)
+            return schedule.next(at: time)
+        }
+        guard let next else { return }
+        let addresses = addresses()
+        Thread.detachNewThread { [self] in
+            let (cost, hasFailed) = answer(next, cluster ?? "", addresses)
+            schedule.withLock { $0.end(at: now, cost: cost, hasFailed: hasFailed) }
+        }
+    }
+
+    func stop() { job.stop() }
+
+    /// Makes a forecast at once, unless there is a current one, and waits for it.
+    func ensureForecast(_ cluster: String, addresses: [String]) {
+        schedule.withLock { $0.see(cluster, at: now) }
+        if schedule.withLock({ $0.needsForecast(at: now) }) { _ = answer(.forecast, cluster, addresses) }
+    }
+
+    private func answer(
+        _ question: SimulationSchedule.SimulationJob, _ cluster: String, _ addresses: [String]
+    ) -> (cost: Int64, hasFailed: Bool) {
+        var spent = CPUUsage()
+        do {
+            switch question {
+            case .forecast: try forecast(of: cluster, addresses, &spent)
+            case .verdict(let path): try judge(path, &spent)
+            }
+            return (spent.cost, false)
+        } catch is CancellationError {
+            return (spent.cost, false)
+        } catch {
+            log.say(.warn, "the simulation failed", ("reason", "\(error)"))
+            return (spent.cost, true)
+        }
+    }
+
+    // MARK: Questions
+
+    private struct CPUUsage { var cost: Int64 = 0 }
+
+    struct Refusal: Error, CustomStringConvertible {
+        var description: String
+        var wasKilled = false
+    }
+
+    private func run(
+        _ arguments: [String], to output: String, _ spent: inout CPUUsage, accepting: Set<Int32> = [0],
+        limits: BackgroundJob.Limits = .forecast, mayKnowSecrets: Bool = false
+    ) throws {
+        log.say(.debug, "running", ("command", arguments.joined(separator: " ")))
+        let result = try job.run(arguments, output: output + ".new", limits: limits, mayKnowSecrets: mayKnowSecrets)
+        spent.cost += result.cost
+        guard accepting.contains(result.status) else {
+            unlink(output + ".new")
+            if result.wasKilled {
+                throw Refusal(description: "\(arguments[0]) reached its time or memory limit", wasKilled: true)
+            }
+            throw Refusal(description: "\(arguments[0]) exited with status \(result.status): \(result.errorOutput)")
+        }
+        // Rename atomically, so that readers always see a complete file.
+        guard rename(output + ".new", output) == 0 else { throw Refusal(description: "\(output): can't be written") }
+    }
+
+    private static let asked = ["--output", "json", "--quiet", "--jobs", "1"]
+
+    private var model: String { folder + "/model" }
+
+    private func forecast(of cluster: String, _ addresses: [String], _ spent: inout CPUUsage) throws {
+        let words = answers.folder + "/import.txt"
+        do {
+            try run(
+                ["import"] + addresses + ["-o", model, "--force"] + access, to: words, &spent, limits: .short,
+                mayKnowSecrets: true)
+        } catch  where !(error is CancellationError) {
+            listener.imported(.failure(error as? Refusal ?? Refusal(description: "\(error)")))
+            throw error
+        }
+        unlink(words)
+        listener.imported(.success(WorkerZones.read(model: model)))
+        updateKeyGrowth()
+        try run(["overview", model] + Self.asked, to: answers.overview, &spent)
+        answers.cluster = cluster
+        guard var found = answers.read() else { throw Refusal(description: "the overview can't be read") }
+        found.cluster = cluster
+        log.say(.info, "forecast updated", ("answer", found.headline))
+        listener.forecast(found)
+    }
+
+    /// The import gives today's key count. Combined with earlier counts, it lets the model predict when a limit is
+    /// reached.
+    private func updateKeyGrowth() {
+        let (demand, known) = (model + "/demand.yaml", answers.folder + "/keys.txt")
+        guard let text = try? String(contentsOfFile: demand, encoding: .utf8),
+            let match = text.firstMatch(of: /keys: \{value: ([0-9.]+)/), let keys = Double(match.1)
+        else { return }
+        let now = Int64(Date().timeIntervalSince1970)
+        var growth = KeyGrowth((try? String(contentsOfFile: known, encoding: .utf8)) ?? "")
+        if let rate = growth.perMonth(at: now, keys: keys) {
+            let grown = text.replacingCharacters(
+                in: match.range, with: "\(match.0), growth: \(Int64(min(rate, 1e15)))/month")
+            try? Data(grown.utf8).write(to: URL(filePath: demand))
+        }
+        growth.add(KeyGrowth.Day(time: now, keys: keys))
+        try? Data(growth.text.utf8).write(to: URL(filePath: known))
+    }
+
+    private func judge(_ path: String, _ spent: inout CPUUsage) throws {
+        let stem = String(path.dropLast(".jsonl".count))
+        let name = String(stem.split(separator: "/").last ?? "")
+        let account = (try? RecordingReader.read(path: path)).map(IncidentSummary.init)
+        let base = FileManager.default.fileExists(atPath: model + "/environment.yaml") ? [model] : []
+        var verdict = Verdict(name: name, word: "undecided", sentence: account?.sentence(forecast: nil) ?? "")
+        do {
+            // A disagreement (2) and too little data (3) are results too.
+            try run(
+                ["replay", path] + base + Self.asked, to: stem + ".json", &spent,
+                accepting: [0, 2, 3], limits: .short)
+            let answer = SavedResultFile(stem + ".json")
+            let words = ["agrees": "agrees", "disagrees": "disagrees"]
+            verdict.word = answer?["verdict"].text.flatMap { words[$0] } ?? "undecided"
+            verdict.sentence = account?.sentence(forecast: SimulationRunner.promotion(in: answer)) ?? ""
+            try page(of: stem, &spent)
+        } catch let refusal as Refusal {
+            if refusal.wasKilled { verdict.sentence += "; " + refusal.description }
+            log.say(.info, "no forecast for an incident", ("recording", name), ("reason", refusal.description))
+        }
+        try? Data((verdict.word + "\n" + verdict.sentence + "\n").utf8).write(to: URL(filePath: stem + ".txt"))
+        log.say(
+            .info, "incident evaluated", ("recording", name), ("verdict", verdict.word), ("answer", verdict.sentence)
+        )
+        listener.verdict(verdict)
+    }
+
+    /// Seconds after the fault; nil if no replica was promoted.
+    private static func promotion(in answer: SavedResultFile?) -> (low: Double, high: Double)? {
+        let stages = answer?["recordings"].list.first?["stages"].list ?? []
+        guard let stage = stages.first(where: { $0["stage"].text == "promoted" }), stage["before"].number != nil,
+            let low = stage["predicted"]["p5"].number, let high = stage["predicted"]["p95"].number
+        else { return nil }
+        return (low / 1000, high / 1000)
+    }
+
+    /// Without gnuplot the page has no charts, but still has its story.
+    private func page(of stem: String, _ spent: inout CPUUsage) throws {
+        let page = ["report", stem + ".json", "-o", stem + ".html"]
+        let words = answers.folder + "/report.txt"
+        defer { unlink(words) }
+        do {
+            try run(page, to: words, &spent, limits: .short)
+        } catch is Refusal {
+            try run(page + ["--no-figures"], to: words, &spent, limits: .short)
+        }
+    }
+}

@@ -1,0 +1,254 @@
+import Answers
+import FlightRecorder
+import Foundation
+import LiveCluster
+import RedisClient
+import StatusServer
+import Synchronization
+
+/// One run of `watch`, from its first query to SIGTERM.
+package struct WatchSession: Sendable {
+    private let seeds: [ServerAddress]
+    private let connect: @Sendable () throws -> ConnectionOptions
+    private let web: WebConfiguration?
+    private let access: StatusAccess
+    private let renewal: RotatingFiles
+    private let textfile: Textfile?
+    private let isWanted = SignalFlag(SIGUSR1)
+    private let addresses: [StatusServer.Address]
+    private let pods: KubernetesPods?
+    private let log: WatchLog
+    private let store: IncidentStore
+    private let watchState: WatchState
+    private let runner: SimulationRunner
+    private let members: MembersFile
+    private let supervisor: RecorderSupervisor
+
+    /// The polling interval while the cluster is quiet.
+    private static let rest = Duration.seconds(1)
+    /// The interval between the points at which a recording can begin, in seconds.
+    private static let snapshotInterval = 30
+    /// Seconds until every server has answered once; before that, an incident can't be distinguished from startup.
+    private static let gathering = 5
+    /// An interrupted incident is continued if the recorder restarts within this many seconds.
+    private static let maxResumeGap: Int64 = 600
+
+    package init(_ settings: WatchSettings) throws {
+        seeds = settings.seeds
+        var options = RecordingOptions()
+        options.idleInterval = WatchSession.rest
+        options.quietAfter = settings.quietAfter
+        connect = settings.connect
+        web = settings.webConfiguration.map { WebConfiguration(path: $0) }
+        access = try web?.read() ?? StatusAccess()
+        renewal = RotatingFiles(
+            settings.connectionFiles + access.files + [settings.webConfiguration].compactMap(\.self))
+        textfile = settings.textfile.map { Textfile(path: $0, report: settings.log.write) }
+        addresses = settings.addresses
+        pods = settings.selector.map { KubernetesPods(selector: $0, namespace: settings.namespace) }
+        let log = settings.log
+        self.log = log
+        let origin = Instant.now
+        let relay = RunnerRelay()
+        store = try IncidentStore(
+            folder: settings.folder,
+            retention: settings.retention, log: log,
+            isComplete: { relay.runner?.add(recording: $0) })
+        var facts = RecorderStatus()
+        facts.version = ResultHeader.currentVersion
+        facts.namespace = settings.namespace
+        facts.startSeconds = Date().timeIntervalSince1970
+        if pods != nil { facts.podProblem = "kubectl has not answered yet" }
+        let watchState = WatchState(store: store, facts: facts, options: options, hasPods: pods != nil, origin: origin)
+        self.watchState = watchState
+        runner = SimulationRunner(
+            folder: settings.folder, access: settings.importArguments, niceness: settings.nice, log: log,
+            origin: origin,
+            listener: SimulationRunner.Listener(
+                verdict: { watchState.show($0, isNew: true) },
+                forecast: { forecast in watchState.learn { $0.forecast = forecast } },
+                imported: { watchState.noteImport($0) }))
+        relay.runner = runner
+        let observer = LiveObserver(
+            entries: { watchState.take($0) }, problem: { log.say(.warn, $0) }, whole: { watchState.takeSnapshot($0) })
+        members = MembersFile(folder: settings.folder, seeds: seeds, log: log)
+        supervisor = RecorderSupervisor(
+            seeds: seeds, options: options, observer: observer, members: members, origin: origin, log: log,
+            connect: connect)
+    }
+
+    /// Runs until the task is cancelled.
+    package func run() async throws {
+        let server = try StatusServer(addresses, access: access, answer: { [watchState] in watchState.answer($0) })
+        defer { server.stop() }
+        for address in server.addresses { log.say(.info, "listening", ("address", "\(address)")) }
+        for verdict in SimulationRunner.judged(in: store.folder) { watchState.show(verdict, isNew: false) }
+        store.cleanUp()
+        listPods(isOnce: false)
+        async let contact: Void = supervisor.keepRunning(
+            isHeard: { watchState.history.liveState.servers.values.contains(where: \.answers) },
+            problem: { problem in watchState.learn { $0.contactProblem = problem } })
+        var (seconds, secondsInContact) = (0, 0)
+        var isResuming = false
+        while !Task.isCancelled {
+            seconds += 1
+            everySecond(seconds)
+            if supervisor.recorder != nil {
+                secondsInContact += 1
+                record(secondsInContact, isResuming: &isResuming)
+            }
+            if seconds % WatchSession.renewalInterval == 0, renewal.isDue() { reload(server) }
+            try? await Task.sleep(for: .seconds(1))
+        }
+        runner.stop()
+        pods?.stop()
+        await contact
+        watchState.finish()
+        saveCounts(isLast: true)
+        log.say(.info, "ended")
+    }
+
+    private func listPods(isOnce: Bool) {
+        let reported = ReportedProblem()
+        let fail: @Sendable (String) -> Void = { [watchState, log] problem in
+            if reported.isNew(problem) { log.say(.warn, problem) }
+            watchState.notePods(problem: problem)
+        }
+        pods?.watch(
+            isDue: { [supervisor, watchState] in isOnce || supervisor.wantsPods(isQuiet: !watchState.isRecording) },
+            pods: { [supervisor, watchState] pods in
+                supervisor.show(pods)
+                guard !pods.isEmpty else { return fail("no pod matches the selector") }
+                _ = reported.isNew("")
+                watchState.notePods(problem: nil)
+            }, problem: fail)
+    }
+
+    private static let renewalInterval = 5
+    private static let textfileInterval = 15
+    private static let countsInterval = 60
+
+    private func saveCounts(isLast: Bool) {
+        CountsFile(folder: store.folder, log: log).add(watchState.takeCounts(isLast: isLast))
+    }
+
+    /// Reloads certificates and passwords; keeps the old ones if the new files can't be read.
+    private func reload(_ server: StatusServer) {
+        do {
+            supervisor.recorder?.connect(with: try connect())
+            if let web { try server.reload(try web.read()) }
+            log.say(.info, "certificates and passwords reloaded")
+        } catch {
+            log.say(.error, "reload failed; keeping the old certificates and passwords", ("reason", "\(error)"))
+        }
+    }
+
+    /// Observes the cluster once, and returns the text for node_exporter.
+    package func once() async throws -> String {
+        listPods(isOnce: true)
+        defer { pods?.stop() }
+        do {
+            try await supervisor.start()
+        } catch {
+            // The file of an earlier run must not go on reporting health.
+            watchState.finish()
+            _ = textfile?.write(watchState.textfile(isOnce: true))
+            throw error
+        }
+        try? await Task.sleep(for: .seconds(WatchSession.gathering))
+        pods?.stop()
+        await supervisor.stop()
+        try Task.checkCancellation()
+        watchState.judgeSurvival()
+        let liveState = watchState.history.liveState
+        members.save(liveState.members)
+        // Simulations may take minutes on a busy machine, so cancellation does not wait for them.
+        await withTaskCancellationHandler {
+            if let cluster = watchState.importableCluster {
+                runner.ensureForecast(cluster, addresses: contacts(liveState))
+            }
+        } onCancel: { [runner] in
+            runner.stop()
+        }
+        try Task.checkCancellation()
+        watchState.judgeSurvival()
+        store.cleanUp()
+        watchState.finish()
+        watchState.tick()
+        return watchState.textfile(isOnce: true)
+    }
+
+    /// Called once a second, whether or not any server responds.
+    private func everySecond(_ seconds: Int) {
+        if watchState.judgeSurvival() { members.save(watchState.history.liveState.members) }
+        watchState.tick()
+        if seconds % WatchSession.snapshotInterval == 0 { store.cleanUp() }
+        if seconds % WatchSession.countsInterval == 0 { saveCounts(isLast: false) }
+        if seconds % WatchSession.textfileInterval == 0 { _ = textfile?.write(watchState.textfile(isOnce: false)) }
+        runner.observe(watchState.importableCluster) { contacts(watchState.history.liveState) }
+    }
+
+    /// Called once a second while there is a recorder.
+    ///
+    /// - Parameter isResuming: whether an earlier recorder's recording must be continued.
+    private func record(_ seconds: Int, isResuming: inout Bool) {
+        // Signs of an incident count from the first full view on, so their recording must be chosen before that.
+        if seconds == WatchSession.gathering { isResuming = resumeRecordings() }
+        if seconds == WatchSession.gathering || seconds % WatchSession.snapshotInterval == 0 {
+            supervisor.recorder?.sendSnapshot()
+        }
+        if seconds == WatchSession.gathering + 1 {
+            log.say(.info, "recording incidents")
+            if isResuming { watchState.save("the recorder was started again") }
+            if let shard = watchState.history.liveState.shards.first(where: \.isDown) {
+                watchState.save("shard \(shard.number) refuses writes")
+            }
+        }
+        if isWanted.take() { watchState.save("somebody asked for it") }
+    }
+
+    /// Queues the recordings that an earlier recorder did not evaluate. Returns whether the last is continued instead.
+    private func resumeRecordings() -> Bool {
+        var left = IncidentStore.unevaluated(in: store.folder).filter { $0.name != store.current.growing }
+        var isResuming = false
+        if !watchState.isRecording, let last = left.last,
+            Int64(Date().timeIntervalSince1970) - last.time < WatchSession.maxResumeGap
+        {
+            left.removeLast()
+            isResuming = true
+            store.resume(last.name)
+        }
+        for incident in left { runner.add(recording: "\(store.folder)/\(incident.name).jsonl") }
+        return isResuming
+    }
+
+    /// Addresses from which to import a model: the given ones, and some that answer now.
+    private func contacts(_ liveState: LiveClusterState) -> [String] {
+        let answering = liveState.servers.keys.sorted().filter { liveState.servers[$0]?.answers == true }
+            .prefix(3).compactMap { liveState.address(of: $0) }
+        let given = seeds.map(\.description)
+        return given + answering.filter { !given.contains($0) }
+    }
+}
+
+/// Keeps a problem that repeats every second out of the log.
+private final class ReportedProblem: Sendable {
+    private let last = Mutex("")
+
+    func isNew(_ problem: String) -> Bool {
+        last.withLock { last in
+            defer { last = problem }
+            return last != problem
+        }
+    }
+}
+
+/// Connects the store to `SimulationRunner`, which is created after it.
+private final class RunnerRelay: Sendable {
+    private let state = Mutex<SimulationRunner?>(nil)
+
+    var runner: SimulationRunner? {
+        get { state.withLock { $0 } }
+        set { state.withLock { $0 = newValue } }
+    }
+}

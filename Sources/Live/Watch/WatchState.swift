@@ -1,0 +1,256 @@
+import FlightRecorder
+import Foundation
+import LiveCluster
+import Recording
+import RedisClient
+import SavedText
+import StatusServer
+import Synchronization
+
+/// Shared state between the recorder, the clock and HTTP requests. No call waits for I/O.
+final class WatchState: Sendable {
+    private struct State {
+        var flight: FlightRecorder
+        var counter = EventCounter()
+        var facts: RecorderStatus
+        /// When the session's loop last ran, and when the recorder last delivered an entry.
+        var lastTick: Instant
+        var heard: Instant
+        /// False once `--once` has made its only observation.
+        var isLive = true
+        var zones: [String: String] = [:]
+        /// In µs.
+        var podsListedAt: Int64?
+        /// The inputs of `facts.survival`.
+        var judged: (revision: Int, placement: LiveSurvival.Placement)?
+        /// The newest first.
+        var incidents: [SimulationRunner.Verdict] = []
+        /// The texts generated in the last second.
+        var texts: [Bool: (made: Instant, bytes: [UInt8])] = [:]
+
+        /// While any server responds, an entry arrives every second.
+        var currentFacts: RecorderStatus {
+            let expectsEntries = flight.history.liveState.servers.values.contains(where: \.answers)
+            let oldest = expectsEntries ? min(heard, lastTick) : lastTick
+            var current = facts
+            current.isBehind = isLive && Instant.now - oldest > .seconds(10)
+            return current
+        }
+    }
+
+    /// The instant from which all times are measured.
+    let origin: Instant
+    private let store: IncidentStore
+    private let options: RecordingOptions
+    private let hasPods: Bool
+    private let pages: IncidentPageServer
+    private let state: Mutex<State>
+
+    /// - Parameter hasPods: whether the pods are queried with kubectl.
+    init(store: IncidentStore, facts: RecorderStatus, options: RecordingOptions, hasPods: Bool, origin: Instant) {
+        (self.options, self.hasPods) = (options, hasPods)
+        self.origin = origin
+        self.store = store
+        pages = IncidentPageServer(folder: store.folder)
+        var limits = FlightRecorder.Limits()
+        limits.calm = options.quietAfter.nanoseconds / 1000
+        state = Mutex(State(flight: FlightRecorder(limits: limits), facts: facts, lastTick: origin, heard: origin))
+    }
+
+    private var now: Int64 { (Instant.now - origin).nanoseconds / 1000 }
+
+    /// The origin in µs since 1970, according to the current wall clock.
+    private var wallClock: Int64 { Int64(Date().timeIntervalSince1970 * 1e6) - now }
+
+    private func perform(_ change: (inout FlightRecorder) -> [FlightRecorder.Write]) {
+        // Inside the lock, so that writes happen in the order in which they were decided.
+        state.withLock { state in
+            let writes = change(&state.flight)
+            guard !writes.isEmpty else { return }
+            let interval = options.interval(forServers: state.flight.history.liveState.servers.count)
+            store.perform(writes, wallClock: wallClock, interval: interval.nanoseconds / 1000)
+        }
+    }
+
+    // MARK: The recorder
+
+    func take(_ entries: [Recording.Entry]) {
+        perform { $0.take(entries) }
+        state.withLock { state in
+            state.heard = .now
+            for entry in entries { state.counter.add(entry) }
+        }
+    }
+
+    func takeSnapshot(_ entries: [Recording.Entry]) { perform { $0.takeSnapshot(entries) } }
+
+    /// - Parameter problem: nil if kubectl has listed the pods.
+    func notePods(problem: String?) {
+        let time = now
+        state.withLock { state in
+            state.facts.podProblem = problem
+            if problem == nil { state.podsListedAt = time }
+        }
+    }
+
+    func noteImport(_ result: Result<[String: String], SimulationRunner.Refusal>) {
+        state.withLock { state in
+            switch result {
+            case .success(let zones): (state.zones, state.facts.importProblem) = (zones, nil)
+            case .failure(let refusal): state.facts.importProblem = refusal.description
+            }
+        }
+    }
+
+    /// Applies the survival rule again if anything has changed. Returns whether it did.
+    @discardableResult
+    func judgeSurvival() -> Bool {
+        let (liveState, placement, judged) = state.withLock { state in
+            let pods = LiveSurvival.Placement.pods(listedAt: state.podsListedAt, zones: state.zones)
+            return (state.flight.history.liveState, hasPods ? pods : .addresses, state.judged)
+        }
+        guard judged?.revision != liveState.revision || judged?.placement != placement else { return false }
+        let (survival, cluster) = (LiveSurvival(liveState, placement), liveState.modelText)
+        state.withLock { state in
+            (state.facts.survival, state.facts.cluster) = (survival, cluster)
+            state.judged = (liveState.revision, placement)
+        }
+        return true
+    }
+
+    /// The cluster's `modelText`, if it is in a state that can be imported.
+    var importableCluster: String? {
+        state.withLock { state in
+            let liveState = state.flight.history.liveState
+            let isUp =
+                !liveState.isBlind && !liveState.shards.isEmpty
+                && !liveState.shards.contains { $0.writes == .unavailable }
+            return isUp ? state.facts.cluster : nil
+        }
+    }
+
+    /// Called once a second by the session's loop.
+    func tick() {
+        let time = now
+        perform { $0.observe(at: time) }
+        let kept = store.current
+        state.withLock { state in
+            state.lastTick = .now
+            state.counter.advance(to: time, state.flight.history.liveState)
+            state.facts.recordingsBytes = kept.bytes
+            state.facts.recordingErrors = kept.errors
+        }
+    }
+
+    func save(_ words: String) { perform { $0.save(words) } }
+
+    /// Writes everything. An ongoing recording is valid as it is, and the next recorder continues it.
+    func finish() {
+        state.withLock { $0.isLive = false }
+        store.flush()
+    }
+
+    /// The events counted since the last call.
+    func takeCounts(isLast: Bool) -> EventCounter.Tally {
+        let time = now
+        return state.withLock { $0.counter.take(endingAt: isLast ? time : nil) }
+    }
+
+    func learn(_ change: (inout RecorderStatus) -> Void) { state.withLock { change(&$0.facts) } }
+
+    var history: ClusterHistory { state.withLock { $0.flight.history } }
+
+    var isRecording: Bool { state.withLock { $0.flight.isRecording } }
+
+    private static let maxIncidents = 50
+
+    /// Shows a verdict, either new or left by an earlier recorder.
+    func show(_ verdict: SimulationRunner.Verdict, isNew: Bool) {
+        state.withLock { state in
+            state.incidents.removeAll { $0.name == verdict.name }
+            state.incidents = Array(([verdict] + state.incidents).prefix(WatchState.maxIncidents))
+            if isNew { state.facts.incidents[verdict.word, default: 0] += 1 }
+        }
+    }
+
+    // MARK: Requests
+
+    private static let longestSilence = Duration.seconds(30)
+
+    func answer(_ question: StatusRequest) -> StatusResponse {
+        switch question.path {
+        case "/metrics":
+            let text = MetricText(accepting: question.accept)
+            return StatusResponse(contentType: text.contentType, body: metrics(text))
+        case "/healthz", "/-/healthy":
+            // Liveness covers only the recorder: restarting it because the cluster is unhealthy would lose the
+            // incident.
+            let isAlive = state.withLock { Instant.now - $0.lastTick < WatchState.longestSilence }
+            return isAlive ? StatusResponse("ok") : StatusResponse(status: 503, "the recorder is stalled")
+        case "/readyz", "/-/ready":
+            let reason = state.withLock { $0.currentFacts.reasonNotReady($0.flight.history.liveState) }
+            return reason.map { StatusResponse(status: 503, PrintableText.line(of: $0)) } ?? StatusResponse("ok")
+        case "/": return StatusResponse(contentType: "text/html; charset=utf-8", body: Array(page.utf8))
+        case let path where path.hasPrefix(WatchState.stories):
+            return pages.page(String(path.dropFirst(WatchState.stories.count)))
+        default: return .notFound
+        }
+    }
+
+    private static let stories = "/incidents/"
+
+    private var page: String {
+        let time = now
+        let growing = store.current.growing
+        return state.withLock { state in
+            StatusPage(
+                history: state.flight.history, now: time, facts: state.currentFacts, incidents: state.incidents,
+                growing: growing
+            ).text
+        }
+    }
+
+    /// The text for node_exporter's textfile collector, which has its own process metrics.
+    ///
+    /// - Parameter isOnce: whether this is a single run, in which nothing was counted.
+    func textfile(isOnce: Bool) -> String {
+        let time = now
+        return state.withLock { state in
+            let written = Metric(
+                "rehearse_textfile_timestamp_seconds", unit: "seconds", "When these metrics were written.",
+                [Metric.Sample([], Date().timeIntervalSince1970.rounded())])
+            let metrics = ClusterMetrics.all(state.flight.history, at: time, state.currentFacts) + [written]
+            return MetricText.plain.text(
+                of: metrics.filter { !$0.name.hasPrefix("process_") && (!isOnce || $0.kind != .counter) })
+        }
+    }
+
+    /// Generated at most once a second, regardless of the number of requests.
+    func metrics(_ text: MetricText) -> [UInt8] {
+        let time = now
+        return state.withLock { state in
+            if let known = state.texts[text == .openMetrics], Instant.now - known.made < .seconds(1) {
+                return known.bytes
+            }
+            var facts = state.currentFacts
+            facts.measureProcess()
+            let bytes = Array(text.text(of: ClusterMetrics.all(state.flight.history, at: time, facts)).utf8)
+            state.texts[text == .openMetrics] = (.now, bytes)
+            return bytes
+        }
+    }
+}
+
+extension RecorderStatus {
+    /// Reads this process's resource usage from the system.
+    mutating func measureProcess() {
+        var usage = rusage()
+        getrusage(__rusage_who_t(RUSAGE_SELF.rawValue), &usage)
+        func seconds(_ time: timeval) -> Double { Double(time.tv_sec) + Double(time.tv_usec) / 1e6 }
+        cpuSeconds = seconds(usage.ru_utime) + seconds(usage.ru_stime)
+        let pages = (try? String(contentsOfFile: "/proc/self/statm", encoding: .utf8))?.split(separator: " ")
+        residentBytes = pages.flatMap { $0.count > 1 ? Double($0[1]) : nil }.map {
+            $0 * Double(sysconf(Int32(_SC_PAGESIZE)))
+        }
+    }
+}

@@ -1,0 +1,19 @@
+/// The result of a command, with the fixes that `--patch` writes.
+package struct Answer<Result: CommandResult> {
+    package var result: Result
+    /// Nil if no plan was made.
+    package var patch: PlannedPatch?
+    /// False if the work was interrupted, or if some simulations gave no result.
+    package var isComplete = true
+}
+
+extension ResultHeader {
+    /// The version of Rehearse.
+    package static let currentVersion = "0.1.0"
+}
+
+extension OverviewResult.Gate {
+    init(_ conditions: [OverviewResult.Condition]) {
+        self.init(passed: conditions.allSatisfy { $0.verdict == .passed }, conditions: conditions)
+    }
+}

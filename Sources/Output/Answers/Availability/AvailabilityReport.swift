@@ -1,0 +1,147 @@
+import Advice
+import Assessment
+import Availability
+import ModelFile
+import Statistics
+import Survival
+import SystemModel
+import Wording
+
+/// Builds the result of `availability`.
+struct AvailabilityReport {
+    let study: AvailabilityStudy
+    let loaded: LoadedModel
+    let options: StudyOptions
+    let arguments: [String]
+    let target: Double?
+    let gate: Gate
+    let requirements: [RequirementResult]
+    var plan: PlanReport?
+    var withFixes: YearForecast?
+
+    private var state: ClusterState { study.state }
+    private var words: AvailabilityText { AvailabilityText(study: study) }
+    private var budgetSeconds: Double? { target.map { (1 - $0) * YearForecast.secondsPerYear } }
+
+    var result: AvailabilityResult {
+        // The number of runs is part of the command only if the user gave one, because the default varies by event.
+        let runs = options.hasRequestedRuns ? ["--runs", "\(options.runCount)"] : []
+        let envelope = ResultEnvelope(
+            "availability", arguments: options.input.paths + arguments + runs + ["--seed", "\(options.seed)"],
+            loaded: loaded, scenario: nil, settings: options.input.overrides)
+        let evidence = MissingEvidenceText(state: state, rolesCommand: envelope.header.roles?.command)
+        let conditions = GateReport(state: state, cluster: loaded.model.name, evidence: evidence)
+            .conditions(requirements, targets: gate.availabilityTargets, year: study)
+        var summary = options.summary(loaded, answer: words.headline, notes: words.notes(evidence), isComplete: true)
+        summary.replications = study.runs
+        var result = AvailabilityResult(
+            header: envelope.header, study: summary, years: study.expected.years,
+            exposure: .init(
+                worker: exposure(.loseWorker, \.workerExposure), zone: exposure(.loseZone, \.zoneExposure)),
+            outages: .init(
+                perYear: range(\.outages), lastingPerYear: range(\.lastingOutages),
+                yearsWithLasting: range(\.yearsWithLastingOutage)),
+            downtimeMinutes: study.range(decimals: 4) { $0.downtime.inMinutes }, availability: study.availabilityRange,
+            causes: causes, slo: objective, rates: rates, settings: words.settings,
+            missing: evidence.joined(study.missingEvidence),
+            safeLayout: state.layoutSafeUnderAllRoles.map { .init(places: $0.places, serversEach: $0.serversEach) },
+            fixes: plan?.fixes ?? [], withFixes: improvement, typicalYear: timeline,
+            gate: gate.isEmpty
+                ? nil : .init(passed: conditions.allSatisfy { $0.verdict == .passed }, conditions: conditions),
+            provenance: envelope.provenance)
+        result.plan = plan?.summary
+        return result
+    }
+
+    private func range(_ figure: (YearForecast) -> Double) -> RateRange {
+        study.range(decimals: 5) { Estimate(exactly: figure($0)) }
+    }
+
+    private func exposure(_ loss: FaultKind, _ figure: (YearForecast) -> Estimate?) -> AvailabilityResult.Exposure {
+        let found = figure(study.expected).map { known in study.range(decimals: 6) { figure($0) ?? known } }
+        return .init(
+            value: found?.value, low: found?.low, high: found?.high, today: VerdictValue(state.verdict(of: loss)))
+    }
+
+    private var causes: [DowntimeByCause] {
+        let today = study.expected.causes
+        let added = (withFixes?.causes ?? []).map(\.cause).filter { cause in !today.contains { $0.cause == cause } }
+        return (today.map(\.cause) + added).map { cause in
+            let now = today.first { $0.cause == cause }
+            let then = withFixes.map { $0.causes.first { $0.cause == cause }?.downtime ?? 0 }
+            return DowntimeByCause(
+                cause: cause.id, lasting: cause.isLasting, words: words.name(of: cause),
+                perYear: (now?.count ?? 0).rounded(decimals: 5),
+                minutes: ((now?.downtime ?? 0) / 60).rounded(decimals: 5),
+                minutesWithFixes: then.map { ($0 / 60).rounded(decimals: 5) },
+                budgetUsed: budgetSeconds.map { ((now?.downtime ?? 0) / $0).rounded(decimals: 5) })
+        }
+    }
+
+    private var objective: AvailabilityResult.Objective? {
+        guard let target, let budgetSeconds else { return nil }
+        return .init(
+            target: target.rounded(decimals: 9), budgetMinutes: (budgetSeconds / 60).rounded(decimals: 4),
+            year: range { $0.probability(ofMeeting: target).year },
+            month: range { $0.probability(ofMeeting: target).month },
+            budgetUsed: (study.expected.downtime.value / budgetSeconds).rounded(decimals: 5))
+    }
+
+    private var rates: [YearlyRate] {
+        EventRate.Cause.allCases.map { cause in
+            let rate = state.model.rate(of: cause)
+            let perYear = [rate.value, rate.low, rate.high].map { $0.rounded(decimals: 6) }
+            return YearlyRate(
+                id: cause.rawValue, perYear: RateRange(value: perYear[0], low: perYear[1], high: perYear[2]),
+                per: cause.unit,
+                count: study.units[cause] ?? 0, basis: rate.basis.rawValue, source: rate.source)
+        }
+    }
+
+    private var improvement: AvailabilityResult.Improvement? {
+        guard let withFixes else { return nil }
+        let summary = YearSummary(withFixes)
+        return .init(
+            workerExposure: summary.workerExposure, zoneExposure: summary.zoneExposure,
+            downtimeMinutes: summary.downtimeMinutes,
+            sloYear: target.map { withFixes.probability(ofMeeting: $0).year.rounded(decimals: 5) })
+    }
+
+    private var timeline: YearTimeline {
+        func day(_ seconds: Double) -> Double { (seconds / 86_400).rounded(decimals: 3) }
+        let year = study.typicalYear
+        return YearTimeline(
+            events: year.events.map { .init(day: day($0.time), cause: $0.cause.rawValue) },
+            outages: year.outages.map { outage in
+                .init(
+                    day: day(outage.time), seconds: outage.length.rounded(decimals: 1), lasting: outage.cause.isLasting,
+                    words: words.name(of: outage.cause))
+            }, exposed: year.exposed.map { Bounds(low: day($0.lowerBound), high: day($0.upperBound)) })
+    }
+}
+
+extension YearSummary {
+    init(_ forecast: YearForecast) {
+        self.init(
+            workerExposure: forecast.workerExposure.value.rounded(decimals: 6),
+            zoneExposure: forecast.zoneExposure?.value.rounded(decimals: 6),
+            downtimeMinutes: forecast.downtime.inMinutes.value.rounded(decimals: 4), years: forecast.years)
+    }
+}
+
+extension Estimate {
+    /// Converts an estimate in seconds to minutes.
+    fileprivate var inMinutes: Estimate {
+        Estimate(value: value / 60, interval: Interval(low: interval.low / 60, high: interval.high / 60))
+    }
+}
+
+extension DowntimeCause {
+    fileprivate var id: String {
+        switch self {
+        case .brief(let event), .lasting(let event): event.rawValue
+        case .secondFault: "secondFault"
+        case .failback: "failback"
+        }
+    }
+}

@@ -1,0 +1,113 @@
+import Availability
+import DiscreteEvent
+import Statistics
+import Survival
+import SystemModel
+import Wording
+
+/// The sentences of `availability`.
+struct AvailabilityText {
+    let study: AvailabilityStudy
+
+    private var state: ClusterState { study.state }
+    private var operations: Operations { state.model.environment.operations }
+    private var isKubernetes: Bool { state.kubernetes != nil }
+    private var worker: String { isKubernetes ? "worker" : "host" }
+
+    var headline: String {
+        let exposure = study.expected.workerExposure.value
+        let isExposed = exposure >= 0.01
+        let resyncFailure = state.model.shardLoad.resyncFailure
+        let today =
+            switch state.verdict(of: .loseWorker) {
+            case .survives where resyncFailure != nil:
+                "A server that restarts stays out of sync today (\(resyncFailure?.words ?? "")), and"
+            case .survives: "It survives the loss of any \(worker) today, \(isExposed ? "but" : "and")"
+            case .fails where state.knowsPlacement:
+                "The loss of a \(worker) is fatal today, \(isExposed ? "and" : "but")"
+            case .fails, .undecided: "Today's state is not fully known. As simulated,"
+            }
+        let zone = study.expected.zoneExposure.map { "For a zone, that figure is \(YearFormat.percent($0.value))." }
+        return "\(today) for \(YearFormat.percent(exposure)) of the year the loss of one \(worker) would stop writes "
+            + "until it is back or an operator acts. "
+            + (zone ?? "Zones are unknown, so \(worker)s without one are assumed to share a zone.")
+    }
+
+    func name(of cause: DowntimeCause) -> String {
+        switch cause {
+        case .brief(.workerFailure): "\(worker) fails, replicas take over"
+        case .lasting(.workerFailure): "\(worker) fails (fatal)"
+        case .brief(.zoneFailure): "zone fails, replicas take over"
+        case .lasting(.zoneFailure): "zone fails (fatal)"
+        case .brief(.workerUpgrade): "\(worker) is upgraded"
+        case .lasting(.workerUpgrade): "\(worker) is upgraded, no failover"
+        case .brief(.rollingRestart): "rolling restart"
+        case .lasting(.rollingRestart): "rolling restart does not recover"
+        case .brief(.serverCrash): "master crashes"
+        case .lasting(.serverCrash): "server crashes (fatal)"
+        case .brief(.spotInterruption): "spot \(worker) is reclaimed"
+        case .lasting(.spotInterruption): "spot \(worker) is reclaimed, no failover"
+        case .secondFault: "second fault during a repair or upgrade"
+        case .failback: "failback job moves a master"
+        }
+    }
+
+    var settings: [YearSetting] {
+        func setting(_ id: String, _ value: String, byDefault source: String) -> YearSetting {
+            YearSetting(id: id, value: value, source: operations.stated.contains(id) ? "stated" : source)
+        }
+        func time(_ nanoseconds: Double) -> String { YearFormat.time(minutes: nanoseconds / 60e9) }
+        func mean(_ distribution: Distribution) -> String {
+            let isConstant = distribution.quantile(0.01) == distribution.quantile(0.99)
+            return time(distribution.mean) + (isConstant ? "" : " on average")
+        }
+        let upgrade = UpgradeProcedure(state.model)
+        let source = upgrade.service.map { "default for \($0.rawValue)" } ?? "estimate"
+        let timeSource = upgrade.hasDocumentedTimes ? source : "estimate"
+        let batch =
+            upgrade.workersAtOnce > 1 ? setting("upgradeAtOnce", "\(upgrade.workersAtOnce)", byDefault: source) : nil
+        let procedure =
+            isKubernetes
+            ? setting(
+                "upgradeStrategy", state.model.upgradeStrategy.rawValue, byDefault: "from the workers")
+            : setting("failoverFirst", "\(operations.failoverFirst)", byDefault: "default")
+        let hasSpot = isKubernetes && state.model.rate(of: .spotInterruption).high > 0
+        let notice =
+            hasSpot
+            ? setting("spotNotice", time(Double(SpotInterruption(state.model).notice)), byDefault: "the cloud's") : nil
+        let failback = operations.failback.map { job in
+            setting("failbackAfter", time(Double(job.quietTime)), byDefault: "the failback job in the manifests")
+        }
+        return [
+            setting("responseTime", mean(operations.responseTime), byDefault: "estimate"),
+            setting("repairTime", mean(operations.repairTime), byDefault: "published"),
+            setting("zoneRepairTime", mean(operations.zoneRepairTime), byDefault: "published"),
+            setting("upgradeTime", time(Double(upgrade.time)), byDefault: timeSource),
+            setting("upgradePause", time(Double(upgrade.pause)), byDefault: timeSource), procedure,
+        ] + [batch, notice, failback].compactMap(\.self)
+    }
+
+    func notes(_ evidence: MissingEvidenceText) -> [String] {
+        var notes: [String] = []
+        if study.hangs {
+            notes.append(
+                "Some drains hang on a PodDisruptionBudget. \(PlatformAssumptions(state.model).blockedDrain)")
+        }
+        if study.leavesDamage {
+            notes.append(
+                "\(YearFormat.count(study.expected.damagingEvents)) events a year lose keys, leave a server outside "
+                    + "the cluster, or never finish. Their repair time is not counted.")
+        }
+        if !isKubernetes, !operations.failoverFirst, state.model.rate(of: .workerUpgrade).high > 0 {
+            notes.append(
+                "Hosts are assumed to reboot without CLUSTER FAILOVER first. If you run it, add --set "
+                    + "environment.operations.failoverFirst=true.")
+        }
+        let assumed = ((state.isStrict ? [] : state.assumptions.map(evidence.assumption)) + evidence.vouched).map(
+            \.text)
+        if !assumed.isEmpty { notes.append("Assumed: \(assumed.joined(separator: "; ")).") }
+        return notes + [
+            "Not counted: failures of a region, the network or the storage, full memory or disks, bugs and human error."
+        ]
+    }
+}

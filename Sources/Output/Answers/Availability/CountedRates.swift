@@ -1,0 +1,50 @@
+import Availability
+import Foundation
+import ModelFile
+package import SavedText
+import SystemModel
+import Wording
+
+extension EventCounts {
+    /// - Parameter path: the file, or the `watch` folder that contains it.
+    package init(readingFrom path: String) throws(ModelError) {
+        var isFolder: ObjCBool = false
+        _ = FileManager.default.fileExists(atPath: path, isDirectory: &isFolder)
+        let file = isFolder.boolValue ? "\(path)/\(Self.fileName)" : path
+        func refusal(_ why: String) -> ModelError {
+            let instead = "pass the recordings folder of rehearse watch, or its \(Self.fileName)"
+            return ModelError([Diagnostic(at: .start(of: file), "no event counts", why, instead: instead)])
+        }
+        guard let source = try? InputFiles().read(named: file) else { throw refusal("the file can't be read") }
+        guard let counts = try? JSONDecoder().decode(EventCounts.self, from: Data(source.text.utf8)),
+            counts.format == Self.currentFormat
+        else { throw refusal("the file is not \(Self.currentFormat)") }
+        let numbers = [counts.workerFailures, counts.drains, counts.rollingRestarts, counts.serverCrashes].map(
+            Double.init)
+        guard (numbers + [counts.seconds, counts.workerSeconds, counts.serverSeconds]).allSatisfy((0...1e15).contains)
+        else { throw refusal("a number in it is negative or too large") }
+        self = counts
+    }
+}
+
+extension SystemModel {
+    /// Returns the model with the rates that `watch` has counted, except for those that the user has set.
+    func withRates(from counts: EventCounts) -> SystemModel {
+        // An upgrade drains all workers together, so a quiet week on many workers is still only one week.
+        let upgrades = Double(counts.drains) * counts.seconds / max(1, counts.workerSeconds)
+        let observations: [(cause: EventRate.Cause, count: Double, seconds: Double)] = [
+            (.workerFailure, Double(counts.workerFailures), counts.workerSeconds),
+            (.workerUpgrade, upgrades, counts.seconds),
+            (.rollingRestart, Double(counts.rollingRestarts), counts.seconds),
+            (.serverCrash, Double(counts.serverCrashes), counts.serverSeconds),
+        ]
+        var model = self
+        let period = YearFormat.time(minutes: counts.seconds / 60)
+        for (cause, count, seconds) in observations where environment.operations.rates[cause] == nil {
+            model.environment.operations.rates[cause] = rate(of: cause).updated(
+                events: count, years: seconds / YearForecast.secondsPerYear,
+                source: "watch counted \(YearFormat.count(count)) in \(period)")
+        }
+        return model
+    }
+}

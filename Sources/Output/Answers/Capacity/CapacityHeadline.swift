@@ -1,0 +1,96 @@
+import Capacity
+import SystemModel
+import Wording
+
+/// The first sentences of a capacity report, and the result of `--fail-on full`. Both refer to the requested time.
+struct CapacityHeadline {
+    let plan: CapacityPlan
+    let months: Double
+
+    private var demand: Demand { plan.model.demand }
+    private var reached: [LimitForecast] { plan.limitsByDate.filter { $0.isReached(within: months) } }
+    private var unknown: [CapacityPlan.Unknown] { plan.model.unknown(at: demand.largest(within: months)) }
+    private var span: String { "\(Digits.shortest(months, 1)) month\(months == 1 ? "" : "s")" }
+    private var period: String { months > 0 ? "for \(span)" : "today" }
+
+    /// Otherwise the stated growth reaches a limit with other amounts than a multiple of all of today's.
+    private var growsAlike: Bool {
+        [demand.reads, demand.writes].allSatisfy { $0.value == 0 || $0.growth == demand.keys.growth }
+    }
+
+    var text: String { answer + basis }
+
+    private var answer: String {
+        let hard = reached.filter { $0.limit.kind == .hard }
+        if let first = hard.first {
+            let more = reached.count > 1 ? " In all, \(reached.count) limits are reached." : ""
+            return "DOES NOT FIT\(first.isExceeded ? "" : " \(period)"): \(sentence(first))\(more)"
+        }
+        if !unknown.isEmpty { return "UNKNOWN whether it fits: \(missing)." + firstLimit }
+        if let first = reached.first { return "AT RISK\(months > 0 ? " within \(span)" : ""): \(sentence(first))" }
+        return "FITS \(period)." + firstLimit
+    }
+
+    private var firstLimit: String {
+        plan.limitsByDate.first.map { $0.factor.isFinite ? " First limit: \(sentence($0))" : "" } ?? ""
+    }
+
+    private func sentence(_ forecast: LimitForecast) -> String {
+        "\(finding(forecast)). Then \(forecast.limit.consequence)."
+    }
+
+    private func finding(_ forecast: LimitForecast) -> String {
+        let limit = forecast.limit
+        if forecast.isExceeded {
+            let amounts = [limit.use, limit.capacity].map(limit.unit.inResults.text)
+            return "the \(limit.subject) needs \(amounts[0]) of \(amounts[1])"
+        }
+        // The state in brackets is today's, and may have changed by then.
+        let subject = limit.subject.replacing(/\s\([a-zA-Z ]+\)$/, with: "")
+        let date = forecast.months.map { months in
+            let day = demand.asOf.map { " (\($0.adding(months: months)))" } ?? ""
+            return "in \(Digits.shortest(months, 1)) months\(day), \(growsAlike ? "" : "or ")"
+        }
+        return "the \(subject) is \(limit.unit == .bytes ? "full" : "reached") \(date ?? "")at "
+            + "\(Phrase.factor(forecast.factor)) times today's workload"
+    }
+
+    private var missing: String {
+        let what = Phrase.list(unknown.map(\.rawValue))
+        guard plan.model.site.isBare else {
+            return "the files don't say how much \(what) the workers have, and the pods request less than they need "
+                + "(kubectl get nodes -o yaml > nodes.yaml, and pass that file too)"
+        }
+        let host = plan.model.site.workers.first?.name ?? "host"
+        return "the files don't say how much \(what) the hosts have (in environment.yaml, hosts: "
+            + "[{name: \(host), memory: 64GiB, cores: 16, disk: 500GB}])"
+    }
+
+    /// The estimates that every size depends on.
+    private var basis: String {
+        let isGuess = demand.provenance.contains { $0.path == "keys" && $0.isGuess }
+        let values = demand.provenance.first { $0.path == "values" && $0.source == "default" }
+        let statesGrowth = [demand.keys, demand.reads, demand.writes].contains { $0.growth != .none }
+        let guesses = [
+            isGuess ? "\(Phrase.amount(demand.keys.value)) keys" : nil, values?.value,
+            demand.writes.value == 0 ? "no writes" : nil,
+            months > 0 && !statesGrowth ? "no growth (set it with --set demand.growth=5%/month)" : nil,
+        ].compactMap(\.self)
+        return guesses.isEmpty ? "" : " Assumed: \(guesses.joined(separator: "; "))."
+    }
+
+    /// A failed condition for each limit that is reached. If there is none, one passed or undecided condition.
+    var conditions: [OverviewResult.Condition] {
+        func condition(_ id: String, _ verdict: OverviewResult.Condition.Outcome, _ found: String)
+            -> OverviewResult.Condition
+        {
+            let allowed = "nothing is full \(months > 0 ? "within \(span)" : "today")"
+            return .init(id: id, cluster: plan.model.model.name, verdict: verdict, found: found, allowed: allowed)
+        }
+        guard reached.isEmpty else { return reached.map { condition($0.limit.name, .failed, finding($0)) } }
+        return [
+            unknown.isEmpty
+                ? condition("full", .passed, "nothing is full." + basis) : condition("full", .undecided, missing)
+        ]
+    }
+}

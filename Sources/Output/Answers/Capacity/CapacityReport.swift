@@ -1,0 +1,128 @@
+import Wording
+import Assessment
+import Advice
+import Capacity
+import ModelFile
+import Statistics
+import SystemModel
+
+/// The result of `capacity`, before formatting.
+struct CapacityReport {
+    let plan: CapacityPlan
+    /// The requested time in months from now; 0 is today.
+    let months: Double
+    /// Nil without a workload, or if no number of shards is enough.
+    let sizing: Sizing?
+    let modelPath: [String]
+    let overrides: [String]
+    /// The arguments that reproduce the report, and its inputs.
+    let arguments: [String]
+    let inputs: [InputFile]
+    let loaded: LoadedModel
+    let breakingPoints: [BreakingPoint]
+
+    var demand: Demand { plan.model.demand }
+
+    var headline: CapacityHeadline { CapacityHeadline(plan: plan, months: months) }
+
+    var resizing: Resizing? { sizing.flatMap { Resizing($0, of: plan.model) } }
+
+    var eventLimits: [EventLimit] { breakingPoints.map { EventLimit($0, in: loaded.model) } }
+
+    var notes: [String] { sizing == nil ? [] : [slowCommandNote, shardNote, marginNote].compactMap(\.self) }
+
+    private var marginNote: String {
+        func percent(_ factor: Double) -> String { "\(Digits.fixed((factor - 1) * 100, 0)) %" }
+        guard ServerSizes.slowdown(demand.server) > 1 else {
+            return "The margin: \(percent(ServerSizes.memoryMargin)) more workload. The speeds from a live cluster "
+                + "already allow for forks and resyncs that take 20 % longer than measured."
+        }
+        return "The margin: \(percent(ServerSizes.memoryMargin)) more workload, and forks and resyncs that take "
+            + "\(percent(ServerSizes.slowdown(demand.server))) longer than at "
+            + "\(Digits.shortest(demand.server.snapshotRate / 1e6, 1)) MB/s (demand.server.snapshotRate)."
+    }
+
+    private var shardNote: String? {
+        sizing?.moreShards.map {
+            "More shards are cheaper: \($0.shards) shards with \(KubernetesUnits.bytes($0.memoryLimit)) "
+                + "for each server need \(Digits.fixed($0.saving * 100, 0)) % less memory in all."
+        }
+    }
+
+    private var slowCommandNote: String? {
+        let causes = (plan.model.loadSetup(demand)?.causesOfWait ?? []).filter { $0.fraction >= 0.1 }.map {
+            command, fraction in
+            "\(command.name) is \(Digits.shortest(command.share * 100, 3)) % of requests, takes "
+                + "\(Phrase.duration(command.time * 1e9)), and causes \(Digits.fixed(fraction * 100, 0)) % of the wait."
+        }
+        return causes.isEmpty ? nil : "Slow commands delay all others. " + causes.joined(separator: " ")
+    }
+
+    var ending: BestChangeReport {
+        var change: BestChange?
+        if let sizing, let resizing {
+            let measure = Measure(
+                name: "limits that are reached", unit: .amount, isBetterWhenSmaller: true,
+                before: Estimate(exactly: Double(sizing.reached.count)),
+                after: Estimate(exactly: Double(sizing.unsolved.count)))
+            let apply = resizing.proposal.instructions(for: plan.model.model)
+            change = BestChange(title: resizing.title, measure: measure, apply: apply, command: nil)
+        }
+        return BestChangeReport(best: change, modelPath: modelPath, overrides: overrides)
+    }
+
+    /// The formulas' errors on the measured server that is nearest to this engine.
+    var checks: (server: String, checks: [FormulaCheck]) {
+        FormulaCheck.recorded(for: plan.model.model.engine.version)
+    }
+
+    /// The limitations of the sizing, which every report lists.
+    var notModelled: [String] { SimulatorLimitations.notSized }
+
+    /// Estimates first, then stated values, then published ones.
+    var assumptions: [Assumption] {
+        let used = ["nfs.", "disk.", "process."].filter {
+            $0 == "process." || ($0 == "nfs.") == plan.model.site.onNFS
+        }
+        let timings = plan.model.model.environment.provenance.filter { line in
+            used.contains { line.path.hasPrefix($0) }
+                && ["rtt", "commit", "service", "export", "sync", "tickCost", "packetCost"].contains {
+                    line.path.hasSuffix($0)
+                }
+        }
+        let all =
+            demand.provenance.map { Assumption("demand", $0) } + timings.map { Assumption("environment", $0) }
+        return Assumption.Kind.allCases.flatMap { kind in all.filter { $0.kind == kind } }
+    }
+
+    var envelope: ResultEnvelope {
+        var envelope = ResultEnvelope(
+            "capacity", arguments: arguments, inputs: inputs, settings: overrides, assumptions: assumptions,
+            notModelled: notModelled,
+            evidence: [
+                "The formulas for memory, files, the cluster bus and commits were validated against "
+                    + "\(checks.server). Each is listed with its error."
+            ])
+        envelope.addDetails(of: loaded, arguments)
+        return envelope
+    }
+
+    /// The sizes for today's workload, regardless of the requested time.
+    var memoryNeeded: CapacityResult.MemoryNeeded? {
+        guard let largest = plan.now.max(by: { $0.largest.resident < $1.largest.resident }) else { return nil }
+        let today = months > 0 ? Sizing(plan.model, limits: plan.limitsByDate, months: 0) : sizing
+        let pure = ServerSizes(plan.model, for: demand)
+        return CapacityResult.MemoryNeeded(
+            server: largest.server.name, state: largest.largest.state.rawValue,
+            request: today?[.memoryRequest]?.needed ?? pure.memoryRequest,
+            limit: today?[.memoryLimit]?.needed ?? pure.memoryLimit)
+    }
+}
+
+extension Assumption {
+    /// A setting and its source, named by its `--set` key.
+    fileprivate init(_ part: String, _ line: Environment.Provenance) {
+        self.init(
+            subject: "\(part).\(line.path)", value: line.value, source: line.source, kind: Kind(source: line.source))
+    }
+}

@@ -1,0 +1,39 @@
+import Wording
+
+/// Sizes as manifests write them.
+package enum KubernetesUnits {
+    /// `8Gi`, `8704Mi`, `200M`. Other sizes are rounded down to whole Mi.
+    package static func bytes(_ bytes: Double) -> String {
+        let units: [(suffix: String, size: Double)] = [("Gi", 0x1p30), ("Mi", 0x1p20), ("G", 1e9), ("M", 1e6)]
+        let exact = units.first { bytes >= $0.size && bytes.truncatingRemainder(dividingBy: $0.size) == 0 }
+        let unit = exact ?? (bytes < 0x1p20 ? ("Ki", 0x1p10) : units[1])
+        return Digits.fixed((bytes / unit.size).rounded(.down), 0) + unit.suffix
+    }
+
+    /// A forecast in bytes, with three significant digits: `5.21Gi`.
+    package static func approximate(_ bytes: Double) -> String { Phrase.bytes(bytes).replacing(/\s(.i)B$/) { $0.1 } }
+
+    /// `2`, `300m`.
+    package static func cores(_ cores: Double) -> String {
+        cores == cores.rounded() ? Digits.fixed(cores, 0) : Digits.fixed(cores * 1000, 0) + "m"
+    }
+
+    package static func text(_ value: Double, _ unit: ResourceSize.Unit) -> String {
+        switch unit {
+        case .bytes: bytes(value)
+        case .cores: cores(value)
+        case .count: Digits.fixed(value, 0)
+        }
+    }
+}
+
+extension CapacityLimit.Unit {
+    package func text(_ value: Double) -> String {
+        switch self {
+        case .bytes: KubernetesUnits.approximate(value)
+        case .bytesPerSecond: "\(KubernetesUnits.approximate(value))/s"
+        case .share: Phrase.use(value)
+        case .seconds: Phrase.duration(value * 1e9)
+        }
+    }
+}

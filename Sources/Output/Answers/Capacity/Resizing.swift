@@ -1,0 +1,129 @@
+import Advice
+import Capacity
+import Runbook
+import SystemModel
+import Wording
+
+/// The change that raises each resource that is too small to its size in the table. It lowers none.
+struct Resizing {
+    private let sizing: Sizing
+    private let model: CapacityModel
+    private var rows: [ResourceSize]
+
+    /// Nil if nothing has to change.
+    init?(_ sizing: Sizing, of model: CapacityModel) {
+        (self.sizing, self.model) = (sizing, model)
+        // A pod without a request is evicted first. An unset limit or maxmemory stays unset, because the workload is
+        // only a forecast.
+        rows = SizeRows(sizing: sizing, model: model).rows.filter {
+            $0.isShort || $0.today == nil && $0.resource == Sizing.Resource.memoryRequest.rawValue
+        }
+        if rows.isEmpty { return nil }
+    }
+
+    /// Only the memory and the buffers, for a plan. Nil if a full resync is far from failing, or needs more shards.
+    init?(forResyncsOf cluster: SystemModel) {
+        guard let scale = WorkloadModel(cluster),
+            let amounts = scale.workload.isSizeKnown ? scale.workload.demand : scale.fullest
+        else { return nil }
+        // The formulas don't show the small delays of a simulated resync.
+        let demand = scale.afterEviction(amounts).scaled(by: 1.05)
+        let model = CapacityModel(cluster, directives: scale.workload.directives, volumeBytes: nil, demand: demand)
+        let names = ["resync.buffer"] + (scale.isSizedByMemoryLimit ? [] : ["memory.limit"])
+        guard model.limits(demand, .server).contains(where: { $0.ratio > 1 && names.contains($0.name) }),
+            let sizing = Sizing(model, limits: LimitForecast.all(of: model), months: 0),
+            sizing[.shards]?.isShort != true
+        else { return nil }
+        self.init(sizing, of: model)
+        // A dataset that is assumed to fill a limit would grow with it.
+        let resources: [Sizing.Resource] =
+            (scale.isSizedByMemoryLimit ? [] : [.memoryRequest, .memoryLimit])
+            + (scale.workload.isSizeKnown ? [.maxMemory, .backlog] : []) + [.replicaBuffer]
+        rows = resources.compactMap(row).filter(\.isShort)
+        if rows.isEmpty { return nil }
+    }
+
+    private func row(_ resource: Sizing.Resource) -> ResourceSize? { rows.first { $0.resource == resource.rawValue } }
+
+    private func text(_ resource: Sizing.Resource) -> String? {
+        row(resource).map { KubernetesUnits.text($0.needed, $0.unit) }
+    }
+
+    private static func words(_ row: ResourceSize) -> String {
+        "\(row.name) \(KubernetesUnits.text(row.needed, row.unit))"
+    }
+
+    var title: String { "Increase sizes: " + Phrase.list(rows.map(Self.words)) }
+
+    /// The running servers get the memory and then the directives, because they serve the rollout's resyncs.
+    var proposal: Proposal {
+        let (shell, cli) = (ServerShell(model.model), RedisCLI(model.model))
+        let resizes = resizingInPlace(shell)
+        let settings = (0..<model.model.shape.nodes).flatMap { server in
+            directives.map { shell.configure(server, $0.name, $0.value, afterResize: !resizes.isEmpty) }
+        }
+        let edits =
+            containerEdits + directives.map { .directive(name: cli.name(ofDirective: $0.name), value: $0.value) }
+        var proposal = Proposal(
+            kind: .moreMemory, title: title, files: FileChange(edits),
+            steps: manualSteps + resizes + settings)
+        proposal.settings = directives.map { "\(cli.name(ofDirective: $0.name))=\($0.value)" }
+        return proposal
+    }
+
+    /// A pod's QoS class can't change in place, so a request that equals the limit rises with it.
+    private func resizingInPlace(_ shell: ServerShell) -> [Step] {
+        guard !model.site.isBare, let limit = text(.memoryLimit), let today = model.site.memoryLimit else { return [] }
+        let request = model.site.memoryRequest.flatMap { $0 < today ? KubernetesUnits.bytes($0) : nil } ?? limit
+        return (0..<model.model.shape.nodes).map { shell.resize($0, request: request, limit: limit) }
+    }
+
+    private var containerEdits: [FileChange.Edit] {
+        func entries(cpu: Sizing.Resource, memory: Sizing.Resource) -> [Fragment.Entry] {
+            [("cpu", cpu), ("memory", memory)].compactMap { key, resource in
+                text(resource).map { Fragment.Entry(key, .string($0)) }
+            }
+        }
+        let groups = [
+            ("requests", entries(cpu: .cpuRequest, memory: .memoryRequest)),
+            ("limits", entries(cpu: .cpuLimit, memory: .memoryLimit)),
+        ]
+        let resources = groups.filter { !$0.1.isEmpty }.map { Fragment.Entry($0.0, .map($0.1)) }
+        return resources.isEmpty ? [] : [.container([.init("resources", .map(resources))])]
+    }
+
+    private var directives: [(name: String, value: String)] {
+        // In redis.conf, gb and mb are powers of 1024 too.
+        func amount(_ bytes: Double) -> String {
+            let mebibytes = Int((bytes / 0x1p20).rounded(.up))
+            return mebibytes.isMultiple(of: 1024) ? "\(mebibytes / 1024)gb" : "\(mebibytes)mb"
+        }
+        var directives = [Sizing.Resource.maxMemory, .backlog].compactMap { resource in
+            row(resource).map { (name: resource.rawValue, value: amount($0.needed)) }
+        }
+        if let buffer = row(.replicaBuffer)?.needed {
+            let hard = model.directives.replicaBufferHard
+            let limits = "\(hard > 0 ? amount(max(hard, buffer)) : "0") \(amount(buffer)) 60"
+            // Redis 4 knows only the older name of the class.
+            let replica = RedisCLI(model.model).isRedis4 ? "slave" : "replica"
+            directives.append(("client-output-buffer-limit", "\(replica) \(limits)"))
+        }
+        return directives
+    }
+
+    /// Hardware and shards can't be added by a patch.
+    private var manualSteps: [Step] {
+        let workers = [Sizing.Resource.workers, .workerMemory, .workerCores, .workerDisk].compactMap(row)
+        let volume = text(.volume).map {
+            "expand each server's volume to \($0): set spec.resources.requests.storage in its PersistentVolumeClaim, "
+                + "which needs a StorageClass with allowVolumeExpansion"
+        }
+        let texts = [
+            workers.isEmpty ? nil : "provision for the servers: \(Phrase.list(workers.map(Self.words)))", volume,
+            text(.shards).map {
+                "add servers and move slots until there are \($0) shards; the other sizes assume this shard count"
+            },
+        ]
+        return texts.compactMap(\.self).map { Step.manual($0) }
+    }
+}

@@ -1,0 +1,90 @@
+import Capacity
+import RedisCluster
+import SystemModel
+import Wording
+
+/// A sizing as rows of a result: names, units and reasons.
+struct SizeRows {
+    let sizing: Sizing
+    let model: CapacityModel
+
+    private var isBare: Bool { model.site.isBare }
+    private var worker: String { isBare ? "host" : "worker" }
+    private var server: String { isBare ? "server" : "pod" }
+
+    var rows: [ResourceSize] {
+        sizing.sizes.map { size in
+            let months = size.limits.first?.months
+            return ResourceSize(
+                resource: size.resource.rawValue, name: name(of: size.resource), unit: Self.unit(of: size.resource),
+                today: size.today, needed: size.needed, months: months?.finite(decimals: 3),
+                date: months.flatMap { months in model.demand.asOf.map { "\($0.adding(months: months))" } },
+                reason: reason(for: size))
+        }
+    }
+
+    func name(of resource: Sizing.Resource) -> String {
+        switch resource {
+        case .memoryRequest: "memory request"
+        case .memoryLimit: isBare ? "memory per server" : "memory limit"
+        case .maxMemory, .backlog, .shards: resource.rawValue
+        case .replicaBuffer: "replica buffer"
+        case .cpuRequest: isBare ? "CPU per server" : "CPU request"
+        case .cpuLimit: "CPU limit"
+        case .volume: isBare ? "disk per server" : "volume"
+        case .workers: "\(worker)s"
+        case .workerMemory: "memory per \(worker)"
+        case .workerCores: "CPU per \(worker)"
+        case .workerDisk: "disk per \(worker)"
+        }
+    }
+
+    private static func unit(of resource: Sizing.Resource) -> ResourceSize.Unit {
+        switch resource {
+        case .cpuRequest, .cpuLimit, .workerCores: .cores
+        case .shards, .workers: .count
+        default: .bytes
+        }
+    }
+
+    private func reason(for size: Sizing.Size) -> String {
+        switch (size.cause, size.resource) {
+        case (.moreShards, _): "enough with more \(sizing[.shards]?.isShort == true ? "shards" : "\(worker)s")"
+        case (.otherSizes, .workers): sizing[.shards]?.isShort == true ? "for the new shards" : "limits their size"
+        case (.otherSizes, .workerMemory), (.otherSizes, .workerCores): "for the larger \(server)s"
+        case (.otherSizes, _): "for the larger backlog and buffer"
+        case (.advice, .shards): "limits the size of a server"
+        case (.advice, _): "advised: \(purpose(of: size.resource))"
+        case (nil, .memoryLimit) where size.lacksMargin, (nil, .workerMemory) where size.lacksMargin:
+            "enough, but without the usual margin"
+        case (nil, .replicaBuffer) where size.today != model.directives.replicaBufferHard:
+            "the soft limit, for a full resync"
+        case (nil, .backlog)
+        where model.uses(sizing.demand).contains(where: { $0.backlogSeconds < ServerSizes.backlogSeconds })
+            && sizing[.shards]?.isShort != true:
+            "a longer one would need more memory"
+        case (nil, _): purpose(of: size.resource)
+        }
+    }
+
+    private func purpose(of resource: Sizing.Resource) -> String {
+        let crowd = Phrase.count(sizing.serversPerWorker, server)
+        return switch resource {
+        case .memoryRequest: "the peak (\(sizing.peak.rawValue))"
+        case .memoryLimit: "the peak, with a margin"
+        case .maxMemory: "keys, clients and the backlog"
+        case .backlog: "\(Int(ServerSizes.backlogSeconds)) s of writes"
+        case .replicaBuffer: "writes during a full resync"
+        case .cpuRequest, .cpuLimit: "the busiest thread"
+        case .volume: model.model.conf.appendOnly ? "the peak of an AOF rewrite" : "two snapshots"
+        case .shards: "one thread each"
+        case .workers: "for \(Phrase.count(sizing.servers, server))"
+        case .workerMemory where isBare: crowd
+        case .workerMemory where model.site.servers.contains(where: \.fallbackWorkers.isEmpty):
+            "\(crowd); lost pods may stay Pending"
+        case .workerMemory: "\(crowd), even with one worker lost"
+        case .workerCores: "\(crowd) and a snapshot"
+        case .workerDisk: crowd
+        }
+    }
+}

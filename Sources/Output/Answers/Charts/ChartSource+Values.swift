@@ -1,0 +1,48 @@
+import ModelFile
+import SavedText
+
+extension ChartSource {
+    /// Helm reports the errors in a values file, unless it would take a broken object for values.
+    private func documents(of path: String) throws -> [YAMLNode] {
+        let file = try read(path)
+        do { return try YAMLReader.documents(of: file) } catch {
+            if ["HelmRelease", "argoproj.io"].contains(where: file.text.contains) { throw ModelError([error]) }
+            return []
+        }
+    }
+
+    /// The same chart with the values, the name and the namespace of a Flux HelmRelease or an Argo CD Application.
+    ///
+    /// - Parameter paths: the model's other files, which may have that object or those that it refers to.
+    func unwrapping(beside paths: [String]) throws -> ChartSource {
+        var source = self
+        let objects = GitOpsRelease.objects(in: ModelInput(paths, files: files))
+        for path in valuesFiles {
+            guard let found = try GitOpsRelease.find(in: documents(of: path), beside: objects, named: release)
+            else { continue }
+            source.companions += try documents(of: path).filter { ![nil, found.kind].contains($0["kind"]?.text) }
+            (source.gitOps, source.unwrapped[path]) = (source.gitOps ?? found, try found.values(chart: chart))
+        }
+        if source.gitOps == nil, let found = try GitOpsRelease.find(in: objects, beside: [], named: release) {
+            (source.gitOps, source.baseValues) = (found, try found.values(chart: chart))
+        }
+        (source.release, source.namespace) = (release ?? source.gitOps?.name, namespace ?? source.gitOps?.namespace)
+        return source
+    }
+
+    /// A warning for each key of the values that changes nothing.
+    func unusedValues() throws -> [Diagnostic] {
+        let layers = try baseValues + valuesFiles.flatMap { try unwrapped[$0] ?? documents(of: $0) }
+        guard !layers.isEmpty, let file = try defaultValues, let defaults = try? YAMLReader.documents(of: file).first
+        else { return [] }
+        return UnusedValues(layers, defaults: defaults).warnings { try? render([.text($0, name: "the values")]) }
+    }
+
+    private var defaultValues: SourceFile? {
+        get throws {
+            if SourceFile.exists(chart + "/Chart.yaml") { return try? SourceFile.read(chart + "/values.yaml") }
+            guard case .output(let text) = try Helm.run(["show", "values", "--", chart], values: []) else { return nil }
+            return SourceFile(path: chart, text: text)
+        }
+    }
+}

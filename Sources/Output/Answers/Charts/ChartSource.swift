@@ -1,0 +1,151 @@
+import Foundation
+import ModelFile
+import SavedText
+import Wording
+
+/// A Helm chart with its values, from `--chart` and `--values`.
+///
+/// The rendered text contains passwords, so it stays in memory. Readers find it under `word` among a model's paths.
+package struct ChartSource: Sendable {
+    /// A folder or a packaged chart.
+    var chart: String
+    /// Later files win.
+    var valuesFiles: [String] = []
+    /// Nil leaves the choice to Helm.
+    var release: String?
+    var namespace: String?
+    /// The HelmRelease or Application that describes the release.
+    var gitOps: GitOpsRelease?
+    /// The values of such objects, by the file of `valuesFiles` that has them.
+    var unwrapped: [String: [YAMLNode]] = [:]
+    /// The values of such an object among the model's files. They come first.
+    var baseValues: [YAMLNode] = []
+    /// The other objects in those files, which are deployed with the release.
+    var companions: [YAMLNode] = []
+    /// Shared with the readers of the model, because a pipe can be read only once.
+    var files = InputFiles()
+
+    package init(chart: String, valuesFiles: [String], release: String?, namespace: String?) {
+        (self.chart, self.valuesFiles, self.release, self.namespace) = (chart, valuesFiles, release, namespace)
+    }
+
+    /// Whether one of a model's paths is a chart's `word`.
+    package static func isWord(_ path: String) -> Bool { path.hasPrefix("--chart ") && !SourceFile.exists(path) }
+
+    /// The path of the rendered text in messages and results. It is also the key under which
+    /// `ClusterInput.read(with:patch:)` takes another rendering.
+    var name: String { "<helm template \(PrintableText.line(of: chart))>" }
+
+    /// The options that reproduce this chart source, quoted for a shell.
+    package var word: String {
+        let options = [("--release", release), ("--namespace", namespace)].flatMap { option, value in
+            value.map { [option, $0] } ?? []
+        }
+        return (["--chart", chart] + valuesFiles.flatMap { ["--values", $0] } + options).map(Phrase.shellQuoted)
+            .joined(separator: " ")
+    }
+
+    /// The same chart with the values of patch folders, and with the release and the namespace of a dump's servers
+    /// unless they are given.
+    func matching(dump paths: [String]) throws -> ChartSource {
+        var source = try unwrapping(beside: paths)
+        let (release, namespace) = (source.release, source.namespace)
+        source.valuesFiles += PatchIndex.valuesFiles(among: paths)
+        guard release == nil || namespace == nil else { return source }
+        let found = HelmRelease.all(in: ModelInput(paths, files: files)).filter { other in
+            other.name == release ?? other.name && other.namespace == namespace ?? other.namespace
+        }
+        guard found.count < 2 else {
+            let names = found.map { PrintableText.line(of: "\($0.namespace ?? "default")/\($0.name)") }
+            throw ModelError([
+                Diagnostic(
+                    at: .start(of: paths[0]), "several releases: \(names.joined(separator: ", "))",
+                    "the chart can be rendered as only one", instead: "choose one with --release and --namespace")
+            ])
+        }
+        (source.release, source.namespace) = (release ?? found.first?.name, namespace ?? found.first?.namespace)
+        return source
+    }
+
+    /// The rendered chart for the readers.
+    ///
+    /// - Parameter source: this chart as `matching(dump:)` returns it.
+    func text(renderedAs source: ChartSource) throws -> GeneratedText {
+        let file = SourceFile(path: name, text: try source.render(), sha256: try source.digest())
+        let title = release ?? URL(filePath: chart).standardizedFileURL.lastPathComponent.replacing(".tgz", with: "")
+        let own = SourceFile.exists(chart + "/values.yaml") ? chart + "/values.yaml" : chart
+        let edited = valuesFiles.last { !SourceFile.isPiped($0) } ?? own
+        return GeneratedText(file, title: title, editedFile: edited, namespace: source.namespace)
+    }
+
+    /// Runs `helm template`.
+    ///
+    /// - Parameter extraValues: YAML that overrides the values files.
+    func render(extraValues: String? = nil) throws -> String {
+        func texts(_ layers: [YAMLNode]) -> [Helm.Values] {
+            layers.map { .text($0.valuesText, name: $0.place.fileAndLine) }
+        }
+        let given = try valuesFiles.flatMap { try unwrapped[$0].map(texts) ?? [values(at: $0)] }
+        return try render(texts(baseValues) + given + (extraValues.map { [.text($0, name: "the new values")] } ?? []))
+            + companions.map { "\n---\n\($0.valuesText)" }.joined()
+    }
+
+    func render(_ values: [Helm.Values]) throws -> String {
+        guard FileManager.default.fileExists(atPath: chart) else {
+            throw error(
+                "no such chart", "--chart takes a folder or a .tgz file",
+                instead: "to get a chart from a repository, run helm pull first")
+        }
+        var arguments = ["template", "--skip-tests"] + (namespace.map { ["--namespace=\($0)"] } ?? [])
+        arguments += ["--"] + [release, chart].compactMap(\.self)
+        switch try Helm.run(arguments, values: values) {
+        case .output(let text) where text.contains("kind:"): return text
+        case .output: throw error("the chart renders no objects", "nothing is enabled", instead: "check the values")
+        case .failure(let message) where message.contains("missing in charts/"):
+            throw error(
+                "the chart's dependencies are missing", "helm says: \(message)",
+                instead: "run helm dependency build \(ShellArgument.quoted(chart))")
+        case .failure(let message):
+            throw error("helm template failed", message, instead: "correct the values or the chart")
+        }
+    }
+
+    private func error(_ what: String, _ why: String, instead: String) -> ModelError {
+        ModelError([Diagnostic(at: .start(of: chart), what, why, instead: instead)])
+    }
+
+    private func values(at path: String) throws(ModelError) -> Helm.Values {
+        let file = try read(path)
+        // A pipe can be read only once, and Helm takes commas and quotes in this option as list syntax.
+        let isPlain = !SourceFile.isPiped(path) && !path.contains { ",\"".contains($0) }
+        return isPlain ? .file(path) : .text(file.text, name: file.path)
+    }
+
+    func read(_ path: String) throws(ModelError) -> SourceFile {
+        do { return try files.read(named: path) } catch { throw ModelError([error]) }
+    }
+
+    /// The digest of Helm's input. Its output has random passwords and certificates.
+    private func digest() throws -> String {
+        var digest = InputDigest()
+        for file in chartFiles {
+            let path = file.isEmpty ? chart : "\(chart)/\(file)"
+            guard let bytes = FileManager.default.contents(atPath: path) else { continue }
+            digest.add(line: "\(SHA256.digits(of: Array(bytes)))  \(file)")
+        }
+        for path in valuesFiles { digest.add(line: "values \(try read(path).sha256)") }
+        digest.add(line: "release \(release ?? "") in \(namespace ?? "")")
+        return digest.description
+    }
+
+    /// Paths within the chart; one empty path for a packaged chart. Files beside Chart.yaml, such as saved results, are
+    /// left out.
+    private var chartFiles: [String] {
+        let folder = URL(filePath: chart).resolvingSymlinksInPath().path
+        guard SourceFile.exists(folder + "/Chart.yaml") else { return [""] }
+        let below = ["templates", "charts", "files"].flatMap { name in
+            ((try? FileManager.default.subpathsOfDirectory(atPath: "\(folder)/\(name)")) ?? []).map { "\(name)/\($0)" }
+        }
+        return ["Chart.yaml", "values.yaml"] + below.sorted()
+    }
+}

@@ -1,0 +1,41 @@
+import SystemModel
+import Findings
+package import ModelFile
+package import SavedText
+import Survival
+
+/// The findings of a model, and how it was read.
+package struct CheckAnswer {
+    package private(set) var result: CheckResult
+    /// The conditions of the gate. Without a gate, they are those for problems.
+    package let conditions: [OverviewResult.Condition]
+    private let loaded: LoadedModel
+    private let report: CheckReport
+    private let roles: RoleNotice
+
+    package init(_ loaded: LoadedModel, from input: ClusterInput, gate: FindingGate? = nil) {
+        (self.loaded, report) = (loaded, loaded.checkReport())
+        roles = RoleNotice("check", loaded, arguments: input.paths, settings: input.overrides)
+        result = CheckResult(report, roles: roles, command: input.command("check"))
+        let evidence = MissingEvidenceText(state: ClusterState(loaded.model), rolesCommand: roles.source.command)
+        conditions = (gate ?? .problem).conditions(of: report, evidence)
+        if gate != nil { result.gate = .init(conditions) }
+    }
+
+    package var scenarioErrors: [Diagnostic] { report.scenarioErrors }
+
+    package var sarif: Document { SARIF.document(of: report.findings, loaded, roles: roles) }
+}
+
+extension ScenariosResult {
+    /// The scenarios that can run, and the errors in the others.
+    package static func answer(_ input: ClusterInput) throws -> (result: Self, errors: [Diagnostic]) {
+        let loaded = try input.load()
+        let (scenarios, errors) = loaded.scenarioListing()
+        let result = ScenariosResult(
+            format: Self.format, version: ResultHeader.currentVersion, model: loaded.model.name,
+            scenarios: scenarios.map(\.inResults), scenarioErrors: errors.map(\.description),
+            command: input.command("scenarios"))
+        return (result, errors)
+    }
+}

@@ -1,0 +1,6 @@
+/// The rows of a CSV file. Each is made when it is written, because there may be millions.
+package struct DataTable {
+    package let header: [String]
+    package let rows: Int
+    package let row: (Int) -> [Document]
+}

@@ -1,0 +1,97 @@
+import Assessment
+import Availability
+import Design
+import Statistics
+import Survival
+import SystemModel
+
+/// Runs a goal's gate as `rehearse CLUSTER --fail-on` does, and hands out seeds.
+struct GoalGate {
+    struct Judgement {
+        let conditions: [OverviewResult.Condition]
+        /// Nil if every condition has passed.
+        let shortfall: Shortfall?
+        let seed: UInt64
+    }
+
+    let gate: Gate
+    /// The seed of the search.
+    let seed: UInt64
+    /// The command that adds CLUSTER NODES to the input; nil if the roles are known.
+    var rolesCommand: String?
+    private let options: StudyOptions
+    private var proofs: UInt64 = 0
+
+    /// Runs of each event, and years, behind a quick forecast of a year.
+    private static let quick = (runs: 4, years: 300)
+
+    init(_ gate: Gate, _ options: StudyOptions) {
+        (self.gate, self.options, seed) = (gate, options, UInt64(options.seed))
+    }
+
+    func effort(for model: SystemModel, seed: UInt64, runs: Int? = nil) -> Effort {
+        Effort(
+            runCount: runs ?? SampleSize(model).runCount, isFixed: runs != nil, seed: seed,
+            threads: options.threads, shouldStop: options.shouldStop)
+    }
+
+    /// Stops at the first condition that does not pass. A year that is near its target is left to the proof.
+    func screen(_ model: SystemModel) throws(Interrupted) -> Shortfall? {
+        let assessment = Assessment(ClusterState(model), effort(for: model, seed: seed, runs: Self.quick.runs))
+        let report = report(assessment.state)
+        for condition in gate.conditions {
+            let result = try assessment.judge(condition.kind, within: condition.limit.map(Double.init))
+            if let shortfall = Self.shortfall(in: report.conditions([result], targets: [], year: nil)) {
+                return shortfall
+            }
+        }
+        guard let target = gate.availabilityTargets.max() else { return nil }
+        let study = assessment.state.hasYear ? try AvailabilityStudy(assessment, years: Self.quick.years) : nil
+        switch study?.verdict(for: target) {
+        case .tooClose?: return nil
+        case .dependsOnRates? where study?.high.downtime.value ?? 0 <= (1 - target) * YearForecast.secondsPerYear:
+            return nil
+        default: return Self.shortfall(in: report.conditions([], targets: [target], year: study))
+        }
+    }
+
+    /// The whole gate, with a new seed each time: the best of many noisy candidates looks better than it is.
+    ///
+    /// - Parameter policy: the conditions as they were read back from a policy file.
+    mutating func prove(_ model: SystemModel, policy: Gate? = nil) throws(Interrupted) -> Judgement {
+        proofs += 1
+        return try judge(model, by: policy ?? gate, seed: seed + proofs)
+    }
+
+    func judge(_ model: SystemModel, by gate: Gate, seed: UInt64) throws(Interrupted) -> Judgement {
+        let assessment = Assessment(ClusterState(model), effort(for: model, seed: seed))
+        let requirements = try gate.judge(assessment)
+        let needsYear = !gate.availabilityTargets.isEmpty && assessment.state.hasYear
+        let study = needsYear ? try AvailabilityStudy(assessment, years: nil) : nil
+        let conditions = report(assessment.state).conditions(
+            requirements, targets: gate.availabilityTargets, year: study)
+        return Judgement(conditions: conditions, shortfall: Self.shortfall(in: conditions), seed: seed)
+    }
+
+    private func report(_ state: ClusterState) -> GateReport {
+        GateReport(
+            state: state, cluster: state.model.name,
+            evidence: MissingEvidenceText(state: state, rolesCommand: rolesCommand))
+    }
+
+    private static func shortfall(in conditions: [OverviewResult.Condition]) -> Shortfall? {
+        let missed = conditions.first { $0.verdict == .failed } ?? conditions.first { $0.verdict == .undecided }
+        guard let missed else { return nil }
+        let needs = missed.needs?.map(\.id) ?? []
+        var cause = Shortfall.Cause.other
+        if missed.harm == Harm.tooSlow.rawValue || needs == [MissingEvidence.moreRuns.rawValue] {
+            cause = .slowEvent
+        } else if missed.id == AvailabilityGate.id, needs.allSatisfy(["rates", "moreYears"].contains) {
+            cause = .slowYear
+        }
+        let limit = cause == .slowEvent ? "; the limit is \(missed.allowed)" : ""
+        return Shortfall(
+            condition: missed.id, finding: "\(missed.id): \(missed.found)\(limit)", cause: cause,
+            isUndecided: missed.verdict == .undecided)
+    }
+}

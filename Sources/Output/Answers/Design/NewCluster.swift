@@ -1,0 +1,192 @@
+import Capacity
+import Design
+import ModelFile
+import Runbook
+import Survival
+import SystemModel
+import Wording
+
+/// `capacity --goal` without a cluster.
+struct NewCluster {
+    private let request: GoalRequest
+    private let settings: DesignSettings
+    private let writer: DesignWriter
+    private let gate: GoalGate
+
+    init(_ request: GoalRequest, _ gate: GoalGate) throws {
+        let settings = try DesignSettings(request)
+        let form: any DesignForm =
+            try request.chart.map { try ChartForm(settings, chart: $0, host: request.input.host) }
+            ?? ManifestForm(settings)
+        if RedisCLI(form.sample.model).isRedis4 {
+            throw UsageError("--goal: a new cluster needs Redis 5 or later, or Valkey")
+        }
+        (self.request, self.settings, self.gate) = (request, settings, gate)
+        writer = DesignWriter(form: form, settings: settings, gate: gate.gate, months: request.months)
+    }
+
+    private var demand: Demand { settings.inputs.demand.after(months: request.months ?? 0) }
+
+    func answer() throws -> GoalOutput {
+        let sample = writer.form.sample
+        let menu = DesignSpace(
+            like: sample.model, directives: try sample.sizingDirectives(), demand: demand, fixed: settings.fixed)
+        if menu.designs.isEmpty, menu.tooSmall.isEmpty {
+            throw UsageError(
+                "--goal: no layout matches these numbers. The worker count must be a multiple of the zone count or "
+                    + "equal the server count, and there can't be more workers or zones than servers")
+        }
+        var judge = FileEvaluator(
+            writer: writer, gate: gate, bar: request.input.host.progress(total: nil, unit: "design"))
+        defer { judge.bar?.clear() }
+        let goal = Goal(events: gate.gate.conditions.map { ($0.kind, $0.limit) })
+        let search = try DesignSearch(menu, goal: goal, judge: &judge)
+        var answer = GoalOutput(gate)
+        answer.result.header.platform = .kubernetes
+        answer.result.rejected = search.rejections.filter { $0 != search.obstacle }.map { .init($0) }
+        answer.result.notes = [workload]
+        if let best = judge.proofs.first {
+            describe(best, safer: judge.proofs.dropFirst().first, in: &answer)
+            let (claim, cost) = (search.skipped > 0 ? "found" : "that meets the goal", best.design.cost)
+            answer.result.answer =
+                "The cheapest design \(claim) has \(best.design.layout.summary): \(cost[1]) cores and \(cost[2]) GiB."
+        } else if let obstacle = search.obstacle {
+            answer.refuse(because: obstacle)
+            answer.result.answer = Self.refusal(obstacle)
+        }
+        if search.skipped > 0 {
+            answer.result.notes.append(
+                "To save time, \(Phrase.count(search.skipped, "design")) that might also qualify were not simulated. "
+                    + "Choose one with --set cluster.masters, cluster.replicas-per-master and cluster.workers.")
+        }
+        answer.result.provenance = provenance(judge.proofs.first?.written)
+        return answer
+    }
+
+    private static func refusal(_ obstacle: Rejection) -> String {
+        guard let condition = obstacle.condition else {
+            return "No design can handle the workload. With \(obstacle.subject), \(obstacle.reason)."
+        }
+        let verb = obstacle.isUndecided ? "is known to meet" : "meets"
+        return "No candidate design \(verb) \(condition). Not \(obstacle.subject): \(obstacle.reason)."
+    }
+
+    // MARK: The answer
+
+    private func describe(_ best: FileEvaluator.Proof, safer: FileEvaluator.Proof?, in answer: inout GoalOutput) {
+        let design = best.design
+        answer.accept(best.judgement)
+        answer.result.designs = [.init(best, as: .cheapest)] + [safer].compactMap { $0.map { .init($0, as: .safer) } }
+        answer.result.notes += best.written.notes
+        let judgesUpgrades = gate.gate.conditions.contains { $0.kind == .upgradeWorkers }
+        if !design.hasWorkerPerPod, design.layout.replicas > 0, !judgesUpgrades {
+            answer.result.notes.append(
+                "A PodDisruptionBudget would block the drain of a worker with \(design.layout.podsPerWorker) pods. "
+                    + "Wait until all pods are Ready before you drain the next worker, or add upgrade-workers to the "
+                    + "goal.")
+        }
+        if let other = safer?.design {
+            answer.result.notes.append(
+                "The next safer design \(Phrase.list(other.gains(over: design))). To get it, add "
+                    + DesignSettings.options(choosing: other.layout))
+        }
+        guard let folder = request.patchFolder else {
+            return answer.result.notes.append("--patch FOLDER writes the files, and a script that creates the cluster.")
+        }
+        let check = writer.form.words(reading: folder) + ["--policy", "\(folder)/\(Gate.policyName)", "--no-advice"]
+        answer.files = best.written.files
+        answer.instructions = [
+            "\(folder): \(answer.files.map(\.path).joined(separator: ", "))",
+            "To check the goal in CI: \(ResultEnvelope.command("overview", check, []))",
+            "To create the cluster: sh \(Phrase.shellQuoted(folder + "/commands.sh"))",
+        ]
+    }
+
+    private var workload: String {
+        let demand = demand
+        let amounts = [(demand.keys, "keys"), (demand.writes, "writes/s"), (demand.reads, "reads/s")].map {
+            "\(Digits.grouped(Int(min($0.0.value, 1e18).rounded()))) \($0.1)"
+        }
+        var time = request.later.map { " after \($0)" } ?? ""
+        if request.later != nil, !demand.grows { time = " (no growth is set: add --set demand.growth=5%/month)" }
+        let bytes = demand.values.reduce(0) { $0 + $1.share * $1.elements * $1.size.mean }
+        return "Sized for \(Phrase.list(amounts))\(time), with values of \(Phrase.bytes(bytes)) on average, on "
+            + "\(writer.form.sample.model.engine.rawValue). Latencies and failure rates are estimates."
+    }
+
+    private func provenance(_ written: DesignWriter.Written?) -> ResultProvenance {
+        let names = [("--release", request.release), ("--namespace", request.namespace)].flatMap { option, value in
+            value.map { [option, $0] } ?? []
+        }
+        let chart = request.chart.map { ["--chart", $0.chart] + $0.valuesFiles.flatMap { ["--values", $0] } } ?? []
+        let ofDemand = demand.provenance.map {
+            Assumption(subject: "demand.\($0.path)", value: $0.value, source: $0.source, kind: .init(source: $0.source))
+        }
+        let ofModel = (written?.loaded.assumptions ?? []).map { assumption in
+            let folder = "\(written?.folder ?? "")/"
+            return Assumption(
+                subject: assumption.subject, value: assumption.value.replacing(folder, with: ""),
+                source: assumption.source.replacing(folder, with: ""), kind: assumption.kind)
+        }
+        let charts = writer.form.createsCluster ? writer.form.sample.inputFiles(scenario: nil) : []
+        return ResultEnvelope(
+            "capacity", arguments: chart + names + request.arguments, inputs: charts + settings.inputs.files,
+            settings: request.input.overrides, assumptions: ofDemand + ofModel,
+            evidence: SimulatorLimitations.evidence(for: writer.form.sample.model)
+        ).provenance
+    }
+}
+
+/// Judges a design by writing its files and reading them back.
+private struct FileEvaluator: DesignEvaluator {
+    struct Proof {
+        let design: ClusterDesign
+        let written: DesignWriter.Written
+        let judgement: GoalGate.Judgement
+    }
+
+    let writer: DesignWriter
+    var gate: GoalGate
+    /// The designs that have passed: the cheapest, and then the safer one.
+    var proofs: [Proof] = []
+    var bar: (any ProgressDisplay)?
+    var tests = 0
+    var last: (design: ClusterDesign, written: DesignWriter.Written)?
+
+    mutating func screen(_ design: ClusterDesign) throws -> Shortfall? {
+        let model = try files(of: design).loaded.modelWithWorkload
+        return try gate.screen(model)
+    }
+
+    mutating func prove(_ design: ClusterDesign) throws -> Shortfall? {
+        let written = try files(of: design)
+        let judgement = try gate.prove(written.loaded.modelWithWorkload, policy: written.policy)
+        if judgement.shortfall == nil { proofs.append(Proof(design: design, written: written, judgement: judgement)) }
+        return judgement.shortfall
+    }
+
+    private mutating func files(of design: ClusterDesign) throws -> DesignWriter.Written {
+        tests += 1
+        bar?.show(tests)
+        if let last, last.design == design { return last.written }
+        let written = try writer.write(design)
+        last = (design, written)
+        return written
+    }
+}
+
+extension DesignResult.Design {
+    fileprivate init(_ proof: FileEvaluator.Proof, as role: Role) {
+        let (design, layout, sizes) = (proof.design, proof.design.layout, proof.design.sizes)
+        self.init(role: role)
+        (shards, replicasPerMaster, workers, zones) = (layout.shards, layout.replicas, layout.workers, layout.zones)
+        (nodeTimeoutMs, workerCores, workerGiB) = (
+            Int(design.nodeTimeout), design.worker.cores, design.worker.gibibytes
+        )
+        memoryRequest = ClusterDesign.quantity(sizes.memoryRequest)
+        memoryLimit = ClusterDesign.quantity(sizes.memoryLimit)
+        (maxmemory, cpuRequest, volume) = (ClusterDesign.quantity(sizes.maxMemory), design.cpu, design.volume)
+        (hook, disruptionBudget, failback) = (layout.replicas > 0, design.hasWorkerPerPod, design.hasFailback)
+        conditions = proof.judgement.conditions
+    }
+}

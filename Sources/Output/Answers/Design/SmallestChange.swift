@@ -1,0 +1,122 @@
+import Advice
+import Assessment
+import Dataset
+import Design
+import ModelFile
+import Survival
+import SystemModel
+import Wording
+
+/// `capacity --goal` with a cluster: the plan for that goal, proven by the gate with a new seed.
+struct SmallestChange {
+    private let request: GoalRequest
+    private let loaded: LoadedModel
+    private let envelope: ResultEnvelope
+    private let gate: GoalGate
+
+    private var input: ClusterInput { request.input }
+
+    init(_ request: GoalRequest, _ gate: GoalGate) throws {
+        guard request.later == nil, request.demandFile == nil else {
+            throw UsageError(
+                "--goal on an existing cluster does not change sizes, so --in and --demand don't apply. Run capacity "
+                    + "without --goal to get sizes, or without the model to design a new cluster")
+        }
+        loaded = try request.input.loadForSimulation()
+        envelope = ResultEnvelope(
+            "capacity", arguments: request.input.paths + request.arguments, loaded: loaded, scenario: nil,
+            settings: request.input.overrides)
+        var gate = gate
+        gate.rolesCommand = envelope.header.roles?.command
+        (self.request, self.gate) = (request, gate)
+    }
+
+    func answer() throws -> GoalOutput {
+        var (answer, gate, model) = (GoalOutput(gate), gate, loaded.modelWithWorkload)
+        answer.result.header = envelope.header
+        answer.result.header.format = DesignResult.format
+        answer.result.provenance = envelope.provenance
+        answer.result.notes = ["The goal does not cover sizes: run capacity without --goal to check them."]
+        let today = try gate.judge(model, by: gate.gate, seed: gate.seed)
+        guard let shortfall = today.shortfall else {
+            answer.accept(today)
+            answer.result.answer = "\(model.name) meets the goal as it is."
+            answer.result.notes += Self.drift(of: model)
+            return answer
+        }
+        // No change can make up for missing input.
+        let lacksInput = shortfall.isUndecided && shortfall.cause == .other
+        var obstacle = Rejection("as it is", shortfall)
+        if !lacksInput, let plan = try plan(for: model) {
+            guard let missed = try prove(plan, &gate, &answer) else {
+                answer.result.rejected = [.init(obstacle)] + Self.rejections(in: plan)
+                return answer
+            }
+            obstacle = Rejection("with " + plan.plan.fixes.map { "\"\($0.title)\"" }.joined(separator: "; "), missed)
+            answer.result.rejected = [.init(obstacle)]
+            answer.result.notes += plan.summary.left.map { "\($0.finding.capitalizedFirst). \($0.reason)" }
+        }
+        answer.refuse(because: obstacle)
+        answer.result.answer =
+            lacksInput
+            ? "The input is not enough to decide \(shortfall.condition) for \(model.name)."
+            : "No plan makes \(model.name) meet \(obstacle.condition ?? shortfall.condition). "
+                + "Leave out the model to design a new cluster."
+        answer.result.gate = OverviewResult.Gate(passed: false, conditions: today.conditions)
+        return answer
+    }
+
+    /// Nil if it has no steps.
+    private func plan(for model: SystemModel) throws -> PlanReport? {
+        var wishes = PlanRequest(goal: request.steps)
+        wishes.replaceGoal(by: gate.gate)
+        let today = Assessment(ClusterState(model), gate.effort(for: model, seed: gate.seed))
+        let reader = input.patchReader(of: loaded)
+        let plan = try Planner(today, goal: wishes.goal, reader: reader).plan()
+        return plan.steps.isEmpty ? nil : PlanReport(plan: plan, today: today, reader: reader)
+    }
+
+    /// The plan without each of its steps.
+    private static func rejections(in report: PlanReport) -> [DesignResult.Rejection] {
+        let text = DeficitText(state: report.today.state)
+        return report.plan.steps.compactMap { step in
+            guard report.plan.steps.count > 1, let reason = step.reason else { return nil }
+            return .init(
+                subject: "without \(step.fix.kind.traits.id)", reason: text.clause(reason), condition: reason.id)
+        }
+    }
+
+    /// Writes the patch, reads the cluster with it, and runs the gate with a new seed. Returns nil if it passes.
+    private func prove(_ plan: PlanReport, _ gate: inout GoalGate, _ answer: inout GoalOutput) throws
+        -> Shortfall?
+    {
+        let patch = PlannedPatch(fixes: plan.plan.fixes, reader: plan.reader, input: input).contents(
+            of: request.patchFolder ?? "")
+        let files = patch.files + [gate.gate.policyFile]
+        let changed = try PatchFolder.withTemporary(files) { folder in
+            var texts: [String: String] = [:]
+            if let chart = input.chart, let values = files.first(where: { $0.path == PatchIndex.valuesName }) {
+                texts[chart.name] = try chart.render(extraValues: values.text)
+            }
+            return try input.replacing(paths: input.paths + [folder]).read(with: texts)
+        }
+        let proof = try gate.prove(changed.modelWithWorkload)
+        guard proof.shortfall == nil else { return proof.shortfall }
+        answer.accept(proof)
+        answer.result.answer =
+            "\(loaded.model.name) meets the goal with \(Phrase.count(plan.plan.steps.count, "change"))."
+        answer.result.changes = plan.fixes.map { .init(title: $0.title, apply: $0.apply) }
+        answer.result.notes +=
+            plan.fixes.map { "Change \($0.id): \($0.benefit ?? $0.title)" } + Self.drift(of: changed.model)
+        (answer.files, answer.instructions) = (files, patch.summary)
+        return nil
+    }
+
+    /// A gate on events judges today's roles only.
+    private static func drift(of model: SystemModel) -> [String] {
+        guard model.environment.operations.failback == nil, model.shape.isReplicated else { return [] }
+        return [
+            "Failovers move masters, and nothing moves them back. rehearse availability shows whether that matters."
+        ]
+    }
+}

@@ -1,0 +1,81 @@
+import Availability
+import Findings
+import ModelFile
+import Survival
+import SystemModel
+
+/// One version of one cluster.
+struct DiffSide {
+    let overview: ClusterOverview
+    /// Both are nil for a saved overview.
+    var loaded: LoadedModel?
+    var year: YearForecast?
+    /// Findings besides those of the model.
+    var findings: [Finding] = []
+}
+
+extension DiffSide {
+    init(_ report: OverviewReport) { self.init(overview: report.overview, loaded: report.loaded, year: report.year) }
+}
+
+/// The differences between two versions of a cluster: in events, in findings and over a year.
+struct ClusterDiff {
+    var changes: [DiffResult.Change]
+    /// Possible regressions that the input can't decide.
+    var unknown: [String] = []
+    var notes: [String] = []
+    var restartsPods = false
+    private let name: String
+    private let events: OverviewDifference
+    private var findings: FindingChanges?
+    private var year: [DiffResult.YearFigure]
+
+    init(from old: DiffSide, to new: DiffSide) {
+        name = new.overview.name
+        events = OverviewDifference(from: old.overview, to: new.overview)
+        changes = events.changes
+        year = YearChange.figures(from: old, to: new)
+        guard let before = old.loaded, let after = new.loaded else {
+            unknown.append("A saved overview has no findings, so they are not compared: pass the cluster's files.")
+            return
+        }
+        findings = FindingChanges(from: before, to: after, more: (old.findings, new.findings))
+        if ClusterState(after.model).hasUnknownConfiguration, !after.startsServers(like: before) {
+            let reason = after.model.evidence.unreadConfiguration.first.map { " (\($0))" } ?? ""
+            unknown.append(
+                "The servers' configuration is unknown\(reason), and the change may alter it: their image, command, "
+                    + "variables or files differ.")
+        }
+        let known = before.model.evidence.unread.map(\.clause)
+        for item in after.model.evidence.unread where !known.contains(item.clause) {
+            unknown.append("The change adds something that is not understood, at \(item.location): \(item.clause).")
+        }
+        if findings?.losesPDB == true { discountDrains() }
+    }
+
+    /// A drain that was blocked to protect the cluster is not improved by removing the protection.
+    private mutating func discountDrains() {
+        let drains = [FaultKind.drain, .upgradeWorkers, .spotInterruption].map(\.rawValue)
+        func isUnblocked(_ change: DiffResult.Change) -> Bool {
+            change.verdict == .better && drains.contains(change.id)
+        }
+        guard changes.contains(where: isUnblocked) else { return }
+        changes.removeAll(where: isUnblocked)
+        for index in year.indices where year[index].verdict == .better { year[index].verdict = nil }
+        notes.append("Drains no longer wait for a PodDisruptionBudget. That does not count as better.")
+    }
+
+    func isWorse(_ id: String) -> Bool { changes.contains { $0.id == id && $0.verdict == .worse } }
+
+    var result: DiffResult.Cluster {
+        var cluster = DiffResult.Cluster(
+            name: name, headline: "", rest: events.rest,
+            changes: changes.filter { $0.verdict == .worse } + changes.filter { $0.verdict == .better },
+            unchanged: events.unchanged, stillDown: events.stillDown)
+        cluster.newFindings = findings?.added.map(\.inResults)
+        cluster.resolvedFindings = findings?.resolved.map(\.inResults)
+        (cluster.year, cluster.unknown, cluster.notes) = (year, unknown, notes)
+        cluster.headline = "\(name): \(cluster.summary(restartsPods: restartsPods))."
+        return cluster
+    }
+}

@@ -1,0 +1,165 @@
+import Assessment
+import Dataset
+import Foundation
+import JSON
+import Kubernetes
+import ModelFile
+import SavedText
+import SystemModel
+
+/// Reads and simulates the two sides of `diff`.
+package struct DiffSurvey {
+    struct Comparison {
+        var clusters: [DiffResult.Cluster] = []
+        /// Clusters that only one side has.
+        var gone: [String] = []
+        var added: [String] = []
+        var overviews: [OverviewResult] = []
+        /// Nil if the input shows the roles.
+        var roles: RoleSource?
+    }
+
+    /// The input of the options has the files that both sides share.
+    private(set) var options: StudyOptions
+    /// The old and the new version. If there is only the new one, it is compared with the shared files.
+    private let sides: [String]
+    /// With a chart, each side is a values file, which overrides those of the chart.
+    package var chart: ChartSource?
+    package var isStrict = false
+    package var isGate = false
+
+    package init(_ options: StudyOptions, sides: [String]) { (self.options, self.sides) = (options, sides) }
+
+    package func answer() throws -> DiffResult {
+        var survey = self
+        let paths = try sides.map { side in
+            guard var chart else { return side }
+            chart.valuesFiles.append(side)
+            _ = try survey.options.input.render(chart, beside: options.input.paths)
+            return chart.word
+        }
+        return result(of: try survey.comparison(of: paths))
+    }
+
+    private func result(of comparison: DiffSurvey.Comparison) -> DiffResult {
+        let (on, overviews) = (options.input.paths, comparison.overviews)
+        let chart = chart.map { " \($0.word)" } ?? ""
+        let gone = comparison.gone.map { "\($0): only in the old files." }
+        var result = DiffResult(
+            format: DiffResult.format, version: ResultHeader.currentVersion, roles: comparison.roles,
+            command: ResultEnvelope.command("diff", sides + on.flatMap { ["--on", $0] }, options.input.overrides)
+                + chart,
+            seed: UInt64(options.seed), replications: overviews.map(\.replications).min() ?? options.runCount,
+            old: sides.count == 2 ? sides[0] : on[0], new: sides[sides.count - 1],
+            answer: (comparison.clusters.map { "\($0.headline) \($0.rest)" } + gone).joined(separator: " "),
+            clusters: comparison.clusters, gone: comparison.gone, added: comparison.added,
+            basis: ResultBasis(joining: overviews.compactMap { $0.basis.provenance(command: $0.command) }))
+        if isGate { result.gate = .init(result.conditions) }
+        return result
+    }
+
+    private func comparison(of words: [String]) throws -> Comparison {
+        let live = options.input.paths
+        var (old, new) = (Array(words.dropLast()), Array(words.suffix(1)))
+        let saved = try [old, new].map { try $0.first.flatMap(Self.savedOverview) }
+        if saved[0] == nil, new.allSatisfy(PatchIndex.isPatch) {
+            // Only over its cluster does a patch show its new workers and roles.
+            new = old + new
+        } else if saved.allSatisfy({ $0 == nil }),
+            let change = try PlannedChange(live: live, old: old, new: new, files: options.input.files)
+        {
+            return try RolloutSurvey(change: change, survey: self).comparison()
+        }
+        let sides = try [(old, new, saved[0], saved[1]), (new, old, saved[1], saved[0])].map { own, other, kept, peer in
+            try kept.map { ($0, $0.clusters.map { DiffSide(overview: $0) }) }
+                ?? side(live + own, comparedWith: peer == nil ? live + other : nil)
+        }
+        var comparison = Self.pairing(sides[0].1, sides[1].1)
+        comparison.overviews = sides.map(\.0)
+        comparison.roles = Self.roles(
+            query: (sides[1].1 + sides[0].1).lazy.compactMap(\.overview.roles.query).first,
+            use: "as nodes.txt in the folder of each side")
+        return comparison
+    }
+
+    private static func pairing(_ old: [DiffSide], _ new: [DiffSide]) -> Comparison {
+        // If each side has one cluster, they are the same cluster, regardless of folder names.
+        let isOne = old.count == 1 && new.count == 1
+        func twin(of side: DiffSide, in others: [DiffSide]) -> DiffSide? {
+            others.first { isOne || $0.overview.name == side.overview.name }
+        }
+        return Comparison(
+            clusters: new.compactMap { after in twin(of: after, in: old).map { ClusterDiff(from: $0, to: after).result }
+            },
+            gone: old.filter { twin(of: $0, in: new) == nil }.map(\.overview.name),
+            added: new.filter { twin(of: $0, in: old) == nil }.map(\.overview.name))
+    }
+
+    /// A side's own command ends by running the overview again, which does not apply to a diff.
+    static func roles(query: String?, use: String) -> RoleSource? {
+        query.map { query in
+            RoleSource(
+                source: "assumed", notice: "Roles are assumed. Save CLUSTER NODES \(use).",
+                command: "\(query) > nodes.txt")
+        }
+    }
+
+    // MARK: One side
+
+    func overviewSurvey(of paths: [String]) -> OverviewSurvey {
+        var side = options
+        side.input.paths = paths
+        var survey = OverviewSurvey(options: side, scope: .events)
+        survey.isStrict = isStrict
+        return survey
+    }
+
+    static func complete(_ report: OverviewReport) throws -> OverviewReport {
+        guard report.isComplete else { throw Interrupted() }
+        return report
+    }
+
+    private func side(_ paths: [String], comparedWith other: [String]?) throws -> (OverviewResult, [DiffSide]) {
+        let survey = overviewSurvey(of: paths)
+        let reports = try survey.choices.map { sets in
+            let input = options.input.replacing(paths: paths, overrides: survey.overrides(choosing: sets))
+            var reporter = WarningReporter(host: options.host)
+            var loaded = try reporter.readForSimulation(input)
+            // Assumed workers follow from the placement rules, and a change of rules does not change the workers.
+            if Self.assumedWorkers(of: loaded) != nil, let other,
+                let workers = (try? ModelReader.read(input.replacing(paths: other).forReader)).flatMap(
+                    Self.assumedWorkers)
+            {
+                var withWorkers = input.forReader
+                withWorkers.context = .assuming(workers)
+                loaded = try ModelReader.read(withWorkers).withDataset
+            }
+            return try Self.complete(survey.report(of: loaded, sets: sets))
+        }
+        return (survey.result(of: reports), reports.map(DiffSide.init))
+    }
+
+    /// Nil if the files have Node objects, or place the pods.
+    private static func assumedWorkers(of loaded: LoadedModel) -> [KubernetesNode]? {
+        guard case .kubernetes(let deployment) = loaded.model.deployment, deployment.placement == nil,
+            loaded.model.evidence.workers == .unknown
+        else { return nil }
+        return deployment.objects.nodes
+    }
+
+    /// Nil if the file is not a result; it may hold Kubernetes objects.
+    private static func savedOverview(_ path: String) throws -> OverviewResult? {
+        guard path.lowercased().hasSuffix(".json"), let bytes = FileManager.default.contents(atPath: path),
+            let json = try? JSONValue(parsing: Array(bytes)[...]), let header = try? json.decoded(as: ResultHeader.self)
+        else { return nil }
+        var problem = "it is a \(PrintableText.line(of: header.format))"
+        if header.format == OverviewResult.format {
+            do { return try json.decoded(as: OverviewResult.self) } catch { problem = error.description }
+        }
+        throw ModelError([
+            Diagnostic(
+                at: .start(of: path), "not an overview", problem,
+                instead: "pass the unmodified output of rehearse CLUSTER -o json")
+        ])
+    }
+}

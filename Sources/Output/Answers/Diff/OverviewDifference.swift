@@ -1,0 +1,156 @@
+import Wording
+
+/// The events that differ between two overviews of a cluster.
+package struct OverviewDifference {
+    private typealias Event = ClusterOverview.Event
+    private typealias Change = DiffResult.Change
+
+    package let changes: [DiffResult.Change]
+    package let unchanged: Int
+    /// Unchanged events after which writes don't resume by themselves.
+    package let stillDown: Int
+
+    /// The unchanged events in words.
+    package var rest: String {
+        guard unchanged > 0 else { return "" }
+        let rest = "\(Phrase.count(unchanged, "event")) \(unchanged == 1 ? "is" : "are") unchanged"
+        return rest + (stillDown > 0 ? ", \(stillDown) of them DOWN." : ".")
+    }
+
+    package init(from old: ClusterOverview, to new: ClusterOverview) {
+        var changes = [Self.presentOutage(from: old, to: new)].compactMap(\.self)
+        var unchanged: [Event] = []
+        var ids: [String] = []
+        for id in (new.events + old.events).map(\.id) where !ids.contains(id) { ids.append(id) }
+        for id in ids {
+            // If the outcome differs between workers, the worst counts. Events are sorted worst first.
+            let (before, after) = (old.events.first { $0.id == id }, new.events.first { $0.id == id })
+            if let before, let after {
+                if let change = Self.change(from: before, to: after) {
+                    changes.append(change)
+                } else {
+                    unchanged.append(after)
+                }
+            } else if Self.verdictChange(id, from: old, to: new) == nil,
+                let change = Self.single(before, after, old, new)
+            {
+                changes.append(change)
+            }
+        }
+        for id in (new.verdicts ?? []).map(\.id) where ![old, new].allSatisfy({ $0.events.contains { $0.id == id } }) {
+            changes += [Self.verdictChange(id, from: old, to: new)].compactMap(\.self)
+        }
+        (self.changes, self.unchanged) = (changes, unchanged.count)
+        stillDown = unchanged.count { $0.status == .down }
+    }
+
+    /// The change if slots are down before any fault on one side only.
+    private static func presentOutage(from old: ClusterOverview, to new: ClusterOverview) -> Change? {
+        let (before, after) = (old.roles.outage, new.roles.outage)
+        guard (before == nil) != (after == nil) else { return nil }
+        return Change(
+            id: "now", words: "no fault at all", verdict: after == nil ? .better : .worse, before: before ?? "0",
+            after: after ?? "0")
+    }
+
+    /// The change of a verdict that is not simulated on both sides, such as that of the only zone.
+    private static func verdictChange(_ id: String, from old: ClusterOverview, to new: ClusterOverview) -> Change? {
+        func kind(_ cluster: ClusterOverview) -> ClusterOverview.Kind? { cluster.verdicts?.first { $0.id == id } }
+        guard let before = kind(old), let after = kind(new), before.remark != nil || after.remark != nil,
+            let (from, to) = before.verdict.verdict.flatMap({ from in after.verdict.verdict.map { (from, $0) } }),
+            let isWorse = to.isWorse(than: from)
+        else { return nil }
+        var change = Change(
+            id: id, words: id, verdict: isWorse ? .worse : .better,
+            before: before.remark ?? from.rawValue, after: after.remark ?? to.rawValue)
+        if to == .undecided { change.becomesUndecided = true }
+        return change
+    }
+
+    /// An event that can happen on one side only; nil if its downtime is negligible.
+    private static func single(_ before: Event?, _ after: Event?, _ old: ClusterOverview, _ new: ClusterOverview)
+        -> Change?
+    {
+        guard let event = before ?? after, event.status != .ok else { return nil }
+        // The other side has the event too, but did not simulate it.
+        guard (before == nil ? old : new).verdicts?.first(where: { $0.id == event.id })?.simulated != false else {
+            return nil
+        }
+        // An event that the new input no longer shows can still happen.
+        if after == nil, new.verdicts?.first(where: { $0.id == event.id })?.verdict.verdict == .undecided { return nil }
+        // Without a usable worker no event can happen, but only because no pod runs.
+        let isWorse = before == nil || new.machines == 0
+        return Change(
+            id: event.id, words: subject(event), verdict: isWorse ? .worse : .better,
+            before: before.map(words) ?? "can't happen", after: after.map(words) ?? "can't happen",
+            undecided: event.isUndecided)
+    }
+
+    private static func subject(_ event: Event) -> String { event.words + (event.isUndecided ? " *" : "") }
+
+    private static func change(from old: Event, to new: Event) -> Change? {
+        guard let isWorse = isWorse(new, than: old) else { return nil }
+        var change = Change(
+            id: new.id, words: subject(new), verdict: isWorse ? .worse : .better, before: words(old), after: words(new),
+            undecided: new.isUndecided)
+        let isAsQuick =
+            new.ends == old.ends && !(differsInDowntime(old, new) && new.downtime.p50 ?? 0 > old.downtime.p50 ?? 0)
+        if isWorse, old.verdict.verdict == .survives, new.verdict.verdict == .undecided, isAsQuick {
+            change.becomesUndecided = true
+        }
+        return change
+    }
+
+    private static func differsInDowntime(_ old: Event, _ new: Event) -> Bool {
+        let (from, to) = (old.downtime.p50 ?? 0, new.downtime.p50 ?? 0)
+        // Any graceful stop, such as a handover, adds seconds to a restart of all pods.
+        if new.id == "restart-all", max(from, to) <= new.limit { return false }
+        return old.ends == .alone && new.ends == .alone && abs(to - from) > max(1000, 0.1 * max(from, to))
+    }
+
+    /// Nil if the verdict is the same and the downtime differs by less than 1 s or less than 10 %.
+    private static func isWorse(_ new: Event, than old: Event) -> Bool? {
+        func rank(_ event: Event) -> Int {
+            // Results of earlier releases count an undecided event as OK.
+            let status = event.status == .unknown && old.verdict.verdict == nil ? .ok : event.status
+            // A single slow run decides between OK and close to the limit.
+            return ClusterOverview.Status.allCases.firstIndex(of: status == .close ? .ok : status) ?? 0
+        }
+        if (old.status == .down) != (new.status == .down) { return new.status == .down }
+        if let before = old.verdict.verdict, let after = new.verdict.verdict, let isWorse = after.isWorse(than: before)
+        {
+            return isWorse
+        }
+        if differsInDowntime(old, new) { return new.downtime.p50 ?? 0 > old.downtime.p50 ?? 0 }
+        if rank(old) != rank(new) { return rank(new) > rank(old) }
+        if (old.ends == .alone) != (new.ends == .alone) { return old.ends == .alone }
+        return nil
+    }
+
+    private static func words(_ event: Event) -> String {
+        // Writes continue while kubectl waits.
+        if event.ends == .never { return "it never ends" }
+        let (p50, p99) = event.downtimeColumns
+        let time = event.ends == .alone && p99 != p50 ? "\(p50) (p99 \(p99))" : p50
+        if event.ends == .alone, event.verdict.verdict == .fails { return "\(time); \(event.thenColumn)" }
+        let fraction = event.withoutReplica.value ?? 0
+        let runs = fraction > 0.95 ? "" : "in \(Int((10 * fraction).rounded())) of 10 runs "
+        let text = fraction > 0.05 ? "\(time); \(runs)a shard is left without a replica" : time
+        return event.verdict.verdict == .undecided ? "\(text); undecided" : text
+    }
+}
+
+extension VerdictValue.Outcome {
+    /// Nil if it is the same, or if a failure has only become unknown: less evidence is not an improvement.
+    fileprivate func isWorse(than old: Self) -> Bool? {
+        self == old || self == .undecided && old == .fails ? nil : severity > old.severity
+    }
+
+    private var severity: Int {
+        switch self {
+        case .survives: 0
+        case .undecided: 1
+        case .fails: 2
+        }
+    }
+}

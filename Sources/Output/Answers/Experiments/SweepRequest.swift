@@ -1,0 +1,143 @@
+import Advice
+import Assessment
+package import Experiments
+package import ModelFile
+import Quantities
+package import SystemModel
+
+/// A sweep with its alternatives read, ready to run here or in parts.
+package struct SweepRequest {
+    /// The name as given, because a shipped model may have another path where the parts of a sweep run.
+    package let model: String
+    let modelName: String
+    let engine: String
+    package let scenario: String
+    let question: String
+    let overrides: [String]
+    let factors: [Factor]
+    /// The first alternative's model.
+    let loaded: LoadedModel
+    package let sweep: Sweep
+    /// A digest of everything that the results depend on.
+    package let digest: String
+
+    /// - Parameters:
+    ///   - model: the name as given.
+    ///   - baseline: the alternative to compare the others with; nil for the first.
+    package init(
+        _ options: StudyOptions, model: String, scenario name: String?, factors: [Factor],
+        statistics chosen: [Statistic],
+        expectations: [ForecastExpectation], plan: RunCountPlan, baseline: String?
+    ) throws {
+        (self.model, overrides, self.factors) = (model, options.input.overrides, factors)
+        var (alternatives, first, digest) = try SweepRequest.alternatives(options.input, scenario: name, factors)
+        loaded = first
+        if let horizon = SweepRequest.horizon(of: alternatives, first, options.effort()) {
+            for index in alternatives.indices { alternatives[index].scenario.horizon = horizon }
+            digest.add(line: "watched for \(horizon) ns")
+        }
+        scenario = alternatives[0].scenario.name
+        question = alternatives[0].scenario.question
+        modelName = alternatives[0].model.name
+        engine = alternatives[0].model.engine.rawValue
+        sweep = Sweep(
+            alternatives: alternatives,
+            statistics: chosen.isEmpty ? ComparedStatistics.usual(alternatives, grid: factors.count > 1) : chosen,
+            expectations: expectations, plan: plan, seed: UInt64(options.seed),
+            baseline: try SweepRequest.baseline(baseline, alternatives))
+        self.digest = SweepRequest.digest(digest, sweep)
+    }
+
+    package func report(on result: SweepResult) -> SweepReport { SweepReport(request: self, result: result) }
+
+    /// An explanation of a varied key whose name is not clear by itself.
+    func meaning(of key: String) -> String? {
+        if key == "environment.load" { return "writes per second to each master" }
+        guard key.hasPrefix("scenario.") else { return nil }
+        let name = key.dropFirst("scenario.".count)
+        let summary = loaded.scenarioListing().summaries.first { $0.name == scenario }
+        return summary?.parameters.first { $0.name == name }?.description
+    }
+
+    /// The longest that any alternative's rolling restart or drain takes; nil if the scenario's file is enough.
+    private static func horizon(
+        of alternatives: [Alternative], _ loaded: LoadedModel, _ effort: Effort
+    ) -> Int64? {
+        guard !loaded.setsHorizon(ofScenario: alternatives[0].scenario.name) else { return nil }
+        let needed = alternatives.map { MaintenanceDuration.withFullHorizon($0.scenario, $0.model, effort).horizon }
+        return needed.max().flatMap { $0 > alternatives[0].scenario.horizon ? $0 : nil }
+    }
+
+    private static func alternatives(
+        _ base: ClusterInput, scenario: String?, _ factors: [Factor]
+    ) throws -> ([Alternative], first: LoadedModel, InputDigest) {
+        var alternatives: [Alternative] = []
+        var first: LoadedModel?
+        var digest = InputDigest()
+        var reporter = WarningReporter(host: base.host)
+        for values in Grid.combinations(of: factors.map(\.values)) {
+            let settings = zip(factors, values).map { "\($0.key)=\($1)" }
+            let input = base.replacing(overrides: base.overrides + settings)
+            let loaded = try reporter.readForSimulation(input, scenario: scenario)
+            let found = try input.scenario(scenario, of: loaded)
+            if first == nil {
+                first = loaded
+                digest = InputDigest(loaded.inputFiles(scenario: found.name), settings: [])
+            }
+            for text in input.overrides { digest.add(line: "set \(text)") }
+            alternatives.append(
+                Alternative(
+                    name: settings.joined(separator: ", "), values: values, model: loaded.model, scenario: found))
+        }
+        guard let first else { throw UsageError("--vary KEY=VALUES has no values: there is nothing to compare") }
+        return (alternatives, first, digest)
+    }
+
+    /// The equivalent command line, whether the settings came from options or from a file.
+    var arguments: [String] {
+        var arguments = [model, "--scenario", scenario]
+        for factor in factors { arguments += ["--vary", "\(factor.key)=\(factor.values.joined(separator: ","))"] }
+        for statistic in sweep.statistics { arguments += ["--statistic", "\(statistic)"] }
+        for expectation in sweep.expectations { arguments += ["--expect", "\(expectation)"] }
+        arguments += ["--baseline", sweep.alternatives[sweep.baseline].name]
+        return arguments + sweep.plan.arguments + ["--seed", "\(sweep.seed)"]
+    }
+
+    /// The command line with the settings, and without the program's name.
+    package var command: [String] { ["sweep"] + arguments + overrides.flatMap { ["--set", $0] } }
+
+    var envelope: ResultEnvelope {
+        ResultEnvelope("sweep", arguments: arguments, loaded: loaded, scenario: scenario, settings: overrides)
+    }
+
+    private static func baseline(_ name: String?, _ alternatives: [Alternative]) throws -> Int {
+        guard let name else { return 0 }
+        func plain(_ text: String) -> String { text.filter { $0 != " " } }
+        if let index = alternatives.firstIndex(where: { plain($0.name) == plain(name) }) { return index }
+        let names = alternatives.prefix(20).map { "'\($0.name)'" }.joined(separator: ", ")
+        throw UsageError(
+            "--baseline '\(name)' is not one of the alternatives \(names)\(alternatives.count > 20 ? ", ..." : "")")
+    }
+
+    private static func digest(_ inputs: InputDigest, _ sweep: Sweep) -> String {
+        var digest = inputs
+        digest.add(line: ResultHeader.currentVersion)
+        digest.add(line: "seed \(sweep.seed), from \(sweep.plan.minimum) to \(sweep.plan.maximum)")
+        if let goal = sweep.plan.goal { digest.add(line: "\(goal)") }
+        return "\(digest)"
+    }
+}
+
+/// The statistics that are compared by default.
+enum ComparedStatistics {
+    /// A grid has large tables, so it gets only the two most common statistics.
+    static func usual(_ alternatives: [Alternative], grid: Bool) -> [Statistic] {
+        let event = { (quantity: Quantity) in Statistic.probability(RunEvent(quantity, .holds(true))) }
+        if grid { return [.quantile(.anySlotUnserved, 0.99), event(.promoted)] }
+        let writes = alternatives.contains { $0.model.environment.load > 0 }
+        return [
+            event(.promoted), event(.recovered), .quantile(.anySlotUnserved, 0.5), .quantile(.anySlotUnserved, 0.99),
+        ] + (writes ? [.mean(.figure(.writesLost))] : [])
+            + [.mean(.figure(.elections)), .mean(.figure(.falseFailovers))]
+    }
+}

@@ -1,0 +1,66 @@
+import Advice
+import Assessment
+import ClusterModel
+import Experiments
+import RedisCluster
+package import SystemModel
+
+/// A forecast with everything needed to reproduce it.
+package struct ForecastReport {
+    package let model: SystemModel
+    let modelPath: [String]
+    package let scenario: Scenario
+    /// As given on the command line.
+    let overrides: [String]
+    let seed: Int
+    let forecast: Forecast
+    let table: OutcomeTable
+    /// Verdicts on the expectations, those from the command line first.
+    var verdicts: [Verdict] = []
+    package var outcomes: [ExpectationOutcome] { verdicts.map(VerdictReport.outcome) }
+    /// The observations of a real incident, if the scenario's file has any.
+    var observed: ObservedReport? { ObservedReport(scenario, in: table) }
+    /// Nil if the number of runs was given.
+    var precision: RunCountPlan.Reached?
+    let envelope: ResultEnvelope
+    /// Nil unless it was requested.
+    let sensitivity: Sensitivity?
+    /// The number of keys, if the model's workload gives it.
+    var keys: Double?
+    /// The writes per second, if the model's workload gives them.
+    var writes: Double?
+    /// The problems that remain at the end; nil if there are none.
+    var remains: EndState?
+    /// Set if the scenario has a rolling restart or a drain.
+    var work: MaintenanceDuration?
+    /// The placement and roles at the end.
+    var end: FinalStates?
+    var drift: Drift?
+    var best: BestChange?
+    package var patch: PlannedPatch?
+    /// The remedy, if the fault does not end by itself.
+    var intervention: Intervention?
+    var cases: [ExampleRun] = []
+    /// The picture of the median run.
+    var picture: Scene?
+
+    /// Nil if no two shards are ever down at the same time.
+    var shards: ShardDowntime? {
+        ShardRecovery(table)?.downtime(
+            of: model.initialState.masters(model.shape).count, needsAll: model.conf.requireFullCoverage)
+    }
+
+    /// The best change. If the median run is drawn, the change comes with a picture of the same run, which hits the
+    /// same servers, or of another run if the median one is among the few that the change does not help.
+    var change: AdvisedChange? {
+        var change = BestChangeReport(best: best, modelPath: modelPath, overrides: modelOverrides).change
+        guard picture != nil, let median = cases.first, let trial = best?.trial else { return change }
+        let simulation = ClusterSimulation(model: trial.model, scenario: trial.scenario, seed: UInt64(seed))
+        let isHelped = simulation.replicate(median.runNumber).recovered
+        let scene = StoryScene(
+            of: isHelped ? median.runNumber : trial.runNumber, in: simulation, names: trial.names)
+        change?.outage = Nullable(trial.outage.inMilliseconds)
+        change?.picture = scene.picture
+        return change
+    }
+}

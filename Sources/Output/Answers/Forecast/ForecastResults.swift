@@ -1,0 +1,122 @@
+import Advice
+import ClusterModel
+import Experiments
+import Quantities
+import RedisCluster
+import Statistics
+import SystemModel
+
+/// The forecast as JSON and YAML, described in docs/schemas. Names and units are a stable interface.
+extension ForecastReport {
+    package var result: RunResult {
+        let probabilities = RunResult.Probabilities(
+            promoted: share(forecast.promoted), recovered: share(forecast.recovered),
+            withoutReplica: share(forecast.withoutReplica), withoutPod: share(forecast.withoutPod),
+            undrained: share(forecast.undrained), withoutKeys: share(forecast.withoutKeys))
+        let outages = RunResult.Outages(
+            anySlot: downtime(forecast.anySlotUnserved, \.anySlotUnserved),
+            worstSlot: downtime(forecast.worstSlotUnserved, \.worstSlotUnserved))
+        return RunResult(
+            header: envelope.header, model: model.name, scenario: scenario.name, seed: UInt64(seed),
+            replications: forecast.runCount, engine: model.engine.rawValue, question: scenario.question,
+            parameters: OrderedMap(scenario.parameters.map { ($0.name, $0.value) }), set: overrides,
+            horizon: scenario.horizon.inMilliseconds, probabilities: probabilities, outage: outages,
+            obstacles: forecast.obstacles.map { .init(why: $0.obstacle.rawValue, share: share($0.share)) },
+            shards: shards,
+            figures: FigureSpreads { spread(forecast[$0], scale: $0.kind == .duration ? 1e-6 : 1) },
+            milestones: OrderedMap(forecast.stages.map { ($0.milestone.name, times(of: $0)) }),
+            cases: cases.map(example),
+            placement: placement, related: related, remains: remains.map(summary),
+            work: work.map { .init(name: $0.work.name, takes: DurationSummary($0.length)) },
+            end: end.map(finalPlacement), drift: drift.map { RoleDrift($0, model) },
+            advice: envelope.advice(change), picture: picture, intervention: intervention.map { OperatorAction($0) },
+            precision: precision.map { PrecisionOutcome($0) },
+            expectations: verdicts.isEmpty ? nil : verdicts.map(VerdictReport.outcome), observed: observed?.incident,
+            sensitivity: sensitivity?.table, minReplicas: minReplicas, keys: dataset,
+            drawn: isPlacementDrawn ? true : nil,
+            stagesMean: meaningOfStages, provenance: envelope.provenance)
+    }
+
+    // MARK: Fields that only some results have
+
+    private var minReplicas: Int? {
+        let (wanted, lag) = (model.conf.minReplicasToWrite, model.conf.minReplicasMaxLagSeconds)
+        return wanted > 0 && lag > 0 ? Int(wanted) : nil
+    }
+
+    private var dataset: RunResult.Keys? {
+        guard let keys, keys > 0 else { return nil }
+        return RunResult.Keys(
+            count: keys.rounded(.down), writesPerSecond: (writes ?? 0).rounded(decimals: 3),
+            shards: model.initialState.masters(model.shape).count)
+    }
+
+    private var isPlacementDrawn: Bool {
+        if case .kubernetes(let deployment) = model.deployment { deployment.placement == nil } else { false }
+    }
+
+    /// Nil if the scenario targets servers, because the stages then refer to those.
+    private var meaningOfStages: String? {
+        scenario.timeline.contains { $0.action.hitsServers } ? nil : scenario.timeline.first?.action.meaningOfStages
+    }
+
+    // MARK: Final state
+
+    private func summary(of remains: EndState) -> RunResult.Remains {
+        let wrong = (0..<table.count).count { !table[$0].recovered || !table[$0].missing.isEmpty }
+        return RunResult.Remains(
+            sentence: remains.sentence, count: remains.same, of: remains.count, wrong: wrong < table.count ? wrong : nil
+        )
+    }
+
+    private func finalPlacement(_ end: FinalStates) -> FinalPlacement {
+        let workers = end.workers.map { worker in
+            FinalPlacement.Machine(
+                name: worker.name, masters: worker.masters.rounded(decimals: 2),
+                replicas: worker.replicas.rounded(decimals: 2), fatal: share(worker.fatal))
+        }
+        let masters = end.holders.map { holder in
+            FinalPlacement.Master(
+                slots: model.initialState.slotText(of: holder.slots),
+                master: holder.server.map { model.name(ofProcess: $0) }, machine: holder.worker,
+                share: share(holder.share))
+        }
+        return FinalPlacement(
+            replications: end.runCount, of: end.known, anyFatal: share(end.anyFatal), machines: workers,
+            masters: masters)
+    }
+
+    // MARK: Statistics
+
+    private func share(_ share: Forecast.Share) -> ShareValue {
+        ShareValue(count: share.count, value: share.value.finite(decimals: 6), interval: Bounds(share.interval))
+    }
+
+    private func times(of stage: Forecast.Stage) -> RunResult.MilestoneTimes {
+        let never = Spread(mean: nil, p50: nil, p90: nil, p95: nil, p99: nil)
+        return RunResult.MilestoneTimes(
+            count: stage.count, spread: stage.spread.map { spread($0, scale: 1e-6) } ?? never)
+    }
+
+    private func spread(_ spread: Forecast.Spread, scale: Double) -> Spread {
+        func value(_ estimate: Estimate) -> Double? { (estimate.value * scale).finite(decimals: 3) }
+        func bounds(_ estimate: Estimate) -> Bounds { Bounds(estimate.possibleInterval, scale: scale, decimals: 3) }
+        return Spread(
+            mean: value(spread.mean), p50: value(spread.p50), p90: value(spread.p90), p95: value(spread.p95),
+            p99: value(spread.p99),
+            intervals: Spread.Intervals(
+                mean: bounds(spread.mean), p50: bounds(spread.p50), p90: bounds(spread.p90), p95: bounds(spread.p95),
+                p99: bounds(spread.p99)))
+    }
+
+    private func downtime(_ outage: Durations, _ length: (OutcomeTable.Row) -> Int64) -> Downtime {
+        let mean = outage.mean.map(EstimateValue.init(duration:))
+        let (p50, p90) = (EstimateValue(duration: outage.p50), EstimateValue(duration: outage.p90))
+        let (p95, p99) = (EstimateValue(duration: outage.p95), EstimateValue(duration: outage.p99))
+        return Downtime(
+            unended: outage.unended, mean: mean?.value, p50: p50.value, p90: p90.value, p95: p95.value, p99: p99.value,
+            intervals: Spread.Intervals(
+                mean: mean?.interval, p50: p50.interval, p90: p90.interval, p95: p95.interval, p99: p99.interval),
+            distribution: distribution(length))
+    }
+}

@@ -1,0 +1,143 @@
+import Wording
+import Survival
+import Statistics
+import Quantities
+package import Advice
+import Assessment
+import ClusterModel
+package import Experiments
+import ModelFile
+import SystemModel
+
+/// Runs a scenario many times, and forecasts its outcome.
+package struct RunRequest {
+    /// Expectations besides those of the scenario.
+    package var expect: [String] = []
+    package var sensitivity = false
+    /// The goal with the steps that the user has added or skipped; nil if there are none.
+    package var goal: PlanGoal?
+    package var isPatchWanted = false
+    /// Whether to examine the end of each run, and to look for a fix.
+    package var isDetailed = true
+    private let options: StudyOptions
+    private let scenarioName: String?
+    private let plan: RunCountPlan
+
+    package init(_ options: StudyOptions, scenario: String?, plan: RunCountPlan) {
+        (self.options, scenarioName, self.plan) = (options, scenario, plan)
+    }
+
+    private var input: ClusterInput { options.input }
+    private var seed: Int { options.seed }
+    private var effort: Effort { options.effort() }
+
+    package func answer() throws -> ForecastReport {
+        let (loaded, scenario) = try options.load(scenario: scenarioName)
+        let expectations = try Expressions.expectations(expect, option: "--expect")
+        input.host.willSimulate(
+            context: "It happened in scenario \(scenario.name) of \(input.name) with --seed \(seed).")
+        let details = isDetailed ? RunEndDetails(loaded.model, scenario) : nil
+        let table = simulate(loaded.model, scenario, details)
+        guard let forecast = Forecast(table) else { throw Interrupted() }
+        let verdicts = (expectations + scenario.expectations.filter { !expectations.contains($0) }).map {
+            Experiments.Verdict($0, in: table)
+        }
+        var report = ForecastReport(
+            model: loaded.model, modelPath: input.paths, scenario: scenario, overrides: input.overrides, seed: seed,
+            forecast: forecast, table: table, verdicts: verdicts,
+            precision: plan.reached(by: table),
+            envelope: envelope(of: loaded, scenario, runCount: table.count),
+            sensitivity: try examined(table, scenario, of: loaded))
+        (report.keys, report.writes) = (loaded.demand?.keys.value, loaded.demand?.writes.value)
+        if let details { examineRuns(&report, loaded, scenario, details) }
+        if details != nil || isPatchWanted { addPlan(to: &report, loaded, scenario) }
+        return report
+    }
+
+    /// The most runs that the search for a fix examines. More would not change the result.
+    private static let maxExaminedRuns = 10_000
+    /// No picture is drawn for more servers than this.
+    private static let maxDrawnServers = 60
+
+    /// Finds the problems that remain at the end and examines two runs, mostly from recorded data.
+    private func examineRuns(
+        _ report: inout ForecastReport, _ loaded: LoadedModel, _ scenario: Scenario, _ details: RunEndDetails
+    ) {
+        let (model, table) = (loaded.model, report.table)
+        report.remains = details.remains
+        report.end = details.endings
+        report.drift = details.drift
+        report.cases = ExampleRun.all(of: table, model, scenario, seed: UInt64(seed), known: details.unserved)
+        report.work = details.restart ?? MaintenanceDuration(model, scenario, most: table.count, effort)
+        report.intervention = InterventionSearch(model, scenario).best(
+            insteadOf: report.forecast.recovered.value, most: table.count / 4, effort)
+        if let median = report.cases.first, model.shape.nodes <= Self.maxDrawnServers {
+            let simulation = ClusterSimulation(model: model, scenario: scenario, seed: UInt64(seed))
+            report.picture = StoryScene(of: median.runNumber, in: simulation).picture
+        }
+    }
+
+    /// Adds the part of the cluster's plan that the scenario needs, and writes it if asked to.
+    private func addPlan(to report: inout ForecastReport, _ loaded: LoadedModel, _ scenario: Scenario) {
+        let ends = (0..<min(report.table.count, Self.maxExaminedRuns)).map { run in
+            let row = report.table[run]
+            return ScenarioEffect.End(
+                hasRecovered: row.recovered, isFullyRecovered: row.recovered && row.missing.isEmpty,
+                outage: row.unservedAtHorizon ? .infinity : Double(row.anySlotUnserved))
+        }
+        let events = scenario.events(in: loaded.model)
+        let limit = events.map { $0.defaultLimit(in: loaded.model) }.min() ?? .infinity
+        // Planning simulates every event, so it is skipped unless this one has a problem, or the user asks for it.
+        let hasProblem =
+            ends.count >= ScenarioEffect.leastRuns && ends.contains { !$0.hasRecovered || $0.outage > limit }
+            && !events.isEmpty && !SampleSize(loaded.model).isHuge
+        guard hasProblem || isPatchWanted || goal != nil else { return }
+        let reader = FilePatchReader(loaded, input.rereader()) { [name = scenario.name] in
+            $0.withLayout(forScenario: name).modelWithWorkload
+        }
+        guard
+            let part = PartialPlan(for: events, reader, goal: goal ?? PlanGoal(), isWritten: isPatchWanted, effort)
+        else { return }
+        report.best = part.change(to: scenario, before: ends, effort)
+        report.patch = PlannedPatch(fixes: part.plan.fixes, reader: reader, input: input)
+    }
+
+    /// The envelope lists everything that affects the numbers, which excludes threads and output formats.
+    private func envelope(of loaded: LoadedModel, _ scenario: Scenario, runCount: Int) -> ResultEnvelope {
+        let arguments =
+            input.paths + [
+                "--scenario", scenario.name, "--runs", "\(runCount)", "--seed", "\(seed)",
+            ]
+        return ResultEnvelope(
+            "run", arguments: arguments + expect.flatMap { ["--expect", $0] } + (sensitivity ? ["--sensitivity"] : []),
+            loaded: loaded, scenario: scenario.name, settings: input.overrides)
+    }
+
+    /// Nil if it is not requested, or if there are too few runs to compare.
+    private func examined(_ table: OutcomeTable, _ scenario: Scenario, of loaded: LoadedModel) throws -> Sensitivity? {
+        guard sensitivity, table.count >= 2, !input.host.isInterrupted else { return nil }
+        let study = SensitivityStudy(
+            scenario: scenario, seed: UInt64(seed), table: table,
+            runCount: min(table.count, Sensitivity.maxRuns))
+        return try Sensitivity(
+            study, of: loaded, options: options)
+    }
+
+    private func simulate(
+        _ model: SystemModel, _ scenario: Scenario, _ details: RunEndDetails?
+    ) -> OutcomeTable {
+        var bar = input.host.progress(total: plan.fixedCount, unit: "run")
+        let table = OutcomeTable(capacity: plan.maximum, counted: Self.maxExaminedRuns)
+        var onEnd: Runner.OnEnd?
+        if let details { onEnd = { details.note($0, $1) } }
+        let runner = Runner(model: model, scenario: scenario, seed: UInt64(seed), onEnd: onEnd)
+        let isComplete = runner.run(
+            plan, into: table, threads: options.threads, shouldStop: options.shouldStop,
+            onProgress: { bar?.show($0) })
+        bar?.clear()
+        if !isComplete {
+            input.host.report("interrupted after \(Phrase.count(table.count, "run")) of \(plan.maximum)")
+        }
+        return table
+    }
+}

@@ -1,0 +1,29 @@
+import Advice
+import Statistics
+
+extension ShardRecovery {
+    /// - Parameters:
+    ///   - shards: the number of shards that initially have slots.
+    ///   - needsAll: the value of `cluster-require-full-coverage`.
+    func downtime(of shards: Int, needsAll: Bool) -> ShardDowntime {
+        let moments = moments.enumerated().map { index, time in
+            ShardDowntime.Moment(
+                time: time.inMilliseconds, withoutWrites: counts(unwritable.counts[index]),
+                withoutMaster: counts(masterless.counts[index]))
+        }
+        return ShardDowntime(
+            of: shards, replications: runCount, withoutWrites: recovery(unwritable),
+            withoutMaster: recovery(masterless),
+            moments: moments, fullCoverage: needsAll)
+    }
+
+    private func recovery(_ course: RecoveryCurve) -> ShardDowntime.Recovery {
+        ShardDowntime.Recovery(
+            most: EstimateValue(course.most, decimals: 1), halfBack: DurationSummary(course.half),
+            allBack: DurationSummary(course.none))
+    }
+
+    private func counts(_ range: Range) -> ShardDowntime.Counts {
+        ShardDowntime.Counts(p5: range.p5, p50: range.p50, p95: range.p95)
+    }
+}

@@ -1,0 +1,89 @@
+/// A figure at the expected rates, and its extremes over the low and high rates, sampling error included.
+package struct RateRange: Codable, Sendable {
+    /// The value at the expected rates.
+    package var value: Double
+    /// The low end of the range.
+    package var low: Double
+    /// The high end of the range.
+    package var high: Double
+}
+
+package struct DowntimeByCause: Codable, Sendable {
+    /// The key of a rate, `secondFault` or `failback`.
+    package var cause: String
+    /// True if writes stop until an operator acts or a worker is back.
+    package var lasting: Bool
+    /// The display text.
+    package var words: String
+    /// The number of outages per year.
+    package var perYear: Double
+    /// The downtime in minutes per year.
+    package var minutes: Double
+    /// The downtime after the plan, in minutes per year.
+    package var minutesWithFixes: Double?
+    /// The fraction of the objective's error budget.
+    package var budgetUsed: Double?
+}
+
+package struct YearlyRate: Codable, Sendable {
+    /// The key under `environment.rates`.
+    package var id: String
+    @Inline package var perYear: RateRange
+    /// The unit that the rate applies to: `worker`, `zone`, `server` or `cluster`.
+    package var per: String
+    /// The number of those units.
+    package var count: Int
+    /// `published`, `estimate`, `stated` or `observed`.
+    package var basis: String
+    /// The source of the rate.
+    package var source: String
+}
+
+package struct YearSetting: Codable, Sendable {
+    /// The key under `environment.operations`.
+    package var id: String
+    /// The value that was used.
+    package var value: String
+    /// The source of the value.
+    package var source: String
+}
+
+/// The simulated year whose downtime is closest to the mean. Times are days after its start.
+package struct YearTimeline: Codable, Sendable {
+    package struct Event: Codable, Sendable {
+        /// The time since the start of the year, in days.
+        package var day: Double
+        /// The kind of event.
+        package var cause: String
+    }
+
+    package struct Outage: Codable, Sendable {
+        /// The time since the start of the year, in days.
+        package var day: Double
+        /// The duration in seconds.
+        package var seconds: Double
+        /// True if writes stop until an operator acts or a worker is back.
+        package var lasting: Bool
+        /// The display text.
+        package var words: String
+    }
+
+    /// The failures and the maintenance.
+    package var events: [Event]
+    /// The periods of downtime.
+    package var outages: [Outage]
+    /// The periods in which the loss of some worker would be fatal, in days.
+    package var exposed: [Bounds]
+}
+
+/// The exposure and the downtime in a year.
+package struct YearSummary: Codable, Sendable {
+    /// The fraction of the year in which the loss of some worker would be fatal.
+    package var workerExposure: Double
+    /// The fraction of the year in which the loss of some zone would be fatal; nil if the zones are unknown.
+    package var zoneExposure: Double?
+    /// The downtime in minutes per year.
+    package var downtimeMinutes: Double
+    /// The number of simulated years.
+    package var years: Int
+}

@@ -1,0 +1,99 @@
+/// `rehearse.availability/v1`: a year of failures and maintenance. Counts and minutes are per year.
+package struct AvailabilityResult: CommandResult {
+    package static let format = "rehearse.availability/v1"
+
+    /// The fraction of the year in which the loss of one worker, or of one zone, would be fatal.
+    package struct Exposures: Codable, Sendable {
+        /// The exposure to the loss of a worker.
+        package var worker: Exposure
+        /// The exposure to the loss of a zone.
+        package var zone: Exposure
+    }
+
+    package struct Exposure: Codable, Sendable {
+        /// The fraction of the year at the expected rates; nil if the zones are unknown.
+        package var value: Double?
+        /// The low end of the range.
+        package var low: Double?
+        /// The high end of the range.
+        package var high: Double?
+        /// The verdict for this loss with today's roles.
+        package var today: VerdictValue
+    }
+
+    package struct Outages: Codable, Sendable {
+        /// The number of outages per year that last a second or more.
+        package var perYear: RateRange
+        /// The number of outages per year that last until an operator acts or a worker is back.
+        package var lastingPerYear: RateRange
+        /// The probability that a year has a lasting outage.
+        package var yearsWithLasting: RateRange
+    }
+
+    package struct Objective: Codable, Sendable {
+        /// The required availability, as a fraction.
+        package var target: Double
+        /// The error budget, in minutes per year.
+        package var budgetMinutes: Double
+        /// The probability of meeting the target in a year.
+        package var year: RateRange
+        /// The probability of meeting the target in a month.
+        package var month: RateRange
+        /// The mean downtime as a fraction of the budget.
+        package var budgetUsed: Double
+    }
+
+    /// The smallest layout in which no assignment of roles makes a worker or zone fatal.
+    package struct SafeLayout: Codable, Sendable {
+        /// The number of workers or zones.
+        package var places: Int
+        /// The number of servers in each of them.
+        package var serversEach: Int
+    }
+
+    /// The year after all fixes.
+    package struct Improvement: Codable, Sendable {
+        /// The fraction of the year in which the loss of some worker would be fatal.
+        package var workerExposure: Double
+        /// The fraction of the year in which the loss of some zone would be fatal; nil if the zones are unknown.
+        package var zoneExposure: Double?
+        /// The downtime in minutes per year.
+        package var downtimeMinutes: Double
+        /// The probability of meeting the objective in a year.
+        package var sloYear: Double?
+    }
+
+    @Inline package var header: ResultHeader
+    @Inline package var study: StudySummary
+    /// The number of years that were simulated at the expected rates.
+    package var years: Int
+    package var exposure: Exposures
+    /// The frequency of outages.
+    package var outages: Outages
+    /// The downtime in minutes per year.
+    package var downtimeMinutes: RateRange
+    /// The fraction of the year without downtime.
+    package var availability: RateRange
+    /// The downtime by cause.
+    package var causes: [DowntimeByCause]
+    /// The availability objective, if one was given.
+    package var slo: Objective?
+    /// The number of failures and maintenance events of each kind per year.
+    package var rates: [YearlyRate]
+    /// The repair and response times.
+    package var settings: [YearSetting]
+    /// Facts that the input does not show, and that could make the year worse.
+    package var missing: [EvidenceGap]
+    /// The smallest layout that is safe under all roles; nil if no layout is.
+    package var safeLayout: SafeLayout?
+    /// The steps of the plan.
+    package var fixes: [ClusterOverview.Fix]
+    package var withFixes: Improvement?
+    @OmittedIfNil package var plan: PlanSummary?
+    package var typicalYear: YearTimeline
+    /// The result of `--fail-on`, if it was given.
+    package var gate: OverviewResult.Gate?
+    /// The folder of `--patch`.
+    @OmittedIfNil package var patch: String?
+    @Inline package var provenance: ResultProvenance
+}

@@ -1,0 +1,37 @@
+/// A limit, and the workload at which it is reached.
+package struct CapacityLimit: Codable, Sendable {
+    package enum Kind: String, CaseIterable, Codable, Sendable {
+        case hard
+        /// A limit that is not enforced.
+        case agreed
+    }
+
+    package enum Unit: String, CaseIterable, Codable, Sendable { case bytes, bytesPerSecond, share, seconds }
+
+    /// The limit's ID, such as `storage.volume`.
+    package var name: String
+    /// The object that the limit applies to.
+    package var subject: String
+    /// The effect of exceeding the limit.
+    package var consequence: String
+    /// `hard`, or `agreed` if nothing enforces the limit.
+    package var kind: Kind
+    /// The unit of `use` and `capacity`. A `share` is a fraction.
+    package var unit: Unit
+    /// The amount that today's workload uses.
+    package var use: Numeral?
+    /// The amount that is available.
+    package var capacity: Numeral?
+    /// True if today's workload exceeds the limit.
+    package var exceeded: Bool
+    /// The multiple of today's keys, reads and writes that reaches the limit; nil above a million.
+    package var factor: Double?
+    /// The 95 % confidence interval, if the value was simulated.
+    package var interval: Bounds?
+    /// The percentage by which the workload can grow.
+    package var headroomPercent: Double?
+    /// The months until the limit is reached; nil beyond 50 years.
+    package var months: Double?
+    /// The date that `months` corresponds to.
+    package var date: String?
+}

@@ -1,0 +1,17 @@
+/// The workload up to which one kind of event is survived.
+package struct EventLimit: Codable, Sendable {
+    /// The event's ID.
+    package var id: String
+    /// The multiple of today's workload; nil if the size of the dataset is unknown.
+    package var factor: Double?
+    /// The bytes that the busiest master then uses.
+    package var usedMemory: Double
+    /// The months until the limit is reached; nil beyond 50 years.
+    package var months: Double?
+    /// The date that `months` corresponds to.
+    package var date: String?
+    /// The ID of the cause, such as `workerMemory`.
+    package var cause: String
+    /// The cause as a clause.
+    package var consequence: String
+}

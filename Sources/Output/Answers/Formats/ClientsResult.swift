@@ -1,0 +1,71 @@
+/// The time until applications write again after a fault, by client library.
+package struct ClientsResult: CommandResult {
+    package static let format = "rehearse.clients/v1"
+    /// `addresses` if the seeds are the servers' addresses, or `service` if each topology comes from a Ready pod behind
+    /// the Service.
+    package enum Access: String, CaseIterable, Codable, Sendable { case addresses, service }
+
+    /// A comparison of the forecast with the real library.
+    package struct Validation: Codable, Sendable {
+        package struct Medians: Codable, Sendable {
+            /// The median with the real library, in ms.
+            package var measured: Double?
+            /// The simulated median, in ms.
+            package var forecast: Double?
+        }
+
+        /// The library's version.
+        package var version: String
+        /// The number of trials with the real library.
+        package var trials: Int
+        /// The median recovery time.
+        package var p50: Medians
+    }
+
+    package struct Client: Codable, Sendable {
+        /// The name of the client preset.
+        package var client: String
+        package var access: Access
+        /// The access in words.
+        package var words: String?
+        /// A description of the preset.
+        package var summary: String
+        /// The source of the preset's behaviour.
+        package var source: String
+        /// The comparison with the real library; null if there is none. Older results lack this field.
+        @OmittedIfNil package var measured: Nullable<Validation>?
+        /// The time in ms from the fault to the first success, on all slots, after the last command that failed or took
+        /// more than 100 ms.
+        package var back: DurationSummary
+    }
+
+    /// A row of a fault other than the first. The row without a client is that of the servers.
+    package struct OtherRow: Codable, Sendable {
+        /// The name of the scenario.
+        package var scenario: String
+        /// The simulated time of a run, in ms.
+        package var horizon: Double
+        /// The name of the client preset.
+        package var client: String?
+        package var access: Access?
+        /// The display text.
+        package var words: String?
+        /// The time in ms from the fault to the first success, on all slots, after the last command that failed or took
+        /// more than 100 ms.
+        package var back: DurationSummary
+    }
+
+    @Inline package var header: ResultHeader
+    @Inline package var study: StudySummary
+    /// The name of the scenario.
+    package var scenario: String
+    /// The simulated time of a run, in ms.
+    package var horizon: Double
+    /// The time until the servers recover, in ms.
+    package var servers: DurationSummary?
+    /// The recovery of each client library.
+    package var clients: [Client]
+    package var others: [OtherRow]?
+    @Inline package var advice: ChangeAdvice
+    @Inline package var provenance: ResultProvenance
+}

@@ -1,0 +1,92 @@
+/// `rehearse.diff/v1`: the differences between two versions of a cluster.
+package struct DiffResult: CommandResult {
+    package static let format = "rehearse.diff/v1"
+
+    package struct Cluster: Codable, Sendable {
+        /// The cluster's name.
+        package var name: String
+        /// The result in one sentence.
+        package var headline: String
+        /// `unchanged` and `stillDown` as text.
+        package var rest: String
+        /// The events whose result changes, regressions first.
+        package var changes: [Change]
+        /// The number of events whose result does not change.
+        package var unchanged: Int
+        /// The number of unchanged events after which writes don't resume by themselves.
+        package var stillDown: Int
+        /// The findings of `check` that only the new side has; nil if a side is a saved overview.
+        @OmittedIfNil package var newFindings: [CheckResult.Finding]?
+        /// The findings of `check` that only the old side has; nil if a side is a saved overview.
+        @OmittedIfNil package var resolvedFindings: [CheckResult.Finding]?
+        /// The exposure and the downtime in a year, on both sides.
+        @OmittedIfNil package var year: [YearFigure]?
+        /// Possible regressions that the input can't decide.
+        @OmittedIfNil package var unknown: [String]?
+        /// The objects that change, and how the rollout was simulated.
+        @OmittedIfNil package var notes: [String]?
+    }
+
+    package struct Change: Codable, Sendable {
+        package enum Direction: String, CaseIterable, Codable, Sendable { case worse, better }
+
+        /// The ID that `--fail-on` accepts; `now` for downtime before any fault.
+        package var id: String
+        /// The display text.
+        package var words: String
+        /// The direction of the change.
+        package var verdict: Direction
+        /// The old result, as text.
+        package var before: String
+        /// The new result, as text.
+        package var after: String
+        /// Unknown facts could change this line.
+        @OmittedIfNil package var undecided: Bool?
+        /// The only regression is that the event was survived, and is now undecided.
+        @OmittedIfNil package var becomesUndecided: Bool?
+    }
+
+    package struct YearFigure: Codable, Sendable {
+        package enum Name: String, CaseIterable, Codable, Sendable {
+            case workerExposure, zoneExposure, downtimeMinutes
+        }
+
+        /// The figure. Exposures are fractions of the year, and downtime is in minutes per year.
+        package var id: Name
+        /// The value without the change.
+        package var before: Double
+        /// The value with the change.
+        package var after: Double
+        /// The direction of the change; nil if the difference is too small to count.
+        package var verdict: Change.Direction?
+    }
+
+    /// The name and version of the format.
+    package var format: String
+    /// The version of Rehearse that wrote the result.
+    package var version: String
+    /// The assumed roles; nil unless a side assumes them.
+    package var roles: RoleSource?
+    /// The command that reproduces the result.
+    package var command: String
+    /// The random seed.
+    package var seed: UInt64
+    /// The most runs per event, on the side that has fewer.
+    package var replications: Int
+    /// The input before the change.
+    package var old: String
+    /// The input after the change.
+    package var new: String
+    /// The result in one line.
+    package var answer: String
+    /// The clusters that both sides have.
+    package var clusters: [Cluster]
+    /// The clusters that only the old side has.
+    package var gone: [String]
+    /// The clusters that only the new side has.
+    package var added: [String]
+    /// The result of `--fail-on`. A condition's `id` is an event, a figure of the year, `finding`, `unknown`, `gone`,
+    /// or `worse` if nothing is worse.
+    @OmittedIfNil package var gate: OverviewResult.Gate?
+    @Inline package var basis: ResultBasis
+}

@@ -1,0 +1,50 @@
+extension ClusterOverview {
+    /// The servers on each worker, for a picture.
+    package struct Topology: Codable, Sendable {
+        package struct Worker: Codable, Sendable {
+            /// The worker's name.
+            package var name: String
+            /// The zone or rack with its kind, such as "zone a"; nil if it is unknown.
+            package var zone: String?
+            /// The servers on this worker.
+            package var servers: [ServerPlacement.Server]
+        }
+
+        /// False if the input does not show the placement. The workers then have the most likely one.
+        package var observed: Bool
+        /// The workers with their servers.
+        package var workers: [Worker]
+    }
+
+    /// The availability objective of `--slo` or of a gate, and whether the forecast meets it.
+    package struct Objective: Codable, Sendable {
+        /// The required availability, as a fraction.
+        package var target: Double
+        /// Whether the forecast meets the target.
+        package var verdict: OverviewResult.Condition.Outcome
+        /// The result as text.
+        package var found: String
+        /// The mean availability; nil if the cluster does not work today.
+        package var availability: RateRange?
+    }
+
+    /// The run of an event with the median downtime, step by step. The fields are those of a timeline.
+    package struct Example: Codable, Sendable {
+        /// The simulated time of a run, in ms.
+        package var horizon: Double
+        /// The downtime in ms; nil if writes don't resume.
+        package var downtime: Double?
+        /// The events, in order of time.
+        package var story: [StoryEvent]
+        package var scene: Scene
+    }
+}
+
+extension ClusterOverview.Growth {
+    /// WARN if the limit is exceeded, and CLOSE if it is less than 10 % or one month away.
+    package var status: ClusterOverview.Status {
+        guard let factor else { return .ok }
+        if factor < 1 { return .warn }
+        return factor < 1.1 || (months ?? .infinity) < 1 ? .close : .ok
+    }
+}

@@ -1,0 +1,41 @@
+/// The facts about a plan besides its steps.
+package struct PlanSummary: Codable, Sendable {
+    /// A condition of the goal that the plan does not meet.
+    package struct Leftover: Codable, Sendable {
+        /// The event's ID, or `availability`.
+        package var id: String
+        package var status: ClusterOverview.Status
+        /// The problem that remains, as text.
+        package var finding: String
+        /// Why no step removes it.
+        package var reason: String
+    }
+
+    /// A step that is not in the plan, and that `--with` adds.
+    package struct Offer: Codable, Sendable {
+        /// The step's name for `--with`.
+        package var key: String
+        /// The change in one line.
+        package var title: String
+        /// Its benefit and its cost, in a sentence.
+        package var effect: String
+    }
+
+    /// The conditions of `--goal`; empty for the default goal.
+    package var goal: [String] = []
+    /// True if the cluster meets the goal after the plan.
+    package var meetsGoal = false
+    /// The year after the plan.
+    package var year: YearSummary?
+    package var left: [Leftover] = []
+    /// How far today's workers get, if the plan adds workers.
+    package var withoutNewWorkers: String?
+    /// The next safer step.
+    package var safer: Offer?
+    /// The optional steps that have a trade-off.
+    package var offers: [Offer] = []
+    /// The restarts and the downtime that applying the plan causes.
+    package var rollout: String?
+    /// Remarks on the plan.
+    package var notes: [String] = []
+}

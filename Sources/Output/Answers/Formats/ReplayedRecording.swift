@@ -1,0 +1,121 @@
+/// One recording, compared with the simulation. Times are in ms after the fault.
+package struct ReplayedRecording: Codable, Sendable {
+    package enum TimeoutSource: String, CaseIterable, Codable, Sendable { case told, set, reckoned, assumed }
+
+    /// An observation that the protocol forbids.
+    package struct Violation: Codable, Sendable {
+        /// The time after the fault, in ms.
+        package var time: Double
+        /// The observation, as text.
+        package var seen: String
+        /// The behaviour that the protocol requires.
+        package var expected: String
+    }
+
+    /// An observation that occurs in no run.
+    package struct Unpredicted: Codable, Sendable {
+        /// The time after the fault, in ms.
+        package var time: Double
+        /// The observation, as text.
+        package var seen: String
+    }
+
+    /// A note that the user typed while recording.
+    package struct Note: Codable, Sendable {
+        /// The time after the fault, in ms.
+        package var time: Double
+        /// The text of the note.
+        package var text: String
+    }
+
+    package struct Prediction: Codable, Sendable {
+        /// The fraction of runs in which it happens.
+        package var share: Double?
+        /// The 5th percentile.
+        package var p5: Double?
+        /// The median.
+        package var p50: Double?
+        /// The 95th percentile.
+        package var p95: Double?
+    }
+
+    /// An observation that came between `after` and `before`, and its rank among the predictions.
+    package struct Timing: Codable, Sendable {
+        /// The earliest time at which it may have happened, in ms; nil if it did not happen.
+        package var after: Double?
+        /// The latest such time. For a stage, both are the time of the reply that showed it, unless the fault's time is
+        /// an interval or the reply was late.
+        package var before: Double?
+        /// The observation's quantile in the forecast, from 0 to 1.
+        package var rank: Double?
+        /// The forecast, in ms after the fault.
+        package var predicted: Prediction
+    }
+
+    package struct Stage: Codable, Sendable {
+        /// The stage's name.
+        package var stage: String
+        /// The display text.
+        package var words: String?
+        @Inline package var timing: Timing
+    }
+
+    package struct Transition: Codable, Sendable {
+        /// `suspected`, `failed`, `cleared`, `promoted`, `demoted`, `follows`, `moved`, `stateDown` or `stateUp`.
+        package var kind: String
+        /// The server that saw the transition.
+        package var observer: String
+        /// The server that it is about.
+        package var subject: String
+        /// Its index among the repetitions of this transition, from 0.
+        package var occurrence: Int
+        @Inline package var timing: Timing
+    }
+
+    /// The recording's file.
+    package var path: String
+    /// The recorded servers' version.
+    package var engine: String
+    /// The number of masters.
+    package var masters: Int
+    /// The node IDs by number, masters first.
+    package var nodes: [String]
+    /// The value of `cluster-node-timeout`, in ms.
+    package var nodeTimeout: Int
+    /// The timeout is `told` by the servers, `set` by `--set`, `reckoned` from the times of PFAIL, or `assumed` from
+    /// the model.
+    package var nodeTimeoutSource: TimeoutSource?
+    /// True if the recording notes the faults, false if they were inferred.
+    package var noted: Bool
+    /// The faults, in words.
+    package var done: [String]
+    /// The targets of the faults.
+    package var victims: [String]
+    /// The limitations of the comparison.
+    package var caveats: [String]
+    /// False if the recording has an action that can't be replayed. It is then not compared.
+    package var repeatable: Bool?
+    /// True if the runs start with the recorded pings.
+    package var pingsKnown: Bool
+    /// The time that was compared, in ms.
+    package var horizon: Double?
+    /// The longest delay of a reply that showed a change, in ms. Above 250 ms a host or server stalled, and single
+    /// times are not compared.
+    package var lateness: Double?
+    /// The number of runs.
+    package var replications: Int
+    package var violation: Violation?
+    /// The first observation that occurs in no run, if there is one.
+    package var unpredicted: Unpredicted?
+    package var typed: [Note]?
+    /// The fraction of runs whose times are as extreme.
+    package var timingSurprise: Double?
+    /// The fraction of runs that are as extreme in which transitions occur.
+    package var occurrenceSurprise: Double?
+    /// The transitions that were not seen, although 999 of 1,000 runs had them by then.
+    package var missing: [String]
+    /// The stages of the failover.
+    package var stages: [Stage]
+    /// The changes of state that each server saw.
+    package var transitions: [Transition]
+}

@@ -1,0 +1,43 @@
+/// The scenarios of a model, with their parameters.
+package struct ScenariosResult: CommandResult {
+    package static let format = "rehearse.scenarios/v1"
+
+    package struct Parameter: Codable, Sendable {
+        package enum Kind: String, CaseIterable, Codable, Sendable {
+            case duration, count, choice, boolean, pod, node, zone, rack, process
+        }
+
+        /// The parameter's name.
+        package var name: String
+        /// The kind of value that it takes.
+        package var type: Kind
+        /// The default value.
+        package var value: String
+        /// The values to choose from.
+        package var choices: [String]
+        /// The parameter's meaning.
+        package var description: String
+    }
+
+    package struct Scenario: Codable, Sendable {
+        /// The name for `--scenario`.
+        package var name: String
+        /// The question that the scenario answers.
+        package var question: String
+        /// The parameters that `--set scenario.NAME=VALUE` changes.
+        package var parameters: [Parameter]
+    }
+
+    /// The name and version of the format.
+    package var format: String
+    /// The version of Rehearse that wrote the result.
+    package var version: String?
+    /// The name of the model.
+    package var model: String
+    /// The scenarios that the model can run.
+    package var scenarios: [Scenario]
+    /// The errors in scenario files that can't be read.
+    package var scenarioErrors: [String]?
+    /// The command that reproduces the result.
+    package var command: String?
+}

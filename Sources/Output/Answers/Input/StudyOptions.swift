@@ -1,0 +1,70 @@
+import Assessment
+import ModelFile
+import SystemModel
+
+/// A cluster, and the effort to spend on simulating it.
+package struct StudyOptions: Sendable {
+    package var input: ClusterInput
+    /// The number of runs of each event, if the user has chosen it.
+    var requestedRuns: Int?
+    package let seed: Int
+    let threads: Int
+    private var defaultRuns = SampleSize.usual
+
+    package init(_ input: ClusterInput, runs: Int? = nil, seed: Int = 1, threads: Int = 1) {
+        (self.input, requestedRuns, self.seed, self.threads) = (input, runs, seed, threads)
+    }
+
+    var runCount: Int { requestedRuns ?? defaultRuns }
+    var hasRequestedRuns: Bool { requestedRuns != nil }
+    var host: any StudyHost { input.host }
+    var shouldStop: @Sendable () -> Bool { { [host] in host.isInterrupted } }
+
+    /// The same options, with the default number of runs for a cluster of this size.
+    func withDefaultRuns(to model: SystemModel) -> Self {
+        var options = self
+        options.defaultRuns = SampleSize(model).runCount
+        return options
+    }
+
+    /// For simulations that show no progress.
+    func effort(runs: Int = 1, isFixed: Bool = true) -> Effort {
+        Effort(runCount: runs, isFixed: isFixed, seed: UInt64(seed), threads: threads, shouldStop: shouldStop)
+    }
+
+    /// Runs a study, and reports its progress to the host.
+    ///
+    /// - Parameter total: the number of runs; nil if it depends on their results.
+    func study<Study>(total: Int?, _ study: (Effort) throws -> Study) rethrows -> Study {
+        host.willSimulate(context: "It happened with \(input.name) and --seed \(seed).")
+        host.show(.began(total: total))
+        defer { host.show(.ended) }
+        return try study(
+            Effort(
+                runCount: runCount, isFixed: hasRequestedRuns, seed: UInt64(seed), threads: threads,
+                shouldStop: shouldStop, onProgress: { [host] in host.show(.finishedRuns($0)) }))
+    }
+
+    /// The envelope of a study's result.
+    ///
+    /// - Parameters:
+    ///   - name: the name of the command and of its result format.
+    ///   - arguments: this command's own arguments that affect the result.
+    ///   - scenario: the scenario whose file was read, if any.
+    func envelope(
+        _ name: String, _ loaded: LoadedModel, arguments: [String] = [], scenario: String? = nil
+    ) -> ResultEnvelope {
+        let common = ["--runs", "\(runCount)", "--seed", "\(seed)"]
+        return ResultEnvelope(
+            name, arguments: input.paths + arguments + common, loaded: loaded, scenario: scenario,
+            settings: input.overrides)
+    }
+
+    /// - Parameter notes: explanations of the study's terms and numbers.
+    func summary(_ loaded: LoadedModel, answer: String, notes: [String], isComplete: Bool) -> StudySummary {
+        StudySummary(
+            model: loaded.model.name, engine: loaded.model.engine.rawValue, seed: UInt64(seed),
+            replications: runCount, set: input.overrides, guesses: loaded.guessed.count, complete: isComplete,
+            answer: answer, notes: notes)
+    }
+}

@@ -1,0 +1,137 @@
+import Advice
+import Assessment
+import Foundation
+import ModelFile
+import SavedText
+package import Survival
+import SystemModel
+
+/// The faults that must be survived, and their downtime limits: `--fail-on` and policy files.
+package struct Gate {
+    struct Condition {
+        let kind: FaultKind
+        /// The limit in ns; nil uses the event's default limit.
+        let limit: Int64?
+    }
+
+    private(set) var conditions: [Condition] = []
+    /// The availabilities that a year must reach, as fractions.
+    private(set) var availabilityTargets: [Double] = []
+    /// Each condition as it was given: `lose-worker:15s`.
+    private(set) var texts: [String] = []
+
+    /// The risks that the policy file accepts, with their reasons. They don't change the gate's own conditions.
+    package private(set) var accepted: [FaultKind: String] = [:]
+
+    /// The items that are not understood and that the policy file declares harmless, with their reasons.
+    private(set) var vouched: [String: String] = [:]
+
+    private var count: Int { conditions.count + availabilityTargets.count }
+    package var isEmpty: Bool { count == 0 }
+
+    package init() {}
+
+    /// - Parameters:
+    ///   - text: `lose-worker:15s,drain`
+    ///   - file: of such conditions, one a line; what follows `#` is a comment.
+    ///   - option: the option that `text` comes from.
+    package init(_ text: String?, file: String?, option: String = "--fail-on") throws {
+        // A comma between digits is a decimal comma.
+        let list = text?.replacing(/([0-9]),([0-9])/) { "\($0.1).\($0.2)" }
+        for part in list?.split(separator: ",") ?? [] { try add(String(part), .start(of: option)) }
+        // An empty variable in a pipeline must not make the gate pass.
+        if text != nil, isEmpty { throw UsageError("\(option) names no event; write one, as in lose-worker:15s") }
+        guard let file else { return }
+        let before = count
+        guard let source = try? InputFiles().read(named: file) else {
+            throw UsageError("--policy \(file): the file can't be read")
+        }
+        for (index, line) in source.lines.enumerated() {
+            // The file may be written as YAML: with document markers, as a list, or with quotes.
+            let words = line.prefix { $0 != "#" }.filter { !"\"'".contains($0) }.drop { $0.isWhitespace || $0 == "-" }
+            guard words.contains(where: { !$0.isWhitespace && $0 != "." }) else { continue }
+            let place = Place.file(file, line: index + 1, column: 1)
+            if let risk = line.firstMatch(of: /^[\s"'-]*accept[:\s]\s*(.*?)(\s+#\s.*)?$/) {
+                let risk = try AcceptedRisk(String(risk.1), at: place, needsReason: true)
+                accepted[risk.kind] = risk.reason
+            } else if let entry = words.wholeMatch(of: /vouch[:\s]\s*([^\s:]*)[\s:]*(.*?)\s*/) {
+                try vouch(for: String(entry.1), because: String(entry.2), place)
+            } else {
+                try add(String(words), place)
+            }
+        }
+        if count == before, accepted.isEmpty, vouched.isEmpty {
+            throw UsageError(
+                "--policy \(file): the file has no condition; write one per line, as in lose-worker: 15s")
+        }
+    }
+
+    private mutating func vouch(for id: String, because reason: String, _ place: Place) throws {
+        guard !id.isEmpty, !reason.isEmpty, reason != "REASON" else {
+            throw ModelError([
+                Diagnostic(
+                    at: place, "vouch without an ID and a reason",
+                    "the next reader needs to know why the item is harmless",
+                    instead: "write, for example, vouch sidecar/agent: it only ships logs")
+            ])
+        }
+        vouched[id] = PrintableText.line(of: reason)
+    }
+
+    private mutating func add(_ text: String, _ place: Place) throws {
+        let parts = text.split(separator: ":", maxSplits: 1).map { $0.trimmingCharacters(in: .whitespaces) }
+            .filter { !$0.isEmpty }
+        texts.append(parts.joined(separator: ":"))
+        guard parts.first == AvailabilityGate.id else { return conditions.append(try Gate.condition(parts, place)) }
+        guard parts.count > 1, let target = AvailabilityTarget.fraction(parts[1]) else {
+            throw ModelError([
+                Diagnostic(
+                    at: place, "\(parts.count > 1 ? PrintableText.line(of: parts[1]) : "nothing") as the availability",
+                    AvailabilityTarget.expectation, instead: "write availability:99.95%")
+            ])
+        }
+        availabilityTargets.append(target)
+    }
+
+    /// - Parameter others: further names that are valid in this place.
+    static func kind(named name: String, _ place: Place, among others: [String]) throws -> FaultKind {
+        if let kind = FaultKind(rawValue: name == "lose-host" ? "lose-worker" : name) { return kind }
+        let names = FaultKind.allCases.map(\.rawValue) + others
+        let hint = Suggestion.nearest(to: name, among: names).map { "did you mean \"\($0)\"? " } ?? ""
+        throw ModelError([
+            Diagnostic(
+                at: place, "no event \"\(PrintableText.line(of: name))\"",
+                "\(hint)events are named by the IDs that the overview shows",
+                instead: "write one or more of \(names.joined(separator: ", "))")
+        ])
+    }
+
+    private static func condition(_ parts: [String], _ place: Place) throws -> Condition {
+        let name = parts.first ?? ""
+        let kind = try kind(named: name, place, among: [AvailabilityGate.id])
+        guard parts.count > 1 else { return Condition(kind: kind, limit: nil) }
+        guard let limit = DurationText.nanoseconds(parts[1]) else {
+            throw ModelError([
+                Diagnostic(
+                    at: place, "\(PrintableText.line(of: parts[1])) as a limit", "a duration is needed",
+                    instead: "write \(name):15s")
+            ])
+        }
+        return Condition(kind: kind, limit: limit)
+    }
+
+    /// The kinds of fault whose events show the gate's results, in the overview's order.
+    func kinds(in state: ClusterState) -> [FaultKind] {
+        // If no zone has several workers, losing a zone is the same as losing a worker.
+        let asked = conditions.map { $0.kind == .loseZone && state.domains.isEmpty ? .loseWorker : $0.kind }
+        return FaultKind.allCases.filter(asked.contains)
+    }
+
+    func judge(_ assessment: Assessment) throws(Interrupted) -> [RequirementResult] {
+        var results: [RequirementResult] = []
+        for condition in conditions {
+            results.append(try assessment.judge(condition.kind, within: condition.limit.map(Double.init)))
+        }
+        return results
+    }
+}

@@ -1,0 +1,79 @@
+import Advice
+import Assessment
+import Availability
+import Statistics
+import Survival
+import SystemModel
+import Wording
+
+/// The conditions of a gate, as results list them.
+struct GateReport {
+    let state: ClusterState
+    let cluster: String
+    let evidence: MissingEvidenceText
+
+    /// - Parameter year: nil if the cluster has no meaningful year.
+    func conditions(_ requirements: [RequirementResult], targets: [Double], year: AvailabilityStudy?) -> [OverviewResult
+        .Condition]
+    {
+        conditions(requirements)
+            + targets.map(AvailabilityGate(state: state, study: year, cluster: cluster, evidence: evidence).condition)
+    }
+
+    private func conditions(_ requirements: [RequirementResult]) -> [OverviewResult.Condition] {
+        requirements.map { requirement in
+            let outcome: OverviewResult.Condition.Outcome =
+                switch requirement.verdict {
+                case .survives: .passed
+                case .fails: .failed
+                case .undecided: .undecided
+                }
+            let needs = requirement.verdict.needs.map(evidence.about(requirement.kind).gap)
+            return OverviewResult.Condition(
+                id: requirement.kind.rawValue, cluster: cluster, verdict: outcome, found: finding(requirement),
+                allowed: requirement.worst == nil ? "-" : Phrase.setting(requirement.limit),
+                harm: requirement.verdict.harm?.rawValue, needs: needs.isEmpty ? nil : needs,
+                runs: requirement.worst?.trials.count)
+        }
+    }
+
+    private func finding(_ requirement: RequirementResult) -> String {
+        let unknown =
+            "unknown: "
+            + requirement.verdict.needs.map { evidence.about(requirement.kind).gap($0).text }.joined(separator: "; ")
+        if requirement.verdict == .fails(.downAlready), let outage = CurrentDowntime(state) { return outage.clause }
+        guard let result = requirement.worst else {
+            return requirement.verdict.isSurvival ? "does not apply to this cluster" : unknown
+        }
+        let tail = result.downtime.p99.value
+        let downtime =
+            "downtime p99 \(tail.isFinite ? Phrase.duration(tail) : "is unbounded") in "
+            + Phrase.count(result.trials.count, "run")
+        let names = result.faults.compactMap(state.subject)
+        let subject =
+            names.isEmpty
+            ? "" : " (\(names.count > 3 ? "\(names[0]) and \(names.count - 1) more" : Phrase.list(names, "or")))"
+        switch requirement.verdict {
+        case .survives: return downtime
+        case .fails(.tooSlow): return downtime + subject
+        case .fails(let harm):
+            return
+                (reason(for: result.kind, state) ?? (harm == .resyncFails ? result.resyncFailure?.words : nil)
+                    ?? harm.words)
+                + subject
+        case .undecided(let needs): return needs == [.moreRuns] ? "\(downtime), too close to the limit" : unknown
+        }
+    }
+
+    private func reason(for kind: FaultKind, _ state: ClusterState) -> String? {
+        if let defect = state.model.defect {
+            return defect.rawValue + (state.model.evidence.remedy.map { "; \($0)" } ?? "")
+        }
+        if kind == .loseZone, state.zones.count == 1, state.workersWithoutZone.isEmpty {
+            return "all servers are in one zone"
+        }
+        let isOfWorker = kind == .loseWorker || kind == .loseZone
+        return isOfWorker && state.occupiedWorkers.count == 1
+            ? "all servers are on one \(state.kubernetes == nil ? "host" : "worker")" : nil
+    }
+}

@@ -1,0 +1,199 @@
+import Assessment
+import Advice
+import Kubernetes
+import ModelFile
+import Survival
+import SystemModel
+import Wording
+
+/// Describes the facts that the input does not show, and the commands that add them.
+struct MissingEvidenceText {
+    let state: ClusterState
+    /// The command that adds CLUSTER NODES; nil if the roles are known.
+    let rolesCommand: String?
+    /// The event that the text is about; nil for all.
+    var kind: FaultKind?
+
+    private var model: SystemModel { state.model }
+
+    func about(_ kind: FaultKind) -> Self { Self(state: state, rolesCommand: rolesCommand, kind: kind) }
+
+    /// The items that the user vouches for.
+    var vouched: [EvidenceGap] {
+        Set(model.evidence.unread.map(\.id)).sorted().compactMap { id in
+            model.evidence.vouched[id].map {
+                EvidenceGap(id: "vouched", text: "\(id) is harmless (\($0))", command: nil)
+            }
+        }
+    }
+
+    private var unreadItems: String {
+        let items = state.unreadItems(affecting: kind)
+        let shown = items.prefix(3).map { "\($0.id) at \($0.location) (\($0.clause))" }
+        return Phrase.list(shown + (items.count > 3 ? ["\(items.count - 3) more that rehearse check lists"] : []))
+    }
+
+    func gap(_ missing: MissingEvidence) -> EvidenceGap {
+        EvidenceGap(id: missing.rawValue, text: unknown(missing), command: command(missing))
+    }
+
+    func assumption(_ missing: MissingEvidence) -> EvidenceGap {
+        EvidenceGap(id: missing.rawValue, text: assumed(missing) ?? unknown(missing), command: command(missing))
+    }
+
+    /// The evidence gaps. Gaps that one command closes are merged.
+    func joined(_ needs: [MissingEvidence]) -> [EvidenceGap] {
+        var gaps: [EvidenceGap] = []
+        for gap in needs.map(gap) {
+            guard let index = gaps.firstIndex(where: { $0.command != nil && $0.command == gap.command }) else {
+                gaps.append(gap)
+                continue
+            }
+            gaps[index].text += ", and \(gap.text)"
+        }
+        return gaps
+    }
+
+    private func unknown(_ missing: MissingEvidence) -> String {
+        switch missing {
+        case .roles: "which servers are masters"
+        case .replicaCount: "whether each master has a replica"
+        case .placement:
+            state.kubernetes == nil
+                ? "which servers share a worker or host"
+                : "which pods share a worker"
+        case .zones: "the zone of \(workersWithoutZone)"
+        case .configuration:
+            "the servers' configuration" + (model.evidence.unreadConfiguration.first.map { " (\($0))" } ?? "")
+        case .notUnderstood: "the effect of \(unreadItems)"
+        case .restartProcedure: "how the pods are restarted, since updateStrategy is OnDelete or has a partition"
+        case .storage: "whether the volumes are on NFS"
+        case .manifests: "the manifests, if these servers are pods"
+        case .moreRuns: "whether the p99 downtime is below the limit"
+        case .dataset: "the number of keys and writes, since the result is worse with as much data as fits"
+        case .settings: "the servers' settings"
+        case .replicaSync: "whether the replicas are in sync"
+        case .writeHealth:
+            model.serverOverflow.map {
+                "whether the servers hold this workload (by estimate, \(BreakingPoint.Cause.overflow($0).words))"
+            }
+                ?? "whether a server is out of memory or can't save"
+        case .slotMigrations: "whether a slot is being migrated"
+        case .separateHosts: "whether each address is a separate host"
+        case .clusterOperator: unknownOperator
+        }
+    }
+
+    private var release: OperatorRelease? { state.kubernetes?.resource?.release }
+
+    private var unknownOperator: String {
+        guard let release, !release.isKnown else {
+            return "whether the operator sends CLUSTER FAILOVER TAKEOVER in time"
+        }
+        guard let tag = release.tag else { return "whether the operator runs, and its version" }
+        return "what the operator's version \"\(tag)\" does, since Rehearse knows \(release.kind.readTags[0]) to "
+            + release.kind.newestTag
+    }
+
+    private func assumed(_ missing: MissingEvidence) -> String? {
+        switch missing {
+        case .settings: "settings such as min-replicas-to-write have their defaults"
+        case .replicaSync: "replicas are in sync"
+        case .writeHealth: "memory and disks have room"
+        case .slotMigrations: "no slot is being migrated"
+        case .separateHosts: "each address is a separate host"
+        case .clusterOperator: "the operator runs, and acts like its version \(release?.simulatedTag ?? "")"
+        case .roles, .replicaCount, .placement, .zones, .configuration, .restartProcedure, .storage, .manifests,
+            .moreRuns, .notUnderstood, .dataset:
+            nil
+        }
+    }
+
+    private var workersWithoutZone: String {
+        let (names, noun) = (state.workersWithoutZone, state.kubernetes == nil ? "host" : "worker")
+        if names.count == state.occupiedWorkers.count || names.isEmpty { return "each \(noun)" }
+        return names.count > 3 ? Phrase.count(names.count, noun) : Phrase.list(names)
+    }
+
+    private func command(_ missing: MissingEvidence) -> String? {
+        switch missing {
+        case .roles, .replicaCount: rolesCommand ?? askingServers
+        case .placement where state.kubernetes != nil, .manifests: kubernetesQuery
+        case .storage: "kubectl get storageclass,pv -o yaml > storage.yaml    # and pass that file too"
+        case .zones: addingZones
+        case .writeHealth where model.serverOverflow != nil:
+            "rehearse capacity CLUSTER    # lists the sizes that it needs"
+        case .dataset: "\(askingServers)    # or add --set demand.keys=2M --set demand.writes=5k"
+        case .notUnderstood:
+            state.unreadItems(affecting: kind).first.map { item in
+                "echo \(Phrase.shellQuoted("vouch \(item.id): REASON")) >> rehearse.policy"
+                    + "    # if it is harmless; pass that file with --policy"
+            }
+        case .placement, .separateHosts:
+            "\(kubernetesQuery)    # if they are pods; else add --set cluster.addresses=hosts"
+        case .configuration, .settings, .replicaSync, .writeHealth, .slotMigrations: askingServers
+        case .clusterOperator where release?.isKnown == false && release?.tag != nil:
+            "echo 'vouch operator: REASON' >> rehearse.policy    # if it acts like \(release?.simulatedTag ?? ""); "
+                + "pass that file with --policy"
+        case .clusterOperator where release?.isKnown == false:
+            "kubectl get pods -n OPERATOR_NAMESPACE -o yaml > operator.yaml    # and pass that file too"
+        case .restartProcedure, .moreRuns, .clusterOperator: nil
+        }
+    }
+
+    private var kubernetesQuery: String {
+        "kubectl rehearse -n \(state.kubernetes.map { Phrase.shellQuoted($0.roster.namespace) } ?? "NAMESPACE")"
+    }
+
+    private var askingServers: String {
+        guard state.kubernetes == nil, model.evidence.placement != .unknown else { return kubernetesQuery }
+        let address = state.servers.first { $0.health.value != .down && $0.id.contains(":") }?.id
+        return "rehearse import \(address.map(Phrase.shellQuoted) ?? "HOST:PORT") -o cluster && rehearse cluster"
+    }
+
+    private var addingZones: String {
+        guard state.kubernetes != nil else {
+            guard model.evidence.placement != .unknown else { return kubernetesQuery }
+            return
+                "rehearse check CLUSTER --starter > environment.yaml    # add zone: NAME to each host; pass it too"
+        }
+        guard model.evidence.workers.isKnown, let worker = state.workersWithoutZone.first else {
+            return "kubectl get nodes -o yaml > nodes.yaml    # and pass that file too"
+        }
+        return "kubectl label node \(Phrase.shellQuoted(worker)) topology.kubernetes.io/zone=ZONE    # for each worker"
+    }
+}
+
+extension Harm {
+    /// The description as a clause.
+    var words: String {
+        switch self {
+        case .downAlready: "some slots refuse writes already"
+        case .noQuorum: "no quorum of masters is left"
+        case .shardLost: "a shard has no server that can take over"
+        case .writesRefused: "a master refuses writes"
+        case .keysLost: "keys are lost"
+        case .resyncFails: "a server never gets back in sync"
+        case .noRecovery: "the cluster does not always recover"
+        case .hangs: "it never finishes"
+        case .tooSlow: "the downtime is too long"
+        }
+    }
+}
+
+extension FaultKind {
+    /// Any event of this kind, as a clause.
+    func words(in state: ClusterState) -> String {
+        "\(self == .loseWorker && state.kubernetes == nil ? "a host" : facts.subject) \(facts.verb)"
+    }
+}
+
+extension VerdictValue {
+    init(_ verdict: Verdict) {
+        switch verdict {
+        case .survives: self.init(verdict: .survives)
+        case .fails(let harm): self.init(verdict: .fails, harm: harm.rawValue)
+        case .undecided(let needs): self.init(verdict: .undecided, needs: needs.map(\.rawValue))
+        }
+    }
+}

@@ -1,0 +1,164 @@
+import Advice
+import Assessment
+import ClusterModel
+import RedisCluster
+import Statistics
+import Survival
+import SystemModel
+import Wording
+
+/// The sentences of an overview: its headline, and the consequence of each event.
+struct OverviewHeadline {
+    let study: OverviewStudy
+    /// The kinds of event that an interruption left unsimulated.
+    let pending: [FaultKind]
+
+    /// The kinds of event whose risk the user accepts.
+    var accepted: Set<FaultKind> = []
+
+    private var state: ClusterState { study.assessment.state }
+
+    /// The events that are not accepted risks, the worst first.
+    private var events: [OverviewEvent] {
+        study.events.filter { !accepted.contains($0.kind) || $0.status == .ok || $0.status == .close }
+    }
+
+    /// A headline that could be the title of a ticket.
+    var text: String {
+        if let outage = CurrentDowntime(state) { return outage.clause }
+        if !pending.isEmpty, events.first?.status != .down {
+            return "interrupted, with \(Phrase.count(pending.count, "kind")) of event not simulated"
+        }
+        let unowned = state.model.initialState.unownedSlots
+        return unowned > 0 ? "\(Phrase.count(unowned, "slot")) without a master; for the others, \(worst)" : worst
+    }
+
+    private var worst: String {
+        let events = events
+        guard let first = events.first else {
+            return study.events.isEmpty ? "no event was simulated" : "every event is an accepted risk"
+        }
+        if first.result.isDown || first.verdict.harm?.stopsWrites == true && first.result.endless == 0 {
+            return "\(condition(first))if \(first.words), \(scope(first)) \(duration(first))\(extent(first))"
+        }
+        // Even if the median run recovers, up to half of the runs may not.
+        if let risky = events.max(by: { $0.result.endless < $1.result.endless }), risky.result.endless > 0 {
+            return "\(condition(risky))if \(risky.words), \(scope(risky)) \(until(risky)) in "
+                + "\(Phrase.percent(risky.result.endless)) of runs"
+        }
+        if let failed = events.first(where: { $0.status == .down || $0.verdict.harm != nil }),
+            let harm = failed.verdict.harm ?? failed.result.trials.harm
+        {
+            return harm == .hangs
+                ? "kubectl hangs if \(failed.kind.words(in: state))"
+                : "\(condition(failed))if \(failed.words), \(failure(failed, harm))"
+        }
+        let hasAccepted = events.count < study.events.count
+        let all = [1: "this event", 2: "both events"][events.count] ?? "all \(events.count) events"
+        let count =
+            hasAccepted ? "all events but the accepted \(study.events.count - events.count == 1 ? "one" : "ones")" : all
+        let prefix = events.lazy.map(condition).first { !$0.isEmpty } ?? ""
+        let zones = placementCaveat
+        guard let warning = events.first(where: { $0.status == .warn }), let problem = warning.problem() else {
+            return "\(prefix)survives \(count)\(zones)"
+        }
+        return
+            "\(prefix)recovers by itself from \(count), but "
+            + DeficitText(state: state).clause(.event(warning.kind, problem)) + zones
+    }
+
+    /// A loss that is not survived or not decided, although no event shows it.
+    private var placementCaveat: String {
+        if remark(on: .loseWorker) != nil, !accepted.contains(.loseWorker) {
+            return "; but all servers are on one host"
+        }
+        if accepted.contains(.loseZone) { return "" }
+        if study.verdict(of: .loseZone).needs.contains(.zones) { return "; the loss of a zone is undecided" }
+        return remark(on: .loseZone) == nil ? "" : "; but all servers are in one zone"
+    }
+
+    /// The rules find a harm in some of the scheduler's placements that no run has sampled.
+    private func failure(_ event: OverviewEvent, _ harm: Harm) -> String {
+        harm.stopsWrites && !state.situations.isKnown ? "\(harm.words) with some placements" : harm.words
+    }
+
+    private func condition(_ event: OverviewEvent) -> String {
+        let needs = event.verdict.needs
+        if needs.isEmpty { return "" }
+        return needs.allSatisfy { $0 == .roles || $0 == .replicaCount }
+            ? "if the roles are as assumed, " : "undecided (see *); as simulated, "
+    }
+
+    /// Without a quorum every master sets cluster_state:fail, whatever `cluster-require-full-coverage` says.
+    private func scope(_ event: OverviewEvent) -> String {
+        let harm = event.verdict.harm ?? event.result.trials.lazy.compactMap(\.harm).first
+        let isIsolated = [.addressesLost, .neverFormed].contains(event.result.obstacle)
+        let isAll = harm == .noQuorum || isIsolated || state.model.conf.requireFullCoverage && harm != .writesRefused
+        return isAll ? "all writes stop" : "some slots refuse writes"
+    }
+
+    /// Mentions it if the scheduler may also place the pods safely.
+    private func extent(_ event: OverviewEvent) -> String {
+        guard !state.situations.isKnown else { return "" }
+        let survival = state.survivalProbability(of: event.result.faults)
+        return survival > 0 && survival < 1 - 1e-9 ? ", in \(Phrase.percent(1 - survival)) of the placements" : ""
+    }
+
+    private func duration(_ event: OverviewEvent) -> String {
+        event.result.isDown ? until(event) : "for \(Phrase.workingTime(event.result.downtime.p50.value))"
+    }
+
+    private func until(_ event: OverviewEvent) -> String {
+        event.rescue == nil && event.kind.isLasting ? "until it is back" : "until you act"
+    }
+
+    /// The state that an event leaves, or the action that ends it; nil if there is nothing to say.
+    func consequence(of event: OverviewEvent) -> String? {
+        let (result, aftermath) = (event.result, event.result.aftermath)
+        if let failure = result.resyncFailure { return failure.words }
+        if let trial = result.failureIfFull {
+            return study.breakingPoints.first { $0.kind == event.kind }?.sizeClause
+                ?? "with as much data as fits, \(BreakingPoint.Cause(trial).words)"
+        }
+        if !result.isDown, result.endless > 0 { return "\(Phrase.percent(result.endless)) of runs never recover" }
+        if let title = event.rescue?.title { return title.prefix(1).lowercased() + title.dropFirst() }
+        if aftermath.withoutKeys.value > 0 { return ResidualRiskText.withoutKeys }
+        if result.hangs, event.kind == .upgradeWorkers, study.assessment.model.upgradeStrategy == .surge,
+            study.assessment.state.kubernetes?.keepsFilesOnWorkers == true
+        {
+            return "a pod's files are lost with its worker; if the drains are forced, all keys are lost"
+        }
+        if result.hangs { return "a PodDisruptionBudget or a pod that is not Ready blocks it" }
+        if result.obstacle == .addressesLost { return "all pods get new addresses at once: run CLUSTER MEET" }
+        if result.obstacle == .filesLost { return "a server comes back with a new node ID, and does not rejoin" }
+        if let harm = event.verdict.harm { return harm == .noRecovery && result.isDown ? nil : failure(event, harm) }
+        guard event.kind != .freeze else { return nil }
+        if event.isSlowByNature, event.problem() == nil {
+            return event.kind == .restartAll
+                ? "over the limit, but unavoidable: writes wait until the pods are back"
+                : "over the limit only as the sum of many handovers: each shard stays within it"
+        }
+        if aftermath.withoutReplica.value > 0.5 { return "a shard has no replica in the meantime" }
+        if aftermath.withoutPod.value > 0.5 { return "a pod stays Pending" }
+        let restored = result.restoredAfter.flatMap { $0 > 60e9 && event.kind.isLasting ? $0 : nil }
+        return restored.map { "its pods are back in sync after \(Phrase.workingTime($0))" }
+    }
+
+    /// A verdict that no event shows, as a clause; nil if the fault is survived, or if the verdict follows from that of
+    /// the workers.
+    func remark(on kind: FaultKind) -> String? {
+        let verdict = study.verdict(of: kind)
+        if pending.contains(kind) {
+            return "\(kind.words(in: state)): \(verdict.harm.map { "\($0.words); " } ?? "")not simulated"
+        }
+        let shown = Verdict.worst(of: study.events.filter { $0.kind == kind }.map(\.verdict))?.severity ?? 0
+        guard kind == .loseZone || kind == .loseWorker, verdict.severity > shown, !state.isDownAlready else {
+            return nil
+        }
+        if kind == .loseWorker { return state.workers.count == 1 ? "the host dies: all servers are on it" : nil }
+        if verdict.needs.contains(.zones) {
+            return "a zone dies: unknown, because the input has no zone for some servers"
+        }
+        return state.zones.count == 1 ? "the zone dies: all servers are in \(state.zones[0].displayName)" : nil
+    }
+}

@@ -1,0 +1,36 @@
+import Assessment
+import ClusterModel
+import Survival
+import SystemModel
+
+extension ClusterOverview.Topology {
+    init(_ state: ClusterState) {
+        let racks = state.domains.filter { $0.key == state.domains.first?.key }
+        // The zones of assumed workers are assumed too, and a picture would show them as facts.
+        let zones = state.model.evidence.workers.isKnown ? (state.zones.isEmpty ? racks : state.zones) : []
+        let placement = ServerPlacement(
+            state.model, on: state.workers, state.situations.likeliest.workers, probability: 1)
+        let workers = placement.workers.map { worker in
+            let zone = zones.first { $0.workers.contains(worker.name) }
+            return Worker(name: worker.name, zone: zone?.displayName, servers: worker.servers)
+        }
+        self.init(observed: state.knowsPlacement, workers: workers)
+    }
+}
+
+extension ClusterOverview.Example {
+    init(of result: FaultResult, in assessment: Assessment) {
+        let (simulation, run) = assessment.medianRun(of: result)
+        let scene = StoryScene(of: run, in: simulation)
+        // The lines of CLUSTER NODES would double the size of the page, and `timeline` shows them.
+        let events = scene.story.lines.map { line in
+            var event = StoryEvent(line, in: assessment.model)
+            event.clusterNodes = []
+            return event
+        }
+        let downtime = scene.story.outcome.anySlotOutage
+        self.init(
+            horizon: scene.story.end.inMilliseconds, downtime: downtime.isFinite ? downtime.inMilliseconds : nil,
+            story: events, scene: scene.complete)
+    }
+}

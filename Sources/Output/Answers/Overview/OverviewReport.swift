@@ -1,0 +1,273 @@
+import Advice
+import Assessment
+import Availability
+import Capacity
+import Clients
+import Kubernetes
+import ModelFile
+import Statistics
+import Survival
+import SystemModel
+import Wording
+
+/// One cluster as `rehearse CLUSTER` shows it.
+struct OverviewReport {
+    let loaded: LoadedModel
+    /// The name that distinguishes it from other clusters in the same files; nil if it is the only one.
+    let name: String?
+    let envelope: ResultEnvelope
+    /// Empty if no workload is given.
+    let limits: [LimitForecast]
+    var study: OverviewStudy
+    var applications: [ClientStudy.Row] = []
+    var requirements: [RequirementResult] = []
+    var year: YearForecast?
+    /// The gate's availability targets, and the forecast that they are compared with.
+    var availability: (targets: [Double], study: AvailabilityStudy?) = ([], nil)
+    var problems: [Finding] = []
+    var plan: PlanReport?
+    /// The user's reason for each accepted risk.
+    var accepted: [FaultKind: String] = [:]
+    /// The command for this cluster, without options.
+    var command = ""
+    /// The availability objective, a fraction.
+    var objective: Double?
+    /// A run of each of the first events, for the page.
+    var examples: [ClusterOverview.Example] = []
+    /// The kinds of event that are still to be simulated.
+    var pending: [FaultKind] = []
+    /// Only the events of the gate are simulated.
+    var isGateOnly = false
+    var isComplete = false
+
+    var conditions: [OverviewResult.Condition] {
+        GateReport(state: state, cluster: cluster, evidence: evidence)
+            .conditions(requirements, targets: availability.targets, year: availability.study)
+    }
+
+    private var model: SystemModel { loaded.model }
+    private var state: ClusterState { study.assessment.state }
+    private var headline: OverviewHeadline {
+        OverviewHeadline(study: study, pending: pending, accepted: Set(accepted.keys))
+    }
+    var evidence: MissingEvidenceText {
+        MissingEvidenceText(state: state, rolesCommand: envelope.header.roles?.command)
+    }
+
+    /// Named after its workloads, because the folder's name differs between the two sides of a diff.
+    var cluster: String {
+        guard let roster = state.kubernetes?.roster, roster.sets.count <= 3 else { return name ?? model.name }
+        let names = roster.sets.map(\.name).joined(separator: "+")
+        return roster.namespace == "default" ? names : "\(roster.namespace)/\(names)"
+    }
+
+    /// Whether the half-width of each median's interval is within this fraction of the median. Below 1 s any interval
+    /// is accepted.
+    func isKnown(within width: Double) -> Bool {
+        study.events.allSatisfy { event in
+            let median = event.result.downtime.p50
+            guard median.value.isFinite, median.value > 1e9 else { return true }
+            return median.interval.high - median.interval.low <= 2 * width * median.value
+        }
+    }
+
+    var overview: ClusterOverview {
+        let kinds = kinds
+        let losses = WorkerLosses(state, [.loseWorker, .loseZone].flatMap { study.results[$0] ?? [] })
+        let needs = Set(study.events.flatMap(\.verdict.needs))
+        var overview = ClusterOverview(
+            name: cluster, headline: headline.text + (isGateOnly ? " (only the gate's events were simulated)" : ""),
+            platform: state.kubernetes == nil ? .processes : .kubernetes,
+            roles: envelope.header.roles ?? RoleSource(source: model.evidence.roles.source.rawValue),
+            counts: counts(kinds), masters: model.shape.masters, servers: model.shape.nodes,
+            machines: state.usableWorkers.count, events: study.events.map(event), fixes: plan?.fixes ?? [],
+            applications: applications.map { .init(client: $0.client.name, back: DurationSummary($0.back)) },
+            growth: limits.mostUrgent.map(ClusterOverview.Growth.init), guesses: loaded.guessed.count,
+            complete: isComplete,
+            verdicts: kinds, workers: losses.losses.map(loss), zones: losses.domains.map(loss),
+            missing: evidence.joined(MissingEvidence.allCases.filter(needs.contains)), assumed: assumptions,
+            crashDowntime: crashDowntime, year: year.map(YearSummary.init))
+        for (index, example) in examples.enumerated() { overview.events[index].example = example }
+        overview.problems = problems.isEmpty ? nil : problems.map { "\($0.object): \($0.headline)" }
+        overview.slo = objective.map(judge)
+        overview.topology = ClusterOverview.Topology(state)
+        overview.limits = limits.isEmpty ? nil : limits.nearest.map(ClusterOverview.Growth.init)
+        let points = study.breakingPoints.map { EventLimit($0, in: model) }
+        overview.breakingPoints = points.isEmpty ? nil : points
+        overview.plan = plan?.summary
+        if isGreen(overview) {
+            overview.headline = "nothing left to fix: \(overview.headline)"
+            overview.keepGreen = gateCommand
+        }
+        return overview
+    }
+
+    /// Everything was simulated and decided, and neither the events, the input nor a goal asks for a change.
+    private func isGreen(_ overview: ClusterOverview) -> Bool {
+        let isDecided = !study.events.contains { $0.status == .unknown && accepted[$0.kind] == nil }
+        return isComplete && isDecided && overview.counts.down + overview.counts.warn == 0 && problems.isEmpty
+            && overview.fixes.isEmpty && overview.plan?.meetsGoal == true && overview.slo?.verdict ?? .passed == .passed
+            && conditions.allSatisfy { $0.verdict == .passed } && CurrentDowntime(state) == nil
+            && model.initialState.unownedSlots == 0
+    }
+
+    /// A gate on every event that is not accepted.
+    private var gateCommand: String {
+        let conditions = FaultKind.allCases.filter { accepted[$0] == nil }.compactMap { kind -> String? in
+            guard let event = study.events.first(where: { $0.kind == kind }) else { return nil }
+            // A gate's many runs find a longer tail than the overview's few.
+            let tail = event.result.downtime.p99.value
+            guard event.status == .close || event.isSlowByNature || kind == .restartAll && 2 * tail > event.limit else {
+                return kind.rawValue
+            }
+            return "\(kind.rawValue):\(Int((2 * tail / 1e9).rounded(.up)))s"
+        }
+        return "\(command) --no-advice --fail-on \(conditions.joined(separator: ","))"
+    }
+
+    /// The user's reason if a risk is accepted. An outage that has already begun can't be accepted.
+    private func acceptance(of kind: FaultKind, _ status: ClusterOverview.Status?) -> String? {
+        [.down, .warn, .unknown].contains(status) && !state.isDownAlready ? accepted[kind] : nil
+    }
+
+    private func judge(objective target: Double) -> ClusterOverview.Objective {
+        let gate = AvailabilityGate(state: state, study: availability.study, cluster: cluster, evidence: evidence)
+        let condition = gate.condition(target)
+        return .init(
+            target: target, verdict: condition.verdict, found: condition.found,
+            availability: availability.study?.availabilityRange)
+    }
+
+    private func counts(_ kinds: [ClusterOverview.Kind]) -> ClusterOverview.Counts {
+        // The capacity line counts unless it is OK.
+        let capacity = limits.mostUrgent.map { ClusterOverview.Growth($0).status } ?? .unknown
+        let lines: [(kind: FaultKind, status: ClusterOverview.Status)] =
+            study.events.map { (kind: $0.kind, status: ClusterOverview.Status($0.status)) }
+            + kinds.compactMap { line in FaultKind(rawValue: line.id).flatMap { kind in line.status.map { (kind, $0) } }
+            }
+        let open = lines.filter { acceptance(of: $0.kind, $0.status) == nil }.map(\.status)
+        let statuses = open + (capacity == .ok ? [] : [capacity])
+        func count(_ status: ClusterOverview.Status) -> Int { statuses.count { $0 == status } }
+        var counts = ClusterOverview.Counts(
+            down: count(.down), warn: count(.warn), close: count(.close), ok: count(.ok), unknown: count(.unknown))
+        counts.accepted = open.count < lines.count ? lines.count - open.count : nil
+        return counts
+    }
+
+    private var kinds: [ClusterOverview.Kind] {
+        FaultKind.allCases.filter { $0.applies(to: state) }.map { kind in
+            let (verdict, remark) = (study.verdict(of: kind), headline.remark(on: kind))
+            var line = ClusterOverview.Kind(
+                id: kind.rawValue, verdict: VerdictValue(verdict), simulated: study.results[kind] != nil,
+                remark: remark, status: remark == nil ? nil : status(ofRemarkOn: kind, verdict))
+            line.accepted = acceptance(of: kind, line.status)
+            return line
+        }
+    }
+
+    private func status(ofRemarkOn kind: FaultKind, _ verdict: Verdict) -> ClusterOverview.Status {
+        guard let harm = verdict.harm else { return .unknown }
+        return pending.contains(kind) && harm.stopsWrites ? .down : .warn
+    }
+
+    private func event(_ event: OverviewEvent) -> ClusterOverview.Event {
+        let (result, aftermath) = (event.result, event.result.aftermath)
+        let fix = event.fix.map { fix in
+            ClusterOverview.EventWithFix(
+                step: fix.step, survived: ShareValue(fix.result.aftermath.recovered),
+                downtime: DurationSummary(fix.result.downtime))
+        }
+        var line = ClusterOverview.Event(
+            id: event.kind.rawValue, words: event.words, subject: event.subjects.first, subjects: event.subjects,
+            alike: max(1, event.subjects.count), of: event.total, status: .init(event.status),
+            verdict: VerdictValue(event.verdict), survived: ShareValue(aftermath.recovered),
+            downtime: DurationSummary(result.downtime), ends: .init(event), limit: (event.limit / 1e6).rounded(),
+            withoutReplica: ShareValue(aftermath.withoutReplica), withoutPod: ShareValue(aftermath.withoutPod),
+            withoutKeys: ShareValue(aftermath.withoutKeys),
+            dependsOnRoles: event.verdict.needs.contains { $0 == .roles || $0 == .replicaCount },
+            then: event.rescue.map(OperatorAction.init), fix: fix, restoredAfter: result.restoredAfter?.inMilliseconds,
+            notSimulated: event.notSimulated > 0 ? event.notSimulated : nil,
+            consequence: headline.consequence(of: event), drift: event.drift.map { RoleDrift($0, model) })
+        line.accepted = acceptance(of: event.kind, line.status)
+        return line
+    }
+
+    private func loss(_ loss: WorkerLosses.Loss) -> ClusterOverview.Loss {
+        .init(name: loss.name, verdict: VerdictValue(loss.verdict), survival: loss.survived.value.rounded(decimals: 6))
+    }
+
+    /// With `--strict` nothing is assumed: the same facts are listed as missing.
+    private var assumptions: [EvidenceGap] {
+        return (state.isStrict ? [] : state.assumptions.map(evidence.assumption)) + evidence.vouched
+            + PlatformAssumptions(model).all
+            + [datasetAssumption].compactMap { $0.map { EvidenceGap(id: "dataset", text: $0, command: nil) } }
+    }
+
+    private var datasetAssumption: String? {
+        guard let workload = model.workload else { return "the dataset takes only the stated times (set demand.keys)" }
+        if workload.isSizeKnown {
+            let source = workload.demand.provenance.first { $0.path == "writes" }?.source
+            let isLight = model.environment.load <= SystemModel.defaultLoad && source != "--set"
+            return isLight
+                ? "each shard takes \(Phrase.amount(model.environment.load)) writes a second (--set demand.writes)"
+                : nil
+        }
+        guard let fullest = model.fullest else {
+            return "the dataset is empty, since no limit bounds it (set demand.keys)"
+        }
+        return "the times are for an empty dataset, and a full one was tried with "
+            + "\(Phrase.amount(fullest.environment.load)) writes a second per shard (set demand.keys and demand.writes)"
+    }
+
+    private var crashDowntime: Bounds? {
+        guard let summary = Summary((study.results[.crash] ?? []).flatMap(\.trials).map(\.downtime)) else { return nil }
+        let quantiles = [0.05, 0.95].map { summary.unboundedQuantileEstimate($0).value.inMilliseconds }
+        return Bounds(low: quantiles[0], high: quantiles[1])
+    }
+}
+
+extension ClusterOverview.Status {
+    fileprivate init(_ status: OverviewEvent.Status) {
+        switch status {
+        case .down: self = .down
+        case .warn: self = .warn
+        case .unknown: self = .unknown
+        case .close: self = .close
+        case .ok: self = .ok
+        }
+    }
+}
+
+extension ClusterOverview.Event.Ending {
+    fileprivate init(_ event: OverviewEvent) {
+        if event.result.hangs {
+            self = .never
+        } else if !event.result.isDown {
+            self = .alone
+        } else {
+            self = event.rescue == nil && event.kind.isLasting ? .withTheFault : .afterAction
+        }
+    }
+}
+
+extension ClusterOverview.Growth {
+    fileprivate init(_ forecast: LimitForecast) {
+        self.init(
+            what: forecast.limit.subject, factor: forecast.factor.finite(decimals: 3),
+            months: forecast.months?.finite(decimals: 1), resource: Self.resource(ofLimit: forecast.limit.name))
+    }
+
+    /// The label of `watch`'s metric. It names no server, so that a series survives changes of roles.
+    private static func resource(ofLimit id: String) -> String {
+        let own = ["cpu.thread": "thread", "resync.buffer": "buffer", "storage.bandwidth": "network"]
+        let byGroup = ["memory": "memory", "storage": "disk", "cpu": "cpu", "network": "network"]
+        return own[id] ?? byGroup[String(id.prefix { $0 != "." })] ?? "other"
+    }
+}
+
+extension FaultKind {
+    fileprivate func applies(to state: ClusterState) -> Bool {
+        !state.faults(of: self).isEmpty
+            && (self != .spotInterruption || state.model.rate(of: .spotInterruption).value > 0)
+    }
+}

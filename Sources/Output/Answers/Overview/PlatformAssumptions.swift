@@ -1,0 +1,61 @@
+import Kubernetes
+import SystemModel
+import Wording
+
+/// The settings of the cloud and of DNS that a forecast assumes, because the input does not show them.
+struct PlatformAssumptions {
+    private let model: SystemModel
+    private let upgrade: UpgradeProcedure
+
+    init(_ model: SystemModel) { (self.model, upgrade) = (model, UpgradeProcedure(model)) }
+
+    var all: [EvidenceGap] {
+        [("dnsCache", dnsCache), ("upgrades", upgrades), ("spotNotice", spotNotice)].compactMap { id, text in
+            text.map { EvidenceGap(id: id, text: $0, command: nil) }
+        }
+    }
+
+    private var operations: Operations { model.environment.operations }
+
+    private var dnsCache: String? {
+        guard case .kubernetes(let kubernetes) = model.deployment,
+            kubernetes.peerLookup != nil || kubernetes.refreshesPeers
+        else { return nil }
+        let timings = model.environment.kubernetes
+        guard timings.isDNSCacheAssumed else {
+            let seconds = Int((Double(timings.dnsLifetime) / 1e9).rounded())
+            return seconds == 0 ? nil : "only the start scripts put the pods' names into the DNS cache of \(seconds) s"
+        }
+        return "the DNS cache keeps answers for 30 s (add CoreDNS's ConfigMap to the input)"
+    }
+
+    private var upgrades: String? {
+        guard upgrade.strategy == .surge, operations.upgradeStrategy == nil || operations.upgradeAtOnce == nil else {
+            return nil
+        }
+        return "\(upgrade.service?.rawValue ?? "an upgrade") replaces \(Phrase.count(upgrade.workersAtOnce, "worker")) "
+            + "at a time, and local files are lost (rehearse man clouds)"
+    }
+
+    private var spotNotice: String? {
+        guard !model.spotWorkers.isEmpty, operations.spotNotice == nil else { return nil }
+        let spot = SpotInterruption(model)
+        let seconds = spot.notice / 1_000_000_000
+        return switch spot.warning {
+        case .drain where seconds == 0: "nothing drains a spot worker (--set environment.operations.spotNotice)"
+        case .drain: "a spot worker is drained for \(seconds) s"
+        case .nodeShutdown: "a spot worker shuts its pods down within \(seconds) s, without regard to PDBs"
+        }
+    }
+
+    /// The end of drains that hang, as sentences.
+    var blockedDrain: String {
+        let (service, minute) = (upgrade.service?.rawValue ?? "kubectl", Int64(60_000_000_000))
+        let byHand = "The forecast assumes that you then force them."
+        return switch upgrade.blockedDrain {
+        case .forced(let limit): "\(service) forces them after \(limit / minute) min."
+        case .stopsUpgrade(let limit): "\(service) stops the upgrade after \(limit / minute) min. \(byHand)"
+        case .waits: "By default, \(service) waits without limit. \(byHand)"
+        }
+    }
+}

@@ -1,0 +1,23 @@
+import Assessment
+import Statistics
+import Survival
+import SystemModel
+import Wording
+
+extension RoleDrift {
+    init(_ drift: Drift, _ model: SystemModel) {
+        let isHost = if case .processes = model.deployment { true } else { false }
+        let place = drift.place ?? (drift.kind == .loseZone ? "a zone" : isHost ? "a host" : "a worker")
+        let state =
+            switch drift.reason {
+            case .masters(let count, let total): "\(place) has \(count) of \(total) masters"
+            case .wholeShard: "\(place) has all servers of a shard"
+            case .other: "the loss of \(place) is fatal"
+            }
+        let frequency = drift.share.value < 0.95 ? " in \(Digits.fixed(drift.share.value * 100, 0)) % of runs" : ""
+        self.init(
+            loss: drift.kind.rawValue, place: drift.place, share: ShareValue(drift.share),
+            lasting: ShareValue(drift.lasting),
+            words: "afterwards \(state)\(frequency)\(drift.isLasting ? "" : ", until the failback job runs")")
+    }
+}

@@ -1,0 +1,110 @@
+import ModelFile
+import RedisCluster
+import SavedText
+import SystemModel
+import Wording
+
+/// The metadata that lets a report be built from a result alone: how to reproduce it, its assumptions, its limitations
+/// and its validation.
+struct ResultEnvelope {
+
+    /// The name in the format identifier: `run` in `rehearse.run/v1`.
+    let name: String
+    /// The shell command, without options that only affect formatting.
+    let command: String
+    /// The input files as they were read.
+    let inputs: [InputFile]
+    /// The `--set` options.
+    let settings: [String]
+    /// Estimates come first.
+    let assumptions: [Assumption]
+    let notModelled: [String]
+    let evidence: [String]
+    /// The roles and their source.
+    private var roles: RoleSource?
+    /// Pods, or processes on hosts.
+    private var platform: ResultHeader.Platform?
+    /// The unverified condition under which the advice was simulated.
+    private var advisedOnlyIf: String?
+
+    /// - Parameter arguments: the arguments that affect the result, in a fixed order. `--set` options are appended.
+    init(
+        _ name: String, arguments: [String], inputs: [InputFile], settings: [String], assumptions: [Assumption],
+        notModelled: [String] = SimulatorLimitations.notModelled, evidence: [String]
+    ) {
+        self.name = name
+        command = ResultEnvelope.command(name, arguments, settings)
+        self.inputs = inputs
+        self.settings = settings
+        self.assumptions = assumptions
+        self.notModelled = notModelled
+        self.evidence = evidence
+    }
+
+    /// The shell command that reproduces a result.
+    static func command(_ name: String, _ arguments: [String], _ settings: [String]) -> String {
+        // A chart's word consists of its options, which are already quoted.
+        (["rehearse", name] + arguments + settings.flatMap { ["--set", $0] })
+            .map { ChartSource.isWord($0) ? $0 : Phrase.shellQuoted($0) }.joined(separator: " ")
+    }
+
+    /// The command for a follow-up question about the same model.
+    static func next(_ name: String, _ paths: [String], _ settings: [String]) -> String {
+        command(name, paths.map(PipedModel.named), settings)
+    }
+
+    /// The envelope for simulations of one model.
+    ///
+    /// - Parameter scenario: the scenario whose file was read, if any.
+    init(_ name: String, arguments: [String], loaded: LoadedModel, scenario: String?, settings: [String]) {
+        self.init(
+            name, arguments: arguments, inputs: loaded.inputFiles(scenario: scenario), settings: settings,
+            assumptions: loaded.assumptions, evidence: SimulatorLimitations.evidence(for: loaded.model))
+        addDetails(of: loaded, arguments)
+    }
+
+    /// Records the platform and the source of the roles.
+    mutating func addDetails(of loaded: LoadedModel, _ arguments: [String]) {
+        let isKubernetes = if case .kubernetes = loaded.model.deployment { true } else { false }
+        platform = isKubernetes ? .kubernetes : .processes
+        let notice = RoleNotice(name, loaded, arguments: arguments, settings: settings)
+        (roles, advisedOnlyIf) = (notice.source, notice.condition.forAdvice)
+    }
+
+    var header: ResultHeader {
+        ResultHeader(
+            format: "rehearse.\(name)/v1", version: ResultHeader.currentVersion, platform: platform, roles: roles)
+    }
+
+    var provenance: ResultProvenance {
+        let files = inputs.map { ResultProvenance.File(path: $0.path, sha256: $0.sha256) }
+        return ResultProvenance(
+            command: command, inputs: .init(digest: "\(InputDigest(inputs, settings: settings))", files: files),
+            assumptions: assumptions.map { .init($0) }, notModelled: notModelled,
+            validation: .init(status: "not validated against your cluster", evidence: evidence))
+    }
+
+    /// Programs act on `bestChange`, so a change that helps only under an unverified condition gets another key.
+    func advice(_ change: AdvisedChange?) -> ChangeAdvice {
+        guard let advisedOnlyIf, var change else { return ChangeAdvice(bestChange: change) }
+        change.onlyIf = advisedOnlyIf
+        return ChangeAdvice(bestChange: nil, conditionalChange: change)
+    }
+
+}
+
+private typealias ModelAssumption = Assumption
+
+extension ResultProvenance.Assumption {
+    fileprivate init(_ assumption: ModelAssumption) {
+        let kind: Kind =
+            switch assumption.kind {
+            case .guess: .guess
+            case .default: .default
+            case .reader: .reader
+            case .set: .set
+            case .stated: .stated
+            }
+        self.init(subject: assumption.subject, value: assumption.value, source: assumption.source, kind: kind)
+    }
+}

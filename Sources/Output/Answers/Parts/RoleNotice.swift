@@ -1,0 +1,135 @@
+import Assessment
+import ModelFile
+import Runbook
+import Survival
+import SystemModel
+import Wording
+
+/// The roles and their source, shown before every answer that depends on them.
+struct RoleNotice {
+    private let loaded: LoadedModel
+    private let state: ClusterState
+    private let name: String
+    /// The model's paths, followed by options.
+    private let arguments: [String]
+    private let settings: [String]
+
+    /// - Parameters:
+    ///   - name: the name of the command to run again.
+    ///   - arguments: the model's paths, and the options that affect the result.
+    init(_ name: String, _ loaded: LoadedModel, arguments: [String], settings: [String]) {
+        self.name = name
+        self.loaded = loaded
+        state = ClusterState(loaded.model)
+        self.arguments = arguments
+        self.settings = settings
+    }
+
+    /// Without replicas each server is the master of its slots. With stale addresses the cluster is down whatever the
+    /// roles are, and asking for CLUSTER NODES again would not help.
+    private var areAssumed: Bool {
+        let evidence = loaded.model.evidence
+        return evidence.roles.source == .assumed && loaded.model.shape.isReplicated && !evidence.hasStaleAddresses
+    }
+
+    var source: RoleSource {
+        var source = RoleSource(
+            source: loaded.model.evidence.roles.source.rawValue, outage: CurrentDowntime(state)?.sentence)
+        guard areAssumed else { return source }
+        (source.notice, source.survivedOnlyIf) = (notice, Nullable(condition.sentence))
+        (source.command, source.query) = (command, query)
+        source.replicas = loaded.model.evidence.roles.knowsReplicas ? nil : "assumed"
+        return source
+    }
+
+    var condition: RoleCondition { RoleCondition(state) }
+
+    private var query: String { ServerShell(loaded.model).redis(0, "CLUSTER NODES") }
+
+    /// The notice in one line; nil if the roles are known.
+    var text: String? {
+        guard areAssumed else { return nil }
+        return
+            ([notice] + [condition.sentence].compactMap(\.self) + [
+                "To use the real roles: \(command)"
+            ])
+            .joined(separator: " ")
+    }
+
+    /// Whether no pod runs and the files don't give the replica counts. If pods run, the survival condition states that
+    /// assumption.
+    private var assumesReplicasOfManifests: Bool {
+        !loaded.model.evidence.roles.knowsReplicas && !state.knowsPlacement
+    }
+
+    private var notice: String {
+        let model = loaded.model
+        let names = (0..<min(model.shape.masters, 4)).map(StandardFaults(model).name(of:))
+        let masters =
+            model.shape.masters > names.count ? "\(names[0]) and \(model.shape.masters - 1) others" : Phrase.list(names)
+        return "Roles are assumed: \(masters) "
+            + "\(model.shape.masters == 1 ? "is master" : "are the masters"), as redis-cli --cluster create "
+            + "assigns them."
+            + (assumesReplicasOfManifests ? " The files don't confirm that the other pods are their replicas." : "")
+    }
+
+    /// A command that queries any server and then repeats the analysis.
+    private var command: String {
+        let paths = Array(arguments.prefix { !$0.hasPrefix("--") })
+        guard !paths.contains("-") else {
+            return "\(query) > nodes.txt    # then pass nodes.txt along with the model"
+        }
+        // Leave the run count and the seed out of the suggested command.
+        var options: [String] = []
+        var rest = arguments.dropFirst(paths.count)
+        while let option = rest.popFirst() {
+            if ["--runs", "--replications", "--seed"].contains(option) {
+                _ = rest.popFirst()
+            } else {
+                options.append(option)
+            }
+        }
+        return "\(query) | \(ResultEnvelope.command(name, paths + ["-"] + options, settings))"
+    }
+}
+
+/// The condition for surviving a worker's loss while the roles are unknown and the placement is known.
+struct RoleCondition {
+    private let state: ClusterState
+
+    init(_ state: ClusterState) { self.state = state }
+
+    private var applies: Bool { !state.knowsRoles && state.knowsPlacement }
+    private var mayLackReplicas: Bool { applies && !state.model.evidence.roles.knowsReplicas }
+
+    /// Changes are evaluated on a cluster whose masters have replicas. Nil if that is known to be true.
+    var forAdvice: String? { mayLackReplicas ? "every master has a replica" : nil }
+
+    /// A sentence that is true for any roles; nil if the roles change nothing.
+    var sentence: String? {
+        guard applies else { return nil }
+        let risks = state.occupiedWorkers.sorted().map { (worker: $0, risk: state.risk(of: .loseWorker($0))) }
+        let quorum = Quorum(of: state.situations.likeliest.shards.count)
+        let majority =
+            "it holds \(quorum.tolerated == 0 ? "none" : "at most \(quorum.tolerated)") of the \(quorum.voters) masters"
+        let isOneFatal = risks.contains { state.verdict(of: .loseWorker($0.worker)).harm == .noQuorum }
+        let certain = isOneFatal ? " With so few workers, one always holds too many masters: its loss is fatal." : ""
+        let crowded = risks.filter(\.risk.mayLoseQuorum).map(\.worker)
+        guard !mayLackReplicas else {
+            // Without replicas any worker with a master on it is fatal.
+            let first = "Losing any one worker is survived only if every master has a replica on another worker"
+            return (crowded.isEmpty ? "\(first)." : "\(first), and losing \(names(crowded)) only if \(majority), too.")
+                + certain
+        }
+        let doubtful = risks.filter { $0.risk.mayLoseQuorum || $0.risk.mayLoseShard }.map(\.worker)
+        let conditions =
+            (crowded.isEmpty ? [] : [majority])
+            + (risks.contains(where: \.risk.mayLoseShard) ? ["it does not hold a master and all its replicas"] : [])
+        guard !doubtful.isEmpty else { return nil }
+        return "Losing \(names(doubtful)) is survived only if \(conditions.joined(separator: ", and ")).\(certain)"
+    }
+
+    private func names(_ workers: [String]) -> String {
+        workers.count > 4 ? "any of \(workers.count) workers" : Phrase.list(workers, "or")
+    }
+}

@@ -1,0 +1,43 @@
+import Quantities
+import Statistics
+import SystemModel
+import Wording
+
+extension Estimate {
+    /// The interval, clamped to the possible values of an amount, a time or a fraction. Student's interval goes below 0
+    /// if few runs have a nonzero value. Intervals of differences are not clamped.
+    var possibleInterval: Interval {
+        interval.low.isFinite ? Interval(low: max(0, interval.low), high: max(0, interval.high)) : interval
+    }
+}
+
+/// Machine-readable values of statistics.
+extension Quantity.Kind {
+    var unit: StatisticUnit {
+        switch self {
+        case .event: .share
+        case .duration: .ms
+        case .amount: .count
+        }
+    }
+
+    /// A value in the units of results: durations in ms, fractions and amounts unchanged. Nil if it is not finite.
+    func rounded(_ value: Double) -> Double? {
+        switch self {
+        case .event: value.finite(decimals: 6)
+        case .duration: value.inMilliseconds
+        case .amount: value.finite(decimals: 3)
+        }
+    }
+
+    func rounded(_ interval: Interval) -> Bounds { Bounds(low: rounded(interval.low), high: rounded(interval.high)) }
+
+    func rounded(_ estimate: Estimate) -> EstimateValue {
+        EstimateValue(value: rounded(estimate.value), interval: rounded(estimate.possibleInterval))
+    }
+
+    /// The same value as a cell of a table.
+    func cell(_ value: Double) -> Document {
+        self == .duration ? .milliseconds(value) : .number(value, decimals: self == .event ? 6 : 3)
+    }
+}

@@ -1,0 +1,64 @@
+import SystemModel
+import Advice
+import ModelFile
+import Wording
+
+/// The fixes of a plan, ready to be written as a folder.
+package struct PlannedPatch {
+    /// The command that shows the cluster with the patch.
+    struct Preview {
+        var command = "overview"
+        var options: [String] = []
+    }
+
+    let fixes: [Proposal]
+    let reader: FilePatchReader
+    let input: ClusterInput
+    var preview = Preview()
+
+    package var isEmpty: Bool { fixes.isEmpty }
+
+    /// Writes the whole patch or nothing, and returns the lines that describe it.
+    package func write(to folder: String) throws -> [String] {
+        let patch = contents(of: folder)
+        try PatchFolder(path: folder).write(patch.files)
+        return patch.summary
+    }
+
+    /// The files of the folder, and the lines that describe them.
+    func contents(of folder: String) -> (files: [PatchFolder.File], summary: [String]) {
+        let files = reader.files(with: fixes)
+        let layout = PatchLayout(files, reader.loaded, outcome: reader.outcome(of: fixes))
+        let script = PatchScript(fixes, files, layout, model: reader.loaded, chart: input.chart)
+        return (layout.files + script.files, summary(of: folder, files, layout, script))
+    }
+
+    private func summary(of folder: String, _ files: ChangedFiles, _ layout: PatchLayout, _ script: PatchScript)
+        -> [String]
+    {
+        let changed = layout.changedPaths.joined(separator: ", ")
+        var lines = [
+            "\(folder): " + (changed.isEmpty ? "no file changes" : "changed: \(changed)")
+        ]
+        if files.values != nil {
+            lines.append("values.yaml has values for \(files.owner.displayName): add them to your own.")
+        }
+        if layout.hasPostRenderer {
+            lines.append(
+                "No key is known in \(files.owner.displayName) for \(Phrase.list(files.unsupportedByChart)): "
+                    + "kustomize/ has a post-renderer. "
+                    + "Run later upgrades with sh kustomize/helm.sh in place of helm."
+                    + (input.chart == nil ? " With --chart, Rehearse tries the usual keys." : ""))
+        }
+        lines += files.omissions.map { "Set by hand: \($0.what), because \($0.why)." }
+        lines += [script.method.sentence()].compactMap(\.self)
+        let forecast =
+            input.paths.contains("-")
+            ? "run the same command with \(Phrase.shellQuoted(folder)) after the input"
+            : ResultEnvelope.command(preview.command, input.paths + [folder] + preview.options, input.overrides)
+        func run(_ name: String) -> String { "sh \(Phrase.shellQuoted("\(folder)/\(name)"))" }
+        let recovery =
+            script.endsOutage ? ["To end the outage, without a restart: \(run(PatchScript.recoveryName))"] : []
+        return lines + ["To preview the result: \(forecast)"] + recovery + ["To apply it: \(run(PatchScript.name))"]
+    }
+}

@@ -1,0 +1,68 @@
+import Kubernetes
+import SystemModel
+import Wording
+
+/// The effect of the pods' placement on the loss of a whole zone or rack.
+struct ZonePlacement {
+    private let model: SystemModel
+    private let name: (Int) -> String
+    /// Nil if the scheduler places the pods.
+    private let situation: Situation?
+    /// The domains, all of the same topology.
+    let domains: [FaultDomain]
+    private let everyDomain: [FaultDomain]
+
+    /// Nil if the workers share no zones, or if each has its own zone.
+    init?(_ model: SystemModel) {
+        guard case .kubernetes(let deployment) = model.deployment else { return nil }
+        everyDomain = deployment.faultDomains
+        guard let first = everyDomain.first else { return nil }
+        self.model = model
+        name = deployment.roster.name(of:)
+        situation = model.placedPods
+        domains = everyDomain.filter { $0.key == first.key }
+    }
+
+    /// `zone`, or `rack`.
+    var kind: String { domains[0].kind }
+
+    private func place(of placement: Placement) -> Int? {
+        placement.node.flatMap { node in domains.firstIndex { $0.workers.contains(node) } }
+    }
+
+    func holdsShard(_ assignment: [Placement]) -> Bool {
+        (0..<model.shape.masters).contains { master in
+            let replicas = model.shape.replicas(of: master)
+            guard !replicas.isEmpty, let here = place(of: assignment[master]) else { return false }
+            return replicas.allSatisfy { place(of: assignment[$0]) == here }
+        }
+    }
+
+    func holdsMajority(_ assignment: [Placement]) -> Bool {
+        let places = assignment.prefix(model.shape.masters).compactMap(place)
+        return domains.indices.contains { here in
+            !Quorum(of: model.shape.masters).isKept(losing: places.count { $0 == here })
+        }
+    }
+
+    /// For a known placement: the effect of losing a zone, and which replicas should move to other masters; nil if the
+    /// loss has no effect.
+    var present: String? {
+        guard let situation else { return nil }
+        let facts = domains.compactMap { domain -> String? in
+            let (verdict, alone) = (situation.losing(domain), domain.workers.map { situation.losing(worker: $0) })
+            var facts = verdict.shardsWithoutCopy.filter { shard in
+                !alone.contains { $0.shardsWithoutCopy.contains(shard) }
+            }.map { shard in Phrase.list(situation.shards[shard].map(name)) }
+            if !verdict.hasMajority, !verdict.mastersLost.isEmpty, alone.allSatisfy(\.hasMajority) {
+                facts.append("\(verdict.mastersLost.count) of \(model.shape.masters) masters")
+            }
+            return facts.isEmpty ? nil : "\(domain.name) holds \(facts.joined(separator: ", and "))"
+        }
+        guard !facts.isEmpty else { return nil }
+        let told = facts.prefix(4).joined(separator: "; ") + (facts.count > 4 ? "; and \(facts.count - 4) more" : "")
+        let apart = model.separation(of: situation, domains: everyDomain)
+        let better = apart.map { " Let \($0.displayName(name)) instead (rehearse advise has the commands)." } ?? ""
+        return "But a whole \(kind) can be lost too: \(told).\(better)"
+    }
+}

@@ -1,0 +1,61 @@
+import Advice
+import Survival
+import SystemModel
+import Wording
+
+/// Describes the ways in which a cluster misses a goal, as clauses.
+struct DeficitText {
+    let state: ClusterState
+
+    func clause(_ deficit: Deficit) -> String {
+        switch deficit {
+        case .event(let kind, let problem): "\(consequence(problem)) if \(kind.words(in: state))"
+        case .unprovenPlacement: "nothing keeps the scheduler from putting too many pods on one worker"
+        case .slower(let kind, let old, let new):
+            "writes stop for \(Phrase.workingTime(new)) instead of \(Phrase.workingTime(old)) "
+                + "if \(kind.words(in: state))"
+        case .availability(let value, let atHighRates):
+            "the availability is \(YearFormat.availability(value))\(atHighRates ? " at the high rates" : "")"
+        case .moreDowntime(let old, let new):
+            "a year has \(YearFormat.time(minutes: new / 60)) of downtime "
+                + "instead of \(YearFormat.time(minutes: old / 60))"
+        case .moreExposure(let kind, let old, let new):
+            "some \(place(kind)) is a single point of failure for \(YearFormat.percent(new)) of the year instead of "
+                + YearFormat.percent(old)
+        case .finding(let text): text
+        }
+    }
+
+    private func consequence(_ problem: OverviewEvent.Problem) -> String {
+        switch problem {
+        case .stopsWrites: "writes can stay stopped"
+        case .losesKeys: "keys are lost"
+        case .neverRecovers: "the cluster does not always recover"
+        case .neverResyncs: "a server never gets back in sync"
+        case .ifFull(let problem): "with as much data as fits, \(consequence(problem))"
+        case .hangs: "kubectl hangs"
+        case .slow(let tail): "writes stop for up to \(tail < 10e9 ? Phrase.duration(tail) : Phrase.workingTime(tail))"
+        case .leavesServerMissing: "a replica stays missing"
+        case .drifts(let kind): "some \(place(kind)) becomes a single point of failure"
+        }
+    }
+
+    private func place(_ kind: FaultKind) -> String {
+        if kind == .loseZone { return "zone" }
+        return state.kubernetes == nil ? "host" : "worker"
+    }
+}
+
+extension Deficit {
+    /// The ID of the condition that it misses.
+    var id: String { kind?.rawValue ?? AvailabilityGate.id }
+
+    var status: ClusterOverview.Status {
+        switch self {
+        case .event(_, .ifFull): .unknown
+        case .event(_, let problem): problem.isDown ? .down : .warn
+        case .unprovenPlacement, .availability(_, atHighRates: true): .unknown
+        case .availability, .slower, .moreDowntime, .moreExposure, .finding: .warn
+        }
+    }
+}

@@ -1,0 +1,119 @@
+import Advice
+import Capacity
+import Dataset
+import Findings
+import ModelFile
+import Synchronization
+import SystemModel
+
+/// Applies fixes as the owner of the files would, and reads the cluster back.
+final class FilePatchReader: PatchReader {
+    let loaded: LoadedModel
+    let rereader: ModelRereader
+    /// The changes to the model that the command makes after reading it.
+    private let adjust: @Sendable (LoadedModel) -> SystemModel
+    private let findings = Memo<String, [Finding]>()
+    private let obstacles = Memo<FileChange, String?>()
+
+    init(
+        _ loaded: LoadedModel, _ rereader: ModelRereader,
+        adjust: @escaping @Sendable (LoadedModel) -> SystemModel
+    ) {
+        (self.loaded, self.rereader, self.adjust) = (loaded, rereader, adjust)
+    }
+
+    var homes: [DataDirectory] {
+        loaded.serverDirectories.map { DataDirectory(directory: $0.directory, volume: $0.volume) }
+    }
+
+    var processor: CPUProposal? {
+        loaded.withMoreCPU.map { CPUProposal(model: $0.model, limit: $0.rise.limit, request: $0.rise.request) }
+    }
+
+    var sizes: Proposal? { Resizing(forResyncsOf: loaded.model)?.proposal }
+
+    func files(with fixes: [Proposal]) -> ChangedFiles {
+        ChangedFiles(fixes.reduce(FileChange()) { $0 + $1.files + $1.filesAfterSteps }, of: loaded, rereader: rereader)
+    }
+
+    /// The effects of the fixes' commands.
+    func outcome(of fixes: [Proposal]) -> PatchOutcome {
+        PatchOutcome(from: loaded, to: fixes.compactMap(\.layout).last, settings: fixes.flatMap(\.settings))
+    }
+
+    func read(_ fixes: [Proposal]) -> PatchedModel? {
+        var patch = files(with: fixes).patch
+        patch.outcome = outcome(of: fixes)
+        guard let changed = rereader.read(patch) else { return nil }
+        return PatchedModel(model: adjust(changed)) { [loaded, findings] in
+            let today = findings.value(for: loaded.model.name) { loaded.findings }
+            return FindingChanges(from: (loaded.model, today), to: (changed.model, changed.findings)).added.filter {
+                $0.severity != .note
+            }
+            .map { "\($0.object): \($0.headline)" } + changed.limitsExceeded(moreThanIn: loaded)
+        }
+    }
+
+    func obstacle(to change: FileChange) -> String? {
+        guard !change.isEmpty else { return nil }
+        return obstacles.value(for: change) {
+            // A chart's keys don't matter here, because a change without a key becomes a patch.
+            let isOfOperator = if case .resource = loaded.owner { true } else { false }
+            let files = ChangedFiles(change, of: loaded, rereader: isOfOperator ? rereader : nil)
+            return files.omissions.first { !$0.isPossible }.map { "\($0.what) can't be set: \($0.why)" }
+        }
+    }
+
+    /// Commands or YAML for a fix, in the form that the user edits.
+    func instructions(for fix: Proposal) -> [String] {
+        fix.instructions(for: loaded.model) { [loaded, rereader] in
+            ChangedFiles($0, of: loaded, rereader: rereader).lines(template: loaded.model.podTemplate)
+        }
+    }
+}
+
+extension ClusterInput {
+    /// Reads the model again with a patch. With `--chart`, Helm renders the patch's values.
+    func rereader() -> ModelRereader {
+        let (renderings, withValues) = (Memo<String, String?>(), Memo<String?, LoadedModel?>())
+        @Sendable func read(_ patch: ModelPatch) -> LoadedModel? {
+            var texts: [String: String] = [:]
+            if let chart, let values = patch.values {
+                guard let text = renderings.value(for: values, { try? chart.render(extraValues: values) }) else {
+                    return nil
+                }
+                texts[chart.name] = text
+            }
+            return try? self.read(with: texts, patch: patch)
+        }
+        // Each key of a chart is verified by reading its rendering, for every plan that has the key.
+        return ModelRereader(rendersChart: chart != nil) { patch in
+            patch.hasOnlyValues ? withValues.value(for: patch.values) { read(patch) } : read(patch)
+        }
+    }
+
+    func patchReader(of loaded: LoadedModel, counts: EventCounts? = nil) -> FilePatchReader {
+        FilePatchReader(loaded, rereader()) {
+            $0.withLayout(forScenario: nil).model(withRates: counts)
+        }
+    }
+}
+
+extension LoadedModel {
+    /// The model with its workload, and with the failure rates that `watch` has counted.
+    func model(withRates counts: EventCounts?) -> SystemModel {
+        counts.map(modelWithWorkload.withRates) ?? modelWithWorkload
+    }
+}
+
+/// Caches the results for a few keys.
+private final class Memo<Key: Equatable & Sendable, Value: Sendable>: Sendable {
+    private let known = Mutex<[(key: Key, value: Value)]>([])
+
+    func value(for key: Key, _ compute: () -> Value) -> Value {
+        if let entry = known.withLock({ $0.first { $0.key == key } }) { return entry.value }
+        let value = compute()
+        known.withLock { $0.append((key, value)) }
+        return value
+    }
+}

@@ -1,0 +1,170 @@
+import Advice
+import Assessment
+import Availability
+import ModelFile
+import RedisCluster
+import Statistics
+import Survival
+import SystemModel
+import Wording
+
+/// A plan as results list it.
+struct PlanReport {
+    let plan: Plan
+    let today: Assessment
+    let reader: FilePatchReader
+    /// The conditions of `--goal`.
+    var conditions: [String] = []
+    /// The year before and after, by the same method; nil if there is none.
+    var years: (before: YearForecast, after: YearForecast)?
+
+    private var state: ClusterState { today.state }
+    private var text: DeficitText { DeficitText(state: state) }
+
+    var fixes: [ClusterOverview.Fix] {
+        let roles = RoleCondition(state).forAdvice.map { "This helps only if \($0)." }
+        let savings = years.map { plan.savings(from: $0.before, to: $0.after) } ?? []
+        let lastForced = plan.steps.lastIndex { plan.goal.forced.contains($0.fix.kind) }
+        return plan.steps.enumerated().map { index, step in
+            let conditions = [step.fix.names == nil ? nil : roles, step.fix.condition].compactMap(\.self)
+            let harm = index == lastForced ? plan.tradeOff.map(text.clause) : nil
+            var fix = ClusterOverview.Fix(
+                id: index + 1, title: step.fix.title, price: harm ?? tradeOff(of: step.fix),
+                condition: conditions.isEmpty ? nil : conditions.joined(separator: " "),
+                apply: reader.instructions(for: step.fix))
+            (fix.key, fix.benefit) = (step.fix.kind.traits.id, benefit(of: step))
+            fix.saves = savings.first { $0.steps.last == fix.id }.map {
+                .init(minutesPerYear: ($0.seconds / 60).rounded(decimals: 4), steps: $0.steps)
+            }
+            return fix
+        }
+    }
+
+    func benefit(of step: Plan.Step) -> String {
+        if let reason = step.reason { return "Without it, \(text.clause(reason))." }
+        if step.fix.kind != .connection { return "You asked for it." }
+        return state.isDownAlready ? "It ends the current outage." : "Every other step needs a healthy cluster."
+    }
+
+    private func tradeOff(of fix: Proposal) -> String? {
+        let isShorter = plan.after.model.conf.nodeTimeout < state.model.conf.nodeTimeout
+        return fix.kind == .nodeTimeout && isShorter ? "more false failovers; see rehearse node-timeout" : nil
+    }
+
+    var summary: PlanSummary {
+        var summary = PlanSummary()
+        (summary.goal, summary.left) = (conditions, plan.left.map(leftover) + placesLeft)
+        summary.meetsGoal = summary.left.isEmpty
+        summary.notes = plan.inapplicable.map {
+            "--with \($0.traits.id) does not apply: the cluster has it, or can't take it."
+        }
+        (summary.offers, summary.safer) = (plan.offers.map(offer), plan.safer.map(offer))
+        guard !plan.steps.isEmpty else { return summary }
+        if state.model.defect != nil {
+            summary.notes.append("Run Rehearse again after that, for the rest of the plan.")
+        }
+        if let shortcut = plan.commandsFirst {
+            summary.notes.append(
+                "Until the new workers are there, commands alone make the loss of a worker safe: "
+                    + "\(shortcut.map(\.title).joined(separator: "; ")). To get them: --goal lose-worker")
+        }
+        summary.year = (years?.after ?? plan.year).map(YearSummary.init)
+        summary.withoutNewWorkers = plan.withoutNewWorkers.map(reach)
+        let restart = today.knownResults(of: .rollingRestart).worst?.downtime.p50.value
+        summary.rollout = RolloutMethod(plan.fixes, of: reader.loaded).sentence(restartDowntime: restart)
+        return summary
+    }
+
+    // MARK: What is left
+
+    private func leftover(_ left: Plan.Leftover) -> PlanSummary.Leftover {
+        func ids(_ kinds: [Proposal.Kind]) -> String { kinds.map(\.traits.id).joined(separator: ",") }
+        let reason =
+            switch left.cause {
+            case .harmful(let kinds, let harm): "--with \(ids(kinds)) would help, but then \(text.clause(harm))."
+            case .skipped(let kinds): "You have skipped \(ids(kinds))."
+            case .needsWorkers: "You have skipped \(PlanRequest.newWorkers)."
+            case .unwritable(let why): "\(why.capitalizedFirst)."
+            case .noFix: remedy(for: left.deficit)
+            }
+        return .init(
+            id: left.deficit.id, status: left.deficit.status, finding: text.clause(left.deficit),
+            reason: reason)
+    }
+
+    /// The change that would help, although no patch can make it.
+    private func remedy(for deficit: Deficit) -> String {
+        let after = plan.after.state
+        switch deficit.kind {
+        case .storageStall: return "Only volumes that are not on NFS avoid that."
+        case .loseZone where !after.situations.isKnown, .loseWorker where !after.situations.isKnown:
+            return "That depends on where the pods land and on their roles: run kubectl rehearse after the install."
+        case .loseZone where after.faults(of: .loseZone).count < 3: return "That needs servers in three zones."
+        case .loseWorker where after.kubernetes == nil: return "That needs servers on more hosts."
+        case .loseZone, .loseWorker:
+            return after.model.shape.masters < 3 ? "That needs three masters." : Self.noFix
+        case nil: return "No step that Rehearse knows gets further: rehearse availability lists the causes."
+        default: return Self.noFix
+        }
+    }
+
+    private static let noFix = "No step that Rehearse knows removes that."
+
+    /// A cluster in one zone, or on one host, has no event for the loss of that place.
+    private var placesLeft: [PlanSummary.Leftover] {
+        [FaultKind.loseWorker, .loseZone].filter { kind in
+            plan.goal.events.contains(kind) && !plan.events.contains { $0.kind == kind }
+                && plan.after.state.faults(of: kind).count == 1 && plan.after.state.verdict(of: kind).harm != nil
+        }.prefix(1).map { kind in
+            let place = kind == .loseZone ? "zone" : "host"
+            return .init(
+                id: kind.rawValue, status: .warn, finding: "all servers are in one \(place)",
+                reason: "That needs servers in three \(place)s.")
+        }
+    }
+
+    // MARK: Other plans
+
+    private func reach(_ misses: [Deficit]) -> String {
+        let further = misses.filter { miss in !plan.left.contains { $0.deficit.id == miss.id } }
+        let parts = [ClusterOverview.Status.down, .warn, .unknown].compactMap { status -> String? in
+            let ids = further.filter { $0.status == status }.map(\.id)
+            return ids.isEmpty ? nil : "\(Phrase.list(ids)) \(status.rawValue.uppercased())"
+        }
+        let lead = "On today's \(Phrase.count(state.usableWorkers.count, "worker")) (--skip \(PlanRequest.newWorkers))"
+        return parts.isEmpty
+            ? "\(lead), the points that are left would be worse."
+            : "\(lead), the best plan leaves \(parts.joined(separator: ", and "))."
+    }
+
+    private func offer(_ fix: Proposal) -> PlanSummary.Offer {
+        let effect =
+            switch fix.kind {
+            case .minReplicas where state.model.conf.minReplicasToWrite == 0:
+                "\(fix.title) loses fewer writes in a partition, but a master without a replica refuses writes."
+            case .minReplicas:
+                "\(fix.title) lets a master without a replica accept writes, but a partition loses more of them."
+            case .dataBeforeNext: "\(fix.title). Restarts need it once a resync takes longer than in this forecast."
+            case .rejoin:
+                "The image's start script resolves names only once, so a restart of all pods can fail if clients "
+                    + "keep those names in a DNS cache. This hook keeps trying."
+            case .failoverFirst: "\(fix.title). That saves a failover's downtime each time."
+            case .anotherReplica: "A shard then keeps a replica while one of its servers is away."
+            default: "It shortens the time with a single point of failure."
+            }
+        return .init(key: fix.kind.traits.id, title: fix.title, effect: effect)
+    }
+}
+
+extension BestChange {
+    /// The steps of a plan as one change, for a command that asks about one event.
+    init(_ plan: Plan, measure: Measure, _ reader: FilePatchReader) {
+        let titles = plan.fixes.enumerated().map { index, fix in
+            index == 0 ? fix.title : fix.title.prefix(1).lowercased() + fix.title.dropFirst()
+        }
+        let isShort = plan.fixes.count == 1 && plan.fixes[0].layout == nil
+        self.init(
+            title: titles.joined(separator: "; "), measure: measure, apply: plan.fixes.flatMap(reader.instructions),
+            command: isShort ? nil : "advise")
+    }
+}

@@ -1,0 +1,64 @@
+/// The statistics that summarise a distribution.
+package enum SummaryStatistic: String, CaseIterable, Sendable { case mean, p50, p90, p95, p99 }
+
+/// One value for each summary statistic.
+package protocol SummaryValues {
+    associatedtype Value
+    var mean: Value? { get }
+    var p50: Value? { get }
+    var p90: Value? { get }
+    var p95: Value? { get }
+    var p99: Value? { get }
+}
+
+extension SummaryValues {
+    package subscript(statistic: SummaryStatistic) -> Value? {
+        switch statistic {
+        case .mean: mean
+        case .p50: p50
+        case .p90: p90
+        case .p95: p95
+        case .p99: p99
+        }
+    }
+}
+
+/// A duration over many runs, in ms. A quantile is nil if it lies among the runs that did not end. It has no p95.
+package struct DurationSummary: SummaryValues, Codable, Sendable {
+    package struct Intervals: SummaryValues, Codable, Sendable {
+        /// The interval of the median.
+        package var p50: Bounds?
+        /// The interval of the 90th percentile.
+        package var p90: Bounds?
+
+        /// The interval of the 99th percentile.
+        package var p99: Bounds?
+        /// The interval of the mean.
+        @OmittedIfNil package var mean: Bounds?
+
+        package var p95: Bounds? { nil }
+    }
+
+    /// The number of runs.
+    package var count: Int
+    /// The number of runs in which it lasted until the end of the simulation.
+    package var unended: Int
+    /// The mean of the runs in which it ended.
+    @OmittedIfNil package var mean: Double?
+    /// The median.
+    package var p50: Double?
+    /// The 90th percentile.
+    package var p90: Double?
+
+    /// The 99th percentile.
+    package var p99: Double?
+    /// The 95 % intervals of the mean (Student's t) and the quantiles (order statistics). An end is nil if there are
+    /// too few runs to bound it.
+    package var intervals: Intervals?
+
+    package var p95: Double? { nil }
+
+    package func estimate(_ statistic: SummaryStatistic) -> EstimateValue {
+        EstimateValue(value: self[statistic], interval: intervals?[statistic])
+    }
+}

@@ -1,0 +1,13 @@
+/// A worker or zone whose loss becomes fatal after an event. It is omitted below 20 % of the runs.
+package struct RoleDrift: Codable, Sendable {
+    /// `lose-worker` or `lose-zone`.
+    package var loss: String
+    /// The worker or zone; nil if it differs between runs.
+    package var place: String?
+    /// The runs in which the loss becomes fatal.
+    package var share: ShareValue
+    /// The runs in which it becomes fatal, and no failback job undoes that.
+    package var lasting: ShareValue
+    /// A clause, such as "afterwards node3 has 2 of 3 masters".
+    package var words: String
+}

@@ -1,0 +1,83 @@
+import SystemModel
+import Advice
+import ModelFile
+import Statistics
+import Wording
+
+/// The result of `losses`.
+struct LossesReport {
+    let study: WriteLossStudy
+    let options: StudyOptions
+    let loaded: LoadedModel
+    /// This command's own arguments, as given.
+    let arguments: [String]
+
+    private var ending: BestChangeReport { options.ending(study.bestChange) }
+
+    private var notes: [String] {
+        [
+            "Load: \(Phrase.amount(study.load)) writes per second per master. WAIT 1 adds "
+                + "\(Phrase.duration(study.waitLatency.p50)) (p50) to "
+                + "\(Phrase.duration(study.waitLatency.p99)) (p99) to each write in a healthy cluster.",
+            "Write downtime: at least one slot refuses writes, or WAIT does not confirm them. With WAIT, a "
+                + "write counts as acknowledged only if WAIT returned 1.",
+            "Clients can reach every server, even one that is cut off from the others.",
+        ] + (wholeShards.map { [$0] } ?? [])
+    }
+
+    /// No setting can recover data that was on only one worker.
+    private var wholeShards: String? {
+        let rows = study.rows.filter { $0.protection == .none && $0.wholeShard.count > 0 }
+        guard let worst = rows.max(by: { $0.wholeShard.value < $1.wholeShard.value }) else { return nil }
+        return "Not counted: a whole shard's data is lost if all its servers and volumes were on the lost "
+            + "worker or host. \(worst.fault.prefix(1).uppercased() + worst.fault.dropFirst()): in "
+            + "\(Phrase.percent(worst.wholeShard.value)) of runs; neither WAIT nor min-replicas-to-write "
+            + "prevents that."
+    }
+
+    private var answer: String {
+        let plain = study.rows.filter { $0.protection == .none }
+        guard let worst = plain.max(by: { $0.lost.value < $1.lost.value }) else { return "No results yet." }
+        guard worst.lost.value > 0 else { return "None of these faults loses an acknowledged write." }
+        func with(_ protection: WriteLossStudy.Protection) -> String {
+            let row = study.rows.first { $0.fault == worst.fault && $0.protection == protection }
+            return row.map { Phrase.small($0.lost.value) } ?? "unknown"
+        }
+        return
+            "The worst of these faults (\(worst.fault)) loses \(Phrase.small(worst.lost.value)) acknowledged writes on "
+            + "average. It loses \(with(.minReplicas)) with min-replicas-to-write 1, \(with(.minReplicasSoon)) if "
+            + "min-replicas-max-lag is also set to 2, and \(with(.wait)) with WAIT 1 after each write."
+    }
+
+    var result: LossesResult {
+        let rows = study.rows.map { row in
+            LossesResult.Row(
+                fault: row.fault, protection: row.protection.rawValue, words: row.protection.name,
+                lost: .init(mean: EstimateValue(row.lost, decimals: 3), p99: EstimateValue(row.lostP99, decimals: 3)),
+                anyLost: ShareValue(row.anyLost), wholeShard: ShareValue(row.wholeShard),
+                unavailable: DurationSummary(row.unavailable))
+        }
+        let envelope = options.envelope("losses", loaded, arguments: arguments)
+        return LossesResult(
+            header: envelope.header,
+            study: options.summary(loaded, answer: answer, notes: notes, isComplete: study.isComplete),
+            load: study.load.rounded(decimals: 3),
+            waitLatency: .init(p50: study.waitLatency.p50.inMilliseconds, p99: study.waitLatency.p99.inMilliseconds),
+            rows: rows, advice: envelope.advice(ending.change), provenance: envelope.provenance)
+    }
+}
+
+extension LossesResult {
+    /// - Parameter load: writes per second per master; nil for the model's own.
+    package static func answer(_ options: StudyOptions, load: Double?) throws -> Answer<Self> {
+        let loaded = try options.input.loadForSimulation()
+        let own = loaded.model.environment.load
+        let total = WriteLossStudy.runCount(loaded.model, each: options.runCount)
+        let study = options.study(total: total) { effort in
+            WriteLossStudy(loaded.model, load: load ?? (own > 0 ? own : 60), effort)
+        }
+        let arguments = load.map { ["--load", "\($0)"] } ?? []
+        let report = LossesReport(study: study, options: options, loaded: loaded, arguments: arguments)
+        return Answer(result: report.result, isComplete: study.isComplete)
+    }
+}

@@ -1,0 +1,140 @@
+import Advice
+import Assessment
+import ModelFile
+import RedisCluster
+import Statistics
+import SystemModel
+import Wording
+
+/// The result of `restart`.
+struct RestartReport {
+    let race: RestartRace
+    let options: StudyOptions
+    let loaded: LoadedModel
+    /// This command's own arguments, as given.
+    let arguments: [String]
+    /// For a master whose pod is deleted, or whose process is killed.
+    let best: BestChange?
+
+    private func words(_ how: RestartRace.Return) -> String {
+        switch how {
+        case .sameAddress: "at its old address"
+        case .newAddress: "at a new address"
+        }
+    }
+
+    /// The answer if no replica can take over.
+    private var answerWithoutReplicas: String {
+        let lead = "No master has a replica: while a master is down, its slots refuse writes."
+        guard let deleted = race.asModelled, let crashed = race.crashed else { return lead }
+        return "\(lead) This lasts \(Phrase.duration(deleted.outage.p50.value)) after its pod is deleted (p50), and "
+            + "\(Phrase.duration(crashed.outage.p50.value)) after its process crashes."
+    }
+
+    private var answer: String {
+        guard loaded.model.shape.isReplicated else { return answerWithoutReplicas }
+        // A single point, as after Ctrl-C, does not describe a curve.
+        let curves = race.curves.filter { $0.points.count > 1 }
+        let races = curves.map(RestartReport.race)
+        guard let first = races.first else { return "No results yet." }
+        let timeout = Phrase.setting(Double(loaded.model.conf.nodeTimeout) * 1e6)
+        let isAlike = races.allSatisfy { $0 == first }
+        let sentences = isAlike ? [first] : zip(curves, races).map { "\(words($0.how)), \($1)" }
+        return "With a node timeout of \(timeout)\(isAlike ? "," : ":") \(sentences.joined(separator: "; "))."
+            + (asModelled.map { " \($0)" } ?? "")
+    }
+
+    /// Fractions of runs beyond which an outcome is treated as certain for planning.
+    private static let (seldom, nearlyAlways) = (0.05, 0.95)
+
+    /// "a master that is back within 6 s keeps its slots, one that is away for 8 s loses them to its replica (...)".
+    private static func race(_ curve: RestartRace.Curve) -> String {
+        func time(_ point: RestartRace.Point) -> String { Phrase.setting(Double(point.away)) }
+        let safe = curve.points.prefix { $0.promoted.value <= seldom }.last
+        let lost = curve.points.reversed().prefix { $0.promoted.value >= nearlyAlways }.last
+        switch (safe, lost) {
+        case (let safe?, let lost?):
+            return
+                "a master that is back within \(time(safe)) keeps its slots, and one that is down for \(time(lost)) "
+                + "loses them to its replica (in between, either may happen)"
+        case (let safe?, nil):
+            return "a master that is back within \(time(safe)) keeps its slots; later it may lose them to its replica"
+        case (nil, let lost?):
+            return
+                "a master that is down for \(time(lost)) loses its slots to its replica; before that it may keep them"
+        case (nil, nil): return "a master may lose its slots to its replica after any of these times"
+        }
+    }
+
+    /// The results of both kinds of restart with the environment's durations.
+    private var asModelled: String? {
+        guard let deleted = race.asModelled, let crashed = race.crashed else { return nil }
+        return
+            "Deleting a master's pod causes a failover in \(Phrase.share(deleted.promoted)) of runs, and a "
+            + "server crash in \(Phrase.share(crashed.promoted))."
+    }
+
+    private var notes: [String] {
+        let isKubernetes = StandardFaults(loaded.model).isKubernetes
+        let returns =
+            isKubernetes
+            ? "A deleted pod comes back with a new address; a restarted container keeps its address."
+            : "A server that restarts on the same host keeps its address; on another host it gets a new one."
+        return [
+            returns,
+            "Without a failover, the downtime is 2 s longer than the time away: a master refuses writes for "
+                + "2 s after its start (CLUSTER_WRITABLE_DELAY in cluster.c).",
+            "\"Away\" is the time from a server's exit to its next start, excluding loading. \"Keeps\" and "
+                + "\"loses\" mean in at least 95 % of runs.",
+        ]
+    }
+
+    var result: RestartResult {
+        func outcome(_ promoted: Share, _ outage: Durations) -> RestartResult.Outcome {
+            RestartResult.Outcome(promoted: ShareValue(promoted), outage: DurationSummary(outage))
+        }
+        let curves = race.curves.map { curve in
+            RestartResult.Curve(
+                returns: curve.how.rawValue, words: words(curve.how),
+                crossing: curve.crossing.map(EstimateValue.init(duration:)),
+                points: curve.points.map {
+                    .init(away: $0.away.inMilliseconds, outcome: outcome($0.promoted, $0.outage))
+                })
+        }
+        let envelope = options.envelope("restart", loaded, arguments: arguments)
+        return RestartResult(
+            header: envelope.header,
+            study: options.summary(loaded, answer: answer, notes: notes, isComplete: race.isComplete), curves: curves,
+            asModelled: race.asModelled.map(outcome), crashed: race.crashed.map(outcome),
+            advice: envelope.advice(options.ending(best).change), provenance: envelope.provenance)
+    }
+}
+
+extension RestartResult {
+    /// - Parameter times: how long the server is down; nil for multiples of the node timeout.
+    package static func answer(_ options: StudyOptions, times: DurationList?) throws -> Answer<Self> {
+        let loaded = try options.input.loadForSimulation()
+        let timeout = loaded.model.conf.nodeTimeout * 1_000_000
+        let multiples = [2, 4, 6, 8, 9, 10, 11, 12, 13, 14, 16, 20]
+        let asked = times?.values ?? multiples.map { timeout / 10 * Int64($0) }
+        let total = RestartRace.runCount(times: asked, each: options.runCount)
+        let (race, best) = options.study(total: total) { effort in
+            let race = RestartRace(loaded.model, times: asked, effort)
+            return (race, race.isComplete ? change(for: loaded, options.input, effort) : nil)
+        }
+        let arguments = times.map { ["--times", $0.text] } ?? []
+        let report = RestartReport(race: race, options: options, loaded: loaded, arguments: arguments, best: best)
+        return Answer(result: report.result, isComplete: race.isComplete)
+    }
+
+    /// The part of the plan for a master's pod that is deleted, or for its process that is killed.
+    private static func change(for loaded: LoadedModel, _ input: ClusterInput, _ effort: Effort) -> BestChange? {
+        let fault = StandardFaults(loaded.model).lose(.masters(count: 1), named: "a master")
+        guard effort.runCount >= ScenarioEffect.leastRuns,
+            let before = effort.limited(to: 40).outcomes(loaded.model, fault)
+        else { return nil }
+        let reader = input.patchReader(of: loaded)
+        return PartialPlan(for: fault.events(in: loaded.model), reader, goal: PlanGoal(), isWritten: false, effort)?
+            .change(to: fault, before: before.map(ScenarioEffect.End.init), effort)
+    }
+}

@@ -1,0 +1,152 @@
+import Advice
+import Assessment
+import ModelFile
+import RedisCluster
+import Statistics
+import SystemModel
+import Wording
+
+/// The result of `tradeoff`.
+struct TradeoffReport {
+    let tradeoff: TimeoutTradeoff
+    let options: StudyOptions
+    let loaded: LoadedModel
+    /// This command's own arguments, as given.
+    let arguments: [String]
+
+    private var ending: BestChangeReport {
+        options.ending(tradeoff.bestChange(for: loaded.model))
+    }
+
+    private var notes: [String] {
+        var notes = [
+            "The best trade-off is the knee of the curve: a shorter timeout saves little downtime and "
+                + "causes many more false failovers, and a longer one does the opposite. Your current timeout "
+                + "is kept if it is nearly as good. Fewer than \(TimeoutTradeoff.negligible) false "
+                + "failovers a month count as none.",
+            StandardFaults(loaded.model).isKubernetes
+                ? "The downtime is that of a master that hangs. A deleted pod may be back before the "
+                    + "timeout: see rehearse restart."
+                : "The downtime is that of a master that is killed and stays down.",
+            "A false failover replaces a master that was only slow.",
+            "Set the rates and durations of pauses in environment.disturbances; rehearse check --verbose lists them.",
+        ]
+        if loaded.model.environment.load == 0, StandardFaults(loaded.model).hasNFS {
+            notes.append(
+                "Idle servers are not affected by storage stalls: --set environment.load=60 gives each master 60 "
+                    + "writes a second."
+            )
+        }
+        return notes
+    }
+
+    private func seconds(_ point: TimeoutTradeoff.Point) -> String { Phrase.setting(Double(point.timeout) * 1e6) }
+
+    /// The shortest timeout with less than one expected false failover per month.
+    private var quiet: TimeoutTradeoff.Point? { tradeoff.points.first { $0.falseFailovers.total.value < 1 } }
+
+    private var answer: String {
+        let now = Phrase.setting(Double(loaded.model.conf.nodeTimeout) * 1e6)
+        guard tradeoff.points.count >= 3 else {
+            return "Can't find the best trade-off with \(Phrase.count(tradeoff.points.count, "timeout")): pass at "
+                + "least 3 with "
+                + "--timeouts (the model has \(now))."
+        }
+        guard let index = tradeoff.knee else {
+            let ends = [tradeoff.points[0], tradeoff.points[tradeoff.points.count - 1]].map { point in
+                "\(seconds(point)) means \(Phrase.duration(point.outage.p50.value)) of downtime (p50) and "
+                    + "\(Phrase.small(point.falseFailovers.total.value)) false failovers a month"
+            }
+            return "No timeout is a clear best trade-off: \(ends.joined(separator: ", ")) "
+                + "(the model has \(now))."
+        }
+        let point = tradeoff.points[index]
+        guard let present else {
+            return
+                "\(seconds(point)) is the best trade-off: \(Phrase.duration(point.outage.p50.value)) of downtime "
+                + "(p50) and \(Phrase.small(point.falseFailovers.total.value)) false failovers a month; the model's "
+                + "\(now) was not simulated."
+        }
+        let rare =
+            quiet.map { " \(seconds($0)) is the shortest timeout with less than one false failover a month." } ?? ""
+        return move(from: present, to: point) + rare
+    }
+
+    /// The result for the model's own timeout, if it was tried.
+    private var present: TimeoutTradeoff.Point? {
+        tradeoff.points.first { $0.timeout == loaded.model.conf.nodeTimeout }
+    }
+
+    private func move(from present: TimeoutTradeoff.Point, to knee: TimeoutTradeoff.Point) -> String {
+        func outage(_ point: TimeoutTradeoff.Point) -> String { Phrase.duration(point.outage.p50.value) }
+        func wrong(_ point: TimeoutTradeoff.Point) -> String { Phrase.small(point.falseFailovers.total.value) }
+        guard knee.timeout != present.timeout else {
+            return
+                "Keep \(seconds(present)): it costs \(outage(present)) of downtime per failure and "
+                + "\(wrong(present)) false failovers a month, and no other timeout is a clearly better trade-off."
+        }
+        let time = Phrase.duration((present.outage.p50.value - knee.outage.p50.value).magnitude)
+        let failovers = Phrase.small((present.falseFailovers.total.value - knee.falseFailovers.total.value).magnitude)
+        let change =
+            knee.timeout < present.timeout
+            ? "saves \(time) of downtime per failure and costs \(failovers) more false failovers a month"
+            : "saves \(failovers) false failovers a month and costs \(time) more downtime per failure"
+        return "Going from \(seconds(present)) to \(seconds(knee)) \(change)."
+    }
+
+    private static func monthly(_ part: FalseFailovers.Part) -> Estimate {
+        let interval = part.probability.interval
+        return Estimate(
+            value: part.perMonth * part.probability.value,
+            interval: Interval(low: part.perMonth * interval.low, high: part.perMonth * interval.high))
+    }
+
+    private static func cause(_ part: FalseFailovers.Part) -> TradeoffResult.Cause {
+        TradeoffResult.Cause(
+            cause: part.disturbance.rawValue, words: part.disturbance.words,
+            eventsPerMonth: part.perMonth.rounded(decimals: 6),
+            probability: EstimateValue(part.probability, decimals: 9),
+            perMonth: EstimateValue(monthly(part)))
+    }
+
+    var result: TradeoffResult {
+        let points = tradeoff.points.map { point in
+            TradeoffResult.Point(
+                timeout: Int(point.timeout), outage: DurationSummary(point.outage),
+                promoted: ShareValue(point.promoted),
+                falseFailoversPerMonth: EstimateValue(point.falseFailovers.total),
+                causes: point.falseFailovers.parts.map(TradeoffReport.cause))
+        }
+        let envelope = options.envelope("tradeoff", loaded, arguments: arguments)
+        return TradeoffResult(
+            header: envelope.header,
+            study: options.summary(loaded, answer: answer, notes: notes, isComplete: tradeoff.isComplete),
+            modelTimeout: Int(loaded.model.conf.nodeTimeout), knee: tradeoff.knee.map { points[$0].timeout },
+            shortestQuiet: quiet.map { Int($0.timeout) }, points: points, advice: envelope.advice(ending.change),
+            provenance: envelope.provenance)
+    }
+}
+
+extension Disturbance {
+    fileprivate var words: String {
+        switch self {
+        case .fork: "fork pauses"
+        case .copyOnWrite: "copy-on-write pauses"
+        case .storage: "storage stalls"
+        case .network: "network interruptions"
+        }
+    }
+}
+
+extension TradeoffResult {
+    /// - Parameter timeouts: nil for the usual values and the model's own.
+    package static func answer(_ options: StudyOptions, timeouts: DurationList?) throws -> Answer<Self> {
+        let loaded = try options.input.loadForSimulation()
+        let milliseconds = timeouts?.values.map { $0 / 1_000_000 } ?? TimeoutTradeoff.timeouts(of: loaded.model)
+        let total = TimeoutTradeoff.runCount(loaded.model, timeouts: milliseconds, each: options.runCount)
+        let tradeoff = options.study(total: total) { TimeoutTradeoff(loaded.model, timeouts: milliseconds, $0) }
+        let arguments = timeouts.map { ["--timeouts", $0.text] } ?? []
+        let report = TradeoffReport(tradeoff: tradeoff, options: options, loaded: loaded, arguments: arguments)
+        return Answer(result: report.result, isComplete: tradeoff.isComplete)
+    }
+}

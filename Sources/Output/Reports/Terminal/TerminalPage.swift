@@ -1,0 +1,110 @@
+import Wording
+
+/// A report without charts, as text for a terminal or as Markdown. Its assumptions are shortened so that the answer
+/// stays in view.
+package struct TerminalPage {
+    private let parts: [Report.Section]
+
+    package init(_ report: Report) {
+        let answer = report.answer.first.map { [Report.Block.answer($0)] } ?? []
+        let caption = report.caption.map { [Report.Block.paragraph($0)] } ?? []
+        let opening = report.opening ?? [Report.Section("", answer + caption)]
+        let sections =
+            opening + report.sections.filter { !$0.isInOpening }
+            + (report.showsAssumptions ? TerminalPage.basis(report) : [])
+        parts =
+            ([Report.Section("", report.notice)] + sections + [
+                Report.Section("", report.closing), Report.Section("", report.change),
+            ]).map { section in
+                Report.Section(section.isPlain ? "" : section.heading, section.blocks.flatMap(TerminalPage.told))
+            }.filter { !$0.blocks.isEmpty }
+    }
+
+    private static func basis(_ report: Report) -> [Report.Section] {
+        let guesses = report.assumptions.count(where: \.isGuess)
+        return [
+            Report.Section(
+                "Assumptions (\(guesses) \(guesses == 1 ? "estimate" : "estimates"), listed first)",
+                [.table(AssumptionTable.of(report.assumptions))]),
+            Report.Section("Not modelled", [.list(report.notModelled)]),
+        ]
+    }
+
+    /// Omits blocks that would show nothing.
+    private static func told(_ block: Report.Block) -> [Report.Block] {
+        switch block {
+        case .figure(let figure): figure.standIn.flatMap(told)
+        case .table(let table) where table.rows.isEmpty: []
+        case .code(let lines) where lines.isEmpty: []
+        case .paragraph(""): []
+        default: [block]
+        }
+    }
+
+    /// For issues and wikis.
+    package var markdown: String { parts.flatMap(MarkdownPage.parts).joined(separator: "\n\n") + "\n" }
+
+    // MARK: On a terminal
+
+    /// - Parameters:
+    ///   - width: characters per line.
+    ///   - heading: adds the terminal's emphasis to a text.
+    package func lines(width: Int, heading: (String) -> String = { $0 }) -> [String] {
+        var lines: [String] = []
+        var last: Report.Block?
+        for part in parts {
+            if last != nil { lines.append("") }
+            if !part.heading.isEmpty { lines.append(heading(part.heading)) }
+            for (index, block) in part.blocks.enumerated() {
+                if index > 0, let last, !TerminalPage.areClose(last, block) { lines.append("") }
+                let isBelow = !part.heading.isEmpty || index > 0 && TerminalPage.leads(part.blocks[index - 1])
+                lines += Self.lines(of: block, indent: isBelow ? 2 : 0, width: width, heading: heading)
+                last = block
+            }
+        }
+        return lines
+    }
+
+    /// Whether the emphasized part of a line is a heading for the text that follows.
+    private static func leads(_ block: Report.Block) -> Bool {
+        if case .line(let lead, _) = block { !lead.isEmpty } else { false }
+    }
+
+    /// Whether two blocks of a part are printed without a blank line between them.
+    private static func areClose(_ one: Report.Block, _ other: Report.Block) -> Bool {
+        switch (one, other) {
+        case (.line, .line), (.line, .paragraph), (.paragraph, .line), (.line, .table), (.table, .line): true
+        case (.answer, .paragraph), (.answer, .list), (.paragraph, .table): true
+        default: false
+        }
+    }
+
+    private static func lines(of block: Report.Block, indent: Int, width: Int, heading: (String) -> String) -> [String]
+    {
+        /// Long lines are hard to read, however wide a terminal is.
+        func wrapped(_ text: String, _ longest: Int = 110, indent: Int = 0, hanging: Int = 2) -> [String] {
+            let inset = indent > 0 ? indent + hanging : 0
+            return Phrase.wrapped(text, width: min(longest, width - inset), indent: indent, hanging: hanging)
+        }
+        return switch block {
+        case .answer(let text): wrapped(text, 100).map(heading)
+        case .paragraph(let text): wrapped(text)
+        case .line(let lead, let text):
+            // A lead is styled, unless the line is too long and has to be wrapped.
+            lead.count + text.count <= width
+                ? [(lead.isEmpty ? "" : heading(lead)) + text] : wrapped(lead + text, width)
+        case .list(let items): items.flatMap { wrapped("- \($0)", 106, indent: 2) }
+        case .remarks(let remarks):
+            remarks.flatMap { remark in
+                wrapped(remark.text, indent: 2)
+                    + (remark.remedy.map { wrapped("-> \($0)", indent: 4, hanging: 0) } ?? [])
+            }
+        case .code(let lines): lines.map { "      \($0)" }
+        case .table(let table):
+            table.lines(indent: indent, width: width).enumerated().map { index, line in
+                index == 0 && !table.header.isEmpty ? heading(line) : line
+            }
+        case .figure: []
+        }
+    }
+}

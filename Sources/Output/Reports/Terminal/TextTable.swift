@@ -1,0 +1,97 @@
+import Wording
+
+extension Report.Table {
+    /// Columns of text, aligned by their widest cell, after `indent` spaces. No line has trailing spaces.
+    ///
+    /// If the table is wider than the terminal, its longest texts are wrapped within their columns. If it is still too
+    /// wide, long names are shortened in the middle. As a last resort, each row is printed on several lines.
+    package func lines(indent: Int = 2, width: Int) -> [String] {
+        columns(indent: indent, width: width) ?? withShortNames?.columns(indent: indent, width: width)
+            ?? stacked(indent: indent, width: width)
+    }
+
+    /// Nil if the shortened names would be ambiguous.
+    private var withShortNames: Report.Table? {
+        var (table, names) = (self, [String: String]())
+        func short(_ word: Substring) -> String {
+            let name = Phrase.shortened(String(word), to: Self.longestName)
+            if name.count < word.count { names[String(word)] = name }
+            return name
+        }
+        for row in rows.indices {
+            table.rows[row] = rows[row].map { cell in
+                cell.split(separator: " ", omittingEmptySubsequences: false).map(short).joined(separator: " ")
+            }
+        }
+        return Set(names.values).count == names.count ? table : nil
+    }
+
+    /// "ip-10-0-101-234..internal"
+    private static let longestName = 26
+
+    /// Nil if the table is too wide.
+    private func columns(indent: Int, width: Int) -> [String]? {
+        let all = (header.isEmpty ? [] : [header]) + rows
+        let count = all.map(\.count).max() ?? 0
+        var widths = (0..<count).map { column in all.map { column < $0.count ? $0[column].count : 0 }.max() ?? 0 }
+        let room = width - indent - 2 * max(0, count - 1)
+        // A word that is longer than its column would push the others aside.
+        let words = (0..<count).map { column in
+            all.map { column < $0.count ? Self.longestWord($0[column]) : 0 }.max() ?? 0
+        }
+        guard Self.narrow(&widths, to: room, left, words) else { return nil }
+        return all.flatMap { lines(of: $0, widths, indent: indent) }
+    }
+
+    /// The minimum width of a wrapped column.
+    private static let narrowest = 16
+
+    private static func longestWord(_ text: String) -> Int { text.split(separator: " ").map(\.count).max() ?? 0 }
+
+    /// Narrows the widest text columns until all fit; false if they can't.
+    ///
+    /// - Parameter words: the length of the longest word of each column.
+    private static func narrow(_ widths: inout [Int], to room: Int, _ left: Set<Int>, _ words: [Int]) -> Bool {
+        var excess = widths.reduce(0, +) - room
+        while excess > 0 {
+            let texts = widths.indices.filter { left.contains($0) && widths[$0] > max(narrowest, words[$0]) }
+            guard let widest = texts.max(by: { widths[$0] < widths[$1] }) else { return false }
+            let next = texts.filter { $0 != widest }.map { widths[$0] }.max() ?? narrowest
+            let cut = min(excess, max(1, widths[widest] - max(next, narrowest, words[widest])))
+            widths[widest] -= cut
+            excess -= cut
+        }
+        return true
+    }
+
+    private func lines(of row: [String], _ widths: [Int], indent: Int) -> [String] {
+        let cells = row.enumerated().map { column, cell in
+            cell.count > widths[column] ? Phrase.wrapped(cell, width: widths[column], hanging: 0) : [cell]
+        }
+        return (0..<(cells.map(\.count).max() ?? 0)).map { line in
+            let parts = cells.enumerated().map { column, lines in
+                let text = line < lines.count ? lines[line] : ""
+                let padding = String(repeating: " ", count: max(0, widths[column] - text.count))
+                return left.contains(column) ? text + padding : padding + text
+            }
+            return (String(repeating: " ", count: indent) + parts.joined(separator: "  ")).withoutTrailingBlanks
+        }
+    }
+
+    /// Prints the first cell of each row above the other cells, each with its column's name.
+    private func stacked(indent: Int, width: Int) -> [String] {
+        let title =
+            header.first.map { $0.isEmpty ? [] : Phrase.wrapped($0, width: width - indent - 2, indent: indent) } ?? []
+        return title
+            + rows.flatMap { row -> [String] in
+                let others = row.enumerated().dropFirst().filter { !["", "-"].contains($0.element) }.map {
+                    column, cell in
+                    column < header.count && !header[column].isEmpty ? "\(header[column]) \(cell)" : cell
+                }
+                let text = others.joined(separator: ", ")
+                return Phrase.wrapped(row.first ?? "", width: width - indent - 2, indent: indent)
+                    + (text.isEmpty
+                        ? [] : Phrase.wrapped(text, width: width - indent - 2, indent: indent + 2, hanging: 0))
+            }
+    }
+}
