@@ -41,7 +41,7 @@ struct FollowedAdviceTests {
         let paths = [try scratch.write("dump.yaml", text), try scratch.write("roles.nodes", ClusterDump.roles())]
         let folder = scratch.url.path + "/fix"
         try #require(try Tool.run(["run"] + paths + ["delete-master", "--patch", folder] + Self.few).status == 0)
-        let story = try Tool.run(["timeline"] + paths + [folder, "restart-all"]).output
+        let story = try Tool.run(["timeline"] + paths + [folder, "restart-all", "--verbose"]).output
         #expect(story.contains("preStop: there is no") && !story.contains("CLUSTER FAILOVER is sent"), "\(story)")
     }
 

@@ -12,8 +12,8 @@ struct OverviewPageTests {
         let page = try String(contentsOfFile: file, encoding: .utf8)
         let headings = page.matches(of: /<h2>([^<]*)</).map { String($0.1) }
         let top = [
-            "Availability in a year", "Topology", "Events", "Problems in the input", "Plan", "Capacity", "Clients",
-            "Method",
+            "Plan", "After the plan", "Availability in a year", "Topology", "Events", "Problems in the input",
+            "Capacity", "Clients", "Method", "Question and full answer",
         ]
         #expect(headings == top + ["Reproduce", "Assumptions", "Limitations", "Validation"])
         #expect(page.contains("99.99 % is missed") && page.ranges(of: "class=\"worker down\"").count == 2)

@@ -47,7 +47,7 @@ struct ReportCommandTests {
     @Test(
         "A result read from a file gives the same page as the command that produced it",
         arguments: [
-            "maintenance", "restart", "losses", "tradeoff", "advise", "place", "sweep", "run-pod",
+            "maintenance", "restart", "losses", "advise", "place", "sweep", "run-pod",
             "run-restart", "rare", "scenarios", "check",
         ])
     func samePage(command: String) throws {
@@ -119,7 +119,7 @@ struct ReportCommandTests {
         let page = scratch.url.appending(path: "x.html").path
         let result = try Tool.run(ReportCommandTests.forecast + ["--report", page], environment: ["PATH": "/nowhere"])
         let text = try String(contentsOfFile: page, encoding: .utf8)
-        #expect(result.status == 0 && text.contains("It needs gnuplot") && text.contains("<details open>"))
+        #expect(result.status == 0 && text.contains("It needs gnuplot") && text.contains("any slot, at most"))
     }
 
     @Test("The example of --help works in an empty directory with a bare PATH")

@@ -10,6 +10,7 @@ struct BrowserTests {
     private static let inspection = """
         <script>
         const found = [];
+        document.querySelectorAll('details').forEach(details => { details.open = true; });
         const shade = c => { const p = c.match(/[\\d.]+/g).slice(0, 3).map(x => { const s = x / 255;
           return s <= 0.04045 ? s / 12.92 : Math.pow((s + 0.055) / 1.055, 2.4); });
           return 0.2126 * p[0] + 0.7152 * p[1] + 0.0722 * p[2]; };
@@ -73,8 +74,7 @@ struct BrowserTests {
         if isNarrow {
             // The browser's window can't be made as narrow as a phone.
             page = page.replacing("max-width:34rem", with: "max-width:999rem")
-                .replacing("main{max-width:56rem", with: "main{max-width:390px")
-                .replacing("main.drawn{max-width:80rem", with: "main.drawn{max-width:390px")
+                .replacing("main{max-width:72rem", with: "main{max-width:390px")
         }
         let open = page.replacing(/<meta http-equiv[^>]*>/, with: "").replacing(
             "</body>", with: BrowserTests.inspection)
@@ -82,6 +82,29 @@ struct BrowserTests {
         let answer = try #require(visit.document.firstMatch(of: /FOUND\[([^\]]*)\] (rgb[^<]*)</))
         #expect(answer.1.isEmpty, "\(answer.1)")
         #expect(answer.2 == (scheme == .dark ? "rgb(21, 24, 28)" : "rgb(255, 255, 255)"))
+    }
+
+    @Test("Every kind of page fits the width of the screen, even if it is unfolded", arguments: [390, 1280])
+    func fits(width: Int) throws {
+        let browser = try Browser()
+        defer { browser.close() }
+        let script = """
+            <script>
+            document.querySelectorAll('details').forEach(details => { details.open = true; });
+            const parts = [...document.querySelectorAll('html, .verdict, .tiles li, .card')];
+            const wide = parts.filter(part => part.scrollWidth > part.clientWidth + 1);
+            const thin = [...document.querySelectorAll('.bars .track')].filter(track => track.offsetWidth < 80);
+            const names = [...wide, ...thin].map(part => part.parentNode.innerText?.slice(0, 40) ?? 'the page');
+            parent.document.title = innerWidth + ':' + names.join();
+            </script></body>
+            """
+        let page = try HTMLPage(ReportBuilder.reports(of: Samples.allPinned()), gnuplot: nil).text()
+            .replacing(/<meta http-equiv[^>]*>/, with: "").replacing("</body>", with: script)
+        // Unlike the browser's window, a frame can be as narrow as a phone.
+        let frame = "<iframe width=\"\(width)\" srcdoc=\"\(Markup.escaped(page))\"></iframe>"
+        let visit = try browser.visit("<!DOCTYPE html><meta charset=\"utf-8\"><title></title>\(frame)")
+        let title = try #require(visit.document.firstMatch(of: /<title>([^<]*)</)).1
+        #expect(title == "\(width):")
     }
 
     @Test("Telephones show pages with pictures, too")

@@ -10,6 +10,7 @@ struct PageTests {
     func order() throws {
         let page = try HTMLPage(ReportBuilder.reports(of: [Samples.forecast()]), gnuplot: nil).text()
         let parts = [
+            "does not recover within 60 s", "median write downtime", "Where the time goes",
             "What of small?", "Write downtime is 7.00 s (95 %: 6.90 to 7.10 s)", "Outcome",
             "Write downtime: at least one slot refuses writes for", "a pod is stuck", "Failover stages",
             "Server placement", "Sensitivity", "Reproduce", "rehearse run small", "00ff", "Assumptions",
@@ -94,7 +95,7 @@ struct PageTests {
         }
         let first = try page()
         #expect(first == (try page()))
-        #expect(first.components(separatedBy: "<svg").count == 11, "five charts, each for two widths")
+        #expect(first.components(separatedBy: "<svg").count == 9, "four charts, each for two widths")
         // Every colour is one of the page's, and every ID belongs to one figure.
         #expect(!first.contains("rgb("))
         let names = first.matches(of: /id="([^"]+)"/).map { String($0.1) }
@@ -148,7 +149,7 @@ struct PageTests {
         #expect(page.contains("**m: 2 problems, 1 note**"))
         #expect(page.contains("\n- problem: a: x: y\n- problem: b: x\\\n  -&gt; z\n- note: c: w: v\\\n  -&gt; u\n"))
         let html = try HTMLPage(ReportBuilder.reports(of: [result]), gnuplot: nil).text()
-        #expect(html.contains("<li>problem: b: x<br>-&gt; z</li>"))
+        #expect(html.ranges(of: "Fix: z").count == 2 && html.contains("class=\"verdict down\""))
         // By default a terminal only names the findings that apply to most clusters.
         let brief = result.result.report(in: .narrow).sections.flatMap(\.blocks)
         #expect(
@@ -231,18 +232,6 @@ struct TruthfulPageTests {
         let page = try HTMLPage(ReportBuilder.reports(of: [try Samples.result(text)]), gnuplot: nil).text()
         let decision = try #require(page.range(of: "<p>Cluster: b follows a.</p>"))
         #expect(decision.upperBound < (try #require(page.range(of: "Estimates that were not measured"))).lowerBound)
-    }
-
-    @Test("Long tables are folded, short ones are not")
-    func folded() throws {
-        func page(_ rows: Int) throws -> String {
-            var report = Report(title: "t", question: nil, answer: ["a"])
-            let table = Report.Table(header: ["h"], rows: (0..<rows).map { ["\($0)"] })
-            report.sections = [Report.Section("s", [.table(table)])]
-            return try HTMLPage([report], gnuplot: nil).text()
-        }
-        #expect(try !page(12).contains("<details>"))
-        #expect(try page(13).contains("<summary>All 13 rows</summary>"))
     }
 
     @Test("Names that are too long to fit beside their bars appear above them in full")

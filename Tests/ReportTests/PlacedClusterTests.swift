@@ -43,6 +43,6 @@ struct PlacedClusterTests {
         let page = try HTMLPage([result.report(in: .file)], gnuplot: nil).text()
         #expect(
             page.contains("Shard 1 has its master and a replica on w0.") && page.contains("<b title=\"r-1\">r-1</b>"))
-        #expect(!page.contains("control") && !page.contains("<script"))
+        #expect(!page.replacing(Stylesheet.text, with: "").contains("control") && !page.contains("<script"))
     }
 }

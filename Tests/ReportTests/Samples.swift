@@ -44,6 +44,18 @@ enum Samples {
         try ResultFile(name: url.lastPathComponent, bytes: Array(try Data(contentsOf: url)))
     }
 
+    /// The pinned answers of all commands.
+    static let answers = package.appending(path: "Tests/CommandTests/Answers")
+
+    static func pinned<Value: Reportable>(_ name: String, as type: Value.Type) throws -> Value {
+        try #require(try shippedResult(answers.appending(path: "\(name).json")).result as? Value)
+    }
+
+    static func allPinned() throws -> [ResultFile] {
+        let names = try FileManager.default.contentsOfDirectory(atPath: answers.path).filter { $0.hasSuffix(".json") }
+        return try names.sorted().map { try shippedResult(answers.appending(path: $0)) }
+    }
+
     /// Names that try to become markup, commands or scripts wherever they are printed.
     static let hostileName = "</title><script>alert(1)</script>'\"`touch owned`\" | **x** ${IFS} \\n @macro \u{202e}"
 

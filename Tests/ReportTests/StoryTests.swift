@@ -105,7 +105,7 @@ struct StoryTests {
     func headline() throws {
         func headline(_ text: String) throws -> String {
             let page = try HTMLPage(ReportBuilder.reports(of: [try Samples.result(text)]), gnuplot: nil).text()
-            return String(try #require(page.firstMatch(of: /<h1 class="headline">(.*?)<\/h1>/)).1)
+            return String(try #require(page.firstMatch(of: /<h1>(.*?)<\/h1>/)).1)
         }
         let text = SampleStory.text()
         #expect(try headline(text) == "a0 killed: some slots refuse writes for 7.00 s, until a1 takes over")
@@ -133,7 +133,7 @@ struct StoryTests {
         let text = SampleStory.text()
         let old = text.replacing("\"servers\": [", with: "\"others\": [")
         let page = try HTMLPage(ReportBuilder.reports(of: [try Samples.result(old)]), gnuplot: nil).text()
-        #expect(!page.contains("<script") && page.contains("suspects it"))
+        #expect(!page.contains("class=\"story\"") && page.contains("suspects it"))
         for match in text.matches(of: /: (-?[0-9.]+|"[^"]*"|null|\[\])/) where !match.output.1.hasPrefix("\"rehearse.")
         {
             let value = match.output.1

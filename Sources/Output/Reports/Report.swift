@@ -26,7 +26,9 @@ package struct Report: Sendable, Equatable {
     /// The validation of the result, starting with its status.
     package var validation: [String] = []
     package var sections: [Section] = []
-    /// The picture at the top of a page. Terminals and Markdown omit it.
+    /// The first screen of an HTML page. An overview has one for each cluster.
+    var dashboards: [Dashboard] = []
+    /// The picture below the dashboard. Terminals and Markdown omit it.
     package var drawing: Drawing?
     /// Whether a terminal also lists the assumptions and limitations.
     package var showsAssumptions = false
@@ -101,6 +103,10 @@ package struct Report: Sendable, Equatable {
         package var isInOpening: Bool
         /// The page's drawing already shows it.
         package var isInDrawing: Bool
+        /// The page's dashboard already shows it.
+        var isOnDashboard = false
+        /// An HTML page shows it unfolded.
+        var isProminent = false
 
         package init(
             _ heading: String, _ blocks: [Block], isPlain: Bool = false, isInOpening: Bool = false,
@@ -113,9 +119,20 @@ package struct Report: Sendable, Equatable {
             self.isInDrawing = isInDrawing
         }
 
-        /// The heading, or empty if the section begins with a chart that has the same title.
-        var title: String {
-            if case .figure(let figure) = blocks.first, figure.title == heading { "" } else { heading }
+        func prominent(if isProminent: Bool = true) -> Section {
+            var section = self
+            section.isProminent = isProminent
+            return section
+        }
+
+        var hasTable: Bool {
+            blocks.contains { block in
+                switch block {
+                case .table: true
+                case .figure(let figure): figure.numbers != nil
+                default: false
+                }
+            }
         }
 
         /// A table without rows counts as empty, so it gets no heading.
@@ -128,8 +145,7 @@ package struct Report: Sendable, Equatable {
         /// A story, with a headline that summarizes it.
         case story(StoryPlayback, headline: String)
         case pictures([ScenePicture])
-        /// Replaces the title, the notice and the answer too.
-        case dashboard(OverviewDashboard)
+
     }
 
     package enum Block: Sendable, Equatable {
@@ -190,6 +206,15 @@ package struct Report: Sendable, Equatable {
         package var numbers: Table?
         /// Replaces the chart on a terminal.
         package var standIn: [Block]
+        /// False if an HTML page shows only the numbers.
+        private(set) var isDrawn = true
+
+        /// For a chart that the dashboard already shows, or whose lines don't move.
+        func undrawn(if isUndrawn: Bool = true) -> Picture {
+            var picture = self
+            picture.isDrawn = !isUndrawn
+            return picture
+        }
 
         package init(title: String, description: String, chart: Chart, numbers: Table?, standIn: [Block] = []) {
             self.title = title

@@ -182,8 +182,11 @@ package struct Chart: Sendable, Equatable {
         /// A bar for a result's value; nil if the value is infinite. An unknown end of the interval is set to the
         /// value.
         init?(_ estimate: some IntervalEstimate, scale: Double = 1, at place: Double = 0) {
-            guard let value = estimate.value else { return nil }
-            let ends = estimate.interval
+            self.init(estimate.value, within: estimate.interval, scale: scale, at: place)
+        }
+
+        init?(_ value: Double?, within ends: Bounds?, scale: Double, at place: Double = 0) {
+            guard let value else { return nil }
             self.init(
                 at: place, value: value * scale, low: (ends?.low ?? value) * scale, high: (ends?.high ?? value) * scale)
         }

@@ -19,15 +19,23 @@ struct EventBars {
         let note =
             "Each bar is the median write downtime. The vertical mark is the default limit: 1 s for "
             + "maintenance, and 3 node timeouts for a failure."
-        let rows = cluster.eventsByStatus.enumerated().map { row($1, id: "\(id)-\($0)") }
+        var (open, passed): ([String], [String]) = ([], [])
+        for (index, event) in cluster.eventsByStatus.enumerated() {
+            let row = row(event, id: "\(id)-\(index)")
+            if event.status == .ok, !event.isUndecided { passed.append(row) } else { open.append(row) }
+        }
+        let passedList = Markup.group("ul", class: "events", passed)
+        let lists = [
+            Markup.group("ul", class: "events", open),
+            open.isEmpty ? passedList : Markup.folded("Events that are OK (\(passed.count))", [passedList]),
+        ]
         let others =
             cluster.verdictNotes.map { note in
                 Markup.statusLine(
                     note.isAccepted ? .unknown : note.status, label: note.isAccepted ? "ACCEPTED" : nil,
                     note.text.capitalizedFirst)
             } + cluster.sharedNotes.map { Markup.text("p", class: "muted", "Note on \($0).") }
-        return ([Markup.text("p", class: "muted", note), Markup.element("ul", class: "events", rows)] + others)
-            .joined(separator: "\n")
+        return ([Markup.note(note)] + lists + others).joined(separator: "\n")
     }
 
     private func row(_ event: Event, id: String) -> String {
@@ -54,13 +62,22 @@ struct EventBars {
     private func bars(_ event: Event) -> [String] {
         let limit = event.limit < scale ? event.limit / scale : nil
         let length = event.ends == .alone ? event.downtime.p50.map { $0 / scale } : nil
-        let now = Markup.bar(length, event.status, label: "now", value: event.downtimeText, limit: limit)
+        let now = bar(length, event.status, label: "now", value: event.downtimeText, limit: limit)
         guard let fix = event.fix, let left = fix.downtime.p50 else { return [now] }
         // Results of earlier releases have no plan, which says what is left.
         let isLeft = cluster.plan?.left.contains { $0.id == event.id } ?? (fix.downtime.p99 ?? .infinity > event.limit)
         let status: ClusterOverview.Status = isLeft ? .warn : .ok
         let value = "\(Event.time(left)) (fix \(fix.step))"
-        return [now, Markup.bar(left / scale, status, label: "fixed", value: value, limit: limit)]
+        return [now, bar(left / scale, status, label: "fixed", value: value, limit: limit)]
+    }
+
+    /// - Parameter fraction: the bar's length; nil for one that has no end.
+    private func bar(
+        _ fraction: Double?, _ status: ClusterOverview.Status, label: String, value: String, limit: Double?
+    ) -> String {
+        let track = BarChart.track([.bar(fraction)] + (limit.map { [.rule($0)] } ?? []))
+        return Markup.element(
+            "div", class: "bar \(status.rawValue)", [Markup.text("span", label), track, Markup.text("b", value)])
     }
 
     private func recovery(_ event: Event) -> String {

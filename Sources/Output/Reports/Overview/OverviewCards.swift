@@ -8,28 +8,22 @@ struct AvailabilityCard {
 
     private static let ticks = [0.9, 0.99, 0.999, 0.9999, 0.99999]
 
-    var markup: String {
-        let title = Markup.text("h2", "Availability in a year")
+    var card: Card {
+        let title = "Availability in a year"
         guard let year = cluster.year else {
             let reason = cluster.slo?.sentence ?? "Not forecast here. Run rehearse availability."
             let line = Markup.statusLine(cluster.slo?.status ?? .unknown, label: "SLO", reason)
-            return Markup.element("section", class: "card", [title, line])
+            return Card(title, width: .third, [line])
         }
         // Without an objective, no availability is good or bad.
-        let status = cluster.slo?.status.rawValue ?? "neutral"
+        let tone = cluster.slo.map { Tone($0.status) } ?? .neutral
         let downtime = "About \(YearFormat.time(minutes: year.downtimeMinutes)) of downtime. "
         let parts = [
-            title, Markup.text("p", class: "figure", YearFormat.availability(year.availability)), scale(year),
+            Markup.text("p", class: "figure", YearFormat.availability(year.availability)), scale(year),
             objective,
-            Markup.text("p", downtime + cluster.exposureNote(year)), afterPlan,
+            Markup.text("p", downtime + cluster.exposureNote(year)),
         ]
-        return Markup.element("section", class: "card \(status)", parts)
-    }
-
-    private var afterPlan: String {
-        guard let year = cluster.plan?.year, !cluster.fixes.isEmpty else { return "" }
-        let figures = "\(YearFormat.availability(year.availability)), \(YearFormat.time(minutes: year.downtimeMinutes))"
-        return Markup.element("p", [Markup.text("b", "After the plan:"), Markup.escaped("\(figures) of downtime.")])
+        return Card(title, width: .third, tone: tone, parts)
     }
 
     private var objective: String {
@@ -43,10 +37,10 @@ struct AvailabilityCard {
     }
 
     private func scale(_ year: YearSummary) -> String {
-        let fill = "<i style=\"width:\(Markup.percent(Self.position(year.availability)))\"></i>"
-        let mark = cluster.slo.map { "<u style=\"left:\(Markup.percent(Self.position($0.target)))\"></u>" } ?? ""
+        var marks = [BarChart.Mark.bar(Self.position(year.availability))]
+        if let slo = cluster.slo { marks.append(.rule(Self.position(slo.target))) }
         let labels = Self.ticks.map { Markup.text("span", Digits.shortest($0 * 100, 3)) }
-        return Markup.element("span", class: "track", [fill + mark]) + Markup.element("div", class: "ticks", labels)
+        return BarChart.track(marks) + Markup.element("div", class: "ticks", labels)
     }
 
     /// The position on a logarithmic scale from one nine to five.
@@ -59,8 +53,8 @@ struct AvailabilityCard {
 struct TopologyCard {
     let cluster: ClusterOverview
 
-    var markup: String {
-        guard let topology = cluster.topology else { return "" }
+    var card: Card {
+        guard let topology = cluster.topology else { return Card("Topology", []) }
         var names: [String?] = []
         for zone in topology.workers.map(\.zone) where !names.contains(zone) { names.append(zone) }
         let zones = names.map { name in
@@ -72,10 +66,10 @@ struct TopologyCard {
         let key = "Masters are filled and replicas outlined, each with its shard number. FATAL: losing it stops writes."
         let placement = topology.observed ? "" : " The input has no placement, so this is one example."
         let parts = [
-            Markup.text("h2", "Topology"), Markup.element("div", class: "areas", zones),
+            Markup.element("div", class: "areas", zones),
             Markup.text("p", class: "muted", key + placement),
         ]
-        return Markup.element("section", class: "card", parts)
+        return Card("Topology", width: .twoThirds, parts)
     }
 
     private func worker(_ worker: ClusterOverview.Topology.Worker) -> String {

@@ -5,8 +5,11 @@ import Wording
 extension ClusterOverview.Event {
     /// The label at the start of its line.
     var label: String {
-        accepted == nil ? status.label + (isUndecided && status != .unknown ? "*" : "") : ClusterOverview.acceptedLabel
+        accepted == nil ? status.label + (hasStar ? "*" : "") : ClusterOverview.acceptedLabel
     }
+
+    /// Its status is known, but could be worse with the missing input.
+    var hasStar: Bool { accepted == nil && isUndecided && status != .unknown }
 
     var style: StyledLine.Style { accepted == nil ? status.style : .muted }
 

@@ -76,7 +76,7 @@ extension ClusterOverview {
     /// The meaning of the labels that occur.
     var legend: String {
         let statuses = statusCounts.filter { $0.count > 0 }.map { "\($0.status.label): \($0.status.meaning)." }
-        let hasStar = events.contains { $0.label.hasSuffix("*") }
+        let hasStar = events.contains(where: \.hasStar)
         let accepted = counts.accepted == nil ? [] : ["\(Self.acceptedLabel): an accepted risk."]
         return (statuses + accepted + (hasStar ? ["*: undecided, and could be worse."] : [])).joined(separator: " ")
     }
@@ -151,7 +151,7 @@ extension ClusterOverview {
         let counts = events.map(\.downtime.count)
         guard let runs = range(counts) else { return "Nothing was simulated." }
         let withFix = range(events.compactMap { $0.fix?.downtime.count }).map { " (\($0) with fixes)" } ?? ""
-        var sentences = ["Forecast from \(runs) \(runs == "1" ? "run" : "runs") per event\(withFix)."]
+        var sentences = ["Forecast from \(runs) \(Set(counts) == [1] ? "run" : "runs") per event\(withFix)."]
         if events.contains(where: { $0.ends == .alone && $0.downtime.count < 100 }) {
             sentences.append("Below 100 runs, p99 is about the longest run.")
         }

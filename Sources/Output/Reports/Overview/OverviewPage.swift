@@ -13,8 +13,8 @@ extension OverviewResult: Reportable {
         envelope.fill(&report)
         report.notice = clusters.flatMap(notice)
         report.sections = (clusters.flatMap(sections) + [gateSection]).filter { !$0.isEmpty }
-        for index in report.sections.indices { report.sections[index].isInDrawing = true }
-        if room == .file { report.drawing = .dashboard(OverviewDashboard(self)) }
+        for index in report.sections.indices { report.sections[index].isOnDashboard = true }
+        if room == .file { report.dashboards = clusters.map { OverviewDashboard(cluster: $0, result: self).dashboard } }
         return report
     }
 

@@ -1,8 +1,10 @@
 import Wording
 
 /// The basis of a result, shown at the end of its page: a short summary, with the rest folded.
-extension HTMLPage {
-    func basis(of report: Report) -> String {
+struct HTMLBasis {
+    let report: Report
+
+    var markup: String {
         [
             row("Reproduce", reproduction(report.reproduction)),
             row("Assumptions", assumptions(report.assumptions)),
@@ -21,7 +23,7 @@ extension HTMLPage {
     private static let longestFact = 90
 
     private func reproduction(_ facts: [Report.Fact]) -> [String] {
-        func isLong(_ fact: Report.Fact) -> Bool { !fact.isCode && fact.value.count > HTMLPage.longestFact }
+        func isLong(_ fact: Report.Fact) -> Bool { !fact.isCode && fact.value.count > Self.longestFact }
         let short = facts.filter { !isLong($0) }.map { fact in
             let value = Markup.escaped(fact.value)
             let marked = fact.isCode ? "<code>\(value)</code>" : value
@@ -42,7 +44,7 @@ extension HTMLPage {
         let guesses = assumptions.filter { $0.isGuess && !$0.isDecision }
         let others = assumptions.filter { !$0.isGuess && !$0.isDecision }
         var parts: [String] = []
-        if decisions.count <= HTMLPage.maxDecisions {
+        if decisions.count <= Self.maxDecisions {
             parts += decisions.map { "<p>\(Markup.escaped("\($0.subject.capitalizedFirst): \($0.value)")).</p>" }
         } else {
             parts += folded(decisions, "Inferred from the input (\(decisions.count))")
@@ -56,11 +58,11 @@ extension HTMLPage {
 
     private func folded(_ assumptions: [Report.Assumption], _ summary: String) -> [String] {
         guard !assumptions.isEmpty else { return [] }
-        return ["<details><summary>\(summary)</summary>\n\(markup(AssumptionTable.of(assumptions)))\n</details>"]
+        return [Markup.folded(summary, [Markup.table(AssumptionTable.of(assumptions))])]
     }
 
     private func folded(_ statements: [String], _ summary: String) -> [String] {
-        statements.isEmpty ? [] : ["<details><summary>\(summary)</summary>\n\(list(statements))\n</details>"]
+        statements.isEmpty ? [] : [Markup.folded(summary, [Markup.list(statements)])]
     }
 
     /// The status is one line. Its evidence, which is nearly the same in every report, is folded.

@@ -26,11 +26,6 @@ package enum Markup {
         element(tag, class: names, [escaped(text)])
     }
 
-    /// Lines to copy. Scrollable elements must be reachable by keyboard.
-    static func code(_ lines: [String]) -> String {
-        lines.isEmpty ? "" : "<pre tabindex=\"0\"><code>\(lines.map(escaped).joined(separator: "\n"))</code></pre>"
-    }
-
     /// Replaces characters that XML cannot hold with a question mark.
     static func plain(_ text: String) -> String {
         var plain = ""

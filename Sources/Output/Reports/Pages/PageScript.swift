@@ -28,3 +28,23 @@ struct PageScript {
         }.joined()
     }
 }
+
+extension PageScript {
+    /// Adds a Copy button to each block of commands, and unfolds the details for printing.
+    static let copyButtons = PageScript(
+        #"""
+        document.querySelectorAll('.commands > code').forEach(code => {
+          const button = Object.assign(document.createElement('button'), {className: 'copy', textContent: 'Copy'});
+          button.addEventListener('click', async () => {
+            getSelection().selectAllChildren(code);
+            // The clipboard API is missing on pages that are served without TLS. The text then stays selected.
+            const copied = await navigator.clipboard?.writeText(code.textContent + '\n').then(() => true, () => false);
+            button.textContent = copied ? 'Copied' : 'Selected';
+          });
+          code.before(button);
+        });
+        addEventListener('beforeprint', () => {
+          document.querySelectorAll('details:not(.replay)').forEach(details => { details.open = true; });
+        });
+        """#)
+}

@@ -76,7 +76,7 @@ struct AdvicePage {
     // MARK: By the rules
 
     private var machines: Report.Section {
-        let servers = server == "pod" ? "pods" : "servers"
+        let servers = "\(server)s"
         let text =
             isPlaced
             ? "According to the protocol's rules, with the \(servers) where they are now:"
@@ -162,33 +162,7 @@ struct AdvicePage {
                 "fault", "recovered", "write downtime, p50", "p99", "usual cause if not", "still missing",
             ], rows: rows, left: [0, 4, 5]
         ).withoutEmptyLastColumn
-        return Report.Section("Simulated faults", [figure(table).map(Report.Block.figure) ?? .table(table)])
-    }
-
-    /// A chart of each fault's downtime, if it is finite.
-    private func figure(_ numbers: Report.Table) -> Report.Picture? {
-        let rows = result.faults.prefix(16).reversed().map { (name: $0.fault, bar: Amounts.medianBar($0.outage)) }
-        guard !rows.isEmpty else { return nil }
-        let longest = max(1, rows.compactMap { $0.bar?.high }.max() ?? 1) * 1.05
-        var (boxes, endless): ([Chart.Box], [Chart.Box]) = ([], [])
-        var bars: [Chart.Bar] = []
-        for (index, row) in rows.enumerated() {
-            let place = Double(index + 1)
-            let box = Chart.Box(x: 0...max(0, row.bar?.value ?? longest), y: (place - 0.3)...(place + 0.3))
-            if row.bar == nil { endless.append(box) } else { boxes.append(box) }
-            bars += row.bar.map { [Chart.Bar(at: place, value: $0.value, low: $0.low, high: $0.high)] } ?? []
-        }
-        let marks: [Chart.Mark] =
-            [.boxes(boxes, .first, faint: true, name: "median downtime with its 95 % interval")]
-            + (endless.isEmpty ? [] : [.boxes(endless, .alert, faint: true, name: "no automatic recovery")])
-            + (bars.isEmpty ? [] : [.horizontalBars(bars, .first, name: nil)])
-        return Report.Picture(
-            title: "Write downtime after each fault",
-            description:
-                "Simulated. The table shows how often the cluster recovers, and the usual cause if it doesn't.",
-            chart: .rows(
-                rows.map(\.name), x: Chart.Axis("write downtime, s", low: 0, high: longest), marks: marks),
-            numbers: numbers, standIn: [.table(numbers)])
+        return Report.Section("Simulated faults", [.table(table)])
     }
 
     private var rescue: Report.Section {

@@ -1,43 +1,9 @@
 import Answers
 import Wording
 
-/// The charts of a year: downtime by cause, and one year as a timeline.
+/// One simulated year as a timeline.
 struct AvailabilityCharts {
     let result: AvailabilityResult
-
-    /// A bar for each cause and one for the total, against the error budget if there is an objective.
-    func causes(table: Report.Table) -> Report.Block {
-        guard result.downtimeMinutes.value > 0 else { return .paragraph("No simulated year had any write downtime.") }
-        let causes = Array(result.causes.filter { $0.minutes > 0 }.reversed())
-        func box(row: Int, _ minutes: Double) -> Chart.Box {
-            Chart.Box(x: 0...minutes, y: (Double(row + 1) - 0.3)...(Double(row + 1) + 0.3))
-        }
-        func boxes(lasting: Bool) -> [Chart.Box] {
-            causes.enumerated().filter { $1.lasting == lasting }.map { box(row: $0, $1.minutes) }
-        }
-        let total = result.downtimeMinutes.value
-        var marks: [Chart.Mark] = [
-            .boxes(boxes(lasting: true), .alert, faint: false, name: "until an operator acts or a worker is back"),
-            .boxes(boxes(lasting: false), .first, faint: false, name: "writes resume automatically"),
-            .boxes([box(row: causes.count, total)], .muted, faint: false, name: nil),
-        ]
-        marks += (causes.map(\.minutes) + [total]).enumerated().map { row, minutes in
-            .text(
-                YearFormat.time(minutes: minutes), at: Chart.Point(minutes + 0.015 * total, Double(row + 1)), .left,
-                .text)
-        }
-        let budget = result.slo?.budgetMinutes
-        if let budget { marks.append(.verticalRule(budget, "budget", .text)) }
-        let axis = Chart.Axis("write downtime, minutes per year", low: 0, high: 1.35 * max(total, budget ?? 0))
-        let comparison = budget.map { " The dashed line is the error budget of \(YearFormat.time(minutes: $0))." } ?? ""
-        return .figure(
-            Report.Picture(
-                title: "Write downtime in a year, by cause",
-                description:
-                    "The mean at the expected rates: \(YearFormat.time(minutes: total)) in total.\(comparison)",
-                chart: .rows(causes.map(\.words) + ["all causes"], x: axis, marks: marks), numbers: table,
-                standIn: [.table(table)]))
-    }
 
     var timeline: Report.Block {
         let year = result.typicalYear

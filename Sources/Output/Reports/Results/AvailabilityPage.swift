@@ -13,7 +13,7 @@ struct AvailabilityPage {
             "availability", question: "For how much of a year is one failure fatal, and how much downtime follows?",
             subject: "A year of", details: details,
             sections: [
-                Report.Section("Write downtime in a year, by cause", [charts.causes(table: causes)]),
+                Report.Section("Write downtime in a year, by cause", [causes]),
                 Report.Section("A typical year", room == .file ? [charts.timeline] : []), advice, rates, settings, gate,
             ])
         let changes = result.study.set.isEmpty ? "" : ", with \(result.study.set.joined(separator: ", "))"
@@ -56,7 +56,8 @@ struct AvailabilityPage {
         return sentences
     }
 
-    private var causes: Report.Table {
+    private var causes: Report.Block {
+        guard result.downtimeMinutes.value > 0 else { return .paragraph("No simulated year had any write downtime.") }
         let (hasBudget, hasFixes) = (result.slo != nil, result.withFixes != nil)
         let rows = result.causes.map { cause in
             let each = cause.perYear > 0 ? YearFormat.time(minutes: cause.minutes / cause.perYear) : "-"
@@ -66,7 +67,7 @@ struct AvailabilityPage {
         }
         let header =
             ["cause", "per year", "each", "total"] + (hasBudget ? ["of budget"] : []) + (hasFixes ? ["with fixes"] : [])
-        return Report.Table(header: header, rows: rows)
+        return .table(header, rows)
     }
 
     private var advice: Report.Section {
@@ -86,7 +87,7 @@ struct AvailabilityPage {
         return Report.Section("Plan", blocks)
     }
 
-    private var place: String { result.header.platform == .processes ? "host" : "worker" }
+    private var place: String { result.header.workerNoun }
 
     /// Nil if neither workers nor zones are exposed.
     private var safeLayout: String? {

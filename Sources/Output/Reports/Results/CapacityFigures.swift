@@ -10,41 +10,6 @@ struct CapacityFigures {
 
     private var servers: [ServerUsage] { Array(result.servers.prefix(CapacityFigures.maxRows)) }
 
-    /// A chart of how much more workload each limit allows.
-    func headroom(numbers: Report.Table) -> Report.Picture? {
-        let limits = result.limits.prefix(12).compactMap {
-            limit -> (name: String, factor: Double)? in
-            limit.factor.map { (limit.subject.capitalizedFirst, $0) }
-        }.filter { $0.factor > 0 }
-        guard let first = limits.first else { return nil }
-        let rows = Array(limits.reversed())
-        let low = min(0.5, first.factor / 2)
-        let high = max(10, (limits.map(\.factor).max() ?? 1) * 1.5)
-        func boxes(exceeded: Bool) -> [Chart.Box] {
-            rows.enumerated().filter { ($0.element.factor < 1) == exceeded }.map { index, row in
-                Chart.Box(
-                    x: min(1, row.factor)...max(1, row.factor), y: (Double(index) + 0.7)...(Double(index) + 1.3))
-            }
-        }
-        return Report.Picture(
-            title: "Limits as multiples of today's workload",
-            description:
-                "The nearest limit is first; 1 is today's workload. \(first.name) is reached at "
-                + "\(Phrase.factor(first.factor)) times today's keys, reads and writes.",
-            chart: .rows(
-                rows.map(\.name),
-                x: Chart.Axis(
-                    "multiple of today's workload", low: low, high: high, isLogarithmic: true,
-                    ticks: [0.01, 0.1, 1, 2, 5, 10, 20, 50, 100, 200, 500, 1e3, 1e4, 1e5, 1e6].filter {
-                        (low...high).contains($0)
-                    }.map { Chart.Tick($0, Digits.shortest($0, 2)) }),
-                marks: [
-                    .boxes(boxes(exceeded: false), .first, faint: false, name: "headroom"),
-                    .boxes(boxes(exceeded: true), .alert, faint: false, name: "exceeded"),
-                ].filter { $0 != .boxes([], .alert, faint: false, name: "exceeded") }, rightMargin: 0.05),
-            numbers: numbers, standIn: [.table(numbers)])
-    }
-
     /// A chart of each server's peak memory, stacked by component, beside its limit.
     var memory: Report.Picture? {
         let stacks = servers.compactMap { server -> Stack? in

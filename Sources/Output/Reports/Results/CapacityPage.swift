@@ -106,7 +106,7 @@ package struct CapacityPage {
         return Report.Section(
             "Limits, nearest first",
             [
-                CapacityFigures(result: result).headroom(numbers: numbers).map { .figure($0) } ?? .table(numbers),
+                .table(numbers),
                 .paragraph(meaning + (isAgreed ? " * Not enforced." : "")),
             ])
     }

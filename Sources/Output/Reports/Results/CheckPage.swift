@@ -22,8 +22,10 @@ struct CheckPage {
                 "Ignored fields (no effect on the model)",
                 [.table([], result.ignored.map(ignored), left: [0, 2])]),
         ]
+        var found = Report.Section("Findings", findings)
+        found.isOnDashboard = true
         report.sections =
-            ([Report.Section("Findings", findings), section("Configuration", result.understood)]
+            ([found, section("Configuration", result.understood)]
             + (isBrief ? [] : listed))
             .filter { !$0.isEmpty }
         let scenarios = result.scenarios.map(\.name)

@@ -82,7 +82,7 @@ struct ClientsPage {
 
     private func section(_ fault: Fault, isOnly: Bool) -> Report.Section {
         let clients = shown(fault)
-        let untried = untried
+        let untried = result.unmeasuredClients
         func name(_ row: Row) -> String { untried.contains(row.client) ? "\(row.client) *" : row.client }
         var rows = fault.servers.map { [["(the servers)", ""] + cells($0, fault)] } ?? []
         // No client recovers unless the servers do.
@@ -103,12 +103,7 @@ struct ClientsPage {
                 + (listed.contains { untried.contains($0.client) } ? [.paragraph(ClientsPage.untestedNote)] : []))
     }
 
-    private static let untestedNote = "* Modelled from the library's source code, and not measured."
-
-    /// Presets that were not validated with the real library; older results lack this field.
-    private var untried: Set<String> {
-        Set(result.clients.filter { $0.measured != nil && $0.measured?.value == nil }.map(\.client))
-    }
+    static let untestedNote = "* Modelled from the library's source code, and not measured."
 
     private func cells(_ back: DurationSummary, _ fault: Fault) -> [String] {
         // A terminal has room only for the first quantile's interval. Nothing is known beyond the horizon.
@@ -139,5 +134,12 @@ struct ClientsPage {
         guard let trial = client.measured?.value, let measured = trial.p50.measured, let forecast = trial.p50.forecast
         else { return "not run" }
         return "\(trial.version): \(Amounts.duration(measured)) (forecast \(Amounts.duration(forecast)))"
+    }
+}
+
+extension ClientsResult {
+    /// Presets that were not validated with the real library; older results lack this field.
+    var unmeasuredClients: Set<String> {
+        Set(clients.filter { $0.measured != nil && $0.measured?.value == nil }.map(\.client))
     }
 }

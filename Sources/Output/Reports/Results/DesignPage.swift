@@ -2,7 +2,9 @@ package import Answers
 import Wording
 
 extension DesignResult: Reportable {
-    package func report(in room: Report.Room) -> Report { DesignPage(result: self).report }
+    package func report(in room: Report.Room) -> Report {
+        DesignPage(result: self).report.headed(by: dashboard, in: room)
+    }
 }
 
 /// A design or a change that meets a goal (`rehearse.design/v1`) as a report.
@@ -15,7 +17,9 @@ struct DesignPage {
             title: "A design for \(goal)", question: "What is the smallest design that meets \(goal)?",
             answer: [result.answer])
         Envelope(result.header, result.provenance, seed: result.seed).fill(&report)
-        report.sections = [designs, changes, gate, rejected].filter { !$0.isEmpty }
+        report.sections = [designs, changes.prominent(), gate, rejected.prominent(if: result.outcome != .met)].filter {
+            !$0.isEmpty
+        }
         report.closing = result.notes.map { .paragraph($0) }
         return report
     }

@@ -20,7 +20,7 @@ struct Envelope {
 
     /// Fills in the parts that the result has. Other parts stay empty.
     func fill(_ report: inout Report) {
-        report.notice = outage + notice
+        report.notice = notices
         report.reproduction = reproduction
         report.assumptions = assumptions
         report.notModelled = provenance?.notModelled ?? []
@@ -30,6 +30,8 @@ struct Envelope {
             report.change = change.blocks
         }
     }
+
+    var notices: [Report.Block] { outage + notice }
 
     /// Reports slots that have no working master now, unless the answer already does.
     private var outage: [Report.Block] {

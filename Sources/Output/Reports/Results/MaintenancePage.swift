@@ -39,29 +39,7 @@ struct MaintenancePage {
                 "remaining issue",
             ], rows: rows, left: [0, 7]
         ).withoutEmptyLastColumn
-        return Report.Section("Write downtime", [figure(table)])
-    }
-
-    private func figure(_ numbers: Report.Table) -> Report.Block {
-        let longest = finishedOperations.compactMap { Amounts.medianBar($0.anySlot)?.high }.max() ?? 0
-        let bars = works.compactMap { work -> (String, Chart.Bar)? in
-            // Shorten the names for phone screens.
-            let name = work.name.replacing("PodDisruptionBudget", with: "PDB")
-                .replacing("CLUSTER FAILOVER", with: "failover")
-            if work.end == .done { return Amounts.medianBar(work.anySlot).map { (name, $0) } }
-            // An endless bar spans the full width of the chart.
-            let end = max(1.1 * longest, 1)
-            return work.end == .hangs ? ("\(name): hangs", Chart.Bar(at: 0, value: end, low: end, high: end)) : nil
-        }
-        guard !bars.isEmpty else { return .table(numbers) }
-        return .figure(
-            Report.Picture(
-                title: "Write downtime of each operation",
-                description: "Summed over the whole operation: the median of each variant, with its 95 % interval."
-                    + (works.contains { $0.end == .hangs }
-                        ? " Operations that hang have a full-width bar." : ""),
-                chart: .horizontal(Array(bars.reversed()), axis: Chart.Axis("write downtime, s", low: 0)),
-                numbers: numbers, standIn: [.table(numbers)]))
+        return Report.Section("Write downtime", [.table(table)])
     }
 
     private var remains: Report.Section {

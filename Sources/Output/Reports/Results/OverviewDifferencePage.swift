@@ -48,9 +48,9 @@ extension DiffResult: Reportable {
             where !rows.isEmpty {
                 blocks.append(.table(columns, rows, left: [0, 1, 2, 3]))
             }
-            return Report.Section(cluster.headline, blocks)
+            return Report.Section(cluster.headline, blocks).prominent()
         }
-        return report
+        return report.headed(by: dashboard, in: room)
     }
 
     /// The first line tells a script which comment to replace.

@@ -25,7 +25,25 @@ struct RarePage {
                 [.table(["delay", "", "in an event"], rows, left: [0, 1])])
         ].filter { !$0.isEmpty }
         report.closing = [.line(ratios), .line(unseen)]
+        report.dashboards = [dashboard]
         return report
+    }
+
+    private var dashboard: Dashboard {
+        let runs = Tile(Digits.grouped(hits), "of \(Phrase.count(result.replications, "biased run")) have the event")
+        guard hits > 0, let value = result.probability?.value, value > 0 else {
+            return Dashboard(
+                tone: .unknown, verdict: "No run had the event \(result.event)", explanation: [unseen], tiles: [runs])
+        }
+        let tone: Tone = result.trusted ? .neutral : .unknown
+        let upperBound = (result.interval.last??.value).map(RarePage.share) ?? "unknown"
+        return Dashboard(
+            tone: tone, verdict: "The event \(result.event) has a probability of about \(RarePage.share(value))",
+            explanation: result.trusted ? [] : ["Too few runs have the event for a reliable estimate."],
+            tiles: [
+                Tile("1 in \(Amounts.grouped(1 / value))", "runs has the event", tone),
+                Tile(upperBound, "upper end of the 95 % interval", tone), runs,
+            ])
     }
 
     private var hits: Int { result.hits }

@@ -4,6 +4,8 @@ import Wording
 /// One recording of a replay: its faults, whether it matches the simulation, and each stage beside its prediction.
 struct RecordedCase {
     let recording: ReplayedRecording
+    /// The page's dashboard already draws its stages.
+    let isOnDashboard: Bool
 
     var sections: [Report.Section] {
         let actions = recording.done
@@ -109,7 +111,8 @@ struct RecordedCase {
                 Report.Picture(
                     title: "Observed and predicted time of each stage",
                     description: "By chance alone, 1 observation in 10 falls outside its bar.",
-                    chart: chart, numbers: numbers, standIn: [.table(numbers), .code(chart.asText)]))
+                    chart: chart, numbers: numbers, standIn: [.table(numbers), .code(chart.asText)]
+                ).undrawn(if: isOnDashboard))
         ]
     }
 }

@@ -26,7 +26,7 @@ struct ReplayPage {
         report.opening = [Report.Section("", [.answer(statement)] + (remarks.isEmpty ? [] : [.list(remarks)]))]
         let (isFew, isOne) = (recordings.count <= ReplayPage.maxShown, recordings.count == 1)
         report.sections =
-            ((isFew ? recordings.flatMap { RecordedCase(recording: $0).sections } : [])
+            ((isFew ? recordings.flatMap { RecordedCase(recording: $0, isOnDashboard: isOne).sections } : [])
             + (isFew && !isFile ? [] : [Report.Section("Failover stages", stageBlocks)])
             + (isOne && !isFile ? [] : [Report.Section("Accuracy of the predicted ranges", coverageBlocks)])
             + [isFile ? Report.Section("Recordings", [.table(each)]) : strange])
@@ -51,11 +51,6 @@ struct ReplayPage {
             playback: playback, isRecovered: timeline.recovered, downtime: timeline.anySlotUnserved,
             promotions: timeline.promotions)
         report.drawing = .story(playback, headline: headline.text)
-        // The story's page has room for the first sentence of an answer.
-        report.sections.insert(
-            Report.Section(
-                "Comparison with the simulation", report.answer.dropFirst().map { .paragraph($0) }),
-            at: 0)
     }
 
     /// The last path component of the directory that contains all recordings. A lab names it after its scenario.

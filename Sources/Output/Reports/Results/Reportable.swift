@@ -6,27 +6,40 @@ package protocol Reportable: CommandResult {
 }
 
 extension LossesResult: Reportable {
-    package func report(in room: Report.Room) -> Report { LossesPage(result: self).report }
+    package func report(in room: Report.Room) -> Report {
+        LossesPage(result: self).report.headed(by: dashboard, in: room)
+    }
 }
 
 extension RestartResult: Reportable {
-    package func report(in room: Report.Room) -> Report { RestartPage(result: self).report }
+    package func report(in room: Report.Room) -> Report {
+        RestartPage(result: self).report.headed(by: dashboard, in: room)
+    }
 }
 
 extension TradeoffResult: Reportable {
-    package func report(in room: Report.Room) -> Report { TradeoffPage(result: self).report }
+    package func report(in room: Report.Room) -> Report {
+        TradeoffPage(result: self, room: room).report.headed(by: dashboard, in: room)
+    }
 }
 
 extension MaintenanceResult: Reportable {
-    package func report(in room: Report.Room) -> Report { MaintenancePage(result: self).report }
+    package func report(in room: Report.Room) -> Report {
+        MaintenancePage(result: self).report.headed(by: dashboard, in: room)
+    }
 }
 
 extension AvailabilityResult: Reportable {
-    package func report(in room: Report.Room) -> Report { AvailabilityPage(result: self, room: room).report }
+    package func report(in room: Report.Room) -> Report {
+        AvailabilityPage(result: self, room: room).report.headed(
+            by: AvailabilityDashboard(result: self).dashboard, in: room)
+    }
 }
 
 extension ClientsResult: Reportable {
-    package func report(in room: Report.Room) -> Report { ClientsPage(result: self, room: room).report }
+    package func report(in room: Report.Room) -> Report {
+        ClientsPage(result: self, room: room).report.headed(by: dashboard, in: room)
+    }
 }
 
 extension RareResult: Reportable {
@@ -34,7 +47,9 @@ extension RareResult: Reportable {
 }
 
 extension CheckResult: Reportable {
-    package func report(in room: Report.Room) -> Report { CheckPage(result: self, room: room).report }
+    package func report(in room: Report.Room) -> Report {
+        CheckPage(result: self, room: room).report.headed(by: dashboard, in: room)
+    }
 }
 
 extension ScenariosResult: Reportable {
@@ -42,15 +57,21 @@ extension ScenariosResult: Reportable {
 }
 
 extension PodPlacementResult: Reportable {
-    package func report(in room: Report.Room) -> Report { DecisionPage(result: self, room: room).report }
+    package func report(in room: Report.Room) -> Report {
+        DecisionPage(result: self, room: room).report.headed(by: dashboard, in: room)
+    }
 }
 
 extension SweepTable: Reportable {
-    package func report(in room: Report.Room) -> Report { SweepPage(result: self, room: room).report }
+    package func report(in room: Report.Room) -> Report {
+        SweepPage(result: self, room: room).report.headed(by: dashboard, in: room)
+    }
 }
 
 extension ModelComparisonResult: Reportable {
-    package func report(in room: Report.Room) -> Report { ModelComparisonPage(result: self, room: room).report }
+    package func report(in room: Report.Room) -> Report {
+        ModelComparisonPage(result: self, room: room).report.headed(by: dashboard, in: room)
+    }
 }
 
 extension TimelineResult: Reportable {
@@ -58,23 +79,33 @@ extension TimelineResult: Reportable {
 }
 
 extension ReplayResult: Reportable {
-    package func report(in room: Report.Room) -> Report { ReplayPage(result: self, room: room).report }
+    package func report(in room: Report.Room) -> Report {
+        ReplayPage(result: self, room: room).report.headed(by: ReplayDashboard(result: self).dashboard, in: room)
+    }
 }
 
 extension RunResult: Reportable {
-    package func report(in room: Report.Room) -> Report { RunPage(result: self, room: room).report }
+    package func report(in room: Report.Room) -> Report {
+        RunPage(result: self, room: room).report.headed(by: RunDashboard(result: self).dashboard, in: room)
+    }
 }
 
 extension CapacityResult: Reportable {
-    package func report(in room: Report.Room) -> Report { CapacityPage(result: self, room: room).report }
+    package func report(in room: Report.Room) -> Report {
+        CapacityPage(result: self, room: room).report.headed(by: CapacityDashboard(result: self).dashboard, in: room)
+    }
 }
 
 extension AdviseResult: Reportable {
-    package func report(in room: Report.Room) -> Report { AdvicePage(result: self).report }
+    package func report(in room: Report.Room) -> Report {
+        AdvicePage(result: self).report.headed(by: dashboard, in: room)
+    }
 }
 
 extension PlaceResult: Reportable {
-    package func report(in room: Report.Room) -> Report { PlacementPage(result: self, room: room).report }
+    package func report(in room: Report.Room) -> Report {
+        PlacementPage(result: self, room: room).report.headed(by: dashboard, in: room)
+    }
 }
 
 extension UnknownResult: Reportable {

@@ -77,7 +77,7 @@ struct RunFigures {
     private func bars(at place: (_ percent: Double) -> Double) -> [Chart.Bar] {
         RunFigures.marked.compactMap { quantile, percent in
             guard let ends = anySlot.intervals[quantile], ends.low != nil, ends.high != nil else { return nil }
-            return Chart.Bar(EstimateValue(value: anySlot[quantile], interval: ends), scale: 1e-3, at: place(percent))
+            return Chart.Bar(anySlot[quantile], within: ends, scale: 1e-3, at: place(percent))
         }
     }
 

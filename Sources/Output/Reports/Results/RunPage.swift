@@ -30,7 +30,7 @@ struct RunPage {
         let figures = RunFigures(result: result)
         let verdicts = VerdictTable.sections((result.expectations ?? []).map(VerdictTable.cells))
         report.opening = verdicts.opening + [heading("\(model), \(scenario)")] + remains
-        let action = InterventionSection(action: result.intervention).section("Manual recovery")
+        let action = InterventionSection(action: result.intervention).section("Manual recovery").prominent()
         let details: [Report.Section?] = [
             result.shards.map { ShardsSection(shards: $0, figures: result.figures, room: room).section }, obstacles,
             result.end.map { EndSection(end: $0, room: room).section }, RunCosts(result: result).section,
@@ -68,9 +68,9 @@ struct RunPage {
         [remainingProblemsText, driftText].compactMap(\.self).map { Report.Section("", [.answer($0)]) }
     }
 
-    private var driftText: String? { result.drift.map { "The cluster is less safe than before: \($0.words)." } }
+    var driftText: String? { result.drift.map { "The cluster is less safe than before: \($0.words)." } }
 
-    private var remainingProblemsText: String? {
+    var remainingProblemsText: String? {
         guard let remains = result.remains else { return nil }
         let wrong = remains.wrong ?? replications
         let often =
@@ -239,7 +239,7 @@ struct RunPage {
             ["After the fault", "runs"] + (isWide ? names.flatMap { [$0, "95 %"] } : names + ["95 % of the p50"])
         return plain(
             "Failover stages",
-            [figures.cases].compact + [.table(header, rows)]
+            [figures.cases?.undrawn()].compact + [.table(header, rows)]
                 + remarks.map { .paragraph($0) })
     }
 

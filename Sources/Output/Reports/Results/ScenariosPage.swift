@@ -24,8 +24,12 @@ struct ScenariosPage {
             return Report.Section(
                 scenario.name,
                 [.paragraph(scenario.question)]
-                    + (rows.isEmpty ? [] : [.table([], rows, left: [0, 1, 2])]))
+                    + (rows.isEmpty ? [] : [.table([], rows, left: [0, 1, 2])])
+            ).prominent()
         }
+        let errors = result.scenarioErrors ?? []
+        let verdict = scenarios.isEmpty ? nothing : "The model has \(Phrase.count(scenarios.count, "scenario"))"
+        report.dashboards = [Dashboard(tone: errors.isEmpty ? .neutral : .warn, verdict: verdict, explanation: errors)]
         return report
     }
 

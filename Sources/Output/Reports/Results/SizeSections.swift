@@ -9,7 +9,7 @@ struct SizeSections {
     private var isBare: Bool { result.pods.isEmpty }
 
     /// Results of earlier releases have no `sizes`, but may have `later`.
-    private var sizes: [ResourceSize] {
+    var sizes: [ResourceSize] {
         guard result.sizes == nil, let later = result.later else { return result.sizes ?? [] }
         let (server, worker) = (later.server, later.worker)
         let rows: [(String, ResourceSize.Unit, Double?)] = [
@@ -59,10 +59,16 @@ struct SizeSections {
     // MARK: Over time
 
     var trends: Report.Section {
-        let pictures = (result.trends ?? []).compactMap { trend in
+        let pictures = (result.trends ?? []).filter(Self.moves).compactMap { trend in
             sizes.first { $0.resource == trend.resource }.map { picture(of: trend, $0) }
         }
         return Report.Section("Usage over time, with today's sizes", pictures.map { .figure($0) })
+    }
+
+    /// Whether the use changes by more than 5 %. A flatter line says no more than the table of sizes.
+    private static func moves(_ trend: ResourceTrend) -> Bool {
+        let uses = trend.points.map(\.use)
+        return uses.max() ?? 0 > 1.05 * (uses.min() ?? 0)
     }
 
     private func title(of size: ResourceSize) -> String {

@@ -78,7 +78,7 @@ struct SweepCurves {
     }
 
     /// Parses `2000` or `1.5s`; in ms if it has a unit, which all values of a factor share.
-    private static func number(in text: String) -> Double? {
+    static func number(in text: String) -> Double? {
         if let number = Double(text) { return number.isFinite ? number : nil }
         let units = [("us", 1e-3), ("ms", 1), ("min", 60e3), ("s", 1e3), ("h", 3600e3)]
         for (unit, scale) in units where text.hasSuffix(unit) {

@@ -81,7 +81,9 @@ struct SweepPage {
         let isGrid = factors.count == 2 && result.complete
         let standIn = isGrid ? grid(name) : [.table(table(name))]
         let heading = room == .file ? StatisticText(name).title : name
-        return Report.Section(heading, [figure(name, standIn: standIn).map(Report.Block.figure) ?? .table(table(name))])
+        let figure = figure(name, standIn: standIn)?.undrawn(if: !result.varies(name))
+        return Report.Section(heading, [figure.map(Report.Block.figure) ?? .table(table(name))])
+            .prominent(if: name == result.leadingStatistic)
     }
 
     /// For example, "servers, load and for".

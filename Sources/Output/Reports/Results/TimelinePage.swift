@@ -1,7 +1,7 @@
 import Answers
 import Wording
 
-/// The timeline of one run (`rehearse.timeline/v1`) as a report.
+/// The timeline of one run (`rehearse.timeline/v1`) as a report. A narrow page has only the main events.
 struct TimelinePage {
     private let result: TimelineResult
     private let room: Report.Room
@@ -25,15 +25,38 @@ struct TimelinePage {
         report.opening = [
             Report.Section("", [.line(lead: subject, ": \(replication). Times are after the fault.")])
         ]
-        report.sections = [
-            Report.Section(
-                "Each server's own line of CLUSTER NODES before the fault", [.code(before)], isInDrawing: true),
-            Report.Section("Timeline", [.code(story)], isInDrawing: true),
-        ]
-        if room == .file { report.drawing = drawing }
+        report.sections = room == .narrow ? [mainEvents] : allEvents
+        if room == .file {
+            report.drawing = drawing
+            report.dashboards = [dashboard(above: report.drawing)]
+        }
         // A terminal shows the end of a long text.
         if room != .file { report.closing = report.answer.map { .line($0) } }
         return report
+    }
+
+    private var mainEvents: Report.Section {
+        let hints = [
+            "Only the main events that fit a screen are shown. +N counts other servers.",
+            "Add --verbose for all \(Phrase.count(result.story.count, "event")) with their CLUSTER NODES lines.",
+        ]
+        return Report.Section("", [.table(BriefStory(result: result).table)] + hints.map { .line($0) })
+    }
+
+    private var allEvents: [Report.Section] {
+        [
+            Report.Section(
+                "Each server's own line of CLUSTER NODES before the fault", [.code(before)], isInDrawing: true),
+            Report.Section("Timeline", [.code(story)], isInDrawing: true).prominent(),
+        ]
+    }
+
+    /// It has no tiles, so that the player stays on the first screen.
+    private func dashboard(above drawing: Report.Drawing?) -> Dashboard {
+        var dashboard = Dashboard(tone: .down, verdict: served, explanation: [ending])
+        if result.recovered { dashboard.tone = result.missing.isEmpty ? .neutral : .warn }
+        if case .story(_, let headline) = drawing { dashboard.verdict = headline }
+        return dashboard
     }
 
     /// Nil for older results, which have no picture.

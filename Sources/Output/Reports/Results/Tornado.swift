@@ -26,7 +26,7 @@ struct Tornado {
     }
 
     private func bar(_ end: SensitivityTable.Effect?) -> Chart.Bar? {
-        Chart.Bar(EstimateValue(value: end?.difference, interval: end?.interval), scale: 1e-3)
+        Chart.Bar(end?.difference, within: end?.interval, scale: 1e-3)
     }
 
     private func words(_ end: SensitivityTable.Effect?) -> [String] {

@@ -4,6 +4,7 @@ import Wording
 /// Downtime against false failovers (`rehearse.tradeoff/v1`) as a report.
 struct TradeoffPage {
     let result: TradeoffResult
+    let room: Report.Room
 
     private struct Point {
         var timeout: Double
@@ -28,7 +29,7 @@ struct TradeoffPage {
             sections: [
                 Report.Section(
                     "Failover downtime versus false failovers",
-                    [curve.map(Report.Block.figure) ?? .table(numbers)] + [outages].compact),
+                    [curve.map(Report.Block.figure) ?? .table(numbers)]),
                 causes,
             ])
     }
@@ -85,29 +86,24 @@ struct TradeoffPage {
         Double(result.modelTimeout) / 1e3 == point.timeout
     }
 
-    private var outages: Report.Picture? {
-        let points = points
-        guard points.count > 1, let first = points.first, let last = points.last else { return nil }
-        var marks: [Chart.Mark] = [
-            .line(points.map { Chart.Point($0.timeout, $0.outage.value) }, .first, dashed: false, name: nil),
-            .verticalBars(points.map(\.outage), .first, name: "median downtime with its 95 % interval"),
-        ]
-        if let knee { marks.append(.verticalRule(knee.timeout, "best trade-off", .alert)) }
-        return Report.Picture(
-            title: "Write downtime by cluster-node-timeout",
-            description: "The median downtime after the loss of a master, by timeout.",
-            chart: Chart(
-                x: Chart.Axis(
-                    "cluster-node-timeout, s", low: first.timeout * 0.95, high: last.timeout * 1.05,
-                    isLogarithmic: true,
-                    ticks: points.map { Chart.Tick($0.timeout, Digits.shortest($0.timeout, 3)) }),
-                y: Chart.Axis("write downtime, s", low: 0), marks: marks),
-            numbers: nil)
-    }
-
     private static func timeout(_ point: TradeoffResult.Point) -> String { Amounts.setting(Double(point.timeout)) }
 
+    /// The table for 80 columns, which has room for the intervals of only one column.
+    private var briefNumbers: Report.Table {
+        let rows = result.points.map { point -> [String] in
+            let times = [point.outage.p50, point.outage.p99].map { Amounts.duration($0 ?? .infinity) }
+            return [TradeoffPage.timeout(point)] + times + [
+                point.promoted.value.map(Phrase.percent) ?? "-", Amounts.amount(point.falseFailoversPerMonth),
+                result.knee == point.timeout ? "<- best" : "",
+            ]
+        }
+        return Report.Table(
+            header: ["timeout", "downtime p50", "p99", "promoted", "false failovers per month", ""], rows: rows,
+            left: [0, 4, 5])
+    }
+
     private var numbers: Report.Table {
+        guard room != .narrow else { return briefNumbers }
         let rows = result.points.map { point in
             [
                 TradeoffPage.timeout(point), Amounts.estimate(point.outage.estimate(.p50)),
@@ -123,9 +119,10 @@ struct TradeoffPage {
     }
 
     /// A rate that rounds to zero is still shown as positive.
-    private static func rate(_ cause: TradeoffResult.Cause) -> String {
+    private func rate(_ cause: TradeoffResult.Cause) -> String {
         let isRounded = cause.eventsPerMonth > 0 && cause.perMonth.interval?.high == 0
-        return isRounded ? Phrase.small(.leastNonzeroMagnitude) : Amounts.amount(cause.perMonth)
+        if isRounded { return Phrase.small(.leastNonzeroMagnitude) }
+        return room == .narrow ? Phrase.small(cause.perMonth.value ?? .infinity) : Amounts.amount(cause.perMonth)
     }
 
     private var causes: Report.Section {
@@ -135,10 +132,10 @@ struct TradeoffPage {
             names.isEmpty
             ? []
             : points.map { point in
-                [TradeoffPage.timeout(point)] + point.causes.map { TradeoffPage.rate($0) }
+                [TradeoffPage.timeout(point)] + point.causes.map(rate)
             }
-        return Report.Section(
-            "False failovers per month, by cause",
-            [.table(["timeout"] + names, rows)])
+        // A terminal wraps the headings of left-aligned columns only.
+        let left = room == .narrow ? Set(0...names.count) : [0]
+        return Report.Section("False failovers per month, by cause", [.table(["timeout"] + names, rows, left: left)])
     }
 }

@@ -86,7 +86,9 @@ struct PlacedCluster {
     /// The final state of the cluster, in a sentence or two.
     var verdict: String {
         let left = scene.servers.filter { $0.isMaster && $0.state == .running }.count
-        let gone = scene.slots.filter { $0.reply == "no copy is left" }
+        let gone = scene.slots.filter { range in
+            !scene.servers.contains { $0.shard == range.shard && $0.state == .running }
+        }
         let copies = gone.isEmpty ? "" : "Slots \(gone.map(\.range).joined(separator: ", ")) have no copy left. "
         if left < quorum {
             return

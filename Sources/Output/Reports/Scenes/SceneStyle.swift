@@ -4,15 +4,12 @@ enum SceneStyle {
         Chart.Ink.allCases.map { "[data-ink=\($0.rawValue)]{--ink:var(--\($0.rawValue))}" }.joined(separator: "\n")
             + """
 
-            main.drawn{max-width:80rem}
-            main.drawn article>*{max-width:56rem}
-            main.drawn article>.story,main.drawn article>.scenes{max-width:none}
+            .scenes{max-width:none}
             .scenes{display:grid;grid-template-columns:repeat(auto-fit,minmax(min(100%,22rem),1fr));column-gap:1rem;\
-            margin:1.25rem 0 1rem}
+            margin:.75rem 0 0}
             .scenes figure{margin:0 0 1rem;display:grid;grid-template:subgrid/minmax(0,1fr);grid-row:span 4;\
             align-items:start}
             .scenes figcaption{margin-bottom:.75rem}
-            .scenes figure:only-child{max-width:56rem}
             .stage{background:var(--panel);border-radius:14px;padding:1rem;min-width:0}
             @media (max-width:40rem){.stage{margin:0 -.5rem!important;padding:.75rem .5rem}\
             .scenes .stage{margin-bottom:1rem!important}}

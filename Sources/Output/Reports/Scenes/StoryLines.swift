@@ -11,6 +11,8 @@ enum StoryLines {
         /// How many other servers report the same, and when the last one does, ms.
         var others = 0
         var until = 0.0
+        /// The kind and subject of an observation that several servers can share.
+        var news: String?
 
         var words: String {
             others == 0 ? text : "\(text); \(Phrase.count(others, "other")) too, by \(Digits.fixed(until / 1e3, 3)) s"
@@ -21,7 +23,7 @@ enum StoryLines {
     static func line(_ event: StoryEvent) -> Line {
         Line(
             time: event.time, who: event.who, text: event.text, changes: event.clusterNodes, others: event.others ?? 0,
-            until: event.until ?? 0)
+            until: event.until ?? 0, news: event.news?.value)
     }
 
     /// A repetition after this long counts as a new event, ms.

@@ -2,10 +2,6 @@
 enum StoryStyle {
     static let text = """
         [hidden]{display:none!important}
-        .overline{color:var(--muted);font-size:.9rem;margin:0}
-        .headline{font-size:clamp(1.45rem,1.1rem + 1.5vw,2.1rem);line-height:1.2;margin:.3rem 0 .7rem;\
-        text-wrap:balance}
-        .lead{color:var(--muted);margin:.2rem 0}
         .story{display:grid;gap:1rem;margin:1.25rem 0 2rem}
         .now{display:grid;grid-template-columns:1fr auto;gap:.25rem 1rem;margin-bottom:.5rem}
         .clock{margin:0;font-size:1.5rem;line-height:1.2;white-space:nowrap;font-weight:650;\

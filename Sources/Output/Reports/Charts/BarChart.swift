@@ -1,0 +1,79 @@
+/// Labelled rows of bars on a common scale from zero. It is plain HTML, so it fits any width and needs no gnuplot.
+struct BarChart {
+    enum Mark {
+        /// A bar from zero in the row's tone. Nil has no end, and is hatched.
+        case bar(Double?)
+        case segment(from: Double, to: Double, Chart.Ink)
+        /// A faint bar for a forecast range.
+        case range(from: Double, to: Double)
+        /// An observation.
+        case dot(Double, Tone)
+        /// A vertical line, such as a limit.
+        case rule(Double)
+
+        fileprivate var end: Double? {
+            switch self {
+            case .bar(let end): end
+            case .segment(_, let end, _), .range(_, let end), .dot(let end, _), .rule(let end): end
+            }
+        }
+    }
+
+    struct Row {
+        var label: String
+        /// The row's figure as text, so that nothing depends on seeing the bar.
+        var value: String
+        var tone = Tone.neutral
+        var marks: [Mark]
+    }
+
+    var rows: [Row]
+    /// Explains the marks.
+    var note = ""
+    /// The value at the right edge; nil leaves some room after the longest bar.
+    var end: Double?
+    var legend: [(ink: Chart.Ink, name: String)] = []
+
+    /// Empty if there are no rows.
+    var markup: String {
+        guard !rows.isEmpty else { return "" }
+        let scale = end ?? 1.08 * (rows.flatMap(\.marks).compactMap(\.end).max() ?? 0)
+        let items = rows.map { row in
+            let track = Self.track(row.marks, scale: scale > 0 ? scale : 1)
+            return Markup.element(
+                "li", class: row.tone.rawValue, [Markup.text("span", row.label), track, Markup.text("b", row.value)])
+        }
+        let hasLongTexts = rows.contains { $0.label.count + $0.value.count > 24 }
+        return Markup.element("ul", class: hasLongTexts ? "bars long" : "bars", items) + Markup.legend(legend)
+            + Markup.note(note)
+    }
+
+    /// - Parameter scale: the value at the right edge.
+    static func track(_ marks: [Mark], scale: Double = 1) -> String {
+        func left(_ value: Double) -> String { "left:\(Markup.percent(value / scale))" }
+        func span(_ from: Double, _ to: Double) -> String {
+            "\(left(from));width:\(Markup.percent((to - from) / scale))"
+        }
+        let shapes = marks.map { mark in
+            switch mark {
+            case .bar(let end?): "<i style=\"\(span(0, end))\"></i>"
+            case .bar(nil): "<i class=\"endless\"></i>"
+            case .segment(let from, let to, let ink):
+                "<i class=\"segment\" style=\"\(span(from, to));--tone:var(--\(ink.rawValue))\"></i>"
+            case .range(let from, let to): "<i class=\"range\" style=\"\(span(from, to))\"></i>"
+            case .dot(let value, let tone): "<i class=\"dot \(tone.rawValue)\" style=\"\(left(value))\"></i>"
+            case .rule(let value): "<u style=\"\(left(value))\"></u>"
+            }
+        }
+        return Markup.element("span", class: "track", [shapes.joined()])
+    }
+}
+
+extension BarChart.Row {
+    /// A downtime in ms; nil if it does not end.
+    init(_ label: String, downtime: Double?, tone: Tone = .neutral) {
+        self.init(
+            label: label, value: downtime.map(Amounts.duration) ?? "no recovery", tone: downtime == nil ? .down : tone,
+            marks: [.bar(downtime)])
+    }
+}

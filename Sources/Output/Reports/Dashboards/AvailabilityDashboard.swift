@@ -1,0 +1,107 @@
+import Answers
+import Wording
+
+/// The first screen of a year: its downtime against the SLO and by cause, before and after the plan.
+struct AvailabilityDashboard {
+    let result: AvailabilityResult
+
+    private static let maxCauses = 6
+
+    private var minutes: Double { result.downtimeMinutes.value }
+
+    var dashboard: Dashboard {
+        let plan = Card("Steps of the plan", [PlanCards.steps(result.fixes)])
+        return Dashboard(
+            tone: tone, verdict: verdict, explanation: [result.study.answer], tiles: tiles, cards: [year, causes, plan]
+        ).gated(by: result.gate?.conditions).interrupted(if: !result.study.complete)
+    }
+
+    /// Only a gate makes the page green, because it also weighs facts that the result lacks, such as lost keys.
+    private var tone: Tone {
+        guard let budget = result.slo?.budgetMinutes else { return .neutral }
+        let gate = result.gate?.conditions.filter { $0.id == "availability" }.map { Tone($0.verdict.status) }.max()
+        // If the zones are unknown, the downtime from their failures is only a worst case.
+        let doubtful = result.causes.filter { $0.cause == "zoneFailure" && result.exposure.zone.value == nil }
+        if minutes - doubtful.map(\.minutes).reduce(0, +) > budget { return gate == .unknown ? .unknown : .down }
+        if result.downtimeMinutes.high > budget || !result.missing.isEmpty { return .unknown }
+        return gate ?? .neutral
+    }
+
+    private var verdict: String {
+        let downtime = "\(YearFormat.time(minutes: minutes)) of write downtime a year"
+        guard let slo = result.slo else { return "Expect about \(downtime)" }
+        let objective = "the SLO of \(YearFormat.target(slo.target))"
+        if tone == .unknown { return "With about \(downtime), \(objective) is undecided" }
+        return "About \(downtime) \(minutes > slo.budgetMinutes ? "misses" : "is within") \(objective)"
+    }
+
+    private var toneAfterPlan: Tone {
+        result.withFixes?.downtimeMinutes ?? 0 > result.slo?.budgetMinutes ?? .infinity ? .down : .neutral
+    }
+
+    private var tiles: [Tile] {
+        var tiles = [Tile(YearFormat.availability(result.availability.value), "availability today", tone)]
+        if let slo = result.slo {
+            let meaning = "of the error budget of \(YearFormat.time(minutes: slo.budgetMinutes)) is used"
+            tiles.append(Tile(Phrase.use(slo.budgetUsed), meaning, tone))
+        }
+        if let exposure = result.exposure.worker.value {
+            let meaning = "of the year, losing one \(result.header.workerNoun) is fatal"
+            tiles.append(Tile(YearFormat.percent(exposure), meaning, exposure >= 0.01 ? .warn : .neutral))
+        }
+        if let after = result.withFixes {
+            let availability = YearFormat.availability(1 - after.downtimeMinutes / YearSummary.minutesPerYear)
+            tiles.append(Tile(availability, "availability after the plan", toneAfterPlan))
+        }
+        return tiles
+    }
+
+    private var year: Card {
+        var rows = [BarChart.Row("Today", minutes: minutes, tone: tone)]
+        if let after = result.withFixes {
+            rows.append(BarChart.Row("After the plan", minutes: after.downtimeMinutes, tone: toneAfterPlan))
+        }
+        var note = "No SLO was given. To compare with one, add --slo 99.95%."
+        var chances = ""
+        if let slo = result.slo {
+            for index in rows.indices { rows[index].marks.append(.rule(slo.budgetMinutes)) }
+            note = "The vertical mark is the error budget of \(YearFormat.time(minutes: slo.budgetMinutes))."
+            let after = result.withFixes?.sloYear.map { ", and in \(YearFormat.percent($0)) after the plan" } ?? ""
+            chances = "The SLO is met in \(YearFormat.percent(slo.year.value)) of years today\(after). "
+        }
+        let range =
+            "Today's downtime is \(YearFormat.time(minutes: result.downtimeMinutes.low)) at low failure rates, and "
+            + "\(YearFormat.time(minutes: result.downtimeMinutes.high)) at high ones."
+        let chart = BarChart(rows: rows, note: note)
+        return Card("Downtime in a year", width: .half, [chart.markup, Markup.text("p", chances + range)])
+    }
+
+    private var causes: Card {
+        func largest(_ cause: DowntimeByCause) -> Double { max(cause.minutes, cause.minutesWithFixes ?? 0) }
+        let causes = result.causes.filter { largest($0) > 0 }.sorted { largest($0) > largest($1) }
+        let rows = causes.prefix(Self.maxCauses).map { cause in
+            var row = BarChart.Row(
+                cause.words.capitalizedFirst, minutes: cause.minutes, tone: cause.lasting ? .down : .neutral)
+            if result.withFixes != nil {
+                row.value += " → \(YearFormat.time(minutes: cause.minutesWithFixes ?? 0))"
+                row.marks.append(.dot(cause.minutesWithFixes ?? 0, .unknown))
+            }
+            return row
+        }
+        let note =
+            "Red downtime lasts until an operator acts or a \(result.header.workerNoun) is back."
+            + (result.withFixes == nil ? "" : " The dot and the second figure are the downtime after the plan.")
+        return Card("Largest causes", width: .half, [BarChart(rows: rows, note: note).markup])
+    }
+}
+
+extension BarChart.Row {
+    /// The downtime in a year.
+    init(_ label: String, minutes: Double, tone: Tone) {
+        self.init(label: label, value: YearFormat.time(minutes: minutes), tone: tone, marks: [.bar(minutes)])
+    }
+}
+
+extension ResultHeader {
+    var workerNoun: String { platform == .processes ? "host" : "worker" }
+}

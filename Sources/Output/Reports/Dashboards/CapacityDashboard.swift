@@ -1,0 +1,116 @@
+import Answers
+import Wording
+
+/// The first screen of a sizing: how long the workload fits, the limit that is reached first, and the sizes to order.
+struct CapacityDashboard {
+    let result: CapacityResult
+
+    private static let maxLimits = 6
+
+    /// The period that was asked about.
+    private var months: Double { result.later?.months ?? 0 }
+    private var isUnknown: Bool { result.fits == nil || !result.unknown.isEmpty || outgrowsRequest }
+    private var shortSizes: [ResourceSize] { SizeSections(result: result).sizes.filter(\.isShort) }
+
+    /// A pod always gets its request. If it needs more later, the answer depends on the size of its worker.
+    private var outgrowsRequest: Bool {
+        let used = result.workers.filter { worker in result.servers.contains { $0.worker == worker.name } }
+        let short = months > 0 ? shortSizes.map(\.resource) : []
+        return short.contains("memory.request") && used.contains { $0.memory == nil }
+            || short.contains("cpu.request") && used.contains { $0.cores == nil }
+    }
+
+    /// The earliest first. Limits without a date keep their order, which is by workload.
+    private var limits: [CapacityLimit] {
+        result.limits.filter { $0.exceeded || $0.factor != nil }.sorted { monthsLeft($0) < monthsLeft($1) }
+    }
+
+    private func monthsLeft(_ limit: CapacityLimit) -> Double { limit.exceeded ? 0 : limit.months ?? .infinity }
+
+    private func tone(of limit: CapacityLimit) -> Tone {
+        if monthsLeft(limit) <= months { return limit.kind == .hard ? .down : .warn }
+        if limit.factor ?? .infinity < 1.1 || monthsLeft(limit) < 1 { return .close }
+        return isUnknown ? .neutral : .ok
+    }
+
+    /// The events that are no longer survived within the period.
+    private var fatalEvents: [EventLimit] {
+        (result.breakingPoints ?? []).filter { $0.factor ?? 1 < 1 || $0.months ?? .infinity <= months }
+    }
+
+    private var tone: Tone {
+        var tones = limits.map(tone(of:))
+        if result.fits == false { tones.append(.down) }
+        if isUnknown { tones.append(.unknown) }
+        if !fatalEvents.isEmpty { tones.append(.warn) }
+        // Without sizes, the result does not say which period was asked about.
+        if result.sizes == nil { tones.append(.neutral) }
+        return tones.max() ?? .neutral
+    }
+
+    var dashboard: Dashboard {
+        Dashboard(
+            tone: tone, verdict: verdict,
+            explanation: [result.verdict] + BreakingPointSection(fatalEvents).sentences.prefix(1), tiles: tiles,
+            cards: [nearestLimits, order]
+        ).gated(by: result.gate?.conditions)
+    }
+
+    private var verdict: String {
+        if result.fits == false { return "The workload does not fit today" }
+        if isUnknown, tone != .down { return "The input does not show whether the workload fits" }
+        guard let first = limits.first else { return "The workload fits, and no limit is in sight" }
+        if first.exceeded { return "The workload already exceeds the \(first.subject)" }
+        guard let left = first.months else {
+            return "The workload fits, up to \(Phrase.factor(first.factor ?? .infinity)) times its size today"
+        }
+        let period = first.date.map { "until \($0)" } ?? "for \(SizeSections.span(left))"
+        return left <= months
+            ? "The workload fits only \(period), short of the \(SizeSections.span(months)) planned"
+            : "The workload fits \(period)"
+    }
+
+    private var tiles: [Tile] {
+        var tiles: [Tile] = []
+        if let first = limits.first {
+            let tone = tone(of: first)
+            let time = first.exceeded ? "Now" : first.months.map(SizeSections.span)
+            let meaning = first.exceeded ? "a limit is exceeded" : "until the first known limit"
+            tiles = [
+                time.map { Tile($0, meaning, tone) } ?? Tile("No date", "no limit is reached at the stated growth"),
+                Tile("\(Phrase.factor(first.factor ?? 0))x", "today's workload reaches the \(first.subject)", tone),
+            ]
+        }
+        if result.sizes != nil {
+            let period = months > 0 ? "the next \(SizeSections.span(months))" : "today's workload"
+            let count = Phrase.count(shortSizes.count, "size")
+            tiles.append(Tile(count, "to raise for \(period)", shortSizes.isEmpty ? .neutral : .warn))
+        }
+        let demand = result.demand
+        let rates = "\(Phrase.amount(demand.readsPerSecond)) reads and \(Phrase.amount(demand.writesPerSecond)) writes"
+        return tiles + [Tile(Phrase.amount(demand.keys), "keys today, with \(rates) per second")]
+    }
+
+    private var nearestLimits: Card {
+        let rows = limits.prefix(Self.maxLimits).map { limit in
+            let date = limit.months.map { ", \(SizeSections.when($0, date: limit.date))" } ?? ""
+            return BarChart.Row(
+                label: limit.subject.capitalizedFirst,
+                value: limit.exceeded ? "exceeded" : "at \(Phrase.factor(limit.factor ?? .infinity))x\(date)",
+                tone: tone(of: limit), marks: [.bar(limit.exceeded ? 1 : 1 / (limit.factor ?? 1))])
+        }
+        let note = "Each bar is today's workload as a part of the workload that reaches the limit."
+        return Card("What breaks first", width: .half, [BarChart(rows: rows, note: note, end: 1).markup])
+    }
+
+    private var order: Card {
+        let sizes = shortSizes + SizeSections(result: result).sizes.filter { !$0.isShort }
+        let rows = sizes.map { size in
+            let today = size.today.map { KubernetesUnits.text($0, size.unit) } ?? "-"
+            return [size.name, today, KubernetesUnits.text(size.needed, size.unit), size.isShort ? "raise" : ""]
+        }
+        let table = Report.Table(header: ["resource", "today", "needed", ""], rows: rows).withoutEmptyLastColumn
+        let title = "What to order for \(months > 0 ? SizeSections.span(months) : "today's workload")"
+        return Card(title, width: .half, [Markup.table(table, highlighting: shortSizes.count)])
+    }
+}

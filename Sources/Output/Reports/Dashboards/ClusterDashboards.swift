@@ -1,0 +1,174 @@
+import Answers
+import Wording
+
+// The first screens of the results that judge a cluster's files and layout.
+
+extension CheckResult {
+    var dashboard: Dashboard {
+        let problems = findings.count { $0.severity == .problem } + scenarioErrors.count
+        let warnings = findings.count { $0.severity == .warning }
+        let counts = [(problems, "problem"), (warnings, "warning")].filter { $0.0 > 0 }.map(Phrase.count)
+        var tone = Tone.ok
+        // Findings about the placement can't be ruled out if the roles are assumed.
+        if header.roles?.notice != nil { tone = .unknown }
+        if warnings > 0 { tone = .warn }
+        if problems > 0 { tone = .down }
+        let errors = scenarioErrors.map { Markup.element("li", [Tone.down.line("PROBLEM", $0)]) }
+        let serious = errors + findings.filter { $0.severity != .note }.map(\.markup)
+        let notes = findings.filter { $0.severity == .note }.map(\.markup)
+        let lists = [
+            Markup.group("ul", class: "events", serious),
+            Markup.folded(Phrase.count(notes.count, "note"), [Markup.group("ul", class: "events", notes)]),
+        ]
+        return Dashboard(
+            tone: tone, verdict: "The check found \(counts.isEmpty ? "no problems" : Phrase.list(counts))",
+            tiles: [
+                Tile(count: problems, "problems", .down), Tile(count: warnings, "warnings", .warn),
+                Tile(count: notes.count, "notes", .neutral), Tile(count: guessed.count, "estimated inputs", .neutral),
+            ], cards: [Card("Findings", lists)]
+        ).gated(by: gate?.conditions)
+    }
+}
+
+extension CheckResult.Finding {
+    var tone: Tone {
+        switch severity {
+        case .problem: .down
+        case .warning: .warn
+        case .note: .neutral
+        }
+    }
+
+    fileprivate var markup: String {
+        let title = [tone.badge(severity.rawValue.uppercased()), Markup.text("b", object)]
+        return Markup.element(
+            "li",
+            [Markup.element("p", class: "status", title), Markup.text("p", finding), Markup.note("Fix: \(advice)")]
+        )
+    }
+}
+
+extension AdviseResult {
+    var dashboard: Dashboard {
+        let worker = header.workerNoun
+        let groups = [
+            (machines, worker), ((zones ?? []).map(\.loss), zones?.first?.kind ?? "zone"), (servers, "server"),
+        ]
+        .filter { !$0.0.isEmpty }
+        var tiles = groups.map { losses, noun in
+            let tones = losses.map(Self.tone)
+            return Tile(
+                "\(tones.count { $0 == .down }) of \(losses.count)", "\(noun)s are known single points of failure",
+                tones.max() ?? .unknown)
+        }
+        let judged = machines + (zones ?? []).map(\.loss) + servers.filter { !$0.recovers }
+        var tone = judged.map(Self.tone).max() ?? .unknown
+        var verdict = "The cluster survives the loss of any one \(worker)"
+        let steps = proposals.map(\.alone).filter(\.isAdvised)
+        if let fatal = groups.first(where: { $0.0.map(Self.tone).contains(.down) }) {
+            verdict = "The loss of one \(fatal.1) can stop writes until you act"
+        } else if tone == .unknown {
+            verdict = "The input does not show whether the cluster survives every single failure"
+        } else if tone == .warn || faults.contains(where: { $0.aftermath.recovered.value != 1 }) {
+            (tone, verdict) = (.warn, "The cluster does not always survive a single failure")
+        } else if !steps.isEmpty || plan?.meetsGoal == false {
+            (tone, verdict) = (.warn, "\(verdict), but other risks remain")
+        }
+        tiles.append(Tile(count: steps.count, "changes are advised", .neutral))
+        let rows = faults.map { fault in
+            BarChart.Row(
+                fault.fault, downtime: fault.outage.p50, tone: fault.aftermath.recovered.value == 1 ? .neutral : .down)
+        }
+        let chart = BarChart(rows: rows, note: "After a red fault, some runs don't recover.")
+        let list = Markup.group("ol", class: "fixes", steps.map { Markup.text("li", $0.title) })
+        let cards = [
+            Card("Median write downtime", width: .half, [chart.markup]), Card("Advised changes", width: .half, [list]),
+        ]
+        return Dashboard(tone: tone, verdict: verdict, explanation: [study.answer], tiles: tiles, cards: cards)
+            .interrupted(if: !study.complete)
+    }
+
+    private static func tone(_ loss: PermanentLoss) -> Tone {
+        switch loss.verdict.verdict {
+        case .survives: .ok
+        case .undecided: .unknown
+        case .fails: loss.recovers ? .warn : .down
+        // Servers have no verdict, and neither have the workers of older results.
+        case nil: loss.recovers ? .neutral : .down
+        }
+    }
+}
+
+extension PlaceResult {
+    /// The keys of the probabilities that describe a risk.
+    private static let risks = ["masterBesideOwnReplica", "majorityOnOneNode", "somePodPending"]
+
+    var dashboard: Dashboard {
+        let tiles = Self.risks.compactMap { key in
+            probabilities[key].map { risk in
+                Tile(
+                    Phrase.percent(risk.value), "of new placements: \(risk.words ?? Amounts.words(for: key))",
+                    risk.value > 0 ? .warn : .neutral)
+            }
+        }
+        var tone = tiles.map(\.tone).max() ?? .unknown
+        var verdict = "The scheduler spreads the masters and their replicas across workers"
+        if today.map(PlacementMap.init(placement:))?.remarks.isEmpty == false {
+            (tone, verdict) = (.down, "The current placement puts a quorum, or a master and its replica, on one worker")
+        } else if tone == .warn {
+            verdict = "If the pods are recreated, the scheduler may place them unsafely"
+        }
+        let rows = probabilities.entries.map { key, probability in
+            BarChart.Row(
+                label: (probability.words ?? Amounts.words(for: key)).capitalizedFirst,
+                value: Phrase.percent(probability.value),
+                tone: Self.risks.contains(key) && probability.value > 0 ? .warn : .neutral,
+                marks: [.bar(probability.value)])
+        }
+        let card = Card("Probabilities for a new placement", [BarChart(rows: rows, end: 1).markup])
+        return Dashboard(tone: tone, verdict: verdict, explanation: [answer], tiles: tiles, cards: [card])
+    }
+}
+
+extension PodPlacementResult {
+    var dashboard: Dashboard {
+        let tone: Tone = chosen == nil ? .down : .neutral
+        let rows = nodes.map { node in
+            BarChart.Row(
+                label: node.node, value: node.feasible ? "\(node.total)" : "filtered out",
+                tone: node.node == chosen ? .neutral : .unknown, marks: node.feasible ? [.bar(Double(node.total))] : [])
+        }
+        return Dashboard(
+            tone: tone, verdict: chosen.map { "\(pod) goes to \($0)" } ?? "\(pod) stays Pending",
+            explanation: [unschedulable].compactMap(\.self),
+            tiles: [
+                Tile("\(nodes.count(where: \.feasible)) of \(nodes.count)", "workers pass the filters", tone),
+                Tile(kubernetes, "version of the scheduler"),
+            ], cards: [Card("Score of each worker", [BarChart(rows: rows).markup])])
+    }
+}
+
+extension DesignResult {
+    var dashboard: Dashboard {
+        let subject = designs.first.map { "A cluster on \(Phrase.count($0.workers, "worker"))" }
+        let changed = changes.isEmpty ? "The cluster" : "With \(Phrase.count(changes.count, "change")), the cluster"
+        let (tone, verdict): (Tone, String) =
+            switch outcome {
+            case .met: (.ok, "\(subject ?? changed) meets the goal")
+            case .unmet: (.down, "No design that was tested meets the goal")
+            case .undecided: (.unknown, "It is undecided whether the goal can be met")
+            }
+        let tiles = designs.prefix(1).flatMap { design in
+            [
+                Tile(Phrase.count(design.workers, "worker"), "in \(Phrase.count(design.zones, "zone"))"),
+                Tile("\(design.workerGiB) GiB", "and \(Phrase.count(design.workerCores, "core")) on each worker"),
+                Tile(
+                    Phrase.count(design.shards, "shard"),
+                    "with \(Phrase.count(design.replicasPerMaster, "replica")) each"
+                ),
+                Tile(design.memoryLimit, "memory limit of each pod"),
+            ]
+        }
+        return Dashboard(tone: tone, verdict: verdict, explanation: [answer], tiles: tiles).gated(by: gate?.conditions)
+    }
+}

@@ -1,0 +1,97 @@
+import Answers
+import Wording
+
+// The first screens of the results that compare versions, models or settings.
+
+extension DiffResult {
+    var dashboard: Dashboard {
+        let regressions = conditions.count { $0.verdict == .failed }
+        let undecided = conditions.count { $0.verdict == .undecided }
+        let stillDown = clusters.reduce(0.0) { $0 + Double($1.stillDown) }
+        let gains = clusters.flatMap(\.changes).count { $0.verdict == .better }
+        var (tone, verdict) = (Tone.ok, "The change makes nothing worse")
+        if regressions > 0 {
+            (tone, verdict) = (.down, "The change causes \(Phrase.count(regressions, "regression"))")
+        } else if undecided > 0 || clusters.isEmpty {
+            (tone, verdict) = (.unknown, "It is undecided whether the change makes anything worse")
+        } else if stillDown > 0 {
+            (tone, verdict) = (.warn, "\(verdict), but some events are still DOWN")
+        }
+        let tiles = [
+            Tile(count: regressions, "regressions", .down), Tile(count: undecided, "undecided points", .unknown),
+            Tile(count: gains, "events get better", .ok),
+            Tile(Amounts.grouped(stillDown), "unchanged events are DOWN", stillDown > 0 ? .warn : .unknown),
+        ]
+        return Dashboard(tone: tone, verdict: verdict, explanation: [answer], tiles: tiles)
+            .gated(by: gate?.conditions)
+    }
+}
+
+extension ModelComparisonResult {
+    var dashboard: Dashboard {
+        let differing = scenarios.count { $0.statistics.values.contains { $0.difference?.visible == true } }
+        let cards = scenarios.map { scenario in
+            let charts = scenario.statistics.entries.filter { $0.value.first.value != $0.value.second.value }.map {
+                name, statistic in
+                let rows = [(first, statistic.first), (second, statistic.second)].map { model, estimate in
+                    BarChart.Row(
+                        label: model, value: StatisticValue(estimate, unit: statistic.unit).value,
+                        tone: statistic.difference?.visible == true ? .neutral : .unknown, marks: [.bar(estimate.value)]
+                    )
+                }
+                return Markup.text("h3", StatisticText(name).title) + BarChart(rows: rows).markup
+            }
+            let note = "Equal statistics are left out, and grey bars differ by no more than chance."
+            return Card(scenario.scenario, width: .half, charts + [Markup.note(note)])
+        }
+        let verdict =
+            differing == 0
+            ? "The results of the two models don't differ visibly"
+            : "The models differ visibly in \(differing) of \(Phrase.count(scenarios.count, "scenario"))"
+        return Dashboard(
+            tone: scenarios.isEmpty ? .unknown : .neutral,
+            verdict: scenarios.isEmpty ? "The models have no scenario in common" : verdict,
+            tiles: [
+                Tile("\(differences.count)", "settings differ"),
+                Tile("\(differing) of \(scenarios.count)", "scenarios have different results"),
+            ], cards: cards)
+    }
+}
+
+extension SweepTable {
+    /// Whether a statistic differs between the alternatives. One that does not gets no chart.
+    func varies(_ statistic: String) -> Bool { Set(alternatives.map { $0.statistics[statistic]?.value }).count > 1 }
+
+    /// The statistic with which the page opens: one that differs visibly, and preferably a duration.
+    var leadingStatistic: String? {
+        let names = alternatives.first?.statistics.keys ?? []
+        let visible = names.filter { name in alternatives.contains { $0.statistics[name]?.difference?.visible == true }
+        }
+        let duration = visible.first { alternatives.first?.statistics[$0]?.unit == .ms }
+        return duration ?? visible.first ?? names.first(where: varies) ?? names.first
+    }
+
+    var dashboard: Dashboard {
+        let expectations = alternatives.flatMap(\.expectations)
+        let names = alternatives.first?.statistics.keys ?? []
+        let tiles = (names.filter(varies) + names.filter { !varies($0) }).prefix(4).map { name in
+            Tile(range(of: name), StatisticText(name).title + (varies(name) ? "" : ", in all alternatives"))
+        }
+        var verdict = "The alternatives have the same results"
+        if let name = leadingStatistic, varies(name) {
+            verdict = "\(StatisticText(name).title): \(range(of: name)) across \(alternatives.count) alternatives"
+        }
+        return Dashboard(
+            tone: expectations.map { Tone($0.verdict) }.max() ?? .neutral,
+            verdict: names.isEmpty ? "The result contains no statistics" : verdict,
+            explanation: [expectations.summary ?? question], tiles: tiles
+        ).interrupted(if: !complete)
+    }
+
+    private func range(of name: String) -> String {
+        let values = alternatives.compactMap { $0.statistics[name] }.map { StatisticValue($0, unit: $0.unit) }
+            .sorted { $0.number < $1.number }
+        guard let low = values.first, let high = values.last else { return "unknown" }
+        return low.number == high.number ? low.value : low.unit.phrase(low: low.number, high: high.number)
+    }
+}

@@ -1,0 +1,113 @@
+import Answers
+import Wording
+
+/// The first screen of a comparison with a real cluster: the verdict, and the observations in their forecast ranges.
+struct ReplayDashboard {
+    let result: ReplayResult
+
+    private static let maxDots = 120
+
+    var dashboard: Dashboard {
+        let recordings = Phrase.count(result.recordings.count, "recording")
+        let (tone, verdict): (Tone, String) =
+            switch result.verdict {
+            case .agrees: (result.unreadable > 0 ? .unknown : .ok, "The simulation agrees with \(recordings)")
+            case .disagrees: (.down, "The simulation disagrees with \(recordings)")
+            case .tooLittleData: (.unknown, "There is too little data to say whether the simulation agrees")
+            }
+        var explanation = result.reasons.prefix(2).map { "\($0.capitalizedFirst)." }
+        if let cause = result.pointsTo { explanation.append("It would fit better if \(cause.ifOnly).") }
+        if result.unreadable > 0 {
+            explanation.append("\(Phrase.count(result.unreadable, "recording")) could not be read or replayed.")
+        }
+        return Dashboard(
+            tone: tone, verdict: verdict, explanation: explanation, tiles: tiles(tone), cards: [stages, transitions]
+        ).interrupted(if: !result.complete)
+    }
+
+    private func tiles(_ tone: Tone) -> [Tile] {
+        let good: Tone = tone == .ok ? .ok : .neutral
+        var tiles = [Tile("\(result.recordings.count)", result.recordings.count == 1 ? "recording" : "recordings")]
+        if let band = result.bands.first(where: { $0.nominal == 0.9 }), let covered = band.covered {
+            let meaning = "of \(Phrase.count(band.count, "transition")) are in their 90 % range"
+            tiles.append(Tile(Phrase.percent(covered), meaning, good))
+        }
+        let gaps = result.stages.compactMap { stage -> Double? in
+            guard let observed = stage.observedMedian, let forecast = stage.predictedMedian else { return nil }
+            return abs(observed - forecast)
+        }
+        if let gap = gaps.max() {
+            tiles.append(Tile(Amounts.duration(gap), "largest difference from a stage's forecast"))
+        }
+        let unexpected = result.recordings.count { $0.violation != nil || $0.unpredicted != nil }
+        let meaning = "recordings have an unexpected event"
+        return tiles + [Tile("\(unexpected)", meaning, unexpected > 0 ? max(tone, .warn) : good)]
+    }
+
+    // MARK: Stages
+
+    /// Each recording has its own forecast, so several recordings are compared by their medians.
+    private var stages: Card {
+        guard result.recordings.count == 1, let recording = result.recordings.first, !recording.stages.isEmpty else {
+            let note = "The dot is the observed median after the fault, and the vertical mark is the forecast median."
+            return Card("Failover stages", width: .half, [BarChart(rows: result.stages.map(row), note: note).markup])
+        }
+        let note =
+            "The dot is the observed time after the fault. The band is the forecast from p5 to p95, with its median."
+        let rows = recording.repeatable == false ? [] : recording.stages.map(row)
+        return Card("Failover stages", width: .half, [BarChart(rows: rows, note: note).markup])
+    }
+
+    private func row(_ stage: ReplayResult.Stage) -> BarChart.Row {
+        let isOff = stage.distance ?? 0 > stage.limit ?? .infinity
+        var marks: [BarChart.Mark] = []
+        if let forecast = stage.predictedMedian { marks.append(.rule(forecast)) }
+        if let observed = stage.observedMedian { marks.append(.dot(observed, isOff ? .down : .neutral)) }
+        let times = [stage.observedMedian, stage.predictedMedian].map { $0.map(Amounts.duration) ?? "none" }
+        return BarChart.Row(
+            label: stage.words ?? Amounts.words(for: stage.stage), value: "\(times[0]), forecast \(times[1])",
+            marks: marks)
+    }
+
+    private func row(_ stage: ReplayedRecording.Stage) -> BarChart.Row {
+        let (timing, forecast) = (stage.timing, stage.timing.predicted)
+        var row = BarChart.Row(label: stage.words ?? Amounts.words(for: stage.stage), value: "not seen", marks: [])
+        if let low = forecast.p5, let median = forecast.p50, let high = forecast.p95 {
+            row.marks = [.range(from: low, to: high), .rule(median)]
+        }
+        if let after = timing.after, let before = timing.before {
+            let observed = after / 2 + before / 2
+            row.marks.append(.dot(observed, timing.rank.map(Self.tone) ?? .unknown))
+            row.value = Amounts.duration(observed)
+        }
+        return row
+    }
+
+    // MARK: Transitions
+
+    private static func isInRange(_ rank: Double) -> Bool { (0.05...0.95).contains(rank) }
+    private static func tone(ofRank rank: Double) -> Tone { isInRange(rank) ? .neutral : .warn }
+
+    private var transitions: Card {
+        let byKind = Dictionary(grouping: result.recordings.flatMap(\.transitions), by: \.kind)
+        var isThinned = false
+        let rows = result.transitions.compactMap { kind -> BarChart.Row? in
+            let ranks = (byKind[kind.kind] ?? []).compactMap(\.timing.rank).sorted()
+            guard !ranks.isEmpty else { return nil }
+            let step = (ranks.count + Self.maxDots - 1) / Self.maxDots
+            if step > 1 { isThinned = true }
+            let dots = stride(from: step / 2, to: ranks.count, by: step).map { index in
+                BarChart.Mark.dot(ranks[index], Self.tone(ofRank: ranks[index]))
+            }
+            return BarChart.Row(
+                label: kind.words ?? Amounts.words(for: kind.kind),
+                value: "\(ranks.count(where: Self.isInRange)) of \(ranks.count) inside",
+                marks: [.range(from: 0.05, to: 0.95)] + dots)
+        }
+        let note =
+            "Each dot is an observed transition, at its percentile in its own forecast. The band is p5 to p95, so 1 "
+            + "dot in 10 falls outside by chance." + (isThinned ? " Long rows show an even sample." : "")
+        let chart = BarChart(rows: rows, note: note, end: 1)
+        return Card("Transitions in their forecast ranges", width: .half, [chart.markup])
+    }
+}

@@ -1,0 +1,187 @@
+import Quantities
+import Answers
+import Wording
+
+/// The first screen of a forecast: the downtime against its limit, where the time goes, and the distribution.
+struct RunDashboard {
+    let result: RunResult
+
+    private var downtime: Downtime { result.outage.anySlot }
+    private var expectations: [ExpectationOutcome] { result.expectations ?? [] }
+    private var limits: [DowntimeLimit] { expectations.compactMap(DowntimeLimit.init) }
+    private var unrecovered: Double { 1 - (result.probabilities.recovered.value ?? 0) }
+    private var keysLost: Double { result.probabilities.withoutKeys?.value ?? 0 }
+    private var contradictsIncident: Bool { result.observed?.values.contains { !$0.possible } ?? false }
+    private var horizon: String { Amounts.setting(result.horizon) }
+
+    var dashboard: Dashboard {
+        Dashboard(
+            tone: tone, verdict: verdict, explanation: explanation, tiles: tiles,
+            cards: [quantiles, distribution, result.work == nil ? stages : periods, Card(bestFix: result.advice)])
+    }
+
+    private var tone: Tone {
+        let expected = expectations.map { Tone($0.verdict) }.max() ?? .neutral
+        // The user's expectations may allow some runs to fail.
+        if unrecovered > 0 || keysLost > 0 { return expected == .ok ? .warn : .down }
+        let outcomes = result.probabilities
+        let isDamaged = [outcomes.withoutReplica, outcomes.withoutPod, outcomes.undrained].contains { $0.count > 0 }
+        let needsAttention = isDamaged || result.remains != nil || result.drift != nil || contradictsIncident
+        return needsAttention ? max(expected, .warn) : expected
+    }
+
+    private var verdict: String {
+        if unrecovered > 0 {
+            return "In \(Phrase.percent(unrecovered)) of runs, the cluster does not recover within \(horizon)"
+        }
+        if keysLost > 0 { return "In \(Phrase.percent(keysLost)) of runs, a shard loses keys" }
+        if let limit = limits.max(by: { $0.tone < $1.tone }) {
+            return "Write downtime is \(time(limit.outcome.value)) (\(limit.statistic)), \(limit.comparison)"
+        }
+        if downtime.unended == 0, downtime.mean == 0 { return "There is no write downtime" }
+        return "Writes stop for \(time(downtime.p50)) in the median run, and for \(time(downtime.p99)) at p99"
+    }
+
+    private var explanation: [String] {
+        let page = RunPage(result: result, room: .file)
+        let cause = result.obstacles.first.map { "The most common reason is: \($0.why)." }
+        let incident = contradictsIncident ? "The observed incident does not fit this forecast." : nil
+        let problems = [page.remainingProblemsText ?? cause, page.driftText, incident].compactMap(\.self)
+        let sentences = [expectations.summary].compactMap(\.self) + problems
+        return sentences.isEmpty ? [result.question] : sentences
+    }
+
+    private func time(_ value: Double?) -> String { value.map(Amounts.duration) ?? "over \(horizon)" }
+
+    private func tone(of statistic: SummaryStatistic) -> Tone {
+        guard downtime[statistic] != nil else { return .down }
+        return limits.filter { $0.statistic == statistic.rawValue }.map(\.tone).max() ?? .neutral
+    }
+
+    private var tiles: [Tile] {
+        let runs = Phrase.count(result.replications, "run")
+        return [
+            Tile(time(downtime.p50), "median write downtime", tone(of: .p50)),
+            Tile(time(downtime.p99), "write downtime at p99", tone(of: .p99)),
+            Tile(
+                Phrase.percent(1 - unrecovered), "of \(runs) serve all slots again",
+                unrecovered > 0 ? .down : .neutral),
+            Tile(result.probabilities.promoted.value.map(Phrase.percent) ?? "unknown", "of runs promote a replica"),
+        ]
+    }
+
+    private var quantiles: Card {
+        let limits = limits
+        let unlimited = [SummaryStatistic.p50, .p90, .p99].filter { !limits.map(\.statistic).contains($0.rawValue) }
+        var rows = unlimited.map { BarChart.Row($0.rawValue, downtime: downtime[$0]) }
+        for limit in limits {
+            var row = BarChart.Row(limit.statistic, downtime: limit.outcome.value, tone: limit.tone)
+            row.marks.append(.rule(limit.time))
+            rows.append(row)
+        }
+        let note =
+            limits.isEmpty
+            ? "No limit was given. To set one, add --expect 'outage.anySlot p99 < 15s'."
+            : "The vertical mark is the limit."
+        let chart = BarChart(rows: rows.sorted { $0.label < $1.label }, note: note)
+        let lines = expectations.map { Tone($0.verdict).line($0.verdict.rawValue.uppercased(), $0.expectation) }
+        return Card(limits.isEmpty ? "Downtime" : "Downtime against its limit", width: .half, [chart.markup] + lines)
+    }
+
+    private var distribution: Card {
+        guard let histogram = Histogram(downtime.distribution, limit: limits.map(\.time).max()) else {
+            return Card("Distribution", [])
+        }
+        let endless = downtime.unended > 0 ? "Not shown: \(Phrase.count(downtime.unended, "run")) with no end." : ""
+        return Card("Distribution", width: .half, [histogram.markup, Markup.note(endless)])
+    }
+
+    private func row(_ example: RunResult.Example) -> BarChart.Row {
+        BarChart.Row("\(example.case.capitalizedFirst) run", downtime: example.unended ? nil : example.anySlotUnserved)
+    }
+
+    /// A rolling restart or a drain has several failovers, so the stages of one would not explain its downtime.
+    private var periods: Card {
+        let rows = result.cases.filter { !$0.unserved.isEmpty }.map { example in
+            var row = row(example)
+            row.marks = example.unserved.map { .segment(from: $0.low ?? 0, to: $0.high ?? result.horizon, .second) }
+            return row
+        }
+        let note = "Time runs from the start of the operation. Each block is a period in which writes stop."
+        return Card("Where the time goes", [BarChart(rows: rows, note: note).markup])
+    }
+
+    private var stages: Card {
+        let title = "Where the time goes"
+        guard let chart = RunFigures(result: result).cases?.chart else { return Card(title, []) }
+        let rows = result.cases.enumerated().map { index, example in
+            var row = row(example)
+            row.marks = []
+            for case .boxes(let boxes, let ink, _, _) in chart.marks {
+                let own = boxes.filter { $0.y.contains(Double(result.cases.count - index)) }
+                row.marks += own.map { .segment(from: $0.x.lowerBound, to: $0.x.upperBound, ink) }
+            }
+            return row
+        }
+        let legend = chart.marks.compactMap { mark -> (ink: Chart.Ink, name: String)? in
+            guard case .boxes(let boxes, let ink, _, let name?) = mark else { return nil }
+            let lengths = boxes.map { Amounts.duration(($0.x.upperBound - $0.x.lowerBound) * 1e3) }
+            // Downtime without an end has the alert colour, and is cut off at the edge.
+            return (ink, ink == .alert ? name : "\(name) (\(Phrase.list(lengths)))")
+        }
+        let note = "Each bar starts at the fault. The figure is the run's total downtime."
+        return Card(title, [BarChart(rows: rows, note: note, legend: legend).markup])
+    }
+}
+
+/// An expectation that limits the write downtime, such as `outage.anySlot p99 < 15s`.
+private struct DowntimeLimit {
+    let outcome: ExpectationOutcome
+    /// `mean` or `pNN`.
+    let statistic: String
+    /// In ms.
+    let time: Double
+
+    /// A result has the expectation only in the syntax of `--expect`. Nil for any other kind of expectation.
+    init?(_ outcome: ExpectationOutcome) {
+        guard let match = outcome.expectation.wholeMatch(of: /(\S+)\s+([^\s<]+)\s*<=?(.+)/),
+            case .anySlotUnserved? = Quantity(named: String(match.1)),
+            let time = SweepCurves.number(in: String(match.3).filter { !$0.isWhitespace })
+        else { return nil }
+        (self.outcome, statistic, self.time) = (outcome, String(match.2), time)
+    }
+
+    var tone: Tone { Tone(outcome.verdict) }
+
+    var comparison: String {
+        let limit = "the limit of \(Amounts.setting(time))"
+        return switch outcome.verdict {
+        case .met: "within \(limit)"
+        case .missed: "above \(limit)"
+        case .undecided: "but \(limit) needs more runs to decide"
+        }
+    }
+}
+
+extension [ExpectationOutcome] {
+    /// The number of expectations with the worst verdict, in a sentence; nil if there are none.
+    var summary: String? {
+        guard let worst = map(\.verdict).max(by: { Tone($0) < Tone($1) }) else { return nil }
+        guard count > 1 else { return "The expectation is \(worst.rawValue)." }
+        let alike = count { $0.verdict == worst }
+        return "\(alike) of \(count) expectations \(alike == 1 ? "is" : "are") \(worst.rawValue)."
+    }
+}
+
+extension Card {
+    /// The most helpful change, with its commands folded.
+    init(bestFix advice: ChangeAdvice) {
+        let content = advice.change.map { change in
+            [
+                Markup.text("p", BestChangeText(change).sentence),
+                Markup.folded("How to apply it", change.command == nil ? [Markup.code(change.apply)] : []),
+            ]
+        }
+        self.init("Recommended change", content ?? [])
+    }
+}

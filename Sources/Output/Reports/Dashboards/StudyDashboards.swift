@@ -1,0 +1,213 @@
+import Answers
+import Wording
+
+// The first screens of the studies that measure without a limit. None of them is ever green.
+
+extension Dashboard {
+    /// A study's first screen, with its best fix after the cards. Its full answer is folded.
+    fileprivate init(
+        _ header: ResultHeader, _ study: StudySummary, _ advice: ChangeAdvice, tone: Tone, verdict: String,
+        tiles: [Tile], cards: [Card]
+    ) {
+        self = Dashboard(
+            tone: tone, verdict: verdict, tiles: tiles, cards: cards + [Card(bestFix: advice)],
+            notice: Envelope(roles: header.roles).notices
+        ).interrupted(if: !study.complete)
+    }
+}
+
+extension Tile {
+    /// A downtime in ms; nil if it does not end.
+    fileprivate init(downtime: Double?, _ meaning: String) {
+        self.init(downtime.map(Amounts.duration) ?? "No recovery", meaning, downtime == nil ? .down : .neutral)
+    }
+}
+
+extension TradeoffResult {
+    var dashboard: Dashboard {
+        let current = Amounts.setting(Double(modelTimeout))
+        var verdict = "No node timeout is clearly the best trade-off"
+        var tiles = [Tile(current, "node timeout today")]
+        if let knee {
+            let best = Amounts.setting(Double(knee))
+            verdict =
+                knee == modelTimeout
+                ? "Keep the node timeout at \(current)" : "The best trade-off is a node timeout of \(best)"
+            tiles.append(Tile(best, "best trade-off"))
+        }
+        if let point = points.first(where: { $0.timeout == knee ?? modelTimeout }) {
+            let timeout = Amounts.setting(Double(point.timeout))
+            tiles.append(Tile(downtime: point.outage.p50, "median downtime at \(timeout)"))
+            tiles.append(Tile(Self.rate(point), "false failovers a month at \(timeout)"))
+        }
+        let downtimes = points.map { BarChart.Row(label($0), downtime: $0.outage.p50, tone: tone($0)) }
+        let rates = points.map { point in
+            BarChart.Row(
+                label: label(point), value: Self.rate(point), tone: tone(point),
+                marks: [.bar(point.falseFailoversPerMonth.value)])
+        }
+        let cards = [
+            Card("Median downtime, by node timeout", width: .half, [BarChart(rows: downtimes).markup]),
+            Card("False failovers a month, by node timeout", width: .half, [BarChart(rows: rates).markup]),
+        ]
+        return Dashboard(header, study, advice, tone: .neutral, verdict: verdict, tiles: tiles, cards: cards)
+    }
+
+    private static func rate(_ point: Point) -> String {
+        point.falseFailoversPerMonth.value.map(Phrase.small) ?? "unknown"
+    }
+
+    private func tone(_ point: Point) -> Tone { point.timeout == knee ?? modelTimeout ? .neutral : .unknown }
+
+    private func label(_ point: Point) -> String {
+        let timeout = Amounts.setting(Double(point.timeout))
+        if point.timeout == knee { return "\(timeout), best" }
+        return point.timeout == modelTimeout ? "\(timeout), today" : timeout
+    }
+}
+
+extension RestartResult {
+    var dashboard: Dashboard {
+        var tiles: [Tile] = []
+        var cards: [Card] = []
+        for curve in curves {
+            let address = curve.words ?? Amounts.words(for: curve.returns)
+            if let crossing = curve.crossing?.value {
+                tiles.append(Tile(Amounts.duration(crossing), "down, and back \(address): half of the runs fail over"))
+            }
+            let rows = curve.points.map { point in
+                let promoted = point.outcome.promoted.value
+                return BarChart.Row(
+                    label: Amounts.setting(point.away), value: promoted.map(Phrase.percent) ?? "unknown",
+                    marks: [.bar(promoted ?? 0)])
+            }
+            let chart = BarChart(rows: rows, note: "The runs with a failover, by how long the master is down.", end: 1)
+            cards.append(Card("Failovers if the master is back \(address)", width: .half, [chart.markup]))
+        }
+        for (outcome, faults) in [(asModelled, "pod deletions"), (crashed, "crashes")] {
+            guard let promoted = outcome?.promoted.value else { continue }
+            tiles.append(Tile(Phrase.percent(promoted), "of a master's \(faults) cause a failover"))
+        }
+        let verdict =
+            curves.compactMap { $0.crossing?.value }.max().map {
+                "A master that is down for more than \(Amounts.duration($0)) is usually replaced"
+            } ?? "The tested restart times don't show when a failover becomes likely"
+        return Dashboard(header, study, advice, tone: .neutral, verdict: verdict, tiles: tiles, cards: cards)
+    }
+}
+
+extension MaintenanceResult {
+    var dashboard: Dashboard {
+        // The other variants have safeguards that the cluster lacks today.
+        let unchanged = works.filter { !$0.failoverFirst && !$0.budget }
+        let worst = unchanged.max { (tone($0), $0.anySlot.p50 ?? 0) < (tone($1), $1.anySlot.p50 ?? 0) }
+        let rows = works.map { work in
+            let isEndless = work.end == .hangs || work.end == .stillRunning
+            return BarChart.Row(
+                label: work.name.capitalizedFirst, value: figure(work), tone: tone(work),
+                marks: [.bar(isEndless ? nil : work.anySlot.p50)])
+        }
+        let note =
+            "The median, summed over the whole operation. Orange operations leave a problem behind, and red ones hang "
+            + "or don't always recover."
+        return Dashboard(
+            header, study, advice, tone: worst.map(tone) ?? .unknown,
+            verdict: worst.map(verdict) ?? "Nothing was simulated",
+            tiles: unchanged.prefix(4).map { Tile(figure($0), "downtime: \($0.name)", tone($0)) },
+            cards: [Card("Write downtime of each operation", [BarChart(rows: rows, note: note).markup])])
+    }
+
+    private func tone(_ work: Operation) -> Tone {
+        switch work.end {
+        case .hangs: .down
+        case .stillRunning, .nothingReplaced: .unknown
+        case .done where work.aftermath.recovered.value != 1 || work.aftermath.withoutKeys?.value ?? 0 > 0: .down
+        case .done: work.remains == nil && work.drift == nil ? .neutral : .warn
+        }
+    }
+
+    private func figure(_ work: Operation) -> String {
+        switch work.end {
+        case .done: work.anySlot.p50.map(Amounts.duration) ?? "no recovery"
+        case .hangs: "hangs"
+        case .stillRunning: "not finished"
+        case .nothingReplaced: "replaces no pod"
+        }
+    }
+
+    private func verdict(_ work: Operation) -> String {
+        let subject = "The worst operation (\(work.name))"
+        switch work.end {
+        case .hangs, .nothingReplaced: return "\(subject) \(figure(work))"
+        case .stillRunning: return "\(subject) does not finish in the simulated time"
+        case .done:
+            guard let downtime = work.anySlot.p50 else { return "\(subject) stops writes, and they don't resume" }
+            let damage = tone(work) == .neutral ? "" : " and can leave a problem behind"
+            return "\(subject) stops writes for \(Amounts.duration(downtime))\(damage)"
+        }
+    }
+}
+
+extension LossesResult {
+    var dashboard: Dashboard {
+        func lost(_ row: Row) -> Double { row.lost.mean.value ?? .infinity }
+        let unprotected = rows.filter { $0.protection == "none" }
+        let lossy = unprotected.filter { lost($0) > 0 }
+        let tone: Tone = lossy.isEmpty ? .neutral : .warn
+        var verdict = "No run lost an acknowledged write without protection"
+        var tiles = [Tile("\(lossy.count) of \(unprotected.count)", "faults lose acknowledged writes", tone)]
+        var cards: [Card] = []
+        if let worst = lossy.max(by: { lost($0) < lost($1) }) {
+            verdict =
+                "The worst fault (\(worst.fault)) loses \(Phrase.small(lost(worst))) acknowledged "
+                + "writes on average"
+            tiles.append(Tile(Phrase.small(worst.lost.p99.value ?? .infinity), "writes are lost in it at p99", tone))
+            func bar(_ label: String, _ row: Row) -> BarChart.Row {
+                BarChart.Row(
+                    label: label, value: Phrase.small(lost(row)), tone: lost(row) > 0 ? .warn : .neutral,
+                    marks: [.bar(row.lost.mean.value)])
+            }
+            let faults = BarChart(rows: unprotected.map { bar($0.fault, $0) })
+            let protections = BarChart(
+                rows: rows.filter { $0.fault == worst.fault }.map { bar($0.words ?? $0.protection, $0) })
+            cards = [
+                Card("Mean writes lost, by fault", width: .half, [faults.markup]),
+                Card("The worst fault, by protection", width: .half, [protections.markup]),
+            ]
+        }
+        tiles.append(Tile(Phrase.amount(load), "writes per second on each master"))
+        if let wait = waitLatency.p50 { tiles.append(Tile(Amounts.duration(wait), "median latency of WAIT")) }
+        return Dashboard(header, study, advice, tone: tone, verdict: verdict, tiles: tiles, cards: cards)
+    }
+}
+
+extension ClientsResult {
+    var dashboard: Dashboard {
+        let sorted = clients.sorted { $0.back.p50 ?? .infinity < $1.back.p50 ?? .infinity }
+        let hasSeveralEntries = Set(clients.map(\.access)).count > 1
+        let rows = sorted.map { client in
+            let entry = hasSeveralEntries ? " (\(client.words ?? client.access.rawValue))" : ""
+            let star = unmeasuredClients.contains(client.client) ? " *" : ""
+            var row = BarChart.Row(client.client + star + entry, downtime: client.back.p50)
+            if let recovery = servers?.p50 { row.marks.append(.rule(recovery)) }
+            return row
+        }
+        var tiles = servers.map { [Tile(downtime: $0.p50, "for the servers, at the median")] } ?? []
+        var verdict = "No client was simulated"
+        if let first = sorted.first, let last = sorted.last {
+            tiles.append(Tile(downtime: first.back.p50, "with \(first.client)"))
+            if sorted.count > 1 { tiles.append(Tile(downtime: last.back.p50, "with \(last.client), the slowest")) }
+            let outcome = last.back.p50.map { "writes again within \(Amounts.duration($0))" } ?? "does not recover"
+            verdict = "After \(scenario), the slowest client \(outcome) in the median run"
+        }
+        let recoveries = clients.map(\.back) + (others ?? []).filter { $0.client != nil }.map(\.back)
+        let stuck = recoveries.count { $0.unended > 0 }
+        let tone: Tone = stuck > 0 ? .warn : .neutral
+        tiles.append(Tile("\(stuck) of \(recoveries.count)", "pairs of client and fault don't always recover", tone))
+        let note = "The median of each client. The vertical mark is that of the servers."
+        let chart = BarChart(rows: rows, note: unmeasuredClients.isEmpty ? note : "\(note) \(ClientsPage.untestedNote)")
+        return Dashboard(
+            header, study, advice, tone: rows.map(\.tone).reduce(tone, max), verdict: verdict, tiles: tiles,
+            cards: [Card("Application downtime after \(scenario)", [chart.markup])])
+    }
+}

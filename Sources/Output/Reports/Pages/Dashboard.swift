@@ -1,0 +1,148 @@
+import Answers
+
+/// The first screen of an HTML page: a verdict, a few large figures, and the pictures that answer the question.
+struct Dashboard: Sendable, Equatable {
+    var tone: Tone
+    /// The answer in one sentence.
+    var verdict: String
+    /// Sentences in smaller type below the verdict.
+    var explanation: [String] = []
+    var tiles: [Tile] = []
+    var cards: [Card] = []
+    /// The line above the verdict; nil for the report's title.
+    var subject: String?
+    /// The facts on which the whole answer depends; nil for the report's notice.
+    var notice: [Report.Block]?
+    /// Details that are folded below the cards.
+    var details: [Card] = []
+
+    /// Adds the conditions of `--fail-on`. A gate can make the tone worse, but never better.
+    func gated(by conditions: [OverviewResult.Condition]?) -> Dashboard {
+        guard let conditions, !conditions.isEmpty else { return self }
+        var dashboard = self
+        let lines = conditions.map { condition in
+            let text = "\(condition.id): \(condition.found) (allowed: \(condition.allowed))"
+            return Markup.statusLine(condition.verdict.status, label: condition.verdict.rawValue.uppercased(), text)
+        }
+        dashboard.cards.insert(Card("Gate", lines), at: 0)
+        for condition in conditions where condition.verdict != .passed {
+            let sentence = "The gate on \(condition.id) \(condition.verdict == .failed ? "failed" : "is undecided")."
+            if !dashboard.explanation.contains(sentence) { dashboard.explanation.append(sentence) }
+            dashboard.tone = max(dashboard.tone, Tone(condition.verdict.status))
+        }
+        return dashboard
+    }
+
+    /// Marks the result of a command that was stopped early, which is never shown as healthy.
+    func interrupted(if isInterrupted: Bool) -> Dashboard {
+        guard isInterrupted else { return self }
+        var dashboard = self
+        dashboard.tone = max(tone, .unknown)
+        dashboard.explanation.append("The command was interrupted, so the result is incomplete.")
+        return dashboard
+    }
+}
+
+/// A status colour, ordered from best to worst. Its name is a CSS class.
+enum Tone: String, CaseIterable, Comparable, Sendable {
+    case ok
+    /// There is no limit to compare with, so the value is neither good nor bad.
+    case neutral
+    case close, unknown, warn, down
+
+    init(_ status: ClusterOverview.Status) {
+        switch status {
+        case .ok: self = .ok
+        case .close: self = .close
+        case .unknown: self = .unknown
+        case .warn: self = .warn
+        case .down: self = .down
+        }
+    }
+
+    init(_ verdict: ExpectationOutcome.Verdict) {
+        switch verdict {
+        case .met: self = .ok
+        case .undecided: self = .unknown
+        case .missed: self = .down
+        }
+    }
+
+    static func < (one: Tone, other: Tone) -> Bool { allCases.prefix { $0 != other }.contains(one) }
+
+    /// The word for readers who can't tell the colours apart.
+    var label: String {
+        switch self {
+        case .neutral: "INFO"
+        case .down: "FAILED"
+        case .ok, .close, .unknown, .warn: rawValue.uppercased()
+        }
+    }
+
+    func badge(_ label: String) -> String { Markup.text("b", class: "badge \(rawValue)", label) }
+
+    /// A sentence after a badge.
+    func line(_ label: String, _ sentence: String) -> String {
+        Markup.element("p", class: "status", [badge(label), Markup.text("span", sentence)])
+    }
+}
+
+/// A large figure with its meaning.
+struct Tile: Sendable, Equatable {
+    var value: String
+    var meaning: String
+    var tone: Tone
+
+    init(_ value: String, _ meaning: String, _ tone: Tone = .neutral) {
+        (self.value, self.meaning, self.tone) = (value, meaning, tone)
+    }
+
+    /// A count, which is grey if it is zero.
+    init(count: Int, _ meaning: String, _ tone: Tone) { self.init("\(count)", meaning, count > 0 ? tone : .unknown) }
+
+    var markup: String {
+        Markup.element("li", class: tone.rawValue, [Markup.text("b", value), Markup.text("span", meaning)])
+    }
+}
+
+/// A titled part of a page. A card without content is left out.
+struct Card: Sendable, Equatable {
+    /// The part of a row that a card takes on a wide screen.
+    enum Width: String, Sendable {
+        case third, half, full
+        case twoThirds = "two-thirds"
+    }
+
+    var title: String
+    var width: Width
+    var tone: Tone
+    /// Markup, in which all text is escaped already.
+    var content: [String]
+
+    init(_ title: String, width: Width = .full, tone: Tone = .neutral, _ content: [String]) {
+        (self.title, self.width, self.tone) = (title, width, tone)
+        self.content = content.filter { !$0.isEmpty }
+    }
+
+    private var heading: String { Markup.text("h2", title) }
+
+    var markup: String {
+        guard !content.isEmpty else { return "" }
+        return Markup.element("section", class: "card \(width.rawValue) \(tone.rawValue)", [heading] + content)
+    }
+
+    /// The title alone, until the reader opens it.
+    var folded: String {
+        guard !content.isEmpty else { return "" }
+        return Markup.element("details", class: "fold", [Markup.element("summary", [heading])] + content)
+    }
+}
+
+extension Report {
+    /// Adds the first screen, which only files have.
+    func headed(by dashboard: @autoclosure () -> Dashboard, in room: Room) -> Report {
+        var report = self
+        if room == .file { report.dashboards = [dashboard()] }
+        return report
+    }
+}

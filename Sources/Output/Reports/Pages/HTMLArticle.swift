@@ -1,0 +1,75 @@
+/// The layout of one report: its dashboard and drawing, then its sections, most of them folded, and its basis.
+struct HTMLArticle {
+    let report: Report
+    /// The report's position on the page, from 1.
+    let number: Int
+
+    /// A result without a dashboard of its own, such as one from a later version, shows its answer without a status.
+    var dashboards: [Dashboard] {
+        guard report.dashboards.isEmpty else { return report.dashboards }
+        return [Dashboard(tone: .neutral, verdict: report.answer.first ?? report.title)]
+    }
+
+    var tone: Tone { dashboards.map(\.tone).max() ?? .unknown }
+
+    func markup(_ blocks: inout HTMLBlocks) throws(Gnuplot.Failure) -> String {
+        var (open, folded): ([Card], [Card]) = ([], [answer])
+        for section in sections {
+            let card = Card(section.heading, try blocks.markup(section.blocks, below: section.heading))
+            if section.isProminent { open.append(card) } else { folded.append(card) }
+        }
+        var parts: [String] = []
+        for dashboard in dashboards {
+            let notice = try blocks.markup(dashboard.notice ?? report.notice)
+            parts += [Self.top(of: dashboard, subject: report.title, notice: notice), Self.row(dashboard.cards)]
+            parts += dashboard.details.map(\.folded)
+        }
+        parts += [drawing, Self.row(open)] + folded.map(\.folded) + [HTMLBasis(report: report).markup]
+        return "<article id=\"report-\(number)\">\n\(parts.filter { !$0.isEmpty }.joined(separator: "\n"))\n</article>"
+    }
+
+    /// The verdict, the notice and the tiles.
+    static func top(of dashboard: Dashboard, subject: String, notice: [String] = []) -> String {
+        let explanation = dashboard.explanation.joined(separator: " ")
+        let verdict = [
+            Markup.text("p", class: "subject", dashboard.subject ?? subject), Markup.text("h1", dashboard.verdict),
+            explanation.isEmpty ? "" : Markup.text("p", explanation),
+        ]
+        return Markup.element("header", class: "verdict \(dashboard.tone.rawValue)", verdict)
+            + Markup.group("div", class: "notice unknown", notice)
+            + Markup.group("ul", class: "tiles", dashboard.tiles.map(\.markup))
+    }
+
+    private static func row(_ cards: [Card]) -> String { Markup.group("div", class: "cards", cards.map(\.markup)) }
+
+    /// The sections to show. One without a heading continues the one before it, and a page's only table is not folded.
+    private var sections: [Report.Section] {
+        var sections: [Report.Section] = []
+        for section in report.body where !section.isOnDashboard && !(section.isInDrawing && report.drawing != nil) {
+            if let last = sections.last, section.heading.isEmpty || section.heading == last.heading {
+                sections[sections.count - 1].blocks += section.blocks
+            } else {
+                sections.append(section)
+            }
+        }
+        let withTables = sections.indices.filter { sections[$0].hasTable }
+        if withTables.count == 1 { sections[withTables[0]].isProminent = true }
+        return sections
+    }
+
+    private var answer: Card {
+        let sentences = [report.question].compactMap(\.self) + report.answer + [report.caption].compactMap(\.self)
+        return Card("Question and full answer", sentences.map { Markup.text("p", $0) })
+    }
+
+    private var drawing: String {
+        switch report.drawing {
+        case .story(let playback, let headline):
+            let isVerdict = dashboards.contains { $0.verdict == headline }
+            return (isVerdict ? "" : Markup.text("h2", class: "headline", headline))
+                + StoryDrawing(playback: playback, name: "\(number)").markup
+        case .pictures(let pictures): return ScenePicture.markup(pictures)
+        case nil: return ""
+        }
+    }
+}

@@ -1,0 +1,61 @@
+import Answers
+import Wording
+
+/// The small parts that all pages share. Each is empty if it has no content.
+extension Markup {
+    static func group(_ tag: String, class names: String? = nil, _ children: [String]) -> String {
+        children.allSatisfy(\.isEmpty) ? "" : element(tag, class: names, children)
+    }
+
+    static func folded(_ summary: String, _ children: [String]) -> String {
+        children.allSatisfy(\.isEmpty) ? "" : element("details", [text("summary", summary)] + children)
+    }
+
+    static func note(_ sentence: String) -> String { group("p", class: "muted", [escaped(sentence)]) }
+
+    static func list(_ items: [String]) -> String { group("ul", items.map { text("li", $0) }) }
+
+    static func legend(_ entries: [(ink: Chart.Ink, name: String)]) -> String {
+        let items = entries.map { ink, name in "<li style=\"--ink:var(--\(ink.rawValue))\">\(escaped(name))</li>" }
+        return group("ul", class: "legend", items)
+    }
+
+    /// Opens a block that gets a Copy button.
+    static let commandsTag = "<pre class=\"commands\">"
+
+    /// Verbatim lines. If they are all comments, there is nothing to copy.
+    static func code(_ lines: [String]) -> String {
+        guard !lines.isEmpty else { return "" }
+        let areComments = lines.allSatisfy { line in line.first { !$0.isWhitespace } ?? "#" == "#" }
+        return "\(areComments ? "<pre>" : commandsTag)<code>\(lines.map(escaped).joined(separator: "\n"))</code></pre>"
+    }
+
+    /// - Parameter highlighted: the number of rows at the top that need attention.
+    static func table(_ table: Report.Table, highlighting highlighted: Int = 0) -> String {
+        guard !table.rows.isEmpty else { return "" }
+        func cells(_ texts: [String], isHeader: Bool) -> String {
+            texts.enumerated().map { column, cell in
+                let rest = "\(table.left.contains(column) ? "" : " class=\"n\"")>\(escaped(cell))"
+                if isHeader { return "<th scope=\"col\"\(rest)</th>" }
+                return column == 0 ? "<th scope=\"row\"\(rest)</th>" : "<td\(rest)</td>"
+            }.joined()
+        }
+        let head = group("thead", [group("tr", [cells(table.header, isHeader: true)])])
+        let rows = table.rows.enumerated().map { index, row in
+            element("tr", class: index < highlighted ? Tone.warn.rawValue : nil, [cells(row, isHeader: false)])
+        }
+        // Scrollable elements must be reachable by keyboard.
+        return "<div class=\"table\" tabindex=\"0\">\(element("table", [head, element("tbody", rows)]))</div>"
+    }
+
+    static func statusLine(_ status: ClusterOverview.Status, label: String? = nil, _ sentence: String) -> String {
+        Tone(status).line(label ?? status.rawValue.uppercased(), sentence)
+    }
+
+    static func badge(_ status: ClusterOverview.Status, label: String? = nil) -> String {
+        Tone(status).badge(label ?? status.rawValue.uppercased())
+    }
+
+    /// A fraction as a CSS length.
+    static func percent(_ fraction: Double) -> String { "\(Digits.fixed(min(1, max(0, fraction)) * 100, 1))%" }
+}

@@ -1,0 +1,84 @@
+import Answers
+import Wording
+
+/// The main events of a timeline, chosen so that they fit one screen of 80 columns.
+struct BriefStory {
+    /// The most important first.
+    private enum Rank: CaseIterable {
+        case fault, writes, role, process, failure, detection, recovery, clusterState, action
+    }
+
+    private typealias Entry = (line: StoryLines.Line, rank: Rank)
+
+    let result: TimelineResult
+
+    /// The heading and the ending take the rest of the screen.
+    private static let maxLines = 19
+
+    /// The ranks of observations that several servers share, by their kind. The other kinds are gossip about these.
+    private static let observations: [Substring: Rank] = [
+        "failed": .failure, "suspected": .detection, "voteGranted": .recovery, "voteRefused": .action,
+        "stateFail": .clusterState, "stateOk": .clusterState, "failCleared": .clusterState,
+    ]
+
+    var table: Report.Table {
+        let changes = result.scene?.changes ?? []
+        let events: [Entry] = StoryLines.gathered(result.story).compactMap { line in
+            rank(of: line, among: changes).map { (line, $0) }
+        }
+        let entries = (events + writes).sorted { $0.line.time < $1.line.time }
+        let rows = entries.map { line, _ in
+            let others = line.others > 0 ? " +\(line.others)" : ""
+            return ["\(Digits.fixed(line.time / 1e3, 3)) s", (line.who ?? "") + others, line.text]
+        }
+        let margin = [0, 1].map { column in 2 + (rows.map { $0[column].count }.max() ?? 0) }.reduce(0, +)
+        let heights = rows.map { Phrase.lines(of: $0[2], width: max(16, 80 - margin)).count }
+        let shown = Self.choose(entries.map(\.rank), heights: heights)
+        return Report.Table(header: [], rows: shown.map { rows[$0] }, left: [1, 2])
+    }
+
+    /// A rank is shown in full or not at all, unless the screen would stay half empty. It then gets its earliest lines.
+    private static func choose(_ ranks: [Rank], heights: [Int]) -> [Int] {
+        var (shown, room) = ([Int](), maxLines)
+        for rank in Rank.allCases {
+            let candidates = ranks.indices.filter { ranks[$0] == rank }
+            guard candidates.map({ heights[$0] }).reduce(0, +) <= room || room > maxLines / 2 else { continue }
+            for index in candidates where heights[index] <= room {
+                shown.append(index)
+                room -= heights[index]
+            }
+        }
+        return shown.sorted()
+    }
+
+    /// A server's own action ranks by the change that the scene has for it at that moment.
+    private func rank(of line: StoryLines.Line, among changes: [SceneChange]) -> Rank? {
+        guard let who = line.who else { return .fault }
+        if let news = line.news { return Self.observations[news.prefix { $0 != " " }] }
+        for change in changes where change.time == line.time {
+            switch change.event {
+            case .role(who, _, _): return .role
+            case .state(who, .down): return .process
+            case .state(who, _): return .recovery
+            default: continue
+            }
+        }
+        return .action
+    }
+
+    /// The moments at which write downtime begins and ends.
+    private var writes: [Entry] {
+        guard let scene = result.scene else { return [] }
+        var down = Set(scene.slots.filter { $0.master == nil }.map(\.slots))
+        var entries: [Entry] = []
+        for change in scene.changes {
+            guard case .slots(let slots, let master, _) = change.event else { continue }
+            let wasServed = down.isEmpty
+            if master == nil { down.insert(slots) } else { down.remove(slots) }
+            guard wasServed != down.isEmpty else { continue }
+            let text = wasServed ? "WRITES STOP, first on slots \(slots)" : "WRITES RESUME on all slots"
+            entries.append((StoryLines.Line(time: change.time, who: nil, text: text, changes: []), .writes))
+        }
+        return entries
+    }
+}

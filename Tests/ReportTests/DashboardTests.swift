@@ -1,0 +1,130 @@
+import Foundation
+import Answers
+import Testing
+
+@testable import Reports
+
+@Suite("The first screen of a page")
+struct DashboardTests {
+    private func html(_ results: any Reportable...) throws -> String {
+        try HTMLPage(results.map { $0.report(in: .file) }, gnuplot: nil).text()
+    }
+
+    private func dashboard(_ result: some Reportable) throws -> Dashboard {
+        try #require(result.report(in: .file).dashboards.first)
+    }
+
+    /// The part of a page above its first folded section.
+    private func unfolded(_ page: String) -> String { page.components(separatedBy: "<details class=\"fold\">")[0] }
+
+    /// A forecast in which every run recovers.
+    private func forecast(verdict: String?) throws -> RunResult {
+        let expectations = verdict.map {
+            #""expectations": [{"expectation": "outage.anySlot p90 < 9s", "verdict": "\#($0)", "value": 8000, "#
+                + #""unit": "ms"}], "#
+        }
+        let text = try Samples.forecastText().replacing("\"related\"", with: "\(expectations ?? "")\"related\"")
+        var result = try Samples.result(text, as: RunResult.self)
+        result.probabilities.recovered.value = 1
+        return result
+    }
+
+    @Test("Every kind of result has a short verdict of its own")
+    func verdicts() throws {
+        let files = try Samples.allPinned()
+        #expect(files.count > 20)
+        for file in files { #expect((10...120).contains(try dashboard(file.result).verdict.count), "\(file.name)") }
+    }
+
+    @Test(
+        "A forecast is green only if it meets an expectation",
+        arguments: [(String?.none, Tone.neutral), ("met", .ok), ("undecided", .unknown), ("missed", .down)])
+    func expectation(verdict: String?, tone: Tone) throws {
+        var result = try forecast(verdict: verdict)
+        #expect(try dashboard(result).tone == tone)
+        #expect(try dashboard(result).verdict.contains("the limit of 9 s") == (verdict != nil))
+        result.probabilities.recovered.value = 0.99
+        #expect(try dashboard(result).tone >= .warn)
+    }
+
+    @Test("A forecast's first screen needs no gnuplot, and its histogram holds all runs that end")
+    func pictures() throws {
+        let result = try forecast(verdict: "met")
+        let top = unfolded(try html(result))
+        #expect(top.contains("class=\"histogram\"") && top.contains("class=\"segment\"") && !top.contains("gnuplot"))
+        let histogram = try #require(Histogram(result.outage.anySlot.distribution, limit: nil))
+        #expect(abs(histogram.fractions.reduce(0, +) - 0.95) < 1e-9)
+    }
+
+    @Test("A sizing's colour follows its limits within the period, and unknown sizes are not green")
+    func capacity() throws {
+        var result = try Samples.pinned("capacity", as: CapacityResult.self)
+        result.limits[0].months = 6
+        for (kind, tone) in [(CapacityLimit.Kind.agreed, Tone.warn), (.hard, .down)] {
+            result.limits[0].kind = kind
+            #expect(try dashboard(result).tone == tone)
+        }
+        result.later?.months = 3
+        #expect(try dashboard(result).tone == .ok)
+        result.fits = nil
+        #expect(try dashboard(result).tone == .unknown && dashboard(result).tiles.allSatisfy { $0.tone != .ok })
+    }
+
+    @Test("A resource whose use does not change has no chart")
+    func flatTrend() throws {
+        var result = try Samples.pinned("capacity", as: CapacityResult.self)
+        #expect(try html(result).contains("It grows from"))
+        var trend = try #require(result.trends?.first)
+        for index in trend.points.indices { trend.points[index].use = 1 }
+        result.trends = [trend]
+        #expect(try !html(result).contains("It grows from"))
+    }
+
+    @Test("A comparison is green only if it agrees and is complete, and a page of several has the worst colour")
+    func replay() throws {
+        let agreeing = try Samples.result(Samples.replay, as: ReplayResult.self)
+        var (stopped, sparse, wrong) = (agreeing, agreeing, agreeing)
+        (stopped.complete, sparse.verdict, wrong.verdict) = (false, .tooLittleData, .disagrees)
+        #expect(
+            try [agreeing, stopped, sparse, wrong].map { try dashboard($0).tone } == [.ok, .unknown, .unknown, .down])
+        let page = try html(agreeing, wrong)
+        #expect(page.firstMatch(of: /class="verdict (\w+)/)?.1 == "down" && page.contains("1 of the 2 results needs"))
+    }
+
+    @Test("A year is undecided if high failure rates would miss the SLO, and has no status without one")
+    func availability() throws {
+        let file = try Samples.shippedResult(Samples.package.appending(path: "reports/availability.json"))
+        var result = try #require(file.result as? AvailabilityResult)
+        result.gate = nil
+        for (budget, tone) in [(1, Tone.down), (result.downtimeMinutes.value + 1, .unknown)] {
+            result.slo?.budgetMinutes = budget
+            #expect(try dashboard(result).tone == tone)
+        }
+        result.slo = nil
+        #expect(try dashboard(result).tone == .neutral)
+    }
+
+    @Test("A page's only table is not folded, however long it is")
+    func onlyTable() throws {
+        var result = try Samples.pinned("losses", as: LossesResult.self)
+        result.rows = Array(repeating: result.rows[0], count: 24)
+        #expect(unfolded(try html(result)).ranges(of: "<th scope=\"row\"").count == 24)
+    }
+
+    @Test("Comments alone get no Copy button")
+    func comments() {
+        #expect(!Markup.code(["# add a worker", ""]).contains(Markup.commandsTag))
+        #expect(Markup.code(["# then", "kubectl get pods"]).contains(Markup.commandsTag))
+    }
+
+    @Test("Names stay text on every kind of page")
+    func escaping() throws {
+        for file in try Samples.allPinned() {
+            var text = try String(contentsOf: Samples.answers.appending(path: file.name), encoding: .utf8)
+            for name in ["node1", "redis-app", "six-processes", "kill-master", "two-hosts", "lettuce"] {
+                text = text.replacingOccurrences(of: name, with: "<img>\(name)")
+            }
+            #expect(try !html(Samples.result(text).result).contains("<img>"), "\(file.name)")
+        }
+    }
+}
