@@ -91,7 +91,7 @@ test-build: dependencies
 
 ## Regenerates the pinned output in Tests/CommandTests/Answers, and docs/schemas. `git diff` shows the changes.
 answers: test-build
-	REHEARSE_PIN_ANSWERS=1 swift test --skip-build --filter PinnedAnswerTests --filter SchemaFileTests
+	REHEARSE_PIN_ANSWERS=1 swift test --skip-build --filter PinnedAnswerTests --filter SchemaFileTests --filter SettingListTests
 
 ## Simulates with one seed after another, until one fails or you press Ctrl-C.
 soak: dependencies
@@ -204,6 +204,7 @@ lint: python-lint
 	swift format lint --strict --recursive Package.swift Sources Tests
 	@command -v shellcheck >/dev/null || $(MAKE) --no-print-directory system-packages PACKAGES=shellcheck
 	shellcheck .ci/run .ci/test Tests/AccountingTests/trial.sh Sources/Analysis/Advice/Scripts/*.sh Sources/Domain/Runbook/Scripts/*.sh
+	shellcheck packaging/tree packaging/remove packaging/packages packaging/test packaging/test-tutorial
 	shellcheck --external-sources Tests/Kubernetes/*.sh Tests/Kubernetes/*/*.sh
 
 ## Lints Python files, and Python in here-documents. Installs ruff from PyPI into .build if it is missing.

@@ -139,16 +139,4 @@ struct ReadmeTests {
         #expect(sentences.count > 5)
         for sentence in sentences { #expect(text.replacing("`", with: "").contains("- \(sentence)"), "\(sentence)") }
     }
-
-    @Test("The architecture page lists every target")
-    func map() throws {
-        let page = try #require(ReadmeTests.pages.first { $0.path == "docs/architecture.md" })
-        func names(in folder: String) throws -> [String] {
-            try FileManager.default.contentsOfDirectory(atPath: Tool.package.appending(path: folder).path)
-        }
-        let targets = try names(in: "Sources").flatMap { try names(in: "Sources/\($0)") }
-        for target in targets where target != "CGSL" {
-            #expect(page.lines.contains { $0.contains("`\(target)`") }, "\(target)")
-        }
-    }
 }

@@ -60,10 +60,7 @@ struct CapacityCommand: ParsableCommand {
             valueName: "conditions"))
     var goal: String?
 
-    @Option(
-        help: ArgumentHelp(
-            "The workload file, or - for standard input. (default: MODEL/demand.yaml)", valueName: "file"))
-    var demand: String?
+    
 
     @Option(help: ArgumentHelp("Measure the workload on a live cluster.", valueName: "host:port"))
     var from: [ServerAddress] = []
@@ -90,6 +87,10 @@ struct CapacityCommand: ParsableCommand {
     var runCount = 8
 
     @OptionGroup var random: RandomOptions
+
+    @OptionGroup var threads: ThreadOptions
+
+    @OptionGroup var progress: QuietOption
 
     @OptionGroup var output: OutputOptions<GateFormats>
 
@@ -127,9 +128,9 @@ struct CapacityCommand: ParsableCommand {
     func run() throws {
         if let goal { return try run(goal: goal) }
         let options = StudyOptions(
-            try system.inputBesideScenario(), runs: runCount, seed: random.seed, threads: ThreadOptions.cores)
+            try system.input(isQuiet: progress.isQuiet), runs: runCount, seed: random.seed, threads: threads.count)
         var request = CapacityRequest(options)
-        (request.demandFile, request.months) = (demand, later.flatMap(MonthsArgument.init)?.months ?? 0)
+        request.months = later.flatMap(MonthsArgument.init)?.months ?? 0
         (request.isGate, request.arguments) = (failOn != nil, workloadOptions)
         if !from.isEmpty { request.measure = measure }
         let (answer, conditions) = try request.answer()
@@ -158,9 +159,9 @@ struct CapacityCommand: ParsableCommand {
             throw ValidationError("--values needs --chart PATH")
         }
         if !isNew { try system.validate() }
-        let cluster = try isNew ? ClusterInput([], overrides: system.overrides, host: Terminal()) : system.input()
-        var request = GoalRequest(goal, StudyOptions(cluster, seed: random.seed, threads: ThreadOptions.cores))
-        (request.demandFile, request.later, request.patchFolder) = (demand, later, patch.folder)
+        let cluster = try isNew ? ClusterInput([], overrides: system.overrides, demand: input.demand.file, host: Terminal(isQuiet: progress.isQuiet)) : system.input(isQuiet: progress.isQuiet)
+        var request = GoalRequest(goal, StudyOptions(cluster, seed: random.seed, threads: threads.count))
+        (request.later, request.patchFolder) = (later, patch.folder)
         (request.steps, request.stepArguments) = (try steps.goal(), steps.arguments)
         request.chart = system.chartOptions.source(values: system.values)
         (request.release, request.namespace) = (system.chartOptions.release, system.chartOptions.namespace)
@@ -190,10 +191,9 @@ struct CapacityCommand: ParsableCommand {
     }
 
     private var workloadOptions: [String] {
-        let demand = demand.map { ["--demand", $0] } ?? []
         let live = from.flatMap { ["--from", "\($0)"] }
         let sampling = from.isEmpty ? [] : ["--watch", watch.defaultValueDescription, "--sample", "\(sample)"]
-        return demand + live + sampling + (later.map { ["--in", $0] } ?? [])
+        return live + sampling + (later.map { ["--in", $0] } ?? [])
     }
 
     private func measure(_ base: Demand) throws -> (demand: Demand, directives: [String]) {

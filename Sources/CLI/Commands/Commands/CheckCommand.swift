@@ -23,6 +23,8 @@ struct CheckCommand: ParsableCommand {
 
     @OptionGroup var system: ModelOptions
 
+    @OptionGroup var progress: QuietOption
+
     @OptionGroup var output: OutputOptions<FindingFormats>
 
     @Option(

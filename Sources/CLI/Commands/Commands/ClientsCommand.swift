@@ -47,7 +47,7 @@ struct ClientsCommand: ParsableCommand {
     }
 
     func run() throws {
-        let values = try options.values(for: options.system.inputBesideScenario(isQuiet: options.quiet))
+        let values = try options.values(for: options.system.inputBesideScenario(isQuiet: options.progress.isQuiet))
         try options.finish(ClientsResult.answer(values, scenario: options.system.named(scenario), clients: clients))
     }
 }

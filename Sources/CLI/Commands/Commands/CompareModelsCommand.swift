@@ -35,13 +35,15 @@ struct CompareModelsCommand: ParsableCommand {
     @Option(help: "A statistic to compare, such as 'outage.anySlot p99'. Repeatable.")
     var statistic: [String] = []
 
+    @OptionGroup var demand: DemandOption
+
     @OptionGroup var runs: RunCountOptions
 
-    @OptionGroup var output: OutputOptions<BasicFormats>
+    @OptionGroup var output: OutputOptions<DetailedFormats>
 
     func run() throws {
         let input = try ClusterInput(
-            [first, second].map(ShippedModels.path), overrides: overrides, host: Terminal(isQuiet: runs.quiet))
+            [first, second].map(ShippedModels.path), overrides: overrides, demand: demand.file, host: Terminal(isQuiet: runs.progress.isQuiet))
         let options = StudyOptions(input, seed: runs.random.seed, threads: runs.threadCount)
         let answer = try ModelComparisonRequest(options, names: (first, second), scenario: scenario).answer(
             statistics: Expressions.statistics(statistic, option: "--statistic"), plan: runs.plan())

@@ -64,7 +64,7 @@ struct LabCommand: ParsableCommand {
     @Option(help: "The scenario to run.", completion: ModelCompletion.scenarios)
     var scenario: String?
 
-    @Option(help: "Number of trials, 1 to 100000.")
+    @Option(name: [.long, .customLong("runs")], help: "Number of trials, 1 to 100000.")
     var trials = 1
 
     @Option(help: "The server binary: a path, or a name in PATH. \(Engine.supportedVersionsText) are known to work.")

@@ -44,7 +44,7 @@ struct PlaceCommand: ParsableCommand {
     @Flag(help: "With -f: print every filter result and score, not only the chosen worker.")
     var explain = false
 
-    @Option(parsing: .unconditional, help: "Sample this many placements instead of enumerating them all, 1 to 1000000.")
+    @Option(name: [.long, .customLong("runs")], parsing: .unconditional, help: "Sample this many placements instead of enumerating them all, 1 to 1000000.")
     var trials: Int?
 
     @OptionGroup var random: RandomOptions
@@ -55,7 +55,9 @@ struct PlaceCommand: ParsableCommand {
             "Override a setting. With -f, only kubernetes=1.17|current. Repeatable.", valueName: "key=value"))
     var overrides: [String] = []
 
-    @OptionGroup var output: OutputOptions<ListingFormats>
+    @OptionGroup var progress: QuietOption
+
+    @OptionGroup var output: OutputOptions<DetailedFormats>
 
     func validate() throws {
         try chart.validate(values: values)

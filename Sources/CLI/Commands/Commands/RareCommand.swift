@@ -50,15 +50,14 @@ struct RareCommand: ParsableCommand {
 
     @OptionGroup var threads: ThreadOptions
 
-    @Flag(help: "Hide the progress bar.")
-    var quiet = false
+    @OptionGroup var progress: QuietOption
 
     @OptionGroup var sharing: PartOptions
 
     @Option(help: ArgumentHelp("With --part: save the part in this file, and resume from it.", valueName: "file"))
     var resume: String?
 
-    @OptionGroup var output: OutputOptions<BasicFormats>
+    @OptionGroup var output: OutputOptions<DetailedFormats>
 
     func validate() throws {
         if resume != nil, sharing.part == nil { throw ValidationError("--resume needs --part") }
@@ -107,7 +106,7 @@ struct RareCommand: ParsableCommand {
     private var precision: Double { Double(within) / 100 }
 
     private func simulated(_ sampler: RareEventSampler) -> RareEventEstimate? {
-        var bar = ProgressBar(total: nil, isWanted: !quiet)
+        var bar = ProgressBar(total: nil, isWanted: !progress.isQuiet)
         defer { bar.clear() }
         return sampler.estimate(
             exploration: round, maximum: maxRuns, precision: precision, threads: threads.count,
@@ -119,13 +118,13 @@ struct RareCommand: ParsableCommand {
     /// Runs one part, or prints the job file for all parts. Returns false if the whole study is requested.
     private func share(_ sampler: RareEventSampler, _ scenario: Scenario, _ digest: String) throws -> Bool {
         guard sharing.isAsked else { return false }
-        try PartOptions.refusePiped(system.paths)
+        try PartOptions.refusePiped(system.paths + system.demand.arguments)
         // Use the name as given, because a shipped model may have another path on other machines.
         let command =
-            ["rare"] + system.words + options(scenario) + system.overrides.flatMap { ["--set", $0] }
+            ["rare"] + system.words + system.demand.arguments + options(scenario) + system.overrides.flatMap { ["--set", $0] }
         if sharing.printJob(scenario.name, command, threads) { return true }
         guard let part = try sharing.chosen else { return false }
-        try PartOptions.run(part, into: resume, isQuiet: quiet) { path, onProgress in
+        try PartOptions.run(part, into: resume, isQuiet: progress.isQuiet) { path, onProgress in
             try sampler.run(
                 part, into: path, digest: digest, command: command, exploration: round, maximum: maxRuns,
                 threads: threads.count, onProgress: onProgress)

@@ -56,10 +56,9 @@ struct ReplayCommand: ParsableCommand {
 
     @OptionGroup var threads: ThreadOptions
 
-    @Flag(help: "Hide the progress bar.")
-    var quiet = false
+    @OptionGroup var progress: QuietOption
 
-    @OptionGroup var output: OutputOptions<BasicFormats>
+    @OptionGroup var output: OutputOptions<DetailedFormats>
 
     func validate() throws {
         if let runCount, !(100...1_000_000).contains(runCount) {
@@ -100,7 +99,7 @@ struct ReplayCommand: ParsableCommand {
         _ inputs: inout ReplayInputs, _ options: ReplayOptions, _ isReadable: inout Bool
     ) throws -> [(path: String, replay: RecordingReplay, scene: RecordedScene?)] {
         var replays: [(path: String, replay: RecordingReplay, scene: RecordedScene?)] = []
-        var bar = ProgressBar(total: inputs.recordings.count, isWanted: !quiet)
+        var bar = ProgressBar(total: inputs.recordings.count, isWanted: !progress.isQuiet)
         defer { bar.clear() }
         for (number, path) in inputs.recordings.enumerated() where !Interruption.isRequested {
             bar.show(number)

@@ -53,7 +53,7 @@ struct RunCommand: ParsableCommand {
     }
 
     func run() throws {
-        let input = try system.inputBesideScenario(isQuiet: runs.quiet)
+        let input = try system.inputBesideScenario(isQuiet: runs.progress.isQuiet)
         let options = StudyOptions(input, seed: runs.random.seed, threads: runs.threadCount)
         let writer = try reporting.writer()
         var request = RunRequest(options, scenario: try system.named(scenario), plan: try runs.plan())

@@ -15,7 +15,9 @@ struct ScenariosCommand: ParsableCommand {
 
     @OptionGroup var system: ModelOptions
 
-    @OptionGroup var output: OutputOptions<StoryFormats>
+    @OptionGroup var progress: QuietOption
+
+    @OptionGroup var output: OutputOptions<DetailedFormats>
 
     func run() throws {
         let (result, errors) = try ScenariosResult.answer(system.input())

@@ -37,6 +37,8 @@ struct SweepCommand: ParsableCommand {
     )
     var file: String?
 
+    @OptionGroup var demand: DemandOption
+
     @OptionGroup var chart: ChartOptions
 
     @Option(help: ChartOptions.valuesHelp, completion: .file())
@@ -99,7 +101,7 @@ struct SweepCommand: ParsableCommand {
         }
         Interruption.install()
         let size = sweep.plan.fixedCount
-        var bar = ProgressBar(total: size.map { $0 * sweep.alternatives.count }, isWanted: !runs.quiet)
+        var bar = ProgressBar(total: size.map { $0 * sweep.alternatives.count }, isWanted: !runs.progress.isQuiet)
         let result = try sweep.run(
             threads: runs.threadCount, journal: journal, shouldStop: { Interruption.isRequested },
             onProgress: { alternative, done in
@@ -131,7 +133,7 @@ struct SweepCommand: ParsableCommand {
         let name = file.map(Self.model(of:)) ?? model
         let input = try ClusterInput(
             name.map { [ShippedModels.path($0)] } ?? [], overrides: (file?.overrides ?? []) + overrides,
-            chart: chart.source(values: values), files: files, host: Terminal(isQuiet: runs.quiet))
+            demand: demand.file, chart: chart.source(values: values), files: files, host: Terminal(isQuiet: runs.progress.isQuiet))
         let varied = try Factor.read(vary, option: "--vary")
         let factors = varied.isEmpty ? file?.factors ?? [] : varied
         guard !factors.isEmpty else {

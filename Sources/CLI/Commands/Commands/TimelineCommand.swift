@@ -12,7 +12,8 @@ struct TimelineCommand: ParsableCommand {
               rehearse timeline models/two-nodes-six-pods --scenario delete-pod --seed 1
               rehearse timeline models/six-processes --scenario kill-master --run 17
 
-            Shows each CLUSTER NODES line that changed, and the servers that saw the change.
+            Tells the story of the run on one screen. --verbose adds each CLUSTER NODES line that changed, and the
+            servers that saw the change.
             """.reflowed)
 
     @OptionGroup var system: ModelOptions
@@ -27,7 +28,12 @@ struct TimelineCommand: ParsableCommand {
         help: ArgumentHelp("The number of the run to show, 0 to 9999999.", valueName: "n"))
     var runNumber = 0
 
-    @OptionGroup var output: OutputOptions<StoryFormats>
+    @Flag(help: "Show every event and the changed lines of CLUSTER NODES, as -o wide does.")
+    var verbose = false
+
+    @OptionGroup var progress: QuietOption
+
+    @OptionGroup var output: OutputOptions<DetailedFormats>
 
     func validate() throws {
         guard (0..<RunCommand.maxRuns).contains(runNumber) else {
@@ -44,6 +50,6 @@ struct TimelineCommand: ParsableCommand {
                 "It happened in scenario \(scenario.name) of \(system.model), --seed \(random.seed) "
                 + "--run \(runNumber)."
         )
-        try output.emit(TimelineResult.answer(options, loaded, scenario: scenario, run: runNumber))
+        try output.emit(TimelineResult.answer(options, loaded, scenario: scenario, run: runNumber), isWide: verbose)
     }
 }

@@ -3,7 +3,7 @@ import Foundation
 /// The user guides under docs/, which are also pages of the manual.
 enum Guide: String, CaseIterable {
     case models, scenarios, verdicts, availability, results, recordings, watch, accuracy, fixes, operators
-    case clouds, capacity, load, design, tutorial, install, helm, validate, glossary
+    case clouds, capacity, load, design, tutorial, install, helm, validate, glossary, settings
     case liveCluster = "live-cluster"
     case nodeTimeout = "node-timeout"
     case pullRequests = "pull-requests"
@@ -16,7 +16,7 @@ enum Guide: String, CaseIterable {
     /// A guide with a command's name is appended to that command's page.
     var section: Int {
         switch self {
-        case .models, .results, .recordings: 5
+        case .models, .results, .recordings, .settings: 5
         case .scenarios, .availability, .watch, .capacity: 1
         case .verdicts, .accuracy, .pullRequests, .fixes, .operators, .clouds, .design, .load: 7
         case .tutorial, .install, .helm, .validate, .glossary, .liveCluster, .nodeTimeout: 7
@@ -27,6 +27,7 @@ enum Guide: String, CaseIterable {
     var summary: String {
         switch self {
         case .models: "the input files: manifests, redis.conf, environment.yaml, demand.yaml"
+        case .settings: "the keys of --set, with their defaults"
         case .scenarios: "faults, and how to write scenarios"
         case .verdicts: "how survival is decided, missing evidence, and gates"
         case .fixes: "--patch: Helm values, patches, edited manifests and commands.sh"

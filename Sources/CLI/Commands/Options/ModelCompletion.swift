@@ -18,13 +18,7 @@ enum ModelCompletion {
 
     /// Keys of `--set`, up to the equals sign.
     static let settings = CompletionKind.custom { typed, _, _ in
-        let loaded = model(in: typed)
-        // Offer the estimated settings, because those are the ones that users measure and set.
-        let guesses = loaded?.guessed.map(\.subject).filter { $0.contains(".") }.map { "environment.\($0)" } ?? []
-        let keys =
-            Override.keys + RedisDirective.all.map(\.name)
-            + guesses + Operations.keys + parameters(typed, loaded).map { "scenario.\($0)" }
-            + (typed.dropFirst().first == "capacity" ? demands.map { "demand.\($0)" } : [])
+let keys = SettingGroup.keys + RedisDirective.all.map(\.name) + parameters(typed, model(in: typed)).map { "scenario.\($0)" }
         return keys.map { "\($0)=" }
     }
 
@@ -33,12 +27,6 @@ enum ModelCompletion {
         guard let loaded else { return [] }
         let name = typed.last { loaded.scenarioNames.contains($0) } ?? loaded.firstScenario
         return (try? loaded.scenario(named: name))?.parameters.map(\.name) ?? []
-    }
-
-    /// All workload settings. Each has a default, except the number of keys.
-    private static var demands: [String] {
-        let demand = try? DemandReader.read(overrides: ["demand.keys=1"])
-        return demand?.provenance.map(\.path) ?? []
     }
 
     /// Reads the model from the file arguments after the command's name.

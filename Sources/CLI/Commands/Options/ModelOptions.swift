@@ -12,7 +12,7 @@ struct ModelOptions: ParsableArguments {
     static let overridesHelp = ArgumentHelp(
         "Override a setting: a redis.conf directive, cluster.masters, cluster.replicas-per-master, "
             + "cluster.zones, cluster.racks-per-zone, engine, kubernetes, demand.keys, demand.writes, "
-            + "environment.PATH or scenario.NAME. Repeatable.",
+            + "environment.PATH or scenario.NAME. rehearse man settings lists the keys. Repeatable.",
         valueName: "key=value")
 
     @Argument(help: argumentsHelp, completion: ModelCompletion.words)
@@ -20,6 +20,8 @@ struct ModelOptions: ParsableArguments {
 
     @Option(name: .customLong("set"), help: overridesHelp, completion: ModelCompletion.settings)
     var overrides: [String] = []
+
+    @OptionGroup var demand: DemandOption
 
     @OptionGroup var chartOptions: ChartOptions
 
@@ -57,7 +59,7 @@ struct ModelOptions: ParsableArguments {
         try parts.refuseSecondScenario()
         warnIfTerminal()
         return try ClusterInput(
-            files, overrides: overrides, chart: chartOptions.source(values: values), host: Terminal(isQuiet: isQuiet))
+            files, overrides: overrides, demand: demand.file, chart: chartOptions.source(values: values), host: Terminal(isQuiet: isQuiet))
     }
 
     func refuseScenario() throws {
@@ -76,21 +78,4 @@ struct ModelOptions: ParsableArguments {
 
     /// The scenario named by a positional argument or by `--scenario`; nil if there is none.
     func named(_ option: String?) throws -> String? { try parts.scenario(or: option) }
-}
-
-extension ModelOptions {
-    /// For a command that parses its model itself.
-    init(words: [String], overrides: [String]) {
-        var chart = ChartOptions()
-        chart.chart = nil
-        chart.release = nil
-        chart.namespace = nil
-        // Assigning to a property of self would declare its default instead of setting its value.
-        var options = ModelOptions()
-        options.words = words
-        options.overrides = overrides
-        options.chartOptions = chart
-        options.values = []
-        self = options
-    }
 }

@@ -13,8 +13,11 @@ struct OptionalModel: ParsableArguments {
     @Option(name: [.customShort("f"), .long], help: ChartOptions.valuesHelp, completion: .file())
     var values: [String] = []
 
+    @OptionGroup var demand: DemandOption
+
     var options: ModelOptions {
-        var options = ModelOptions(words: words, overrides: overrides)
+        var options = ModelOptions()
+        (options.words, options.overrides, options.demand) = (words, overrides, demand)
         (options.chartOptions, options.values) = (chartOptions, values)
         return options
     }

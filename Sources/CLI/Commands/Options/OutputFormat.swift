@@ -56,12 +56,6 @@ extension OutputFormat {
 /// The set of formats that a command supports.
 protocol OutputFormats {
     static var all: [OutputFormat] { get }
-    /// Whether reports of these results may have charts.
-    static var haveCharts: Bool { get }
-}
-
-extension OutputFormats {
-    static var haveCharts: Bool { true }
 }
 
 /// For results that have expectations and can be written as CSV.
@@ -69,32 +63,14 @@ enum EveryFormat: OutputFormats {
     static let all: [OutputFormat] = [.table, .wide, .markdown, .json, .yaml, .csv, .junit]
 }
 
-/// For results that can't be written as CSV.
-enum BasicFormats: OutputFormats { static let all: [OutputFormat] = [.table, .markdown, .json, .yaml] }
-
-/// For results that fit on one screen, with the details in `wide`.
+/// The formats of every result.
 enum DetailedFormats: OutputFormats { static let all: [OutputFormat] = [.table, .wide, .markdown, .json, .yaml] }
 
 /// The detailed formats, plus a gate's conditions as test results.
 enum GateFormats: OutputFormats { static let all = DetailedFormats.all + [.junit] }
 
-/// For results that consist of text and Rehearse's own pictures.
-enum StoryFormats: OutputFormats {
-    static let all = BasicFormats.all
-    static let haveCharts = false
-}
-
-/// For listings that have more detail than most users need.
-enum ListingFormats: OutputFormats {
-    static let all: [OutputFormat] = [.table, .wide, .markdown, .json, .yaml]
-    static let haveCharts = false
-}
-
-/// The listing formats, plus findings as source annotations.
-enum FindingFormats: OutputFormats {
-    static let all = ListingFormats.all + [.sarif, .junit]
-    static let haveCharts = false
-}
+/// The detailed formats, plus findings as source annotations.
+enum FindingFormats: OutputFormats { static let all = DetailedFormats.all + [.sarif, .junit] }
 
 /// One of the formats that a command supports. Its help lists them, and other formats are refused.
 struct OutputChoice<Formats: OutputFormats>: ExpressibleByArgument {

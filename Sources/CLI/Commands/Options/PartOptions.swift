@@ -115,14 +115,14 @@ extension SweepRequest {
     /// Runs one part, or prints the job file for all parts. Returns false if the whole sweep is requested.
     func share(_ sharing: PartOptions, file: String?, _ runs: RunCountOptions) throws -> Bool {
         guard sharing.isAsked else { return false }
-        try PartOptions.refusePiped([model])
+        try PartOptions.refusePiped([model] + modelOptions)
         guard sweep.plan.goal == nil else {
             throw ValidationError(
                 "with --precision, the number of runs is not known in advance: use --runs with parts")
         }
         if sharing.printJob(scenario, command, runs.threads) { return true }
         guard let part = try sharing.chosen else { return false }
-        try PartOptions.run(part, into: file, isQuiet: runs.quiet) { path, onProgress in
+        try PartOptions.run(part, into: file, isQuiet: runs.progress.isQuiet) { path, onProgress in
             try sweep.run(
                 part, into: path, digest: digest, command: command, threads: runs.threadCount,
                 shouldStop: { Interruption.isRequested }, onProgress: onProgress)

@@ -22,12 +22,12 @@ struct OutputOptions<Formats: OutputFormats>: ParsableArguments {
         } else {
             output.format.print(result, isWide: isWide)
         }
-        try reporting.writer(hasCharts: Formats.haveCharts)?.write(result)
+        try reporting.writer()?.write(result)
     }
 
     func validate() throws {
         // Report an unwritable file before the work begins.
-        _ = try reporting.writer(hasCharts: Formats.haveCharts)
+        _ = try reporting.writer()
     }
 }
 
@@ -49,8 +49,8 @@ struct ReportOptions: ParsableArguments {
     }
 
     /// Nil if no report is requested. Exits with 74 if the report can't be written.
-    func writer(hasCharts: Bool = true) throws -> ReportWriter? {
-        try file.map { try ReportWriter(path: $0, withoutFigures: withoutFigures || !hasCharts) }
+    func writer() throws -> ReportWriter? {
+        try file.map { try ReportWriter(path: $0, withoutFigures: withoutFigures) }
     }
 }
 

@@ -33,8 +33,7 @@ struct RunCountOptions: ParsableArguments {
 
     @OptionGroup var threads: ThreadOptions
 
-    @Flag(help: "Don't show progress.")
-    var quiet = false
+    @OptionGroup var progress: QuietOption
 
     func validate() throws {
         for (name, value) in [("runs", runCount), ("min-runs", minRuns), ("max-runs", maxRuns)] {

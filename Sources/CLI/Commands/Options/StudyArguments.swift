@@ -23,8 +23,7 @@ struct StudyArguments<Formats: OutputFormats>: ParsableArguments {
 
     @OptionGroup var output: OutputOptions<Formats>
 
-    @Flag(help: "Don't show progress.")
-    var quiet = false
+    @OptionGroup var progress: QuietOption
 
     func validate() throws {
         if let runs = requestedRuns, !(1...Self.maxRuns).contains(runs) {
@@ -37,7 +36,7 @@ struct StudyArguments<Formats: OutputFormats>: ParsableArguments {
     /// - Parameter input: the cluster, if the command finds it in the arguments itself.
     func values(for input: ClusterInput? = nil) throws -> StudyOptions {
         StudyOptions(
-            try input ?? system.input(isQuiet: quiet), runs: requestedRuns, seed: random.seed, threads: threads.count)
+            try input ?? system.input(isQuiet: progress.isQuiet), runs: requestedRuns, seed: random.seed, threads: threads.count)
     }
 
     /// Writes the result, and exits with the status that matches how the study ended.

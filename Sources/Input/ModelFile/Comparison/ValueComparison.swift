@@ -34,7 +34,9 @@ struct ValueComparison {
 
         var name: String { around.isEmpty ? own : own.isEmpty ? around : "\(around), \(own)" }
 
-        func property(_ label: String) -> ValuePath {
+        func property(_ name: String) -> ValuePath {
+// Results keep the name that this property had when the format was released.
+let label = name == "workers" ? "machines" : name
             var place = self
             place.path += path.isEmpty ? label : ".\(label)"
             guard !ValueComparison.hiddenLevels.contains(label) else { return place }

@@ -1,6 +1,6 @@
 import DiscreteEvent
 import SavedText
-package import SystemModel
+import SystemModel
 
 /// Reads the `rates` and `operations` sections of an environment, which only forecasts over a year and upgrades use.
 struct OperationsReader {
@@ -121,17 +121,5 @@ struct OperationsReader {
             let length = digits.isEmpty ? 1 : try? NumberText.value(digits), length > 0
         else { return nil }
         return count * periods / length
-    }
-}
-
-extension Operations {
-    /// The keys that `--set` accepts for these settings.
-    package static var keys: [String] {
-        let own = [
-            "repairTime", "zoneRepairTime", "responseTime", "upgradeTime", "upgradePause", "upgradeStrategy",
-            "upgradeAtOnce", "spotNotice", "failoverFirst", "failbackAfter",
-        ]
-        return EventRate.Cause.allCases.map { "environment.rates.\($0.rawValue)" }
-            + own.map { "environment.operations.\($0)" }
     }
 }

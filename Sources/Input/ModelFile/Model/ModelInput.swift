@@ -8,6 +8,8 @@ package struct ModelInput: Sendable {
     /// `LoadedModel.scenario(named:overrides:)`.
     package var overrides: [String]
     package var files: InputFiles
+    /// A workload file that replaces any among the paths.
+    package var demand: String?
     /// A patch under evaluation. It is applied after the patch folders among the paths.
     package var patch: ModelPatch?
     /// Further overrides from a live cluster. The user's overrides win, and only those cause warnings.

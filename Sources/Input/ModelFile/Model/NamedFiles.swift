@@ -24,6 +24,7 @@ extension ModelDirectory {
         var model =
             directories.first.map { ModelDirectory($0, in: files, log: log) } ?? ModelDirectory(of: paths, in: files)
         for (path, kind) in zip(paths, kinds) where kind == .file { model.add(path, log) }
+        if let path = input.demand { model.replaceDemand(by: path, log) }
         model.context = input.context
         model.resolve(log)
         for folder in patches where log.errors.isEmpty { model.applyPatchFolder(folder, log) }
@@ -108,6 +109,13 @@ extension ModelDirectory {
         } else if file.text.contains(ServerReport.kind) || !takeConfiguration(file, .named) {
             addDocuments(of: file, log)
         }
+    }
+
+    private mutating func replaceDemand(by path: String, _ log: DiagnosticLog) {
+        // A file that also has other documents stays part of the model.
+        for old in demands.all where files[old.path]?.text == old.value.text { files[old.path] = nil }
+        demands = FileCandidates()
+        if let file = source(at: path, isNamed: true, log) { demands.add(file, file.path, .named) }
     }
 
     private mutating func addDocuments(of file: SourceFile, _ log: DiagnosticLog) {

@@ -27,7 +27,7 @@ struct AvailabilityReport {
         // The number of runs is part of the command only if the user gave one, because the default varies by event.
         let runs = options.hasRequestedRuns ? ["--runs", "\(options.runCount)"] : []
         let envelope = ResultEnvelope(
-            "availability", arguments: options.input.paths + arguments + runs + ["--seed", "\(options.seed)"],
+            "availability", arguments: options.input.arguments + arguments + runs + ["--seed", "\(options.seed)"],
             loaded: loaded, scenario: nil, settings: options.input.overrides)
         let evidence = MissingEvidenceText(state: state, rolesCommand: envelope.header.roles?.command)
         let conditions = GateReport(state: state, cluster: loaded.model.name, evidence: evidence)
@@ -42,7 +42,7 @@ struct AvailabilityReport {
                 perYear: range(\.outages), lastingPerYear: range(\.lastingOutages),
                 yearsWithLasting: range(\.yearsWithLastingOutage)),
             downtimeMinutes: study.range(decimals: 4) { $0.downtime.inMinutes }, availability: study.availabilityRange,
-            causes: causes, slo: objective, rates: rates, settings: words.settings,
+            causes: causes, slo: objective(evidence), rates: rates, settings: words.settings,
             missing: evidence.joined(study.missingEvidence),
             safeLayout: state.layoutSafeUnderAllRoles.map { .init(places: $0.places, serversEach: $0.serversEach) },
             fixes: plan?.fixes ?? [], withFixes: improvement, typicalYear: timeline,
@@ -78,13 +78,14 @@ struct AvailabilityReport {
         }
     }
 
-    private var objective: AvailabilityResult.Objective? {
+    private func objective(_ evidence: MissingEvidenceText) -> AvailabilityResult.Objective? {
         guard let target, let budgetSeconds else { return nil }
         return .init(
             target: target.rounded(decimals: 9), budgetMinutes: (budgetSeconds / 60).rounded(decimals: 4),
             year: range { $0.probability(ofMeeting: target).year },
             month: range { $0.probability(ofMeeting: target).month },
-            budgetUsed: (study.expected.downtime.value / budgetSeconds).rounded(decimals: 5))
+            budgetUsed: (study.expected.downtime.value / budgetSeconds).rounded(decimals: 5),
+verdict: AvailabilityGate(state: state, study: study, cluster: loaded.model.name, evidence: evidence).condition(target).verdict)
     }
 
     private var rates: [YearlyRate] {

@@ -10,8 +10,6 @@ package import SystemModel
 
 /// Finds out whether a cluster is large enough, and which sizes it needs.
 package struct CapacityRequest {
-    /// A workload file that replaces the model's own.
-    package var demandFile: String?
     /// The time to size for, in months from now.
     package var months = 0.0
     package var isGate = false
@@ -27,7 +25,7 @@ package struct CapacityRequest {
 
     /// The conditions are those of the gate, even if none is requested.
     package func answer() throws -> (answer: Answer<CapacityResult>, conditions: [OverviewResult.Condition]) {
-        let (loaded, wanted, files) = try inputs()
+        let (loaded, wanted) = try inputs()
         input.host.willSimulate(context: "It happened in capacity of \(input.name) with --seed \(options.seed).")
         let model = CapacityModel(
             loaded.model, directives: try loaded.sizingDirectives(), volumeBytes: loaded.dataVolumeBytes, demand: wanted
@@ -39,12 +37,13 @@ package struct CapacityRequest {
             input.host.report("warning: no sizes: the workload is empty or needs more than 1,000 shards")
         }
         let report = CapacityReport(
-            plan: plan, months: months, sizing: sizing, modelPath: input.paths, overrides: input.overrides,
-            arguments: input.paths + arguments + ["--runs", "\(options.runCount)", "--seed", "\(options.seed)"],
-            inputs: files, loaded: loaded,
+            plan: plan, months: months, sizing: sizing, modelPath: input.arguments, overrides: input.overrides,
+            arguments: input.arguments + arguments + ["--runs", "\(options.runCount)", "--seed", "\(options.seed)"],
+            inputs: loaded.inputFiles(scenario: nil), loaded: loaded,
             breakingPoints: loaded.isTooLargeToSimulate ? [] : breakingPoints(of: loaded.model))
         var result = report.result
         (result.breakingPoints, result.notes) = (report.eventLimits, report.notes)
+        if input.host.isInterrupted { result.interrupted = true }
         let conditions = report.headline.conditions
         if isGate { result.gate = .init(conditions) }
         let patch = PlannedPatch(
@@ -64,23 +63,17 @@ package struct CapacityRequest {
 
     /// The model and the workload, which comes from the named file, the model's own file, or a live cluster. A live
     /// cluster's directives are treated as part of the model. The user's settings override both.
-    private func inputs() throws -> (LoadedModel, Demand, files: [InputFile]) {
-        let (ofDemand, ofModel) = DemandReader.split(input.overrides)
+    private func inputs() throws -> (LoadedModel, Demand) {
+        let ofDemand = DemandReader.split(input.overrides).demand
         var forSizing = input.forReader
-        (forSizing.overrides, forSizing.isForSizing) = (ofModel, true)
+        forSizing.isForSizing = true
         // Read the model first, so that typos are reported before a live cluster is queried.
         let loaded = try ModelReader.read(forSizing).withDataset
         reportWarnings(of: loaded)
-        var files = loaded.inputFiles(scenario: nil)
-        // The model's own workload file is already among its files.
-        let stated =
-            try demandFile.map { path in
-                try DemandReader.read(path, in: input.files, overrides: ofDemand) { files.append($0) }
-            }
-            ?? loaded.demand(changedBy: ofDemand)
-        func inputs(_ demand: Demand, observed: [String] = []) throws -> (LoadedModel, Demand, [InputFile]) {
+let stated = try loaded.demand(changedBy: ofDemand)
+        func inputs(_ demand: Demand, observed: [String] = []) throws -> (LoadedModel, Demand) {
             forSizing.observed = observed
-            return (try ModelReader.read(forSizing).replacingDemand(by: demand).withDataset, demand, files)
+            return (try ModelReader.read(forSizing).replacingDemand(by: demand).withDataset, demand)
         }
         if let measure {
             let live = try measure(stated ?? DemandReader.read(overrides: ofDemand))

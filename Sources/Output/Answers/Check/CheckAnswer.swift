@@ -15,7 +15,7 @@ package struct CheckAnswer {
 
     package init(_ loaded: LoadedModel, from input: ClusterInput, gate: FindingGate? = nil) {
         (self.loaded, report) = (loaded, loaded.checkReport())
-        roles = RoleNotice("check", loaded, arguments: input.paths, settings: input.overrides)
+        roles = RoleNotice("check", loaded, arguments: input.arguments, settings: input.overrides)
         result = CheckResult(report, roles: roles, command: input.command("check"))
         let evidence = MissingEvidenceText(state: ClusterState(loaded.model), rolesCommand: roles.source.command)
         conditions = (gate ?? .problem).conditions(of: report, evidence)

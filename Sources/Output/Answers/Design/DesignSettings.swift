@@ -41,7 +41,7 @@ struct DesignSettings {
             fixed[keyPath: choice.field] = value
         }
         (self.fixed, modelOverrides) = (fixed, DemandReader.split(others).model)
-        inputs = try PlannedInputs(overrides: others, demandFile: request.demandFile)
+        inputs = try PlannedInputs(overrides: others, demandFile: request.input.demand)
         try validate(hasChart: request.chart != nil)
     }
 

@@ -9,7 +9,6 @@ package struct GoalRequest {
     let text: String
     /// Its input has no paths for a new cluster.
     let options: StudyOptions
-    package var demandFile: String?
     /// `--in`, as it was given.
     package var later: String?
     /// The steps that the user has added or skipped, and the options that did so.
@@ -29,7 +28,7 @@ package struct GoalRequest {
 
     /// The options that repeat the answer, after those of the model.
     var arguments: [String] {
-        let pairs = [("--demand", demandFile), ("--in", later), ("--goal", text), ("--seed", "\(options.seed)")]
+        let pairs = [("--demand", input.demand), ("--in", later), ("--goal", text), ("--seed", "\(options.seed)")]
         return pairs.flatMap { name, value in value.map { [name, $0] } ?? [] } + stepArguments
     }
 

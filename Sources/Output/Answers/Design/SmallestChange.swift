@@ -17,9 +17,9 @@ struct SmallestChange {
     private var input: ClusterInput { request.input }
 
     init(_ request: GoalRequest, _ gate: GoalGate) throws {
-        guard request.later == nil, request.demandFile == nil else {
+        guard request.later == nil else {
             throw UsageError(
-                "--goal on an existing cluster does not change sizes, so --in and --demand don't apply. Run capacity "
+                "--goal on an existing cluster does not change sizes, so --in does not apply. Run capacity "
                     + "without --goal to get sizes, or without the model to design a new cluster")
         }
         loaded = try request.input.loadForSimulation()

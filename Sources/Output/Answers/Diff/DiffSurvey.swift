@@ -47,7 +47,7 @@ package struct DiffSurvey {
         let gone = comparison.gone.map { "\($0): only in the old files." }
         var result = DiffResult(
             format: DiffResult.format, version: ResultHeader.currentVersion, roles: comparison.roles,
-            command: ResultEnvelope.command("diff", sides + on.flatMap { ["--on", $0] }, options.input.overrides)
+            command: ResultEnvelope.command("diff", sides + on.flatMap { ["--on", $0] } + options.input.demandOption, options.input.overrides)
                 + chart,
             seed: UInt64(options.seed), replications: overviews.map(\.replications).min() ?? options.runCount,
             old: sides.count == 2 ? sides[0] : on[0], new: sides[sides.count - 1],
@@ -66,7 +66,7 @@ package struct DiffSurvey {
             // Only over its cluster does a patch show its new workers and roles.
             new = old + new
         } else if saved.allSatisfy({ $0 == nil }),
-            let change = try PlannedChange(live: live, old: old, new: new, files: options.input.files)
+            let change = try PlannedChange(on: options.input.forReader, old: old, new: new)
         {
             return try RolloutSurvey(change: change, survey: self).comparison()
         }

@@ -11,7 +11,7 @@ package struct ModelComparisonRequest {
     private let scenario: String?
 
     /// - Parameters:
-    ///   - options: its input has two paths, one for each model.
+    ///   - options: its input has a path for each model.
     ///   - names: the two models as the user named them.
     ///   - scenario: nil for every scenario that both models have.
     package init(_ options: StudyOptions, names: (String, String), scenario: String?) {
@@ -56,13 +56,13 @@ package struct ModelComparisonRequest {
         // Both models' files, with paths relative to the working directory.
         let inputs = [one, other].flatMap { side in
             names.reduce(into: [InputFile]()) { files, name in
-                for file in side.loaded.inputFiles(scenario: name).map({ $0.below(side.input.name) })
+                for file in side.loaded.inputFiles(scenario: name).map({ $0.path == side.input.demand ? $0 : $0.below(side.input.name) })
                 where !files.contains(file) { files.append(file) }
             }
         }
         let others = other.loaded.assumptions.filter { !one.loaded.assumptions.contains($0) }
         let assumptions = one.loaded.assumptions + others
-        var arguments = [first, second]
+        var arguments = [first, second] + options.input.demandOption
         if let scenario { arguments += ["--scenario", scenario] }
         for statistic in statistics { arguments += ["--statistic", "\(statistic)"] }
         arguments += plan.arguments + ["--seed", "\(options.seed)"]

@@ -40,7 +40,7 @@ extension RareResult {
     ) -> Self {
         let input = options.input
         let envelope = ResultEnvelope(
-            "rare", arguments: input.paths + arguments, loaded: loaded, scenario: scenario.name,
+            "rare", arguments: input.arguments + arguments, loaded: loaded, scenario: scenario.name,
             settings: input.overrides)
         return RareEventReport(
             model: loaded.model, scenario: scenario, overrides: input.overrides, seed: options.seed, event: event,

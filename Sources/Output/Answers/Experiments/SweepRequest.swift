@@ -9,6 +9,8 @@ package import SystemModel
 package struct SweepRequest {
     /// The name as given, because a shipped model may have another path where the parts of a sweep run.
     package let model: String
+    /// The options that add files to the model.
+    package let modelOptions: [String]
     let modelName: String
     let engine: String
     package let scenario: String
@@ -31,7 +33,7 @@ package struct SweepRequest {
     ) throws {
         (self.model, overrides, self.factors) = (model, options.input.overrides, factors)
         var (alternatives, first, digest) = try SweepRequest.alternatives(options.input, scenario: name, factors)
-        loaded = first
+        (loaded, modelOptions) = (first, options.input.demandOption)
         if let horizon = SweepRequest.horizon(of: alternatives, first, options.effort()) {
             for index in alternatives.indices { alternatives[index].scenario.horizon = horizon }
             digest.add(line: "watched for \(horizon) ns")
@@ -95,7 +97,7 @@ package struct SweepRequest {
 
     /// The equivalent command line, whether the settings came from options or from a file.
     var arguments: [String] {
-        var arguments = [model, "--scenario", scenario]
+        var arguments = [model] + modelOptions + ["--scenario", scenario]
         for factor in factors { arguments += ["--vary", "\(factor.key)=\(factor.values.joined(separator: ","))"] }
         for statistic in sweep.statistics { arguments += ["--statistic", "\(statistic)"] }
         for expectation in sweep.expectations { arguments += ["--expect", "\(expectation)"] }

@@ -36,6 +36,7 @@ package struct ForecastReport {
     /// The placement and roles at the end.
     var end: FinalStates?
     var drift: Drift?
+    var isInterrupted = false
     var best: BestChange?
     package var patch: PlannedPatch?
     /// The remedy, if the fault does not end by itself.

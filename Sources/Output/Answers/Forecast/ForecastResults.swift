@@ -1,3 +1,4 @@
+import Assessment
 import Advice
 import ClusterModel
 import Experiments
@@ -20,7 +21,7 @@ extension ForecastReport {
             header: envelope.header, model: model.name, scenario: scenario.name, seed: UInt64(seed),
             replications: forecast.runCount, engine: model.engine.rawValue, question: scenario.question,
             parameters: OrderedMap(scenario.parameters.map { ($0.name, $0.value) }), set: overrides,
-            horizon: scenario.horizon.inMilliseconds, probabilities: probabilities, outage: outages,
+            horizon: scenario.horizon.inMilliseconds, defaultLimit: defaultLimit, probabilities: probabilities, outage: outages,
             obstacles: forecast.obstacles.map { .init(why: $0.obstacle.rawValue, share: share($0.share)) },
             shards: shards,
             figures: FigureSpreads { spread(forecast[$0], scale: $0.kind == .duration ? 1e-6 : 1) },
@@ -34,10 +35,15 @@ extension ForecastReport {
             expectations: verdicts.isEmpty ? nil : verdicts.map(VerdictReport.outcome), observed: observed?.incident,
             sensitivity: sensitivity?.table, minReplicas: minReplicas, keys: dataset,
             drawn: isPlacementDrawn ? true : nil,
-            stagesMean: meaningOfStages, provenance: envelope.provenance)
+            stagesMean: meaningOfStages, interrupted: isInterrupted ? true : nil, provenance: envelope.provenance)
     }
 
     // MARK: Fields that only some results have
+
+    private var defaultLimit: Double? {
+        let limits = Set(scenario.events(in: model).map { $0.defaultLimit(in: model) })
+        return limits.count == 1 ? limits.first?.inMilliseconds : nil
+    }
 
     private var minReplicas: Int? {
         let (wanted, lag) = (model.conf.minReplicasToWrite, model.conf.minReplicasMaxLagSeconds)

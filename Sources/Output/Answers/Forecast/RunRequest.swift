@@ -43,7 +43,7 @@ package struct RunRequest {
             Experiments.Verdict($0, in: table)
         }
         var report = ForecastReport(
-            model: loaded.model, modelPath: input.paths, scenario: scenario, overrides: input.overrides, seed: seed,
+            model: loaded.model, modelPath: input.arguments, scenario: scenario, overrides: input.overrides, seed: seed,
             forecast: forecast, table: table, verdicts: verdicts,
             precision: plan.reached(by: table),
             envelope: envelope(of: loaded, scenario, runCount: table.count),
@@ -51,6 +51,7 @@ package struct RunRequest {
         (report.keys, report.writes) = (loaded.demand?.keys.value, loaded.demand?.writes.value)
         if let details { examineRuns(&report, loaded, scenario, details) }
         if details != nil || isPatchWanted { addPlan(to: &report, loaded, scenario) }
+        report.isInterrupted = input.host.isInterrupted
         return report
     }
 
@@ -105,7 +106,7 @@ package struct RunRequest {
     /// The envelope lists everything that affects the numbers, which excludes threads and output formats.
     private func envelope(of loaded: LoadedModel, _ scenario: Scenario, runCount: Int) -> ResultEnvelope {
         let arguments =
-            input.paths + [
+            input.arguments + [
                 "--scenario", scenario.name, "--runs", "\(runCount)", "--seed", "\(seed)",
             ]
         return ResultEnvelope(

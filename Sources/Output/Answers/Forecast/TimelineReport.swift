@@ -44,7 +44,7 @@ extension TimelineResult {
     package static func answer(_ options: StudyOptions, _ loaded: LoadedModel, scenario: Scenario, run: Int) -> Self {
         let simulation = ClusterSimulation(model: loaded.model, scenario: scenario, seed: UInt64(options.seed))
         let arguments =
-            options.input.paths + [
+            options.input.arguments + [
                 "--scenario", scenario.name, "--seed", "\(options.seed)", "--run", "\(run)",
             ]
         let report = TimelineReport(

@@ -41,6 +41,8 @@ package struct AvailabilityResult: CommandResult {
         package var month: RateRange
         /// The mean downtime as a fraction of the budget.
         package var budgetUsed: Double
+        /// The verdict that a gate on this target would give.
+        @OmittedIfNil package var verdict: OverviewResult.Condition.Outcome?
     }
 
     /// The smallest layout in which no assignment of roles makes a worker or zone fatal.

@@ -167,5 +167,7 @@ package struct CapacityResult: CommandResult {
     @OmittedIfNil package var gate: OverviewResult.Gate?
     /// The folder of `--patch`.
     @OmittedIfNil package var patch: String?
+    /// True if the command was stopped early; otherwise omitted.
+    @OmittedIfNil package var interrupted: Bool?
     @Inline package var provenance: ResultProvenance
 }

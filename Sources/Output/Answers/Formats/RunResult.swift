@@ -117,6 +117,9 @@ package struct RunResult: CommandResult {
     package var set: [String]
     /// The simulated time of a run, in ms.
     package var horizon: Double
+    /// The overview's limit on the p99 downtime of this kind of event, in ms. It does not affect the exit status, and
+    /// is omitted unless the scenario is one such event.
+    @OmittedIfNil package var defaultLimit: Double?
     /// The probability of each state at the horizon.
     package var probabilities: Probabilities
     /// The downtime, in ms.
@@ -164,5 +167,7 @@ package struct RunResult: CommandResult {
     @OmittedIfNil package var drawn: Bool?
     /// The meaning of the milestones if the fault hits no server.
     @OmittedIfNil package var stagesMean: String?
+    /// True if the command was stopped early; otherwise omitted.
+    @OmittedIfNil package var interrupted: Bool?
     @Inline package var provenance: ResultProvenance
 }

@@ -8,6 +8,8 @@ package struct ClusterInput: Sendable {
     /// The directories and files, followed by the chart's word (see `ChartSource`).
     package var paths: [String]
     package var overrides: [String]
+    /// The file of `--demand`.
+    let demand: String?
     package let host: any StudyHost
     private(set) var files: InputFiles
     /// The chart as it is rendered, with the release and the namespace of the dump.
@@ -15,10 +17,11 @@ package struct ClusterInput: Sendable {
 
     /// Renders the chart, if there is one. Nothing else is read yet.
     package init(
-        _ paths: [String], overrides: [String] = [], chart: ChartSource? = nil, files: InputFiles = InputFiles(),
+        _ paths: [String], overrides: [String] = [], demand: String? = nil, chart: ChartSource? = nil, files: InputFiles = InputFiles(),
         host: any StudyHost = SilentHost()
     ) throws {
         (self.paths, self.overrides, self.files, self.host) = (paths, overrides, files, host)
+        self.demand = demand
         guard let chart else { return }
         self.chart = try render(chart, beside: paths)
         self.paths.append(chart.word)
@@ -35,13 +38,22 @@ package struct ClusterInput: Sendable {
         return source
     }
 
-    var forReader: ModelInput { ModelInput(paths, overrides: overrides, files: files) }
+    var forReader: ModelInput {
+var input = ModelInput(paths, overrides: overrides, files: files)
+input.demand = demand
+return input
+}
+
+var demandOption: [String] { demand.map { ["--demand", $0] } ?? [] }
+
+/// The arguments that name this cluster in another command, apart from `--set`.
+var arguments: [String] { paths + demandOption }
 
     /// The paths in messages.
     package var name: String { paths.joined(separator: " ") }
 
     /// The command line that runs a command with only this input.
-    func command(_ name: String) -> String { ResultEnvelope.command(name, paths, overrides) }
+    func command(_ name: String) -> String { ResultEnvelope.command(name, arguments, overrides) }
 
     func replacing(paths: [String]? = nil, overrides: [String]? = nil) -> ClusterInput {
         var input = self

@@ -7,7 +7,7 @@ extension StudyOptions {
     package func load(scenario name: String?) throws -> (loaded: LoadedModel, scenario: Scenario) {
         let loaded = try input.loadForSimulation(scenario: name)
         if name == nil, !loaded.isScenarioGiven {
-            let others = ResultEnvelope.next("scenarios", input.paths, input.overrides)
+            let others = ResultEnvelope.next("scenarios", input.arguments, input.overrides)
             host.report("no scenario given: using \(loaded.firstScenario); to list the others, run \(others)")
         }
         return (loaded, withFullHorizon(try input.scenario(name, of: loaded), of: loaded))

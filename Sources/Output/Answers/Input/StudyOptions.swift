@@ -56,7 +56,7 @@ package struct StudyOptions: Sendable {
     ) -> ResultEnvelope {
         let common = ["--runs", "\(runCount)", "--seed", "\(seed)"]
         return ResultEnvelope(
-            name, arguments: input.paths + arguments + common, loaded: loaded, scenario: scenario,
+            name, arguments: input.arguments + arguments + common, loaded: loaded, scenario: scenario,
             settings: input.overrides)
     }
 

@@ -13,8 +13,6 @@ import Wording
 /// One cluster as `rehearse CLUSTER` shows it.
 struct OverviewReport {
     let loaded: LoadedModel
-    /// The name that distinguishes it from other clusters in the same files; nil if it is the only one.
-    let name: String?
     let envelope: ResultEnvelope
     /// Empty if no workload is given.
     let limits: [LimitForecast]
@@ -54,12 +52,7 @@ struct OverviewReport {
         MissingEvidenceText(state: state, rolesCommand: envelope.header.roles?.command)
     }
 
-    /// Named after its workloads, because the folder's name differs between the two sides of a diff.
-    var cluster: String {
-        guard let roster = state.kubernetes?.roster, roster.sets.count <= 3 else { return name ?? model.name }
-        let names = roster.sets.map(\.name).joined(separator: "+")
-        return roster.namespace == "default" ? names : "\(roster.namespace)/\(names)"
-    }
+    private var cluster: String { model.name }
 
     /// Whether the half-width of each median's interval is within this fraction of the median. Below 1 s any interval
     /// is accepted.

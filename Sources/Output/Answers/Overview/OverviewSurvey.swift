@@ -91,18 +91,17 @@ package struct OverviewSurvey {
         let state = ClusterState(loaded.model(withRates: counts).vouching(for: gate.vouched), isStrict: isStrict)
         let size = SampleSize(loaded.model)
         let options = options.withDefaultRuns(to: loaded.model)
-        let name = sets?.joined(separator: "+")
         options.host.show(
-            .firstVerdicts(lines: { EarlyVerdicts.lines(state, name: name ?? loaded.model.name) }, isSlow: size.isHuge))
+            .firstVerdicts(lines: { EarlyVerdicts.lines(state, name: loaded.model.name) }, isSlow: size.isHuge))
         let envelope = ResultEnvelope(
-            "overview", arguments: options.input.paths, loaded: loaded, scenario: nil, settings: overrides)
+            "overview", arguments: options.input.arguments, loaded: loaded, scenario: nil, settings: overrides)
         return options.study(total: nil) { effort in
             var report = OverviewReport(
-                loaded: loaded, name: name, envelope: envelope, limits: limits,
+                loaded: loaded, envelope: envelope, limits: limits,
                 study: OverviewStudy(Assessment(state, effort)))
             if scope == .everything { report.problems = loaded.findings.filter { $0.severity == .problem } }
             report.accepted = request.accepted
-            report.command = ResultEnvelope.next("overview", options.input.paths + gateArguments, overrides)
+            report.command = ResultEnvelope.next("overview", options.input.arguments + gateArguments, overrides)
             report.isGateOnly = scope == .gate
             report.isComplete = (try? complete(&report, overrides)) != nil
             return report
@@ -200,7 +199,7 @@ package struct OverviewSurvey {
         let passed = isComplete && conditions.allSatisfy { $0.verdict == .passed }
         return OverviewResult(
             header: ResultHeader(format: OverviewResult.format, version: ResultHeader.currentVersion),
-            command: ResultEnvelope.command("overview", options.input.paths + arguments, options.input.overrides),
+            command: ResultEnvelope.command("overview", options.input.arguments + arguments, options.input.overrides),
             seed: UInt64(options.seed),
             replications: reports.map(\.study.assessment.effort.runCount).min() ?? options.runCount,
             complete: isComplete, answer: clusters.map { "\($0.name): \($0.headline)." }.joined(separator: " "),

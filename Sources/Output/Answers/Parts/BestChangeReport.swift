@@ -32,6 +32,6 @@ extension Measure {
 
 extension StudyOptions {
     func ending(_ best: BestChange?) -> BestChangeReport {
-        BestChangeReport(best: best, modelPath: input.paths, overrides: input.overrides)
+        BestChangeReport(best: best, modelPath: input.arguments, overrides: input.overrides)
     }
 }

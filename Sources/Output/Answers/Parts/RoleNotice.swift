@@ -76,7 +76,7 @@ struct RoleNotice {
     /// A command that queries any server and then repeats the analysis.
     private var command: String {
         let paths = Array(arguments.prefix { !$0.hasPrefix("--") })
-        guard !paths.contains("-") else {
+        guard !arguments.contains("-") else {
             return "\(query) > nodes.txt    # then pass nodes.txt along with the model"
         }
         // Leave the run count and the seed out of the suggested command.

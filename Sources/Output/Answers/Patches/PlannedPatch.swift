@@ -53,9 +53,9 @@ package struct PlannedPatch {
         lines += files.omissions.map { "Set by hand: \($0.what), because \($0.why)." }
         lines += [script.method.sentence()].compactMap(\.self)
         let forecast =
-            input.paths.contains("-")
+            input.arguments.contains("-")
             ? "run the same command with \(Phrase.shellQuoted(folder)) after the input"
-            : ResultEnvelope.command(preview.command, input.paths + [folder] + preview.options, input.overrides)
+            : ResultEnvelope.command(preview.command, input.paths + [folder] + input.demandOption + preview.options, input.overrides)
         func run(_ name: String) -> String { "sh \(Phrase.shellQuoted("\(folder)/\(name)"))" }
         let recovery =
             script.endsOutage ? ["To end the outage, without a restart: \(run(PatchScript.recoveryName))"] : []

@@ -20,7 +20,7 @@ package struct StoryEvent: Codable, Sendable {
     package var time: Double
     /// The server that reports the event; nil if none does.
     package var who: String?
-    /// The event, as text.
+    /// The event, as text. In every version of the format, an injected fault begins with `FAULT: `.
     package var text: String
     package var clusterNodes: [NodeChange]
     /// A key that all servers share that report the same change, or null for a server's own action. Recordings omit it.

@@ -16,9 +16,10 @@ struct AvailabilityDashboard {
         ).gated(by: result.gate?.conditions).interrupted(if: !result.study.complete)
     }
 
-    /// Only a gate makes the page green, because it also weighs facts that the result lacks, such as lost keys.
+    /// An older result has no verdict. Its figures alone never make the page green, since they leave out lost keys.
     private var tone: Tone {
         guard let budget = result.slo?.budgetMinutes else { return .neutral }
+        if let verdict = result.slo?.verdict { return Tone(verdict.status) }
         let gate = result.gate?.conditions.filter { $0.id == "availability" }.map { Tone($0.verdict.status) }.max()
         // If the zones are unknown, the downtime from their failures is only a worst case.
         let doubtful = result.causes.filter { $0.cause == "zoneFailure" && result.exposure.zone.value == nil }

@@ -53,12 +53,15 @@ struct CapacityDashboard {
             tone: tone, verdict: verdict,
             explanation: [result.verdict] + BreakingPointSection(fatalEvents).sentences.prefix(1), tiles: tiles,
             cards: [nearestLimits, order]
-        ).gated(by: result.gate?.conditions)
+        ).gated(by: result.gate?.conditions).interrupted(if: result.interrupted == true)
     }
 
     private var verdict: String {
         if result.fits == false { return "The workload does not fit today" }
         if isUnknown, tone != .down { return "The input does not show whether the workload fits" }
+        if !fatalEvents.isEmpty, limits.allSatisfy({ monthsLeft($0) > months }) {
+            return "The workload fits while nothing fails, but is too large for some failures"
+        }
         guard let first = limits.first else { return "The workload fits, and no limit is in sight" }
         if first.exceeded { return "The workload already exceeds the \(first.subject)" }
         guard let left = first.months else {

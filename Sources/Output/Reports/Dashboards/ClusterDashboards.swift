@@ -101,7 +101,7 @@ extension AdviseResult {
 
 extension PlaceResult {
     /// The keys of the probabilities that describe a risk.
-    private static let risks = ["masterBesideOwnReplica", "majorityOnOneNode", "somePodPending"]
+    private static let risks = ["masterBesideOwnReplica", "majorityOnOneNode", "somePodPending", "shardInOneZone", "majorityInOneZone"]
 
     var dashboard: Dashboard {
         let tiles = Self.risks.compactMap { key in

@@ -16,7 +16,9 @@ extension DiffResult {
             (tone, verdict) = (.unknown, "It is undecided whether the change makes anything worse")
         } else if stillDown > 0 {
             (tone, verdict) = (.warn, "\(verdict), but some events are still DOWN")
-        }
+        } else if roles?.notice != nil {
+(tone, verdict) = (.unknown, "\(verdict), if the roles are as assumed")
+}
         let tiles = [
             Tile(count: regressions, "regressions", .down), Tile(count: undecided, "undecided points", .unknown),
             Tile(count: gains, "events get better", .ok),
@@ -85,7 +87,7 @@ extension SweepTable {
             tone: expectations.map { Tone($0.verdict) }.max() ?? .neutral,
             verdict: names.isEmpty ? "The result contains no statistics" : verdict,
             explanation: [expectations.summary ?? question], tiles: tiles
-        ).interrupted(if: !complete)
+        ).depending(on: header.roles).interrupted(if: !complete)
     }
 
     private func range(of name: String) -> String {

@@ -9,6 +9,9 @@ struct RunDashboard {
     private var downtime: Downtime { result.outage.anySlot }
     private var expectations: [ExpectationOutcome] { result.expectations ?? [] }
     private var limits: [DowntimeLimit] { expectations.compactMap(DowntimeLimit.init) }
+    /// It applies only if the user has set no limit, and never makes the page green.
+    private var defaultLimit: Double? { limits.isEmpty ? result.defaultLimit : nil }
+    private var exceedsDefault: Bool { defaultLimit.map { downtime.p99 ?? .infinity > $0 } ?? false }
     private var unrecovered: Double { 1 - (result.probabilities.recovered.value ?? 0) }
     private var keysLost: Double { result.probabilities.withoutKeys?.value ?? 0 }
     private var contradictsIncident: Bool { result.observed?.values.contains { !$0.possible } ?? false }
@@ -17,7 +20,7 @@ struct RunDashboard {
     var dashboard: Dashboard {
         Dashboard(
             tone: tone, verdict: verdict, explanation: explanation, tiles: tiles,
-            cards: [quantiles, distribution, result.work == nil ? stages : periods, Card(bestFix: result.advice)])
+            cards: [quantiles, distribution, result.work == nil ? stages : periods, Card(bestFix: result.advice)]).depending(on: result.header.roles).interrupted(if: result.interrupted == true)
     }
 
     private var tone: Tone {
@@ -27,7 +30,7 @@ struct RunDashboard {
         let outcomes = result.probabilities
         let isDamaged = [outcomes.withoutReplica, outcomes.withoutPod, outcomes.undrained].contains { $0.count > 0 }
         let needsAttention = isDamaged || result.remains != nil || result.drift != nil || contradictsIncident
-        return needsAttention ? max(expected, .warn) : expected
+        return needsAttention || exceedsDefault ? max(expected, .warn) : expected
     }
 
     private var verdict: String {
@@ -35,10 +38,16 @@ struct RunDashboard {
             return "In \(Phrase.percent(unrecovered)) of runs, the cluster does not recover within \(horizon)"
         }
         if keysLost > 0 { return "In \(Phrase.percent(keysLost)) of runs, a shard loses keys" }
+        if let missed = expectations.first(where: { $0.verdict == .missed && DowntimeLimit($0) == nil }) {
+            return "The expectation \(missed.expectation) is missed"
+        }
         if let limit = limits.max(by: { $0.tone < $1.tone }) {
             return "Write downtime is \(time(limit.outcome.value)) (\(limit.statistic)), \(limit.comparison)"
         }
         if downtime.unended == 0, downtime.mean == 0 { return "There is no write downtime" }
+        if let defaultLimit {
+            return "Write downtime is \(time(downtime.p99)) (p99), \(exceedsDefault ? "above" : "within") the default " + "limit of \(Amounts.setting(defaultLimit))"
+        }
         return "Writes stop for \(time(downtime.p50)) in the median run, and for \(time(downtime.p99)) at p99"
     }
 
@@ -55,6 +64,7 @@ struct RunDashboard {
 
     private func tone(of statistic: SummaryStatistic) -> Tone {
         guard downtime[statistic] != nil else { return .down }
+        if statistic == .p99, exceedsDefault { return .warn }
         return limits.filter { $0.statistic == statistic.rawValue }.map(\.tone).max() ?? .neutral
     }
 
@@ -73,23 +83,25 @@ struct RunDashboard {
     private var quantiles: Card {
         let limits = limits
         let unlimited = [SummaryStatistic.p50, .p90, .p99].filter { !limits.map(\.statistic).contains($0.rawValue) }
-        var rows = unlimited.map { BarChart.Row($0.rawValue, downtime: downtime[$0]) }
+        var rows = unlimited.map { statistic in
+var row = BarChart.Row(statistic.rawValue, downtime: downtime[statistic], tone: tone(of: statistic))
+if statistic == .p99, let defaultLimit { row.marks.append(.rule(defaultLimit)) }
+return row
+}
         for limit in limits {
             var row = BarChart.Row(limit.statistic, downtime: limit.outcome.value, tone: limit.tone)
             row.marks.append(.rule(limit.time))
             rows.append(row)
         }
-        let note =
-            limits.isEmpty
-            ? "No limit was given. To set one, add --expect 'outage.anySlot p99 < 15s'."
-            : "The vertical mark is the limit."
+        let hasLimit = !limits.isEmpty || defaultLimit != nil
+let note = (hasLimit ? "The vertical mark is the limit." : "No limit was given.") + (limits.isEmpty ? " To set your own, add --expect 'outage.anySlot p99 < 15s'." : "")
         let chart = BarChart(rows: rows.sorted { $0.label < $1.label }, note: note)
         let lines = expectations.map { Tone($0.verdict).line($0.verdict.rawValue.uppercased(), $0.expectation) }
-        return Card(limits.isEmpty ? "Downtime" : "Downtime against its limit", width: .half, [chart.markup] + lines)
+        return Card(hasLimit ? "Downtime against its limit" : "Downtime", width: .half, [chart.markup] + lines)
     }
 
     private var distribution: Card {
-        guard let histogram = Histogram(downtime.distribution, limit: limits.map(\.time).max()) else {
+        guard let histogram = Histogram(downtime.distribution, limit: limits.map(\.time).max() ?? defaultLimit) else {
             return Card("Distribution", [])
         }
         let endless = downtime.unended > 0 ? "Not shown: \(Phrase.count(downtime.unended, "run")) with no end." : ""

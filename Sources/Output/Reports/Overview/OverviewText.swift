@@ -35,10 +35,11 @@ package struct OverviewText {
         guard let conditions = result.gate?.conditions, !conditions.isEmpty else { return [] }
         let failed = conditions.count { $0.verdict == .failed }
         let undecided = conditions.count { $0.verdict == .undecided }
+        let total = Phrase.count(conditions.count, "condition")
         let summary =
-            "\(failed) of \(Phrase.count(conditions.count, "condition")) failed"
+            (failed + undecided == 0 ? "\(conditions.count) of \(total) passed" : "\(failed) of \(total) failed")
             + (undecided > 0 ? ", \(undecided) undecided" : "")
-        return [StyledLine(), StyledLine("GATE, with its own limits", .strong)] + conditions.flatMap(lines) + [
+        return [StyledLine(), StyledLine("GATE", .strong)] + conditions.flatMap(lines) + [
             StyledLine(summary, .strong)
         ]
     }

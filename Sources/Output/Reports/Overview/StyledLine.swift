@@ -46,7 +46,7 @@ extension ClusterOverview.Status {
         case .down: "writes stay stopped, or keys or replicas are lost"
         case .warn: "too slow, or damage remains"
         case .close: "near the limit"
-        case .ok: "in time"
+        case .ok: "nothing to fix"
         case .unknown: "not known"
         }
     }

@@ -30,6 +30,9 @@ struct Dashboard: Sendable, Equatable {
             if !dashboard.explanation.contains(sentence) { dashboard.explanation.append(sentence) }
             dashboard.tone = max(dashboard.tone, Tone(condition.verdict.status))
         }
+        if dashboard.tone > tone {
+            dashboard.verdict = "The gate \(conditions.contains { $0.verdict == .failed } ? "failed" : "is undecided"). \(verdict)"
+        }
         return dashboard
     }
 
@@ -38,7 +41,16 @@ struct Dashboard: Sendable, Equatable {
         guard isInterrupted else { return self }
         var dashboard = self
         dashboard.tone = max(tone, .unknown)
+        dashboard.verdict = "Incomplete: \(verdict)"
         dashboard.explanation.append("The command was interrupted, so the result is incomplete.")
+        return dashboard
+    }
+
+    /// A result that rests on assumed roles is never green.
+    func depending(on roles: RoleSource?) -> Dashboard {
+        guard tone == .ok, roles?.notice != nil else { return self }
+        var dashboard = self
+        (dashboard.tone, dashboard.verdict) = (.unknown, "\(verdict), if the roles are as assumed")
         return dashboard
     }
 }

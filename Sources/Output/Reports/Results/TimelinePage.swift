@@ -85,7 +85,7 @@ struct TimelinePage {
     private var story: [String] {
         let told = result.story
         let areMany = result.before.count > Self.maxUnmergedServers
-        let lines = areMany ? StoryLines.gathered(told) : told.map(StoryLines.line)
+        let lines = areMany ? StoryLines.merged(told) : told.map(StoryLines.line)
         let times = lines.map { Digits.fixed($0.time / 1e3, 3) }
         let widest = times.map(\.count).max() ?? 0
         return zip(times, lines).flatMap { time, line in

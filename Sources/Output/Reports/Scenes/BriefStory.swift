@@ -23,7 +23,7 @@ struct BriefStory {
 
     var table: Report.Table {
         let changes = result.scene?.changes ?? []
-        let events: [Entry] = StoryLines.gathered(result.story).compactMap { line in
+        let events: [Entry] = StoryLines.merged(result.story).compactMap { line in
             rank(of: line, among: changes).map { (line, $0) }
         }
         let entries = (events + writes).sorted { $0.line.time < $1.line.time }

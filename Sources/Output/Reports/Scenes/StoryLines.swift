@@ -30,7 +30,7 @@ enum StoryLines {
     private static let episode = 10_000.0
 
     /// All lines, with identical observations of several servers merged into the first.
-    static func gathered(_ story: [StoryEvent]) -> [Line] {
+    static func merged(_ story: [StoryEvent]) -> [Line] {
         var lines: [Line] = []
         var known: [String: (place: Int, latest: Double, speakers: Set<String>)] = [:]
         /// The index of each server's last line.

@@ -16,13 +16,14 @@ package struct PlannedChange {
     private let added: [ObjectKey]
     private let written: [ObjectKey]
     private let obstacles: [Diagnostic]
-    private let files: InputFiles
+    private let shared: ModelInput
 
     /// Nil if the two sides must be read independently: the new one is a dump or a whole model, or there is no dump.
     ///
     /// - Parameter old: manifests, or a dump.
-    package init?(live: [String], old: [String], new: [String], files: InputFiles) throws(ModelError) {
-        self.files = files
+    package init?(on shared: ModelInput, old: [String], new: [String]) throws(ModelError) {
+        self.shared = shared
+let (live, files) = (shared.paths, shared.files)
         let (before, after) = (try Side(old, in: files), try Side(new, in: files))
         let isEmptied = before.isManifests && after.isFolder && after.objects.isEmpty
         guard after.isManifests || isEmptied, before.isManifests || before.isDump || old.isEmpty else { return nil }
@@ -59,8 +60,9 @@ package struct PlannedChange {
     private func read(_ written: [String], removing removed: [ObjectKey], overrides: [String]) throws(ModelError)
         -> LoadedModel
     {
-        var input = ModelInput(live + written, overrides: overrides, files: files)
-        input.context = ReadingContext(written: written.map(files.path), removed: removed)
+        var input = shared
+(input.paths, input.overrides) = (live + written, overrides)
+        input.context = ReadingContext(written: written.map(shared.files.path), removed: removed)
         return try ModelReader.read(input)
     }
 
