@@ -38,7 +38,7 @@ struct SavedResult {
         func write(_ more: String) { text += more }
     }
 
-    private func written(by write: (Buffer, Document) -> Void) -> String {
+    private func written(by write: (Buffer, JSONValue) -> Void) -> String {
 
         let buffer = Buffer()
         write(buffer, file.result.document)
@@ -47,5 +47,5 @@ struct SavedResult {
 }
 
 extension CommandResult {
-    fileprivate var document: Document { Document(self) }
+    fileprivate var document: JSONValue { JSONValue(self) }
 }

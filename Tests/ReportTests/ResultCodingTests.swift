@@ -26,6 +26,7 @@ struct ResultCodingTests {
         case .number(let digits): digits
         case .text(let text): "'\(text)'"
         case .list(let elements): "[\(elements.map(text).joined(separator: " "))]"
+        case .rows(let count, let row): text(.list((0..<count).map(row)))
         case .object(let members): "{\(members.map { "\($0.name):\(text($0.value))" }.joined(separator: " "))}"
         }
     }

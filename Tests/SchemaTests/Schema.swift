@@ -111,6 +111,7 @@ struct Schema {
             encoder.outputFormatting = .withoutEscapingSlashes
             return String(decoding: try encoder.encode(text), as: UTF8.self)
         case .list(let elements): return "[\(joined(try elements.map { try written($0, indent: inner) }))]"
+        case .rows(let count, let row): return try written(.list((0..<count).map(row)), indent: indent)
         case .object(let members):
             let parts = try members.map { name, value in
                 let isFlat = listsFields || ["required", "prefixItems"].contains(name)

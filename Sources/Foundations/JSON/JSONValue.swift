@@ -6,6 +6,17 @@ package enum JSONValue: Sendable {
     case text(String)
     case list([JSONValue])
     case object([(name: String, value: JSONValue)])
+    /// A list whose elements are created as they are written, one on each line, so that a million of them need no
+    /// memory. The parser never returns it.
+    case rows(count: Int, row: @Sendable (Int) -> JSONValue)
+
+    /// Whether it is neither an object nor a list.
+    package var isScalar: Bool {
+        switch self {
+        case .null, .boolean, .number, .text: true
+        case .list, .object, .rows: false
+        }
+    }
 }
 
 /// A syntax error in JSON, with its byte position from 1.

@@ -1,3 +1,4 @@
+import JSON
 import SystemModel
 import Answers
 import ArgumentParser
@@ -74,7 +75,7 @@ struct RunCommand: ParsableCommand {
             try writer?.write(report.result)
         } else {
             let result = report.result
-            output.format.print(samples ? report.withSamples(result) : Document(result), report: result.report)
+            output.format.print(samples ? report.withSamples(result) : JSONValue(result), report: result.report)
             try writer?.write(result)
         }
         if Interruption.isRequested { throw ExitCode(Interruption.exitStatus) }

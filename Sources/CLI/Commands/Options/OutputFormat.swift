@@ -1,3 +1,4 @@
+import JSON
 import Answers
 import ArgumentParser
 import Reports
@@ -35,11 +36,11 @@ extension OutputFormat {
     ///
     /// - Parameter isWide: whether to print more detail, in any format.
     func print(_ result: some Reportable, isWide: Bool = false) {
-        print(Document(result), isWide: isWide, report: result.report(in:))
+        print(JSONValue(result), isWide: isWide, report: result.report(in:))
     }
 
     /// Only one of `document` and `report` is evaluated.
-    func print(_ document: @autoclosure () -> Document, isWide: Bool = false, report: (Report.Room) -> Report) {
+    func print(_ document: @autoclosure () -> JSONValue, isWide: Bool = false, report: (Report.Room) -> Report) {
         let stream = ResultStream()
         let room: Report.Room = isWide || self == .wide ? .wide : .narrow
         switch self {

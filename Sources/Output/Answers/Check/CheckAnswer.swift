@@ -1,3 +1,4 @@
+package import JSON
 import SystemModel
 import Findings
 package import ModelFile
@@ -24,7 +25,7 @@ package struct CheckAnswer {
 
     package var scenarioErrors: [Diagnostic] { report.scenarioErrors }
 
-    package var sarif: Document { SARIF.document(of: report.findings, loaded, roles: roles) }
+    package var sarif: JSONValue { SARIF.document(of: report.findings, loaded, roles: roles) }
 }
 
 extension ScenariosResult {

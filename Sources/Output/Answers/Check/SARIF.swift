@@ -1,14 +1,15 @@
+import JSON
 import ModelFile
 import SavedText
 
 /// Writes findings as SARIF 2.1.0, for tools that annotate source lines, such as GitHub and GitLab.
 enum SARIF {
-    static func document(of findings: [Finding], _ loaded: LoadedModel, roles: RoleNotice) -> Document {
-        let driver = Document.object([
+    static func document(of findings: [Finding], _ loaded: LoadedModel, roles: RoleNotice) -> JSONValue {
+        let driver = JSONValue.object([
             ("name", .text("rehearse")), ("semanticVersion", .text(ResultHeader.currentVersion)),
             ("rules", .list(rules(of: findings, roles))),
         ])
-        let run = Document.object([
+        let run = JSONValue.object([
             ("tool", .object([("driver", driver)])),
             ("results", .list(notice(roles, loaded) + findings.map { result($0, loaded) })),
         ])
@@ -19,7 +20,7 @@ enum SARIF {
     }
 
     /// The notice comes first, because all findings about masters depend on the roles.
-    private static func notice(_ roles: RoleNotice, _ loaded: LoadedModel) -> [Document] {
+    private static func notice(_ roles: RoleNotice, _ loaded: LoadedModel) -> [JSONValue] {
         roles.text.map { text in
             [
                 .object([
@@ -34,7 +35,7 @@ enum SARIF {
     private static let rolesRule = "assumed-roles"
 
     /// One rule for each kind of finding, because viewers group and dismiss findings by rule.
-    private static func rules(of findings: [Finding], _ roles: RoleNotice) -> [Document] {
+    private static func rules(of findings: [Finding], _ roles: RoleNotice) -> [JSONValue] {
         let names = (roles.text == nil ? [] : [rolesRule]) + findings.map(\.rule)
         return Set(names).sorted().map { name in
             let words = name.prefix(1).uppercased() + name.dropFirst().replacing("-", with: " ")
@@ -42,7 +43,7 @@ enum SARIF {
         }
     }
 
-    private static func result(_ finding: Finding, _ loaded: LoadedModel) -> Document {
+    private static func result(_ finding: Finding, _ loaded: LoadedModel) -> JSONValue {
         let level =
             switch finding.severity {
             case .problem: "error"
@@ -57,13 +58,13 @@ enum SARIF {
     }
 
     /// GitHub refuses a file in which a result has no location. For a chart, the location is its values file.
-    private static func locations(_ place: Place, _ loaded: LoadedModel) -> Document {
+    private static func locations(_ place: Place, _ loaded: LoadedModel) -> JSONValue {
         var position = place.position ?? loaded.places.model.position ?? (".", 1, 1)
         if let text = loaded.generatedText(at: position.file) { position = (text.editedFile, 1, 1) }
-        let region = Document.object([
+        let region = JSONValue.object([
             ("startLine", .integer(position.line)), ("startColumn", .integer(position.column)),
         ])
-        let location = Document.object([
+        let location = JSONValue.object([
             ("artifactLocation", .object([("uri", .text(uri(position.file)))])), ("region", region),
         ])
         return .list([.object([("physicalLocation", location)])])

@@ -1,6 +1,8 @@
+package import JSON
+
 /// The rows of a CSV file. Each is made when it is written, because there may be millions.
 package struct DataTable {
     package let header: [String]
     package let rows: Int
-    package let row: (Int) -> [Document]
+    package let row: (Int) -> [JSONValue]
 }

@@ -1,3 +1,4 @@
+import JSON
 import Experiments
 import ModelFile
 import Quantities

@@ -1,3 +1,4 @@
+package import JSON
 import ClusterModel
 import Experiments
 import Quantities
@@ -6,19 +7,18 @@ import Statistics
 /// A forecast's rows: CSV, and the samples of JSON and YAML. Each row is made when it is written, because there may be
 /// millions.
 extension ForecastReport {
-    private typealias Entry = (key: String, value: Document)
-
     /// The result with one row for each run, after all other fields.
-    package func withSamples(_ result: RunResult) -> Document {
-        .object(Document.entries(of: result) + [("samples", .rows(count: table.count) { .object(sample($0)) })])
+    package func withSamples(_ result: RunResult) -> JSONValue {
+        let samples = JSONValue.rows(count: table.count) { [table] in .object(table.sample($0)) }
+        return .object(JSONValue.members(of: result) + [("samples", samples)])
     }
 
     package var sampleRows: DataTable {
         let milestones = Milestone.allCases
-        let header = ["replication"] + milestones.map(\.name) + facts(0).map(\.key)
+        let header = ["replication"] + milestones.map(\.name) + table.facts(0).map(\.name)
         return DataTable(header: header, rows: table.count) { index in
-            let times = milestones.map { table.time(of: $0, in: index).map(Document.milliseconds) ?? .null }
-            return [.integer(index)] + times + facts(index).map(\.value)
+            let times = milestones.map { table.time(of: $0, in: index).map(JSONValue.milliseconds) ?? .null }
+            return [.integer(index)] + times + table.facts(index).map(\.value)
         }
     }
 
@@ -29,26 +29,30 @@ extension ForecastReport {
             let stage = forecast.stages[index]
             let cells = stage.spread.map { spread in
                 ([spread.mean] + spread.quantiles.map(\.estimate)).flatMap { estimate in
-                    [estimate.value, estimate.interval.low, estimate.interval.high].map(Document.milliseconds)
+                    [estimate.value, estimate.interval.low, estimate.interval.high].map(JSONValue.milliseconds)
                 }
             }
-            let empty = [Document](repeating: .null, count: names.count * 3)
+            let empty = [JSONValue](repeating: .null, count: names.count * 3)
             return [.text(stage.milestone.name), .integer(stage.count)] + (cells ?? empty)
         }
     }
+}
+
+extension OutcomeTable {
+    fileprivate typealias Entry = (name: String, value: JSONValue)
 
     /// One run: the milestones that it reaches, in ms after the fault, and the other facts.
-    private func sample(_ index: Int) -> [Entry] {
+    fileprivate func sample(_ index: Int) -> [Entry] {
         var entries: [Entry] = [("replication", .integer(index))]
         for milestone in Milestone.allCases {
-            if let time = table.time(of: milestone, in: index) { entries.append((milestone.name, .milliseconds(time))) }
+            if let time = time(of: milestone, in: index) { entries.append((milestone.name, .milliseconds(time))) }
         }
         return entries + facts(index)
     }
 
-    private func facts(_ index: Int) -> [Entry] {
-        let row = table[index]
-        func entry(_ figure: Figure) -> Entry { (figure.name, figure.kind.cell(table.figure(figure, in: index))) }
+    fileprivate func facts(_ index: Int) -> [Entry] {
+        let row = self[index]
+        func entry(_ figure: Figure) -> Entry { (figure.name, figure.kind.cell(self.figure(figure, in: index))) }
         let leading: [Figure] = [.promotions, .elections]
         let outage: [Entry] = [
             ("recovered", .boolean(row.recovered)), ("anySlotUnserved", .milliseconds(row.anySlotUnserved)),

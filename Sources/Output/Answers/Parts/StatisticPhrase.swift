@@ -1,3 +1,4 @@
+import JSON
 import Quantities
 import Statistics
 import SystemModel
@@ -37,7 +38,7 @@ extension Quantity.Kind {
     }
 
     /// The same value as a cell of a table.
-    func cell(_ value: Double) -> Document {
-        self == .duration ? .milliseconds(value) : .number(value, decimals: self == .event ? 6 : 3)
+    func cell(_ value: Double) -> JSONValue {
+        self == .duration ? .milliseconds(value) : .rounded(value, decimals: self == .event ? 6 : 3)
     }
 }

@@ -1,3 +1,4 @@
+import JSON
 package import Answers
 
 /// Writes rows as CSV (RFC 4180, but with line feeds), a header first; null is an empty field.
@@ -11,11 +12,10 @@ package struct CSVWriter {
         for index in 0..<table.rows { output.write(table.row(index).map(field).joined(separator: ",") + "\n") }
     }
 
-    private func field(_ value: Document) -> String {
+    private func field(_ value: JSONValue) -> String {
         switch value {
         case .null: ""
         case .text(let text): field(text)
-        case .number(let value, _) where !value.isFinite: ""
         default: field(JSONWriter.compact(value))
         }
     }

@@ -1,5 +1,4 @@
-package import Answers
-import Wording
+package import JSON
 
 /// Writes a document as JSON (RFC 8259), indented by two spaces, with short lists and rows on one line.
 package struct JSONWriter {
@@ -7,18 +6,18 @@ package struct JSONWriter {
 
     package init(output: any TextOutput) { self.output = output }
 
-    package func write(_ document: Document) {
+    package func write(_ document: JSONValue) {
         write(document, level: 0)
         output.write("\n")
     }
 
-    private func write(_ document: Document, level: Int) {
+    private func write(_ document: JSONValue, level: Int) {
         switch document {
         case .object(let entries) where !entries.isEmpty:
             output.write("{\n")
             for (index, entry) in entries.enumerated() {
                 indent(level + 1)
-                output.write(JSONWriter.quoted(entry.key) + ": ")
+                output.write(JSONWriter.quoted(entry.name) + ": ")
                 write(entry.value, level: level + 1)
                 output.write(index + 1 < entries.count ? ",\n" : "\n")
             }
@@ -47,17 +46,15 @@ package struct JSONWriter {
     private func indent(_ level: Int) { output.write(String(repeating: "  ", count: level)) }
 
     /// On one line.
-    static func compact(_ document: Document) -> String {
+    static func compact(_ document: JSONValue) -> String {
         switch document {
         case .null: "null"
         case .boolean(let value): value ? "true" : "false"
-        case .integer(let value): String(value)
-        case .number(let value, let decimals): value.isFinite ? Digits.shortest(value, decimals) : "null"
-        case .digits(let digits): digits
+        case .number(let digits): digits
         case .text(let text): quoted(text)
         case .list(let elements): "[" + elements.map(compact).joined(separator: ", ") + "]"
         case .object(let entries):
-            "{" + entries.map { "\(quoted($0.key)): \(compact($0.value))" }.joined(separator: ", ") + "}"
+            "{" + entries.map { "\(quoted($0.name)): \(compact($0.value))" }.joined(separator: ", ") + "}"
         case .rows(let count, let row): "[" + (0..<count).map { compact(row($0)) }.joined(separator: ", ") + "]"
         }
     }

@@ -1,4 +1,4 @@
-package import Answers
+package import JSON
 
 /// Writes a document as YAML: block style, with texts in double quotes, which YAML shares with JSON.
 package struct YAMLWriter {
@@ -6,7 +6,7 @@ package struct YAMLWriter {
 
     package init(output: any TextOutput) { self.output = output }
 
-    package func write(_ document: Document) {
+    package func write(_ document: JSONValue) {
         if isInline(document) {
             output.write(JSONWriter.compact(document) + "\n")
         } else {
@@ -14,31 +14,34 @@ package struct YAMLWriter {
         }
     }
 
-    private func isInline(_ document: Document) -> Bool {
-        if document.isScalar || document.isEmpty { return true }
-        if case .list(let elements) = document { return elements.allSatisfy(\.isScalar) }
-        return false
+    private func isInline(_ document: JSONValue) -> Bool {
+        switch document {
+        case .null, .boolean, .number, .text: true
+        case .list(let elements): elements.allSatisfy(\.isScalar)
+        case .object(let members): members.isEmpty
+        case .rows(let count, _): count == 0
+        }
     }
 
     /// The lines of an object or a list at a level.
-    private func writeBlock(_ document: Document, level: Int) {
+    private func writeBlock(_ document: JSONValue, level: Int) {
         let indentation = String(repeating: "  ", count: level)
         switch document {
         case .object(let entries):
             for entry in entries {
-                output.write(indentation + key(entry.key) + ":")
+                output.write(indentation + key(entry.name) + ":")
                 writeValue(entry.value, level: level + 1)
             }
         case .list(let elements):
             for element in elements { writeElement(element, level: level) }
         case .rows(let count, let row):
             for index in 0..<count { output.write("\(indentation)- \(JSONWriter.compact(row(index)))\n") }
-        case .null, .boolean, .integer, .number, .digits, .text:
+        case .null, .boolean, .number, .text:
             output.write(indentation + JSONWriter.compact(document) + "\n")
         }
     }
 
-    private func writeValue(_ document: Document, level: Int) {
+    private func writeValue(_ document: JSONValue, level: Int) {
         if isInline(document) {
             output.write(" " + JSONWriter.compact(document) + "\n")
         } else {
@@ -48,7 +51,7 @@ package struct YAMLWriter {
     }
 
     /// An element's dash is on its own line, and its content follows one level deeper.
-    private func writeElement(_ element: Document, level: Int) {
+    private func writeElement(_ element: JSONValue, level: Int) {
         output.write(String(repeating: "  ", count: level) + "-")
         writeValue(element, level: level + 1)
     }
