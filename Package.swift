@@ -8,7 +8,7 @@ import PackageDescription
 let layers: [String: [String]] = [
     "Foundations": ["Randomness", "DiscreteEvent", "Statistics", "Quantities", "JSON", "YAML", "Wording"],
     "Domain": ["RedisCluster", "Kubernetes", "SystemModel", "Survival", "Runbook"],
-    "Input": ["SavedText", "ContainerScripts", "ModelFile", "Dataset"],
+    "Input": ["SavedText", "ContainerScripts", "ModelFile", "Scenarios", "Patching", "Dataset"],
     "Simulation": ["ClusterModel", "Clients", "Experiments"],
     "Analysis": ["Assessment", "Availability", "Advice", "Findings", "Capacity", "Design", "Replay"],
     "Live": [
@@ -104,7 +104,7 @@ let package = Package(
         busy("Quantities"),
         // Formats numbers and Markdown, the same way for the terminal and for reports. Imports nothing.
         seldom("Wording"),
-        // Parses JSON. Imports nothing.
+        // The tree of JSON values, and its parser. Imports nothing.
         seldom("JSON"),
         // Named streams of uniforms. Imports nothing.
         hot("Randomness"),
@@ -132,20 +132,26 @@ let package = Package(
         seldom("SavedText", ["CCrypto", "YAML", "RedisCluster"]),
         // Traces a container's commands to the servers that they start and the files that they write.
         seldom("ContainerScripts", ["SavedText", "Kubernetes"]),
-        // Reads manifests, environment and scenario files into a SystemModel, or reports diagnostics.
+        // Reads manifests and environment files into a SystemModel, or reports diagnostics.
         seldom(
             "ModelFile",
             [
                 "Runbook",
-                "ContainerScripts", "SavedText", "YAML", "SystemModel", "Quantities", "Kubernetes", "DiscreteEvent",
+                "ContainerScripts", "SavedText", "YAML", "SystemModel", "Kubernetes", "DiscreteEvent",
                 "RedisCluster",
             ]),
+        // Reads scenarios, expectations and experiments, and validates them against a model.
+        seldom(
+            "Scenarios",
+            ["ModelFile", "DiscreteEvent", "Kubernetes", "Quantities", "RedisCluster", "SavedText", "SystemModel"]),
+        // Writes changes into a model's files, and compares two models.
+        seldom("Patching", ["ModelFile", "Kubernetes", "RedisCluster", "SavedText", "SystemModel"]),
         // Static checks of a model: one small file per finding, and one list of them all.
         seldom(
             "Findings",
             [
-                "ModelFile", "SavedText", "Survival", "Wording", "SystemModel", "Kubernetes", "DiscreteEvent",
-                "RedisCluster", "Randomness",
+                "ModelFile", "Scenarios", "SavedText", "Survival", "Wording", "SystemModel", "Kubernetes",
+                "DiscreteEvent", "RedisCluster", "Randomness",
             ]),
         // Derives the times to load and copy the dataset from a model's workload.
         seldom("Dataset", ["ModelFile", "Capacity", "SystemModel"]),
@@ -245,10 +251,9 @@ let package = Package(
             "Answers",
             [
                 "Advice", "Assessment", "Availability", "Capacity", "Clients", "ClusterModel", "Dataset", "Design",
-                "DiscreteEvent", "Experiments", "Findings", "JSON", "Kubernetes", "ModelFile", "Quantities",
-                "Randomness", "Recording", "RedisClient", "RedisCluster", "Replay", "Runbook", "SavedText",
-                "Statistics", "Survival",
-                "SystemModel", "Wording", "YAML",
+                "DiscreteEvent", "Experiments", "Findings", "JSON", "Kubernetes", "ModelFile", "Patching", "Scenarios",
+                "Quantities", "Randomness", "Recording", "RedisClient", "RedisCluster", "Replay", "Runbook",
+                "SavedText", "Statistics", "Survival", "SystemModel", "Wording", "YAML",
             ]),
         // Renders results as pages, terminal text and data. It imports no simulation module.
         seldom("Reports", ["Answers", "SystemModel", "CCrypto", "Quantities", "Wording", "JSON"]),
@@ -265,14 +270,11 @@ let package = Package(
         seldom(
             "Commands",
             [
-                "Runbook",
-                "YAML", "Wording", "JSON", "Reports", "RESP", "RedisClient", "Recording", "FlightRecorder",
-                "StatusServer", "Answers", "Survival", "Assessment", "Availability",
-                "LiveCluster", "Lab", "Replay", "Watch",
-                "Advice", "Clients", "LiveModel", "LiveCapacity", "Dataset", "Findings", "Capacity", "ModelFile",
-                "SavedText", "Experiments",
-                "ClusterModel",
-                "SystemModel", "Quantities", "Kubernetes", "RedisCluster", "Statistics", "DiscreteEvent", "Randomness",
+                "Runbook", "YAML", "Wording", "JSON", "Reports", "RESP", "RedisClient", "Recording", "FlightRecorder",
+                "StatusServer", "Answers", "Survival", "Assessment", "Availability", "LiveCluster", "Lab", "Replay",
+                "Watch", "Advice", "Clients", "LiveModel", "LiveCapacity", "Dataset", "Findings", "Capacity",
+                "ModelFile", "Scenarios", "SavedText", "Experiments", "ClusterModel", "SystemModel", "Quantities",
+                "Kubernetes", "RedisCluster", "Statistics", "DiscreteEvent", "Randomness",
                 .product(name: "ArgumentParser", package: "swift-argument-parser"),
             ]),
         .executableTarget(
@@ -283,8 +285,8 @@ let package = Package(
         .executableTarget(
             name: "rehearse-bench",
             dependencies: [
-                "AllocationCounter", "DiscreteEvent", "Randomness", "ModelFile", "ClusterModel", "SystemModel",
-                "Experiments",
+                "AllocationCounter", "DiscreteEvent", "Randomness", "ModelFile", "Scenarios", "ClusterModel",
+                "SystemModel", "Experiments",
             ],
             path: path("rehearse-bench"), exclude: ["rivals"],
             swiftSettings: settings),
@@ -300,21 +302,21 @@ let package = Package(
         tests("ContainerScriptsTests", ["ContainerScripts", "Kubernetes"]),
         // Models that tests may break.
         .target(
-            name: "ScratchModels", dependencies: ["ModelFile", "SavedText"], path: "Tests/ScratchModels",
+            name: "ScratchModels", dependencies: ["ModelFile", "Scenarios", "SavedText"], path: "Tests/ScratchModels",
             swiftSettings: settings),
         tests(
             "ModelFileTests",
             [
-                "Runbook", "ModelFile", "ContainerScripts", "SavedText", "Findings", "ScratchModels", "SystemModel",
-                "Quantities",
-                "RedisCluster", "Kubernetes", "DiscreteEvent", "Randomness", "Survival",
+                "Runbook", "ModelFile", "Patching", "Scenarios", "ContainerScripts", "SavedText", "Findings",
+                "ScratchModels", "SystemModel", "Quantities", "RedisCluster", "Kubernetes", "DiscreteEvent",
+                "Randomness", "Survival",
             ]),
         tests("FindingsTests", ["Findings", "ModelFile", "SavedText", "ScratchModels", "SystemModel"]),
         tests(
             "ClusterModelTests",
             [
-                "ClusterModel", "ModelFile", "SystemModel", "Quantities", "Experiments", "Statistics", "RedisCluster",
-                "Randomness",
+                "ClusterModel", "ModelFile", "DiscreteEvent", "Kubernetes", "Scenarios", "SystemModel", "Quantities",
+                "Experiments", "Statistics", "RedisCluster", "Randomness",
             ],
             resources: [.copy("Truth")]),
         tests("RESPTests", ["RESP"]),
@@ -326,45 +328,41 @@ let package = Package(
         tests(
             "LiveModelTests",
             [
-                "LiveModel", "LiveCapacity", "ModelFile", "RedisClient", "RESP", "SystemModel", "DiscreteEvent",
-                "ScratchModels", "SavedText",
+                "LiveModel", "LiveCapacity", "ModelFile", "Patching", "RedisCluster", "RedisClient", "RESP",
+                "SystemModel", "DiscreteEvent", "ScratchModels", "SavedText",
             ]),
         tests("RequestTapTests", ["RequestTap", "RedisClient", "RESP"]),
         tests(
             "LabTests",
             [
-                "Lab", "Recording", "ModelFile", "SystemModel", "Quantities", "DiscreteEvent", "RedisCluster",
-                "Randomness",
+                "Lab", "Recording", "ModelFile", "Scenarios", "SystemModel", "Quantities", "DiscreteEvent",
+                "RedisCluster", "Randomness",
             ]),
         tests(
             "ReplayTests",
             [
-                "Replay", "Recording", "Experiments", "ModelFile", "SystemModel", "Quantities", "ClusterModel",
-                "Statistics",
-                "RedisCluster",
+                "Replay", "Recording", "Experiments", "ModelFile", "Scenarios", "SystemModel", "Quantities",
+                "ClusterModel", "Statistics", "RedisCluster",
             ]),
         tests(
             "AdviceTests",
             [
                 "Advice", "Answers", "ScratchModels", "Runbook", "Assessment", "Survival", "Clients", "Experiments",
-                "ClusterModel", "SystemModel",
-                "ModelFile", "Kubernetes",
-                "Statistics", "DiscreteEvent",
+                "ClusterModel", "SystemModel", "ModelFile", "Scenarios", "Kubernetes", "Statistics", "DiscreteEvent",
                 "RedisCluster", "Randomness",
             ]),
         tests(
             "AvailabilityTests",
             [
-                "Availability", "Advice", "Answers", "Assessment", "Survival", "ModelFile", "SavedText",
-                "ScratchModels", "Findings",
-                "SystemModel",
-                "Kubernetes", "ClusterModel", "Statistics", "DiscreteEvent", "Randomness",
+                "Availability", "Advice", "Answers", "Assessment", "Survival", "ModelFile", "Patching", "SavedText",
+                "ScratchModels", "Findings", "SystemModel", "Kubernetes", "ClusterModel", "Statistics", "DiscreteEvent",
+                "Randomness",
             ]),
         tests(
             "ExperimentTests",
             [
-                "Experiments", "ModelFile", "SystemModel", "Quantities", "ClusterModel", "Statistics", "DiscreteEvent",
-                "Randomness",
+                "Experiments", "ModelFile", "Scenarios", "SystemModel", "Quantities", "ClusterModel", "Statistics",
+                "DiscreteEvent", "Randomness",
             ]),
         tests(
             "CapacityTests",
@@ -376,9 +374,8 @@ let package = Package(
         tests(
             "SurvivalTests",
             [
-                "Survival", "Assessment", "Advice", "Findings", "Answers", "ModelFile", "SavedText",
-                "ClusterModel",
-                "ScratchModels", "SystemModel", "Statistics", "Randomness",
+                "Survival", "Assessment", "Advice", "Findings", "Answers", "ModelFile", "Scenarios", "SavedText",
+                "ClusterModel", "ScratchModels", "SystemModel", "Statistics", "Randomness",
             ]),
         tests(
             "LoadedClusterTests",
@@ -399,7 +396,7 @@ let package = Package(
                 "Answers", "SavedText", "ScratchModels", "Survival", "SystemModel",
             ], resources: [.copy("trial.sh")]),
         tests("SchemaTests", ["Answers", "Quantities", "JSON"], resources: [.copy("validate.py")]),
-        tests("IncidentTests", ["Experiments", "ModelFile", "SystemModel", "Quantities", "Statistics"]),
+        tests("IncidentTests", ["Experiments", "ModelFile", "Scenarios", "SystemModel", "Quantities", "Statistics"]),
         tests("ReportTests", ["Reports", "Answers", "JSON"], resources: [.copy("OldResults")]),
         tests("DesignTests", ["Design", "Capacity", "ModelFile", "SystemModel", "Survival", "RedisCluster"]),
         tests("CommandTests", ["Reports", "Answers", "JSON", "Wording"], resources: [.copy("Answers")]),

@@ -1,3 +1,4 @@
+import Scenarios
 import Survival
 import ScratchModels
 import Assessment

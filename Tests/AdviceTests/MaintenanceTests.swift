@@ -1,3 +1,4 @@
+import Scenarios
 import Assessment
 import ClusterModel
 import Kubernetes

@@ -1,3 +1,4 @@
+import Patching
 import Assessment
 import ModelFile
 import ScratchModels

@@ -1,3 +1,4 @@
+import Scenarios
 import ModelFile
 import Quantities
 import SystemModel

@@ -1,3 +1,4 @@
+import Scenarios
 import DiscreteEvent
 import Experiments
 import Foundation

@@ -1,3 +1,4 @@
+import Scenarios
 import Experiments
 import Foundation
 import ModelFile

@@ -1,3 +1,4 @@
+import Patching
 import Foundation
 import ModelFile
 import RedisCluster

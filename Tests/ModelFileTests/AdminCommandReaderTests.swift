@@ -1,3 +1,4 @@
+import Scenarios
 import ScratchModels
 import SystemModel
 import Testing

@@ -5,6 +5,8 @@ import SystemModel
 import Testing
 
 @testable import ModelFile
+@testable import Patching
+@testable import Scenarios
 
 @Suite("Expressions about a forecast")
 struct ExpressionTests {

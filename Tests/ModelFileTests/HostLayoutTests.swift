@@ -1,3 +1,4 @@
+import Scenarios
 import SavedText
 import ScratchModels
 import SystemModel

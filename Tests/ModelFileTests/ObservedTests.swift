@@ -1,3 +1,4 @@
+import Scenarios
 import Quantities
 import SavedText
 import ScratchModels

@@ -1,3 +1,4 @@
+import Patching
 import Kubernetes
 import ModelFile
 import RedisCluster

@@ -1,3 +1,4 @@
+import Scenarios
 import Findings
 import SavedText
 import ScratchModels

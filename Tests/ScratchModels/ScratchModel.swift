@@ -1,3 +1,4 @@
+import Scenarios
 package import Foundation
 package import ModelFile
 package import SavedText

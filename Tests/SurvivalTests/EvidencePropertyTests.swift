@@ -79,7 +79,7 @@ struct EvidencePropertyTests {
         let state = ClusterState(loaded.model)
         let assessment = Assessment(state, Effort(runCount: 2, seed: 1, threads: 1))
         var report = OverviewReport(
-            loaded: loaded, name: nil,
+            loaded: loaded,
             envelope: ResultEnvelope("overview", arguments: [], loaded: loaded, scenario: nil, settings: []),
             limits: [], study: OverviewStudy(assessment))
         try report.study.simulate([.loseWorker])

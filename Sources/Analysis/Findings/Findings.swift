@@ -1,3 +1,4 @@
+import Scenarios
 import Kubernetes
 package import ModelFile
 import Survival

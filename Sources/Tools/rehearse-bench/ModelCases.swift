@@ -1,3 +1,4 @@
+import Scenarios
 import ClusterModel
 import ModelFile
 import SystemModel

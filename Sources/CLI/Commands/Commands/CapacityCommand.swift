@@ -60,8 +60,6 @@ struct CapacityCommand: ParsableCommand {
             valueName: "conditions"))
     var goal: String?
 
-    
-
     @Option(help: ArgumentHelp("Measure the workload on a live cluster.", valueName: "host:port"))
     var from: [ServerAddress] = []
 
@@ -159,7 +157,11 @@ struct CapacityCommand: ParsableCommand {
             throw ValidationError("--values needs --chart PATH")
         }
         if !isNew { try system.validate() }
-        let cluster = try isNew ? ClusterInput([], overrides: system.overrides, demand: input.demand.file, host: Terminal(isQuiet: progress.isQuiet)) : system.input(isQuiet: progress.isQuiet)
+        let cluster =
+            try isNew
+            ? ClusterInput(
+                [], overrides: system.overrides, demand: input.demand.file, host: Terminal(isQuiet: progress.isQuiet))
+            : system.input(isQuiet: progress.isQuiet)
         var request = GoalRequest(goal, StudyOptions(cluster, seed: random.seed, threads: threads.count))
         (request.later, request.patchFolder) = (later, patch.folder)
         (request.steps, request.stepArguments) = (try steps.goal(), steps.arguments)

@@ -73,7 +73,9 @@ struct CompareCommand: ParsableCommand {
         let options = ReplayOptions(
             runCount: runCount, seed: UInt64(random.seed), jobs: threads.count,
             shouldStop: { Interruption.isRequested })
-        if !progress.isQuiet { Console.error("simulating \(scenario.name) \(Phrase.count(runCount, "time")), then recording") }
+        if !progress.isQuiet {
+            Console.error("simulating \(scenario.name) \(Phrase.count(runCount, "time")), then recording")
+        }
         let interval = polling.interval.nanoseconds
         let forecast = StageForecast(
             model: loaded.model, scenario: scenario, polling: Polling(views: interval, states: interval),

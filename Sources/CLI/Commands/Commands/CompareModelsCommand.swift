@@ -1,3 +1,4 @@
+import Scenarios
 import Answers
 import ArgumentParser
 import ModelFile
@@ -43,7 +44,8 @@ struct CompareModelsCommand: ParsableCommand {
 
     func run() throws {
         let input = try ClusterInput(
-            [first, second].map(ShippedModels.path), overrides: overrides, demand: demand.file, host: Terminal(isQuiet: runs.progress.isQuiet))
+            [first, second].map(ShippedModels.path), overrides: overrides, demand: demand.file,
+            host: Terminal(isQuiet: runs.progress.isQuiet))
         let options = StudyOptions(input, seed: runs.random.seed, threads: runs.threadCount)
         let answer = try ModelComparisonRequest(options, names: (first, second), scenario: scenario).answer(
             statistics: Expressions.statistics(statistic, option: "--statistic"), plan: runs.plan())

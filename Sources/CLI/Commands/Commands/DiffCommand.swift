@@ -50,7 +50,8 @@ struct DiffCommand: ParsableCommand {
             throw ValidationError(
                 "expected two clusters: rehearse diff OLD NEW. Pass the files of a dump with --on FILE")
         }
-        guard (words + on + options.system.values + options.system.demand.arguments).count(where: { $0 == "-" }) < 2 else {
+        guard (words + on + options.system.values + options.system.demand.arguments).count(where: { $0 == "-" }) < 2
+        else {
             throw ValidationError("standard input can be read only once")
         }
     }
@@ -58,7 +59,8 @@ struct DiffCommand: ParsableCommand {
     private func answer() throws -> DiffResult {
         let system = options.system
         let shared = try ClusterInput(
-            on.map(ShippedModels.path), overrides: system.overrides, demand: system.demand.file, host: Terminal(isQuiet: options.progress.isQuiet))
+            on.map(ShippedModels.path), overrides: system.overrides, demand: system.demand.file,
+            host: Terminal(isQuiet: options.progress.isQuiet))
         let chart = system.chartOptions.source(values: system.values)
         var survey = DiffSurvey(
             try options.values(for: shared), sides: chart == nil ? system.words.map(ShippedModels.path) : system.words)

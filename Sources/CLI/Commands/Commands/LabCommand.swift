@@ -1,3 +1,4 @@
+import Scenarios
 import Quantities
 import ModelFile
 import Answers

@@ -44,7 +44,9 @@ struct PlaceCommand: ParsableCommand {
     @Flag(help: "With -f: print every filter result and score, not only the chosen worker.")
     var explain = false
 
-    @Option(name: [.long, .customLong("runs")], parsing: .unconditional, help: "Sample this many placements instead of enumerating them all, 1 to 1000000.")
+    @Option(
+        name: [.long, .customLong("runs")], parsing: .unconditional,
+        help: "Sample this many placements instead of enumerating them all, 1 to 1000000.")
     var trials: Int?
 
     @OptionGroup var random: RandomOptions

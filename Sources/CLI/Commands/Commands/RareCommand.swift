@@ -1,3 +1,4 @@
+import Scenarios
 import ArgumentParser
 import Experiments
 import Foundation
@@ -121,7 +122,8 @@ struct RareCommand: ParsableCommand {
         try PartOptions.refusePiped(system.paths + system.demand.arguments)
         // Use the name as given, because a shipped model may have another path on other machines.
         let command =
-            ["rare"] + system.words + system.demand.arguments + options(scenario) + system.overrides.flatMap { ["--set", $0] }
+            ["rare"] + system.words + system.demand.arguments + options(scenario)
+            + system.overrides.flatMap { ["--set", $0] }
         if sharing.printJob(scenario.name, command, threads) { return true }
         guard let part = try sharing.chosen else { return false }
         try PartOptions.run(part, into: resume, isQuiet: progress.isQuiet) { path, onProgress in

@@ -1,3 +1,4 @@
+import Scenarios
 import Answers
 import ArgumentParser
 import Experiments
@@ -133,7 +134,8 @@ struct SweepCommand: ParsableCommand {
         let name = file.map(Self.model(of:)) ?? model
         let input = try ClusterInput(
             name.map { [ShippedModels.path($0)] } ?? [], overrides: (file?.overrides ?? []) + overrides,
-            demand: demand.file, chart: chart.source(values: values), files: files, host: Terminal(isQuiet: runs.progress.isQuiet))
+            demand: demand.file, chart: chart.source(values: values), files: files,
+            host: Terminal(isQuiet: runs.progress.isQuiet))
         let varied = try Factor.read(vary, option: "--vary")
         let factors = varied.isEmpty ? file?.factors ?? [] : varied
         guard !factors.isEmpty else {

@@ -1,3 +1,4 @@
+import Scenarios
 import Answers
 import ArgumentParser
 import Dataset
@@ -18,7 +19,9 @@ enum ModelCompletion {
 
     /// Keys of `--set`, up to the equals sign.
     static let settings = CompletionKind.custom { typed, _, _ in
-let keys = SettingGroup.keys + RedisDirective.all.map(\.name) + parameters(typed, model(in: typed)).map { "scenario.\($0)" }
+        let keys =
+            SettingGroup.keys + RedisDirective.all.map(\.name)
+            + parameters(typed, model(in: typed)).map { "scenario.\($0)" }
         return keys.map { "\($0)=" }
     }
 

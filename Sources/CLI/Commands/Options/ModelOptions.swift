@@ -59,7 +59,8 @@ struct ModelOptions: ParsableArguments {
         try parts.refuseSecondScenario()
         warnIfTerminal()
         return try ClusterInput(
-            files, overrides: overrides, demand: demand.file, chart: chartOptions.source(values: values), host: Terminal(isQuiet: isQuiet))
+            files, overrides: overrides, demand: demand.file, chart: chartOptions.source(values: values),
+            host: Terminal(isQuiet: isQuiet))
     }
 
     func refuseScenario() throws {

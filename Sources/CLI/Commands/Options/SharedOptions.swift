@@ -10,7 +10,8 @@ struct QuietOption: ParsableArguments {
 struct DemandOption: ParsableArguments {
     @Option(
         name: .customLong("demand"),
-        help: ArgumentHelp("The workload file, or - for standard input. (default: MODEL/demand.yaml)", valueName: "file"),
+        help: ArgumentHelp(
+            "The workload file, or - for standard input. (default: MODEL/demand.yaml)", valueName: "file"),
         completion: .file())
     var file: String?
 

@@ -36,7 +36,8 @@ struct StudyArguments<Formats: OutputFormats>: ParsableArguments {
     /// - Parameter input: the cluster, if the command finds it in the arguments itself.
     func values(for input: ClusterInput? = nil) throws -> StudyOptions {
         StudyOptions(
-            try input ?? system.input(isQuiet: progress.isQuiet), runs: requestedRuns, seed: random.seed, threads: threads.count)
+            try input ?? system.input(isQuiet: progress.isQuiet), runs: requestedRuns, seed: random.seed,
+            threads: threads.count)
     }
 
     /// Writes the result, and exits with the status that matches how the study ended.

@@ -1,5 +1,5 @@
 import Kubernetes
-import SavedText
+package import SavedText
 import SystemModel
 
 /// Finds the objects that select the servers and are not understood, and the selectors that miss the servers.
@@ -107,7 +107,7 @@ extension Labels {
 
 extension LabelSelector {
     /// Reads a selector of an object that has no reader of its own. Invalid requirements are left out.
-    init(_ node: YAMLNode) {
+    package init(_ node: YAMLNode) {
         let requirements = (node["matchExpressions"]?.elements ?? []).compactMap { entry in
             entry["operator"]?.text.flatMap(LabelRequirement.Operator.init).map { relation in
                 LabelRequirement(

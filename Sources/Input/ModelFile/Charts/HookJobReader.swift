@@ -1,9 +1,9 @@
-import Kubernetes
+package import Kubernetes
 import SavedText
 import SystemModel
 
 /// Finds the Jobs that a chart runs after an install or an upgrade, and their conflicts with the servers' placement.
-struct HookJobReader {
+package struct HookJobReader {
     /// The pods of the Jobs that run during each upgrade, and can keep a server from a worker.
     private(set) var pods: [Pod] = []
     private(set) var notes = Notes()
@@ -37,7 +37,9 @@ struct HookJobReader {
         }
     }
 
-    static func labels(ofJobsAmong objects: [ListedObject]) -> [Labels] { objects.compactMap(job).map(\.pod.labels) }
+    package static func labels(ofJobsAmong objects: [ListedObject]) -> [Labels] {
+        objects.compactMap(job).map(\.pod.labels)
+    }
 
     private static func pod(ofJob name: String, _ template: PodTemplate) -> Pod {
         let labels = template.labels.merging([
@@ -63,7 +65,7 @@ struct HookJobReader {
     private func impliedJob(_ object: ListedObject) -> Job? {
         let set = deployment.roster.sets[0]
         guard object.key.isWorkload, object.key.name == set.name, object.isLive,
-            let hook = KeyTable.of(chartRendering: object.node)?.hookJob
+            let hook = KnownChart.rendering(object.node)?.hookJob
         else { return nil }
         let labels = set.selector.matchLabels.merging(["app.kubernetes.io/component": hook.component])
         return Job(pod: Self.pod(ofJob: set.name + hook.suffix, PodTemplate(labels: labels)), place: object.node.place)

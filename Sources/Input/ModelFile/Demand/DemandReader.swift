@@ -63,7 +63,7 @@ package enum DemandReader {
     }
 
     /// `demand.growth` is applied last, so that it covers all amounts.
-    static func growthLast(_ overrides: [String]) -> [String] {
+    package static func growthLast(_ overrides: [String]) -> [String] {
         let isGrowth = { (text: String) in text.hasPrefix("\(prefix)growth=") }
         return overrides.filter { !isGrowth($0) } + overrides.filter(isGrowth)
     }
@@ -85,7 +85,7 @@ package enum DemandReader {
         }
     }
 
-    static func apply(_ text: String, to root: YAMLNode, _ log: DiagnosticLog) -> YAMLNode {
+    package static func apply(_ text: String, to root: YAMLNode, _ log: DiagnosticLog) -> YAMLNode {
         guard let equals = text.firstIndex(of: "=") else {
             log.error(
                 at: .option(text), "no KEY=VALUE", "a key, an equals sign and a value are needed",

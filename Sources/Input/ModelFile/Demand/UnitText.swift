@@ -4,7 +4,7 @@ import SystemModel
 
 /// Parses workload quantities: a number and a unit, in any letter case, with or without a space between them. Each
 /// function returns nil for any other text.
-enum UnitText {
+package enum UnitText {
     private static let thousands = ["": 1, "k": 1e3, "M": 1e6, "G": 1e9]
 
     /// `1.3`, `200k`, `1.5M`: not negative and at most 10^12.
@@ -70,7 +70,7 @@ enum UnitText {
     }
 
     /// `20%` or `0.2`.
-    static func share(_ text: String) -> Double? { number(text.trimmed, units: ["": 1, "%": 0.01], in: 0...1) }
+    package static func share(_ text: String) -> Double? { number(text.trimmed, units: ["": 1, "%": 0.01], in: 0...1) }
 
     /// Parses `1Gbit/s` or `60MB/s` as bytes per second. Zero is rejected.
     static func bandwidth(_ text: String) -> Double? {

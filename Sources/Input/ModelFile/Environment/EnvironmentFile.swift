@@ -211,10 +211,10 @@ struct EnvironmentFile {
 }
 
 /// `apiVersion`, `kind` and `metadata`, which every Rehearse file has.
-enum FileHeader {
-    static let apiVersion = "rehearse/v1"
+package enum FileHeader {
+    package static let apiVersion = "rehearse/v1"
 
-    static func check(_ fields: Fields, kind: String) {
+    package static func check(_ fields: Fields, kind: String) {
         expect(fields, "apiVersion", apiVersion)
         expect(fields, "kind", kind)
     }
@@ -228,7 +228,7 @@ enum FileHeader {
             instead: "write \(key): \(value)")
     }
 
-    static func name(_ fields: Fields) -> String? {
+    package static func name(_ fields: Fields) -> String? {
         guard let metadata = fields.section("metadata", "metadata") else {
             if fields.node[alike: "metadata"] == nil {
                 fields.log.error(

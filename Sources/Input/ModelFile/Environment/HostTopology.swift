@@ -2,9 +2,9 @@ import SavedText
 import SystemModel
 
 /// The zones and racks of bare hosts.
-enum HostTopology {
+package enum HostTopology {
     /// Advice on how to specify zones or racks, valid even for a cluster of three servers.
-    static func advice(_ kind: String) -> String {
+    package static func advice(_ kind: String) -> String {
         "add --set \(kind == "rack" ? "cluster.racks-per-zone=2" : "cluster.zones=3"), or add \(kind): to each host"
     }
 

@@ -1,10 +1,10 @@
-import SavedText
+package import SavedText
 import SystemModel
 
 /// One `--set KEY=VALUE`.
 package struct Override {
     /// The part of the model that a key refers to.
-    enum KeyScope: Equatable {
+    package enum KeyScope: Equatable {
         /// A path below `spec` of environment.yaml.
         case environment([String])
         /// A directive of redis.conf.
@@ -15,15 +15,15 @@ package struct Override {
         case demand([String])
     }
 
-    var reach: KeyScope
-    var value: String
+    package var reach: KeyScope
+    package var value: String
     /// The option as the user wrote it.
     var text: String
 
-    var place: Place { .option(text) }
+    package var place: Place { .option(text) }
 
     /// The value as a YAML node.
-    var node: YAMLNode { YAMLNode(content: .scalar(value, value.isEmpty ? .quoted : .plain), place: place) }
+    package var node: YAMLNode { YAMLNode(content: .scalar(value, value.isEmpty ? .quoted : .plain), place: place) }
 
     private static let shortcuts: [(key: String, path: [String])] = [
         ("engine", ["engine"]), ("kubernetes", ["kubernetes", "version"]), ("cluster.masters", ["cluster", "masters"]),
@@ -35,7 +35,7 @@ package struct Override {
     package static var keys: [String] { shortcuts.map(\.key) }
 
     /// Nil, with an error logged, if the text is not `KEY=VALUE` or the key is unknown.
-    init?(_ text: String, log: DiagnosticLog) {
+    package init?(_ text: String, log: DiagnosticLog) {
         self.text = text
         guard let equals = text.firstIndex(of: "="), equals != text.startIndex else {
             log.error(
@@ -88,7 +88,7 @@ package struct Override {
 extension YAMLNode {
     /// This mapping with the value at a path of keys replaced or added; nil if the path runs through a value that is
     /// not a mapping.
-    func replacing(_ path: ArraySlice<String>, by value: YAMLNode) -> YAMLNode? {
+    package func replacing(_ path: ArraySlice<String>, by value: YAMLNode) -> YAMLNode? {
         guard let key = path.first else { return value }
         guard var entries = isNull ? [] : entries else { return nil }
         let position =

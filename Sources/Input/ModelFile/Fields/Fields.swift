@@ -1,11 +1,11 @@
-import SavedText
+package import SavedText
 
 /// Reads one mapping of a Rehearse file strictly: an unknown key is an error with a suggestion. Keys ignore case and
 /// word separators (`nodeTimeout`, `node_timeout`, `Node timeout`).
-final class Fields {
-    let node: YAMLNode
+package final class Fields {
+    package let node: YAMLNode
     /// The mapping's name in messages: "spec", "the network section".
-    let noun: String
+    package let noun: String
     let log: DiagnosticLog
     private let entries: [YAMLNode.Entry]
     /// The keys that readers asked for, from which suggestions are taken.
@@ -17,7 +17,7 @@ final class Fields {
     private var found: [String: String] = [:]
 
     /// Nil, with an error logged, if the node is not a mapping.
-    init?(_ node: YAMLNode, _ noun: String, _ log: DiagnosticLog) {
+    package init?(_ node: YAMLNode, _ noun: String, _ log: DiagnosticLog) {
         guard let entries = node.entries else {
             log.error(
                 at: node.place, "\(node.displayName) as \(noun)", "a mapping of keys and values is needed",
@@ -44,13 +44,13 @@ final class Fields {
     }
 
     /// The value under a key; null counts as absent.
-    func take(_ key: String) -> YAMLNode? {
+    package func take(_ key: String) -> YAMLNode? {
         guard let value = entry(key)?.value, !value.isNull else { return nil }
         return value
     }
 
     /// The value under a required key.
-    func require(_ key: String, _ why: String, instead: String) -> YAMLNode? {
+    package func require(_ key: String, _ why: String, instead: String) -> YAMLNode? {
         if let value = take(key) { return value }
         log.error(at: node.place, "no \"\(key)\" in \(noun)", why, instead: instead)
         return nil
@@ -61,7 +61,7 @@ final class Fields {
     }
 
     /// The first entry whose key is one of `keys`, spelled as in `keys`. All of them count as known.
-    func firstKey(among keys: [String]) -> YAMLNode.Entry? {
+    package func firstKey(among keys: [String]) -> YAMLNode.Entry? {
         let present = keys.compactMap { key in entry(key).map { (key: key, position: positions[$0.key] ?? 0) } }
         guard let first = present.min(by: { $0.position < $1.position }) else { return nil }
         let found = entries[first.position]
@@ -69,7 +69,7 @@ final class Fields {
     }
 
     /// The keys in canonical spelling: `restartAfter` for `restart-after` or `Restart after`.
-    var keys: [String] { entries.map { Fields.camelCased($0.key) } }
+    package var keys: [String] { entries.map { Fields.camelCased($0.key) } }
 
     private static func camelCased(_ key: String) -> String {
         let words = key.split { " -_".contains($0) }.map { word in
@@ -81,7 +81,7 @@ final class Fields {
     }
 
     /// Logs every key that was not read.
-    func finish() {
+    package func finish() {
         for entry in entries where found[Spelling.plain(entry.key)] != entry.key {
             // Finding a suggestion is expensive.
             guard !log.isFull else {
@@ -105,22 +105,22 @@ final class Fields {
 
 /// Scalars in Rehearse's own files.
 extension Fields {
-    func text(_ key: String) -> String? {
+    package func text(_ key: String) -> String? {
         guard let node = take(key) else { return nil }
         return Scalars.text(node, key, log)
     }
 
-    func boolean(_ key: String) -> Bool? {
+    package func boolean(_ key: String) -> Bool? {
         guard let node = take(key) else { return nil }
         return Scalars.boolean(node, key, log)
     }
 
-    func count(_ key: String, in range: ClosedRange<Int>) -> Int? {
+    package func count(_ key: String, in range: ClosedRange<Int>) -> Int? {
         guard let node = take(key) else { return nil }
         return Scalars.count(node, key, in: range, log)
     }
 
-    func choice<Value: RawRepresentable & CaseIterable>(_ key: String, _ type: Value.Type) -> Value?
+    package func choice<Value: RawRepresentable & CaseIterable>(_ key: String, _ type: Value.Type) -> Value?
     where Value.RawValue == String {
         guard let node = take(key) else { return nil }
         return Scalars.choice(node, key, type, log)
@@ -135,7 +135,7 @@ extension Fields {
     }
 
     /// A mapping of names to scalars, in order; empty, with an error logged, if the value is something else.
-    func texts(_ key: String, _ why: String, instead: String) -> [(key: String, text: String, place: Place)] {
+    package func texts(_ key: String, _ why: String, instead: String) -> [(key: String, text: String, place: Place)] {
         guard let node = take(key) else { return [] }
         guard let entries = node.entries else {
             log.error(at: node.place, "\(node.displayName) as \(key)", why, instead: instead)

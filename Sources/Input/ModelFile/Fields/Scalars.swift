@@ -1,15 +1,15 @@
-import SavedText
+package import SavedText
 
 /// Conversions of single values. Each logs an error and returns nil on failure.
-enum Scalars {
-    static func text(_ node: YAMLNode, _ noun: String, _ log: DiagnosticLog) -> String? {
+package enum Scalars {
+    package static func text(_ node: YAMLNode, _ noun: String, _ log: DiagnosticLog) -> String? {
         if let text = node.text { return text }
         log.error(
             at: node.place, "\(node.displayName) as \(noun)", "a single value is needed", instead: "write one value")
         return nil
     }
 
-    static func boolean(_ node: YAMLNode, _ noun: String, _ log: DiagnosticLog) -> Bool? {
+    package static func boolean(_ node: YAMLNode, _ noun: String, _ log: DiagnosticLog) -> Bool? {
         switch node.text?.trimmed.lowercased() {
         case "true", "yes", "on": return true
         case "false", "no", "off": return false
@@ -21,7 +21,9 @@ enum Scalars {
         }
     }
 
-    static func count(_ node: YAMLNode, _ noun: String, in range: ClosedRange<Int>, _ log: DiagnosticLog) -> Int? {
+    package static func count(_ node: YAMLNode, _ noun: String, in range: ClosedRange<Int>, _ log: DiagnosticLog)
+        -> Int?
+    {
         if let text = node.text, let value = NumberText.whole(text), range.contains(value) { return value }
         log.error(
             at: node.place, "\(node.displayName) as \(noun)",
@@ -31,7 +33,7 @@ enum Scalars {
     }
 
     /// Ignores case and word separators, as keys do.
-    static func choice<Value: RawRepresentable & CaseIterable>(
+    package static func choice<Value: RawRepresentable & CaseIterable>(
         _ node: YAMLNode, _ noun: String, _ type: Value.Type, _ log: DiagnosticLog
     ) -> Value? where Value.RawValue == String {
         let legal = Value.allCases.map(\.rawValue)
@@ -47,7 +49,7 @@ enum Scalars {
     }
 
     /// Nanoseconds.
-    static func duration(_ node: YAMLNode, _ noun: String, _ log: DiagnosticLog) -> Int64? {
+    package static func duration(_ node: YAMLNode, _ noun: String, _ log: DiagnosticLog) -> Int64? {
         guard let text = node.text else {
             log.error(
                 at: node.place, "\(node.displayName) as \(noun)", "a duration is needed",

@@ -1,10 +1,10 @@
 import Foundation
-import SavedText
+package import SavedText
 import YAML
 
 /// The lines of CLUSTER NODES in pasted text: below a prompt, in a JSON string with `\n`, in a table, or from several
 /// nodes in a row.
-struct PastedListing {
+package struct PastedListing {
     /// One line per node; any other line is empty.
     let text: String
     /// The one-based number of the first line with a node.
@@ -75,7 +75,7 @@ struct PastedListing {
     }
 
     /// Whether a file contains the output of CLUSTER NODES.
-    static func isOne(_ file: SourceFile) -> Bool {
+    package static func isOne(_ file: SourceFile) -> Bool {
         if TextBytes.has("connected", in: file.text) {
             let isPlain = file.lines.contains { line in
                 isNode(line) || line.contains("\\n") && isNode(line.prefix { $0 != "\\" })

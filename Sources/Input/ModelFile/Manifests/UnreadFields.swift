@@ -1,9 +1,9 @@
-import SavedText
+package import SavedText
 import YAML
 
 extension YAMLReader {
     /// The documents of a file that may be a listing of a whole namespace.
-    static func manifests(of file: SourceFile) throws(Diagnostic) -> [YAMLNode] {
+    package static func manifests(of file: SourceFile) throws(Diagnostic) -> [YAMLNode] {
         var nodes = 0
         return try manifests(of: file, counting: &nodes)
     }

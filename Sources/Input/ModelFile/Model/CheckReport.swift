@@ -53,9 +53,18 @@ package struct ScenarioSummary: Sendable, Equatable {
         /// The allowed values, if they can be listed.
         package var choices: [String]
         package var description: String
+
+        package init(name: String, type: String, value: String, choices: [String], description: String) {
+            (self.name, self.type, self.value) = (name, type, value)
+            (self.choices, self.description) = (choices, description)
+        }
     }
 
     package var name: String
     package var question: String
     package var parameters: [Parameter]
+
+    package init(name: String, question: String, parameters: [Parameter]) {
+        (self.name, self.question, self.parameters) = (name, question, parameters)
+    }
 }

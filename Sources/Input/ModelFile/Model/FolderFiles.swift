@@ -1,5 +1,5 @@
 import Foundation
-import SavedText
+package import SavedText
 
 /// The files in a model's directory: manifests, and other files that are recognised by their content.
 extension ModelDirectory {
@@ -138,7 +138,7 @@ extension ModelDirectory {
     }
 
     /// Splits an array, such as the output of `jq .items`, into its objects.
-    static func apart(_ documents: [YAMLNode]) -> [YAMLNode] {
+    package static func apart(_ documents: [YAMLNode]) -> [YAMLNode] {
         documents.flatMap { document -> [YAMLNode] in
             guard let elements = document.elements, elements.allSatisfy({ $0.entries != nil }) else {
                 return [document]

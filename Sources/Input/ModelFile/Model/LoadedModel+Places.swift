@@ -1,5 +1,5 @@
-import SavedText
-import SystemModel
+package import SavedText
+package import SystemModel
 
 /// Scenarios can lose a rack or a zone even if the files give no layout: a default layout is then assumed.
 extension LoadedModel {
@@ -24,10 +24,10 @@ extension LoadedModel {
     }
 
     /// The model against which a scenario is read.
-    func model(of file: ScenarioFile) -> SystemModel { file.usesDefaultLayout ? spread ?? model : model }
+    package func model(of file: ScenarioFile) -> SystemModel { file.usesDefaultLayout ? spread ?? model : model }
 
     /// Why a built-in scenario does not suit the cluster; nil for other names.
-    func unsuitableReason(_ name: String) -> Diagnostic? {
+    package func unsuitableReason(_ name: String) -> Diagnostic? {
         if name == BuiltInScenarios.nameOfMassFailure {
             let isOfProcesses = if case .processes = model.deployment { true } else { false }
             return Diagnostic(

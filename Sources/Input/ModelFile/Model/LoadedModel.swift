@@ -25,17 +25,17 @@ package struct LoadedModel: Sendable {
     package let replacedObjects: [String]
     let demandFile: SourceFile?
     var reportedDemand: ReportedDemand?
-    let scenarioFiles: [ScenarioFile]
+    package let scenarioFiles: [ScenarioFile]
     /// The same servers spread over zones and racks, if the files put them all on one host.
     let spread: SystemModel?
     /// Where the model was read from.
     let directoryPath: String
     /// The location for messages about the model as a whole.
-    let place: Place
+    package let place: Place
     /// False if the files were named one by one.
     let isDirectory: Bool
     /// The files that were read, excluding scenarios.
-    let modelFiles: [SourceFile]
+    package let modelFiles: [SourceFile]
     let generatedTexts: [GeneratedText]
     /// Directives that are not simulated, plus `save`, of which only on or off is simulated.
     let otherDirectives: [(name: String, arguments: [String], place: Place)]
@@ -50,8 +50,8 @@ package struct LoadedModel: Sendable {
     /// Names of the directives that are set explicitly.
     package let givenDirectives: [String]
     /// The directives' values in the files, regardless of what the running servers report.
-    let writtenDirectives: [String: String]
-    let editable: EditableObjects
+    package let writtenDirectives: [String: String]
+    package let editable: EditableObjects
 
     init(
         model: SystemModel, directory: ModelDirectory, conf: RedisConfReader, notes: Notes,
@@ -100,37 +100,4 @@ package struct LoadedModel: Sendable {
         return loaded
     }
 
-    /// Reads and validates one scenario against the model, with the `scenario.NAME=VALUE` among the overrides applied.
-    package func scenario(named name: String, overrides texts: [String] = []) throws(ModelError) -> Scenario {
-        let log = DiagnosticLog()
-        let overrides = texts.compactMap { Override($0, log: log) }
-        guard let file = scenarioFiles.first(where: { $0.name == name }) else {
-            throw ModelError([
-                unsuitableReason(name)
-                    ?? Diagnostic(
-                        at: place, "no scenario or file named \"\(YAMLNode.shortened(name))\"",
-                        "the scenarios are \(scenarioNames.joined(separator: ", "))",
-                        instead: Suggestion.nearest(to: name, among: scenarioNames).map { "did you mean \"\($0)\"?" }
-                            ?? "write one of these")
-            ])
-        }
-        let scenario = ScenarioReader(model: model(of: file), log: log).read(file: file, overrides)?.scenario
-        try log.throwIfFailed()
-        guard let scenario else { throw ModelError(log.errors, omitted: log.omitted) }
-        return scenario
-    }
-
-    /// Reads every scenario file. Returns the runnable scenarios, and the errors in the others.
-    package func scenarioListing() -> (summaries: [ScenarioSummary], errors: [Diagnostic]) {
-        var summaries: [ScenarioSummary] = []
-        var errors: [Diagnostic] = []
-        for file in scenarioFiles {
-            let log = DiagnosticLog()
-            if let reading = ScenarioReader(model: model(of: file), log: log).read(file: file, []) {
-                summaries.append(reading.summary)
-            }
-            errors += log.errors
-        }
-        return (summaries, errors)
-    }
 }

@@ -1,9 +1,9 @@
 import Foundation
-import SavedText
+package import SavedText
 
 /// The files of a model, found and read but not yet interpreted. They are in its directory, or are named individually
 /// (see `NamedFiles`).
-struct ModelDirectory {
+package struct ModelDirectory {
     static let fileLimit = 2000
     /// The limit on the total size of all files, in bytes.
     static let sizeLimit = 128 << 20
@@ -245,10 +245,10 @@ struct ModelDirectory {
 
 /// A scenario's file. It is read with the model, so that a result's input digest matches what was simulated. A read
 /// error is reported only when the scenario is used.
-struct ScenarioFile: Sendable {
-    let name: String
-    let path: String
-    var source: Result<SourceFile, Diagnostic> { load() }
+package struct ScenarioFile: Sendable {
+    package let name: String
+    package let path: String
+    package var source: Result<SourceFile, Diagnostic> { load() }
     private let load: @Sendable () -> Result<SourceFile, Diagnostic>
     /// Whether the scenario ships with Rehearse.
     var isBuiltIn = false

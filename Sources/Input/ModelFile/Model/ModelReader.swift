@@ -113,7 +113,8 @@ package enum ModelReader {
             return nil
         }
         var model = SystemModel(
-            name: name(of: deployment, directory, file), engine: reader.file.engine, conf: reader.conf.conf, shape: shape,
+            name: name(of: deployment, directory, file), engine: reader.file.engine, conf: reader.conf.conf,
+            shape: shape,
             deployment: .kubernetes(deployment), environment: reader.completed(reader.file.environment, deployment),
             initialState: file.initialState(
                 shape, nodes: deployment.objects.nodes.map(\.name), observed: reader.initialState),
@@ -160,11 +161,16 @@ package enum ModelReader {
 
     /// A cluster is named after its workloads, so that the name is the same wherever its files are saved. `diff` pairs
     /// clusters by it. If there are too many workloads to list, the name in environment.yaml is better.
-    private static func name(of deployment: KubernetesDeployment, _ directory: ModelDirectory, _ file: EnvironmentFile) -> String {
+    private static func name(of deployment: KubernetesDeployment, _ directory: ModelDirectory, _ file: EnvironmentFile)
+        -> String
+    {
         let isPicked = file.statefulSets.contains { if case .option = $0.place { true } else { false } }
-        if deployment.roster.sets.count > 3, directory.environment != nil, !isPicked, let name = file.name { return name }
+        if deployment.roster.sets.count > 3, directory.environment != nil, !isPicked, let name = file.name {
+            return name
+        }
         let (names, namespace) = (deployment.roster.sets.map(\.name), deployment.roster.namespace)
-        let workloads = names.count <= 3 || isPicked ? names.joined(separator: "+") : "\(names[0]) and \(names.count - 1) more"
+        let workloads =
+            names.count <= 3 || isPicked ? names.joined(separator: "+") : "\(names[0]) and \(names.count - 1) more"
         return namespace == "default" ? workloads : "\(namespace)/\(workloads)"
     }
 

@@ -1,5 +1,5 @@
-import SavedText
-import SystemModel
+package import SavedText
+package import SystemModel
 
 /// Changes that are applied to a model's files as they are read: from a `--patch` folder, or a patch under evaluation.
 package struct ModelPatch: Sendable {
@@ -9,12 +9,12 @@ package struct ModelPatch: Sendable {
     var objects: [YAMLNode] = []
     var patches: [YAMLNode] = []
     /// The object changes caused by values, or by patching a resource that the input lacks.
-    var equivalentObjects: [YAMLNode] = []
-    var equivalentPatches: [YAMLNode] = []
+    package var equivalentObjects: [YAMLNode] = []
+    package var equivalentPatches: [YAMLNode] = []
     /// The equivalents are left out if Helm renders the values.
-    var areEquivalentsOfValues = false
+    package var areEquivalentsOfValues = false
     /// New texts of other files, by path.
-    var texts: [String: String] = [:]
+    package var texts: [String: String] = [:]
     package var outcome: PatchOutcome?
 
     /// It changes nothing but a chart's values.
@@ -22,9 +22,9 @@ package struct ModelPatch: Sendable {
         (objects + patches + equivalentObjects + equivalentPatches).isEmpty && texts.isEmpty && outcome == nil
     }
 
-    init(values: String? = nil) { self.values = values }
+    package init(values: String? = nil) { self.values = values }
 
-    init(patches: [Fragment], objects: [Fragment] = [], at place: Place) {
+    package init(patches: [Fragment], objects: [Fragment] = [], at place: Place) {
         (self.patches, self.objects) = (patches.map { $0.node(at: place) }, objects.map { $0.node(at: place) })
     }
 }

@@ -277,8 +277,11 @@ struct RedisConfReader {
         unknown.remove(directive.name)
         others.append((name, arguments, valuePlace))
         settings.add(name, arguments, at: valuePlace)
-        let written = DirectiveText(name: name, value: arguments.joined(separator: " "))
-        if source == .manifest || source == .file, !written.isNonReplicaLimit { writtenOthers[name] = written.value }
+        let written = arguments.joined(separator: " ")
+        // No advice changes the buffer limits of other clients than replicas.
+        let clients = name == "client-output-buffer-limit" ? written.split(separator: " ").first : nil
+        let isNonReplicaLimit = clients.map { $0 != "replica" && $0 != "slave" } ?? false
+        if source == .manifest || source == .file, !isNonReplicaLimit { writtenOthers[name] = written }
         // Values that scripts fill in, or that newer versions may accept, are not errors.
         let isWritten = arguments.allSatisfy { ShellText.isKnown($0) && !$0.contains("{{") }
         guard isWritten, let release, RedisDirective.isCovered(release) else { return }

@@ -85,7 +85,8 @@ struct AvailabilityReport {
             year: range { $0.probability(ofMeeting: target).year },
             month: range { $0.probability(ofMeeting: target).month },
             budgetUsed: (study.expected.downtime.value / budgetSeconds).rounded(decimals: 5),
-verdict: AvailabilityGate(state: state, study: study, cluster: loaded.model.name, evidence: evidence).condition(target).verdict)
+            verdict: AvailabilityGate(state: state, study: study, cluster: loaded.model.name, evidence: evidence)
+                .condition(target).verdict)
     }
 
     private var rates: [YearlyRate] {

@@ -70,7 +70,7 @@ package struct CapacityRequest {
         // Read the model first, so that typos are reported before a live cluster is queried.
         let loaded = try ModelReader.read(forSizing).withDataset
         reportWarnings(of: loaded)
-let stated = try loaded.demand(changedBy: ofDemand)
+        let stated = try loaded.demand(changedBy: ofDemand)
         func inputs(_ demand: Demand, observed: [String] = []) throws -> (LoadedModel, Demand) {
             forSizing.observed = observed
             return (try ModelReader.read(forSizing).replacingDemand(by: demand).withDataset, demand)

@@ -1,3 +1,4 @@
+import Scenarios
 package import JSON
 import SystemModel
 import Findings

@@ -1,3 +1,4 @@
+import Patching
 import Design
 import ModelFile
 import RedisCluster

@@ -1,3 +1,4 @@
+import Patching
 import Advice
 import Capacity
 import Dataset

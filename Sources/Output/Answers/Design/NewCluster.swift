@@ -1,3 +1,4 @@
+import Patching
 import Capacity
 import Design
 import ModelFile

@@ -47,7 +47,8 @@ package struct DiffSurvey {
         let gone = comparison.gone.map { "\($0): only in the old files." }
         var result = DiffResult(
             format: DiffResult.format, version: ResultHeader.currentVersion, roles: comparison.roles,
-            command: ResultEnvelope.command("diff", sides + on.flatMap { ["--on", $0] } + options.input.demandOption, options.input.overrides)
+            command: ResultEnvelope.command(
+                "diff", sides + on.flatMap { ["--on", $0] } + options.input.demandOption, options.input.overrides)
                 + chart,
             seed: UInt64(options.seed), replications: overviews.map(\.replications).min() ?? options.runCount,
             old: sides.count == 2 ? sides[0] : on[0], new: sides[sides.count - 1],

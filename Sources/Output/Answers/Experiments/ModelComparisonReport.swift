@@ -1,3 +1,4 @@
+import Patching
 import Experiments
 import ModelFile
 import Quantities

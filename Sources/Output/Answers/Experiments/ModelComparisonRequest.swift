@@ -1,3 +1,5 @@
+import Patching
+import Scenarios
 import Wording
 package import Experiments
 import ModelFile
@@ -56,7 +58,9 @@ package struct ModelComparisonRequest {
         // Both models' files, with paths relative to the working directory.
         let inputs = [one, other].flatMap { side in
             names.reduce(into: [InputFile]()) { files, name in
-                for file in side.loaded.inputFiles(scenario: name).map({ $0.path == side.input.demand ? $0 : $0.below(side.input.name) })
+                for file in side.loaded.inputFiles(scenario: name).map({
+                    $0.path == side.input.demand ? $0 : $0.below(side.input.name)
+                })
                 where !files.contains(file) { files.append(file) }
             }
         }

@@ -1,3 +1,4 @@
+import Scenarios
 import JSON
 import Experiments
 import ModelFile

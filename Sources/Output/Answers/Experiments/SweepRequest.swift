@@ -1,7 +1,8 @@
+package import Scenarios
 import Advice
 import Assessment
 package import Experiments
-package import ModelFile
+import ModelFile
 import Quantities
 package import SystemModel
 

@@ -1,3 +1,4 @@
+import Scenarios
 import Wording
 import Survival
 import Statistics

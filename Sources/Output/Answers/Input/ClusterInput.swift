@@ -1,3 +1,4 @@
+import Scenarios
 import Dataset
 package import ModelFile
 package import SavedText
@@ -17,7 +18,8 @@ package struct ClusterInput: Sendable {
 
     /// Renders the chart, if there is one. Nothing else is read yet.
     package init(
-        _ paths: [String], overrides: [String] = [], demand: String? = nil, chart: ChartSource? = nil, files: InputFiles = InputFiles(),
+        _ paths: [String], overrides: [String] = [], demand: String? = nil, chart: ChartSource? = nil,
+        files: InputFiles = InputFiles(),
         host: any StudyHost = SilentHost()
     ) throws {
         (self.paths, self.overrides, self.files, self.host) = (paths, overrides, files, host)
@@ -39,15 +41,15 @@ package struct ClusterInput: Sendable {
     }
 
     var forReader: ModelInput {
-var input = ModelInput(paths, overrides: overrides, files: files)
-input.demand = demand
-return input
-}
+        var input = ModelInput(paths, overrides: overrides, files: files)
+        input.demand = demand
+        return input
+    }
 
-var demandOption: [String] { demand.map { ["--demand", $0] } ?? [] }
+    var demandOption: [String] { demand.map { ["--demand", $0] } ?? [] }
 
-/// The arguments that name this cluster in another command, apart from `--set`.
-var arguments: [String] { paths + demandOption }
+    /// The arguments that name this cluster in another command, apart from `--set`.
+    var arguments: [String] { paths + demandOption }
 
     /// The paths in messages.
     package var name: String { paths.joined(separator: " ") }

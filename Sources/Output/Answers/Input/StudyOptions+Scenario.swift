@@ -1,3 +1,4 @@
+import Scenarios
 import Advice
 package import ModelFile
 package import SystemModel

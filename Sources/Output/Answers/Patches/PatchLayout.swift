@@ -1,3 +1,4 @@
+import Patching
 import SavedText
 import Runbook
 import Foundation

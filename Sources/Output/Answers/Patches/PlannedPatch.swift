@@ -1,3 +1,4 @@
+import Patching
 import SystemModel
 import Advice
 import ModelFile
@@ -55,7 +56,8 @@ package struct PlannedPatch {
         let forecast =
             input.arguments.contains("-")
             ? "run the same command with \(Phrase.shellQuoted(folder)) after the input"
-            : ResultEnvelope.command(preview.command, input.paths + [folder] + input.demandOption + preview.options, input.overrides)
+            : ResultEnvelope.command(
+                preview.command, input.paths + [folder] + input.demandOption + preview.options, input.overrides)
         func run(_ name: String) -> String { "sh \(Phrase.shellQuoted("\(folder)/\(name)"))" }
         let recovery =
             script.endsOutage ? ["To end the outage, without a restart: \(run(PatchScript.recoveryName))"] : []

@@ -1,3 +1,4 @@
+import Scenarios
 import Advice
 import Assessment
 import Clients

@@ -101,7 +101,9 @@ extension AdviseResult {
 
 extension PlaceResult {
     /// The keys of the probabilities that describe a risk.
-    private static let risks = ["masterBesideOwnReplica", "majorityOnOneNode", "somePodPending", "shardInOneZone", "majorityInOneZone"]
+    private static let risks = [
+        "masterBesideOwnReplica", "majorityOnOneNode", "somePodPending", "shardInOneZone", "majorityInOneZone",
+    ]
 
     var dashboard: Dashboard {
         let tiles = Self.risks.compactMap { key in

@@ -17,8 +17,8 @@ extension DiffResult {
         } else if stillDown > 0 {
             (tone, verdict) = (.warn, "\(verdict), but some events are still DOWN")
         } else if roles?.notice != nil {
-(tone, verdict) = (.unknown, "\(verdict), if the roles are as assumed")
-}
+            (tone, verdict) = (.unknown, "\(verdict), if the roles are as assumed")
+        }
         let tiles = [
             Tile(count: regressions, "regressions", .down), Tile(count: undecided, "undecided points", .unknown),
             Tile(count: gains, "events get better", .ok),

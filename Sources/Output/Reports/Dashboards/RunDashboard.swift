@@ -20,7 +20,8 @@ struct RunDashboard {
     var dashboard: Dashboard {
         Dashboard(
             tone: tone, verdict: verdict, explanation: explanation, tiles: tiles,
-            cards: [quantiles, distribution, result.work == nil ? stages : periods, Card(bestFix: result.advice)]).depending(on: result.header.roles).interrupted(if: result.interrupted == true)
+            cards: [quantiles, distribution, result.work == nil ? stages : periods, Card(bestFix: result.advice)]
+        ).depending(on: result.header.roles).interrupted(if: result.interrupted == true)
     }
 
     private var tone: Tone {
@@ -46,7 +47,8 @@ struct RunDashboard {
         }
         if downtime.unended == 0, downtime.mean == 0 { return "There is no write downtime" }
         if let defaultLimit {
-            return "Write downtime is \(time(downtime.p99)) (p99), \(exceedsDefault ? "above" : "within") the default " + "limit of \(Amounts.setting(defaultLimit))"
+            return "Write downtime is \(time(downtime.p99)) (p99), \(exceedsDefault ? "above" : "within") the default "
+                + "limit of \(Amounts.setting(defaultLimit))"
         }
         return "Writes stop for \(time(downtime.p50)) in the median run, and for \(time(downtime.p99)) at p99"
     }
@@ -84,17 +86,19 @@ struct RunDashboard {
         let limits = limits
         let unlimited = [SummaryStatistic.p50, .p90, .p99].filter { !limits.map(\.statistic).contains($0.rawValue) }
         var rows = unlimited.map { statistic in
-var row = BarChart.Row(statistic.rawValue, downtime: downtime[statistic], tone: tone(of: statistic))
-if statistic == .p99, let defaultLimit { row.marks.append(.rule(defaultLimit)) }
-return row
-}
+            var row = BarChart.Row(statistic.rawValue, downtime: downtime[statistic], tone: tone(of: statistic))
+            if statistic == .p99, let defaultLimit { row.marks.append(.rule(defaultLimit)) }
+            return row
+        }
         for limit in limits {
             var row = BarChart.Row(limit.statistic, downtime: limit.outcome.value, tone: limit.tone)
             row.marks.append(.rule(limit.time))
             rows.append(row)
         }
         let hasLimit = !limits.isEmpty || defaultLimit != nil
-let note = (hasLimit ? "The vertical mark is the limit." : "No limit was given.") + (limits.isEmpty ? " To set your own, add --expect 'outage.anySlot p99 < 15s'." : "")
+        let note =
+            (hasLimit ? "The vertical mark is the limit." : "No limit was given.")
+            + (limits.isEmpty ? " To set your own, add --expect 'outage.anySlot p99 < 15s'." : "")
         let chart = BarChart(rows: rows.sorted { $0.label < $1.label }, note: note)
         let lines = expectations.map { Tone($0.verdict).line($0.verdict.rawValue.uppercased(), $0.expectation) }
         return Card(hasLimit ? "Downtime against its limit" : "Downtime", width: .half, [chart.markup] + lines)

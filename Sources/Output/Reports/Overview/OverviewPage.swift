@@ -49,7 +49,9 @@ extension OverviewResult: Reportable {
         let table = Report.Block.table(
             ["", "event", "ID", "downtime, p50", "p99", "limit", "with fix", "notes"], rows, left: [0, 1, 2, 7])
         let fixes = cluster.fixes.flatMap { [Report.Block.paragraph("[\($0.id)] \($0.sentences)"), .code($0.apply)] }
-        let gate = cluster.keepGreen.map { [Report.Block.paragraph("To catch regressions, run this in CI:"), .code([$0])] }
+        let gate = cluster.keepGreen.map {
+            [Report.Block.paragraph("To catch regressions, run this in CI:"), .code([$0])]
+        }
         return [
             Report.Section(
                 "\(name)Events",

@@ -72,7 +72,8 @@ package struct OverviewScreen {
     private var fixes: [StyledLine] {
         let notes = cluster.planNotes.flatMap { paragraph($0) }
         // A command is never wrapped, so that it can be copied.
-        let gate = cluster.keepGreen.map { paragraph("To catch regressions, run this in CI:") + [StyledLine("  \($0)")] } ?? []
+        let gate =
+            cluster.keepGreen.map { paragraph("To catch regressions, run this in CI:") + [StyledLine("  \($0)")] } ?? []
         guard !cluster.fixes.isEmpty else { return notes + gate }
         let steps = cluster.fixes.flatMap { labelled(StyledLine("[\($0.id)]", .good), $0.sentences, indent: 4) }
         let hasFigures = cluster.events.contains { $0.fixColumn != nil }

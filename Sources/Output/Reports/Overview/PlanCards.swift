@@ -27,7 +27,9 @@ struct PlanCards {
 
     private var nextCommand: [String] {
         guard !cluster.fixes.isEmpty else {
-            return cluster.keepGreen.map { [Markup.text("p", "To catch regressions, run this in CI:"), Markup.code([$0])] }
+            return cluster.keepGreen.map {
+                [Markup.text("p", "To catch regressions, run this in CI:"), Markup.code([$0])]
+            }
                 ?? []
         }
         guard result.patch == nil else { return [Markup.note(OverviewScreen.whereFilesAre(result.patch))] }

@@ -31,7 +31,8 @@ struct Dashboard: Sendable, Equatable {
             dashboard.tone = max(dashboard.tone, Tone(condition.verdict.status))
         }
         if dashboard.tone > tone {
-            dashboard.verdict = "The gate \(conditions.contains { $0.verdict == .failed } ? "failed" : "is undecided"). \(verdict)"
+            dashboard.verdict =
+                "The gate \(conditions.contains { $0.verdict == .failed } ? "failed" : "is undecided"). \(verdict)"
         }
         return dashboard
     }

@@ -10,7 +10,7 @@ extension LoadedModel {
     }
 
     private static func haveSameStart(_ one: YAMLNode, _ other: YAMLNode) -> Bool {
-        let (first, second) = (one.value(at: ObjectEditor.podPath), other.value(at: ObjectEditor.podPath))
+        let (first, second) = (one.value(at: EditableObjects.podPath), other.value(at: EditableObjects.podPath))
         let fields = ["image", "command", "args", "env", "envFrom", "volumeMounts"]
         return AppliedForm.isSame("volumes", in: first, second)
             && ["initContainers", "containers"].allSatisfy { list in

@@ -1,8 +1,8 @@
-import SavedText
+package import SavedText
 
 /// The kind, namespace and name of an object in a file.
-struct ObjectKey: Hashable {
-    let kind: String
+package struct ObjectKey: Hashable {
+    package let kind: String
     /// Nil if the manifest leaves it to `kubectl -n`, and for kinds that have none.
     var namespace: String?
     let name: String
@@ -19,7 +19,7 @@ struct ObjectKey: Hashable {
     }
 
     /// - Parameter list: the kind of the list that holds it; the items of a PodList need not state theirs.
-    init?(_ object: YAMLNode, in list: String? = nil) {
+    package init?(_ object: YAMLNode, in list: String? = nil) {
         guard let kind = object["kind"]?.text ?? list.map({ String($0.dropLast(4)) }),
             let name = object["metadata"]?["name"]?.text
         else { return nil }
@@ -28,21 +28,21 @@ struct ObjectKey: Hashable {
     }
 
     var isNamespaced: Bool { !Self.clusterScoped.contains(kind) }
-    var isState: Bool { Self.state.contains(kind) }
+    package var isState: Bool { Self.state.contains(kind) }
     var isWorkload: Bool { kind == "StatefulSet" || kind == "Deployment" }
 
     /// The name used in findings: `statefulset/redis`.
-    var reference: String { "\(kind.lowercased())/\(PrintableText.line(of: name))" }
+    package var reference: String { "\(kind.lowercased())/\(PrintableText.line(of: name))" }
 
     /// A key without a namespace matches one with any.
-    func matches(_ other: ObjectKey) -> Bool {
+    package func matches(_ other: ObjectKey) -> Bool {
         kind == other.kind && name == other.name
             && (namespace == nil || other.namespace == nil || namespace == other.namespace)
     }
 }
 
 /// One object of a model's documents, which may be an item of a list.
-struct ListedObject {
+package struct ListedObject {
     /// The index of its document, and its index among the items.
     struct Position: Hashable {
         let document: Int
@@ -50,12 +50,12 @@ struct ListedObject {
     }
 
     let position: Position
-    let key: ObjectKey
-    let node: YAMLNode
+    package let key: ObjectKey
+    package let node: YAMLNode
     /// Whether the object was printed by a cluster, rather than written by a person or a template.
-    var isLive: Bool
+    package var isLive: Bool
 
-    static func all(in documents: [YAMLNode]) -> [ListedObject] {
+    package static func all(in documents: [YAMLNode]) -> [ListedObject] {
         documents.enumerated().flatMap { index, document -> [ListedObject] in
             guard let items = items(of: document) else {
                 guard let key = ObjectKey(document) else { return [] }

@@ -23,7 +23,7 @@ package struct PlannedChange {
     /// - Parameter old: manifests, or a dump.
     package init?(on shared: ModelInput, old: [String], new: [String]) throws(ModelError) {
         self.shared = shared
-let (live, files) = (shared.paths, shared.files)
+        let (live, files) = (shared.paths, shared.files)
         let (before, after) = (try Side(old, in: files), try Side(new, in: files))
         let isEmptied = before.isManifests && after.isFolder && after.objects.isEmpty
         guard after.isManifests || isEmptied, before.isManifests || before.isDump || old.isEmpty else { return nil }
@@ -61,7 +61,7 @@ let (live, files) = (shared.paths, shared.files)
         -> LoadedModel
     {
         var input = shared
-(input.paths, input.overrides) = (live + written, overrides)
+        (input.paths, input.overrides) = (live + written, overrides)
         input.context = ReadingContext(written: written.map(shared.files.path), removed: removed)
         return try ModelReader.read(input)
     }

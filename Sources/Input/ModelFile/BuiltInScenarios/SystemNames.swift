@@ -1,0 +1,81 @@
+import Kubernetes
+import SavedText
+package import SystemModel
+
+/// The names in a model that a scenario may use: pods, workers or hosts, and server numbers.
+package struct SystemNames {
+    package let pods: [String]
+    /// Workers, or hosts of bare processes.
+    package let nodes: [String]
+    /// The workers with their topology labels.
+    let labelled: [KubernetesNode]
+    /// The zones and racks of bare hosts.
+    let hostPlaces: [FaultDomain]
+    package let processCount: Int
+    package let isKubernetes: Bool
+
+    package init(_ model: SystemModel) {
+        processCount = model.shape.nodes
+        switch model.deployment {
+        case .processes(let deployment):
+            pods = []
+            nodes = deployment.hosts
+            labelled = []
+            hostPlaces = deployment.places
+            isKubernetes = false
+        case .kubernetes(let deployment):
+            pods = deployment.roster.names
+            nodes = deployment.objects.nodes.map(\.name)
+            labelled = deployment.objects.nodes
+            hostPlaces = []
+            isKubernetes = true
+        }
+    }
+
+    /// A special worker name that means the worker or host of a master, chosen at random in each run.
+    package static let nodeOfMaster = "with-master"
+
+    /// Workers that are cordoned from the start.
+    package var cordoned: [String] { labelled.filter(\.unschedulable).map(\.name) }
+
+}
+
+extension SystemNames {
+    /// Workers that have the same value of a topology label.
+    package struct TopologyDomain {
+        package var name: String
+        package var nodes: [String]
+    }
+
+    /// The domains of a kind (`zone`, `rack`, or any label), by name.
+    package func places(_ kind: String) -> [TopologyDomain] {
+        if !isKubernetes {
+            return hostPlaces.filter { $0.kind == kind }.map { TopologyDomain(name: $0.name, nodes: $0.workers) }
+        }
+        var places: [TopologyDomain] = []
+        for node in labelled {
+            guard let name = SystemNames.place(of: node, kind) else { continue }
+            if let index = places.firstIndex(where: { $0.name == name }) {
+                places[index].nodes.append(node.name)
+            } else {
+                places.append(TopologyDomain(name: name, nodes: [node.name]))
+            }
+        }
+        return places.sorted { $0.name < $1.name }
+    }
+
+    private static func place(of node: KubernetesNode, _ kind: String) -> String? {
+        switch kind {
+        case "zone": node.zone
+        case "rack": node.labels.entries.first { $0.key.split(separator: "/").last == "rack" }?.value
+        default: node.labels[kind]
+        }
+    }
+
+    /// The distinct keys of the workers' labels.
+    package var labels: [String] {
+        var labels: [String] = []
+        for key in labelled.flatMap({ $0.labels.entries.map(\.key) }) where !labels.contains(key) { labels.append(key) }
+        return labels
+    }
+}

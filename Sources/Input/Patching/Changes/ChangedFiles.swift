@@ -1,0 +1,308 @@
+package import ModelFile
+import SavedText
+package import SystemModel
+
+/// A change in the form that the user edits: values for a chart, a patch of a custom resource, edited copies of their
+/// own manifests, or patches of live objects.
+package struct ChangedFiles: Sendable {
+    /// A part of the change that is not written to any file.
+    package struct Omission: Sendable {
+        package let what: String
+        package let why: String
+        /// How to make it by hand; empty if an operator would undo that.
+        package let lines: [String]
+        /// A person can make it, and the patch is read back as if they had.
+        package let isPossible: Bool
+    }
+
+    package let owner: ManifestOwner
+    /// Edited copies, by the path of the original.
+    package private(set) var texts: [String: String] = [:]
+    /// The edited manifests that are safe for `kubectl apply`. Changes to the other manifests are in `patches`.
+    package private(set) var applicable: [String] = []
+    /// The texts of new files, by name.
+    package private(set) var added: [String: String] = [:]
+    /// Values for the chart.
+    package private(set) var values: Fragment?
+    /// For `kubectl patch`, or for the post-renderer of a chart.
+    package private(set) var patches: [Fragment] = []
+    /// New objects that are not part of an edited copy.
+    package private(set) var objects: [Fragment] = []
+    package private(set) var omissions: [Omission] = []
+    /// The changes for which the chart has no key.
+    package private(set) var unsupportedByChart: [String] = []
+    /// StatefulSets that must be deleted and created again, because their volumeClaimTemplates change.
+    package private(set) var recreated: [String] = []
+
+    /// Edits made in the objects themselves, and edits made through chart values, a custom resource or by hand.
+    private var direct: ObjectEditor
+    private var indirect: ObjectEditor
+    private var resourceSpec: Fragment?
+    private var directEdits = FileChange()
+    private let loaded: LoadedModel
+
+    package init(_ change: FileChange, of loaded: LoadedModel, rereader: ModelRereader? = nil) {
+        (self.loaded, owner) = (loaded, loaded.owner)
+        direct = ObjectEditor(loaded)
+        indirect = direct
+        for case .file(let name, let lines) in change.edits { added[name] = lines.joined(separator: "\n") + "\n" }
+        for part in parts(of: change, rereader) {
+            do {
+                try add(part, rereader)
+            } catch {
+                let lines = error.isFinal ? [] : FileChange(part.edits).lines(template: "the workload's spec.template")
+                let edited = error.isFinal ? nil : part.appliedByHand(to: indirect)
+                indirect = edited ?? indirect
+                // The running servers get a directive by CONFIG SET, whatever the files say.
+                let isPossible = edited != nil || part.setting == .directives && !error.isFinal
+                omissions.append(
+                    Omission(what: part.displayName, why: error.reason, lines: lines, isPossible: isPossible))
+            }
+        }
+        if let patch = resourcePatch(resourceSpec) { patches.append(patch) }
+        recreated = (direct.changed + indirect.changed).filter {
+            $0.patch[at: ["spec", "volumeClaimTemplates"]] != nil
+        }
+        .compactMap { $0.before[at: ["metadata", "name"]]?.text }
+    }
+
+    /// A PodDisruptionBudget that a chart can't render for the servers alone is added like any other new object.
+    private func parts(of change: FileChange, _ rereader: ModelRereader?) -> [SettingChange] {
+        let parts = SettingChange.all(in: change)
+        guard case .chart(let chart) = owner, let budget = parts.first(where: { $0.setting == .budget }),
+            chart.known?.hookJob != nil || chartValues(for: budget, chart, rereader) == nil
+        else { return parts }
+        let edits = parts.filter(\.setting.addsObjects).flatMap(\.edits)
+        return parts.filter { !$0.setting.addsObjects } + [SettingChange(setting: .objects, edits: edits)]
+    }
+
+    /// After `kubectl apply` of one of its objects, Helm 4 would refuse the next upgrade.
+    private func requireUnowned(_ part: SettingChange) throws(UnsafeEdit) {
+        let keys = try part.applied(to: direct).added.compactMap { ObjectKey($0.node(at: place)) }
+        let owned = loaded.editable.listed.first { object in
+            let isHelms =
+                object.node["metadata"]?["annotations"]?["meta.helm.sh/release-name"] != nil
+                || object.node.place.file.flatMap { loaded.generatedText(at: $0) } != nil
+            return isHelms && keys.contains(where: object.key.matches)
+        }
+        if let owned { throw UnsafeEdit("Helm owns \(owned.key.reference), so it must change in your values") }
+    }
+
+    private mutating func add(_ part: SettingChange, _ rereader: ModelRereader?) throws(UnsafeEdit) {
+        switch owner {
+        case .user: try makeDirectly(part, rereader)
+        case .chart(let chart):
+            guard let found = chartValues(for: part, chart, rereader) else {
+                if part.setting.addsObjects { try requireUnowned(part) }
+                try makeDirectly(part, rereader)
+                if !part.setting.addsObjects { unsupportedByChart.append(part.displayName) }
+                return
+            }
+            values = values?.overlaid(with: found) ?? found
+            indirect = (try? part.applied(to: indirect)) ?? indirect
+        case .resource where part.setting.addsObjects: try makeDirectly(part, rereader)
+        case .resource(let resource):
+            guard let found = fields(for: part, resource, rereader) else {
+                let version = resource.release?.simulatedTag ?? ""
+                let reason =
+                    resource.table == nil
+                    ? "make this change in \(owner.displayName), if it has a field for it"
+                    : "\(owner.displayName) has no suitable field in version \(version)"
+                        + (resource.node == nil ? ", or is not in the input" : "")
+                throw UnsafeEdit(
+                    "\(reason); its operator would undo a direct change to the StatefulSet or Deployment",
+                    isFinal: resource.table != nil)
+            }
+            resourceSpec = resourceSpec?.overlaid(with: found) ?? found
+            indirect = (try? part.applied(to: indirect)) ?? indirect
+        }
+    }
+
+    // MARK: Charts and operators
+
+    private func chartValues(for part: SettingChange, _ chart: ManifestOwner.Chart, _ rereader: ModelRereader?)
+        -> Fragment?
+    {
+        let renderer = rereader.flatMap { $0.rendersChart ? $0 : nil }
+        // Only Helm can tell whether a chart has a conventional key, and a list such as extraDeploy may be in use.
+        let table = chart.table ?? (renderer == nil ? nil : KeyTable.conventional)
+        guard renderer != nil || part.setting != .objects else { return nil }
+        for way in table?.ways[part.setting] ?? [] {
+            guard let own = part.values(way, of: loaded) else { continue }
+            var values: Fragment = [:]
+            values[at: chart.valuesPath] = own
+            guard let renderer else { return values }
+            guard let changed = renderer.read(ModelPatch(values: Fragment.file(of: [values]))),
+                part.isApplied(in: changed)
+            else { continue }
+            let keys = Set(changed.editable.listed.map(\.key))
+            if loaded.editable.listed.allSatisfy({ keys.contains($0.key) }) { return values }
+        }
+        return nil
+    }
+
+    private func fields(for part: SettingChange, _ resource: ManifestOwner.Resource, _ rereader: ModelRereader?)
+        -> Fragment?
+    {
+        let spec = resource.node?["spec"].map { Fragment($0).overlaid(with: resourceSpec ?? [:]) }
+        return resource.table?.ways[part.setting]?.lazy.compactMap { part.values($0, of: loaded, spec: spec) }.first {
+            fields in
+            // A larger cluster can be read only with the rest of the patch.
+            guard let rereader, spec != nil, part.setting != .replicas, let patch = resourcePatch(fields) else {
+                return true
+            }
+            return rereader.read(ModelPatch(patches: [patch], at: place)).map(part.isApplied) ?? false
+        }
+    }
+
+    private func resourcePatch(_ spec: Fragment?) -> Fragment? {
+        guard let spec, case .resource(let resource) = owner else { return nil }
+        var version = resource.node?["apiVersion"]?.text ?? resource.apiVersion
+        // kubectl patches the preferred version, which came with the same release.
+        if resource.release?.has(.nodeConfVolume) == true { version.replace("/v1beta1", with: "/v1beta2") }
+        var patch: Fragment = [
+            "apiVersion": .string(version),
+            "kind": .string(resource.kind), "metadata": ["name": .string(resource.name)], "spec": spec,
+        ]
+        let named = resource.node ?? loaded.editable.workloads.first?.node
+        patch[at: ["metadata", "namespace"]] = named?["metadata"]?["namespace"].map(Fragment.init)
+        return patch
+    }
+
+    // MARK: Objects
+
+    private mutating func makeDirectly(_ part: SettingChange, _ rereader: ModelRereader?) throws(UnsafeEdit) {
+        var next = self
+        next.direct = try part.applied(to: direct)
+        try next.write()
+        if part.setting == .directives, let rereader, rereader.read(next.patch).map(part.isApplied) != true {
+            throw UnsafeEdit("something that can't be edited here would override the new value")
+        }
+        next.directEdits.edits += part.edits
+        self = next
+    }
+
+    /// The file in which the user keeps an object; nil for a dump, or if the object is generated.
+    private func ownFile(of node: YAMLNode) -> SourceFile? {
+        guard case .user = owner, !loaded.editable.isPatched, let path = node.place.file else { return nil }
+        let isDump = loaded.editable.objects(inFile: path).contains {
+            $0.key.kind == "Pod" || $0.isLive && !$0.key.isState
+        }
+        return isDump || loaded.generatedText(at: path) != nil ? nil : loaded.modelFiles.first { $0.path == path }
+    }
+
+    /// The input is the user's own files, without a dump, a rendered chart or an earlier patch.
+    package var isUserFilesOnly: Bool {
+        guard !loaded.hasDump, !loaded.editable.isPatched else { return false }
+        guard let workload = direct.workloads.first else { return loaded.editable.listed.isEmpty }
+        return ownFile(of: workload.node) != nil
+    }
+
+    private mutating func write() throws(UnsafeEdit) {
+        (texts, applicable) = ([:], [])
+        let first = direct.workloads.first?.node
+        let home = first.flatMap(ownFile)
+        let changed = direct.changed
+        var files =
+            changed.compactMap { ownFile(of: $0.node) } + (direct.added.isEmpty ? [] : [home].compactMap(\.self))
+        while let file = files.first {
+            files.removeAll { $0.path == file.path }
+            texts[file.path] = try EditedManifest.text(
+                of: file, patches: changed.filter { $0.node.place.file == file.path }.map(\.patch),
+                adding: file.path == home?.path ? direct.added : [], beside: first.flatMap { ObjectKey($0) })
+            if isApplicable(file) { applicable.append(file.path) }
+        }
+        patches = changed.filter { !applicable.contains($0.node.place.file ?? "") }.map(\.patch)
+        objects = applicable.contains(home?.path ?? "") ? [] : direct.added
+        guard !patches.contains(where: \.hasLiteralPassword) else {
+            throw UnsafeEdit("a patch would have to repeat a password that is written next to it")
+        }
+        if let (path, text) = configuration { texts[path] = text }
+    }
+
+    /// Whether applying the whole file is safe. Nodes and Rehearse's own documents only describe the cluster, a Secret
+    /// may hold a placeholder, and kustomize changes the objects first.
+    private func isApplicable(_ file: SourceFile) -> Bool {
+        let objects = loaded.editable.objects(inFile: file.path)
+        return !objects.contains { ["Node", "Secret"].contains($0.key.kind) || $0.isLive }
+            && !file.text.contains(FileHeader.apiVersion) && !loaded.isKustomized
+    }
+
+    /// The edited redis.conf, if there is one next to the manifests.
+    private var configuration: (path: String, text: String)? {
+        guard let path = loaded.editable.configuration, let text = direct.configuration,
+            text != loaded.modelFiles.first(where: { $0.path == path })?.text
+        else { return nil }
+        return (path, text)
+    }
+
+    /// The path of a redis.conf that changes, unless the manifests have the same change.
+    package var looseConfiguration: String? {
+        let isInManifests = direct.configuringTexts != ObjectEditor(loaded).configuringTexts
+        return isInManifests ? nil : configuration?.path
+    }
+
+    // MARK: Reading it
+
+    private var place: Place { loaded.editable.workloads.first?.node.place ?? loaded.place }
+
+    /// The object changes caused by the values, or by patching a resource that the input lacks.
+    private var equivalents: (patches: [Fragment], objects: [Fragment]) {
+        if case .resource(let resource) = owner, resource.node != nil { return ([], []) }
+        return (indirect.changed.map(\.patch), indirect.added)
+    }
+
+    /// The equivalents that may be written to a file.
+    package var equivalentsWithoutPasswords: (patches: [Fragment], objects: [Fragment]) {
+        (equivalents.patches.filter { !$0.hasLiteralPassword }, equivalents.objects)
+    }
+
+    /// Whether a patch is for a custom resource that is not among the input.
+    package func lacksTarget(_ patch: Fragment) -> Bool {
+        guard case .resource(let resource) = owner else { return false }
+        return resource.node == nil && patch["kind"]?.text == resource.kind
+    }
+
+    /// The whole change, as a patch to apply when the model is loaded.
+    package var patch: ModelPatch {
+        let resource = [resourcePatch(resourceSpec)].compactMap(\.self).filter { !lacksTarget($0) }
+        var patch = ModelPatch(patches: direct.changed.map(\.patch) + resource, objects: direct.added, at: place)
+        patch.values = values.map { Fragment.file(of: [$0]) }
+        patch.equivalentPatches = equivalents.patches.map { $0.node(at: place) }
+        patch.equivalentObjects = equivalents.objects.map { $0.node(at: place) }
+        patch.areEquivalentsOfValues = values != nil
+        if let (path, text) = configuration { patch.texts[path] = text }
+        return patch
+    }
+
+    /// How to make the change by hand. Parts of the user's own objects are not repeated: they may hold secrets.
+    ///
+    /// - Parameter template: "the StatefulSet's spec.template".
+    package func lines(template: String) -> [String] {
+        var lines: [String] = []
+        if let values {
+            let keys = values.readable.yaml()
+            lines += ["# in your values for \(owner.displayName)"]
+            lines += keys.count > 80 ? ["# --patch FOLDER writes them to FOLDER/values.yaml"] : keys
+        }
+        if let resourceSpec {
+            lines += ["# in \(owner.displayName)"] + Fragment.map([.init("spec", resourceSpec)]).yaml()
+        }
+        if !unsupportedByChart.isEmpty {
+            lines.append(
+                "# no key is known in \(owner.displayName) for \(unsupportedByChart.joined(separator: ", ")): "
+                    + "--patch writes a post-renderer"
+            )
+        }
+        let hasHook = direct.changed.contains { $0.patch.texts.contains { $0.contains("\"$@\" && exit") } }
+        if hasHook { lines.append("# keep your existing hook or probe: --patch writes one that runs both") }
+        lines += directEdits.lines(template: template)
+        lines += added.keys.sorted().map { "# --patch FOLDER writes FOLDER/\($0)" }
+        return lines + omissions.flatMap { ["# by hand: \($0.why)"] + $0.lines }
+    }
+}
+
+extension LoadedModel {
+    /// The model's files with a change applied.
+    package func files(with change: FileChange) -> ChangedFiles { ChangedFiles(change, of: self) }
+}

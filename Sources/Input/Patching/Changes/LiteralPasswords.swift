@@ -1,0 +1,44 @@
+import ModelFile
+import SystemModel
+
+extension Fragment {
+    private static let passwordWords = [
+        "requirepass", "masterauth", "primaryauth", "-a", "cli_auth", "-pass", "-password", "_password",
+    ]
+
+    /// Whether a configuration or command in the fragment contains a literal password. A patch must repeat a whole text
+    /// to change one line of it, and so would copy that password into a new file.
+    var hasLiteralPassword: Bool {
+        if let entries { return entries.contains { $0.value.hasLiteralPassword } }
+        if let items {
+            let words = items.compactMap(\.text).filter { !$0.contains("\n") }
+            return Self.hasPassword(words.joined(separator: " ")) || items.contains(where: \.hasLiteralPassword)
+        }
+        return (text ?? "").split(separator: "\n").contains { Self.hasPassword(String($0)) }
+    }
+
+    private static func hasPassword(_ line: String) -> Bool {
+        let words = line.split { " \t\"'=".contains($0) }
+        let lowered = words.map { $0.lowercased() }
+        // The stock redis.conf explains these directives in comments. Only a commented-out setting counts.
+        if words.first?.first == "#", words.count > 3 || lowered.contains("foobared") || line.contains("<") {
+            return false
+        }
+        // The patch would overwrite the real value with the placeholder.
+        if line.contains(ImportedText.placeholder) { return true }
+        if line.utf8.contains(UInt8(ascii: "@")), line.contains(/:\/\/[^\s\/@]*:[^\s\/@$][^\s\/@]*@/) { return true }
+        // A variable, a command, a format of printf, or a pattern of sed.
+        func isLiteral(_ word: Substring) -> Bool {
+            word.prefixMatch(of: /\$[{(]|\$[A-Z_][A-Z0-9_]*\b|`|%s|\*\/\/|\\\(/) == nil
+        }
+        let isRule = lowered.contains { $0 == "user" || $0 == "--user" }
+        if isRule, words.contains(where: { "><#".contains($0.prefix(1)) && $0.count > 2 && isLiteral($0.dropFirst()) })
+        {
+            return true
+        }
+        let callsClient = lowered.contains { $0.hasSuffix("-cli") }
+        return zip(lowered, words.dropFirst()).contains { word, next in
+            passwordWords.contains { $0 == "-a" ? word == $0 && callsClient : word.hasSuffix($0) } && isLiteral(next)
+        }
+    }
+}

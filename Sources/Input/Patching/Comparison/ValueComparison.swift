@@ -1,0 +1,183 @@
+import SavedText
+
+/// Compares two values of one type by reflection, so that new stored properties are compared automatically.
+struct ValueComparison {
+    struct Difference: Equatable {
+        /// For example, "StatefulSet valkey, minReadySeconds".
+        let name: String
+        /// Nil if the first value has no such property.
+        let first: String?
+        let second: String?
+    }
+
+    /// The most differences that are listed.
+    static let most = 200
+    private static let maxTextLength = 160
+
+    private(set) var differences: [Difference] = []
+    /// The paths of the properties that are skipped, such as `objects.configMaps`.
+    private let passed: Set<String>
+
+    init(_ first: Any, _ second: Any, passing passed: Set<String> = []) {
+        self.passed = passed
+        compare(first, second, ValuePath())
+    }
+
+    /// The path to a value.
+    private struct ValuePath {
+        /// Property names only, as in `passed`.
+        var path = ""
+        /// The readable path up to the last list element.
+        var around = ""
+        /// The readable path after that element.
+        var own = ""
+
+        var name: String { around.isEmpty ? own : own.isEmpty ? around : "\(around), \(own)" }
+
+        func property(_ name: String) -> ValuePath {
+            // Results keep the name that this property had when the format was released.
+            let label = name == "workers" ? "machines" : name
+            var place = self
+            place.path += path.isEmpty ? label : ".\(label)"
+            guard !ValueComparison.hiddenLevels.contains(label) else { return place }
+            place.own += own.isEmpty ? label : ".\(label)"
+            return place
+        }
+
+        /// The path of an element of the list at this path.
+        func element(_ name: String) -> ValuePath {
+            let displayName = ValueComparison.kinds[own] ?? own
+            let whole = displayName.isEmpty ? name : "\(displayName) \(name)"
+            return ValuePath(path: path, around: around.isEmpty ? whole : "\(around), \(whole)", own: "")
+        }
+    }
+
+    /// Levels that are left out of readable paths.
+    private static let hiddenLevels: Set<String> = ["objects", "roster", "template", "spec", "entries", "some"]
+    private static let kinds = [
+        "sets": "StatefulSet", "nodes": "Node", "pods": "Pod", "services": "Service",
+        "persistentVolumes": "PersistentVolume", "persistentVolumeClaims": "PersistentVolumeClaim",
+        "storageClasses": "StorageClass", "podDisruptionBudgets": "PodDisruptionBudget", "namespaces": "Namespace",
+        "containers": "container", "initContainers": "init container", "volumes": "volume", "variables": "variable",
+        "volumeClaimTemplates": "claim template",
+    ]
+
+    private mutating func compare(_ first: Any, _ second: Any, _ place: ValuePath) {
+        guard differences.count < Self.most, !passed.contains(place.path), !Self.areEqual(first, second) else { return }
+        let (one, other) = (Mirror(reflecting: first), Mirror(reflecting: second))
+        switch one.displayStyle {
+        case .optional:
+            if let first = one.children.first?.value, let second = other.children.first?.value {
+                compare(first, second, place)
+            } else {
+                note(one.children.first?.value, other.children.first?.value, place)
+            }
+        case .collection, .set, .dictionary:
+            compareElements(one.children.map(\.value), other.children.map(\.value), place)
+        case .enum:
+            let (chosen, another) = (one.children.first, other.children.first)
+            guard let chosen, let another, chosen.label == another.label else { return note(first, second, place) }
+            compare(chosen.value, another.value, place)
+        case .struct, .class, .tuple:
+            guard !one.children.isEmpty, !Self.isText(first) else { return note(first, second, place) }
+            for (one, other) in zip(one.children, other.children) {
+                compare(one.value, other.value, place.property(one.label ?? ""))
+            }
+        default: note(first, second, place)
+        }
+    }
+
+    /// Named elements are matched by name and others by position. Lists of strings are compared as a whole.
+    private mutating func compareElements(_ first: [Any], _ second: [Any], _ place: ValuePath) {
+        guard !(first + second).contains(where: { $0 is String }) else { return note(first, second, place) }
+        let (names, others) = (Self.names(first), Self.names(second))
+        let known = Dictionary(zip(others, second)) { one, _ in one }
+        for (name, element) in zip(names, first) {
+            if let match = known[name] {
+                compare(element, match, place.element(name))
+            } else {
+                note(element, nil, place.element(name))
+            }
+        }
+        let old = Set(names)
+        for (name, element) in zip(others, second) where !old.contains(name) {
+            note(nil, element, place.element(name))
+        }
+    }
+
+    /// The elements' own names if all have a unique one, else numbers from 1.
+    private static func names(_ elements: [Any]) -> [String] {
+        let names = elements.compactMap { element in
+            let own = Mirror(reflecting: element).children.first { ["name", "key"].contains($0.label ?? "") }
+            return own?.value as? String
+        }
+        return names.count == elements.count && Set(names).count == names.count
+            ? names : elements.indices.map { "\($0 + 1)" }
+    }
+
+    private mutating func note(_ first: Any?, _ second: Any?, _ place: ValuePath) {
+        guard differences.count < Self.most else { return }
+        let (one, other) = (first.map { Self.words($0) }, second.map { Self.words($0) })
+        guard one != other else { return }
+        let (from, to) = Self.distinct(one, other)
+        let mayHold = Self.private.contains { place.path.contains($0) }
+        let isSecret = mayHold || Self.isSecret(place.name) || Self.isSecret(one ?? "") || Self.isSecret(other ?? "")
+        differences.append(
+            Difference(
+                name: PrintableText.line(of: place.name),
+                first: isSecret ? one.map { _ in "(not shown)" } : from.map(Self.shortened),
+                second: isSecret ? other.map { _ in "(different, not shown)" } : to.map(Self.shortened)))
+    }
+
+    /// These are free-form and may hold a password under any name.
+    private static let `private` = ["variables", "command", "arguments", "preStop"]
+
+    /// Variables and arguments may hold passwords if no Secret is used.
+    private static func isSecret(_ text: String) -> Bool {
+        let text = text.lowercased()
+        return ["pass", "secret", "auth", "token", "credential"].contains(where: text.contains)
+    }
+
+    /// Trims long texts to begin shortly before their first difference.
+    private static func distinct(_ first: String?, _ second: String?) -> (String?, String?) {
+        guard let first, let second, max(first.count, second.count) > maxTextLength else { return (first, second) }
+        let common = zip(first, second).prefix { $0 == $1 }.count
+        guard common > 40 else { return (first, second) }
+        return ("...\(first.dropFirst(common - 30))", "...\(second.dropFirst(common - 30))")
+    }
+
+    private static func shortened(_ text: String) -> String {
+        let line = PrintableText.line(of: text)
+        return line.count > maxTextLength ? "\(line.prefix(maxTextLength - 3))..." : line
+    }
+
+    // MARK: Values as text
+
+    private static func words(_ value: Any, depth: Int = 0) -> String {
+        let mirror = Mirror(reflecting: value)
+        func parts() -> [String] {
+            guard depth < 8 else { return ["..."] }
+            return mirror.children.map { child in
+                let text = words(child.value, depth: depth + 1)
+                return child.label.map { "\($0) \(text)" } ?? text
+            }
+        }
+        switch mirror.displayStyle {
+        case .optional: return mirror.children.first.map { words($0.value, depth: depth) } ?? "none"
+        case .collection, .set, .dictionary: return mirror.children.isEmpty ? "none" : parts().joined(separator: ", ")
+        case .struct, .class, .tuple:
+            return mirror.children.isEmpty || isText(value) ? "\(value)" : parts().joined(separator: ", ")
+        case .enum: return mirror.children.isEmpty ? "\(value)" : parts().joined(separator: ", ")
+        default: return "\(value)"
+        }
+    }
+
+    private static func isText(_ value: Any) -> Bool { value is any CustomStringConvertible }
+
+    /// A shortcut for equal values; false means unknown.
+    private static func areEqual(_ first: Any, _ second: Any) -> Bool {
+        func isSame<Value: Equatable>(_ value: Value) -> Bool { value == second as? Value }
+        guard let first = first as? any Equatable else { return false }
+        return isSame(first)
+    }
+}

@@ -1,0 +1,127 @@
+import ModelFile
+import RedisCluster
+import SavedText
+import SystemModel
+
+/// Reads operator commands: the server that receives each, and the other servers involved.
+struct AdminCommandReader {
+    let extent: TargetExtent
+    let targets: TargetReader
+    let log: DiagnosticLog
+
+    private var isFirstStep: Bool { targets.earlier.isEmpty }
+
+    /// `replicate: {process: 5, of: process/0}`
+    func replicate(_ fields: Fields) -> Action? {
+        let master = fields.require("of", "replicate needs the new master", instead: "add of: \(example)")
+        guard let target = targets.read(fields), let master, let other = singleServer(master, "of") else { return nil }
+        guard !selectsMasters(target) else {
+            log.error(
+                at: fields.node.place, "replicate sent to a master", "a master refuses this while it has slots",
+                instead: "write role: replica, or move its slots away first with moveSlots")
+            return nil
+        }
+        guard isMaster(other, master, "only a master can have replicas"), areDistinct(target, other, master) else {
+            return nil
+        }
+        return .replicate(target, of: other)
+    }
+
+    /// `forget: {process: 5}`, sent to all other servers unless `by` is given.
+    func forget(_ fields: Fields) -> Action? {
+        let node = fields.take("by")
+        guard let target = targets.read(fields) else { return nil }
+        guard let node else { return .forget(target, by: .all) }
+        guard let others = targets.alone(node) else { return nil }
+        if let forgotten = extent.processes(of: target), let recipients = extent.processes(of: others),
+            recipients.isSubset(of: forgotten)
+        {
+            log.error(
+                at: node.place, "forget sent to the server itself", "no server can forget itself",
+                instead: "write by: all, or leave it out")
+            return nil
+        }
+        return .forget(target, by: others)
+    }
+
+    /// `reset: {process: 5, hard: true}`
+    func reset(_ fields: Fields) -> Action? {
+        let isHard = fields.boolean("hard") ?? false
+        guard let target = targets.read(fields) else { return nil }
+        guard !selectsMasters(target) else {
+            log.error(
+                at: fields.node.place, "reset of a master", "a master refuses this while it has keys",
+                instead: "write role: replica, or move its slots away first with moveSlots")
+            return nil
+        }
+        return .reset(target, isHard: isHard)
+    }
+
+    /// `meet: {process: 5, with: process/0}`, with any master unless `with` is given.
+    func meet(_ fields: Fields) -> Action? {
+        let node = fields.take("with")
+        guard let target = targets.read(fields) else { return nil }
+        guard let node else { return .meet(target, with: .masters(count: 1)) }
+        guard let member = singleServer(node, "with"), areDistinct(target, member, node) else { return nil }
+        return .meet(target, with: member)
+    }
+
+    /// `moveSlots: {from: process/0, to: process/1, slots: 1000, over: 20s}`
+    func moveSlots(_ fields: Fields) -> Action? {
+        let from = fields.require("from", "moveSlots needs a source master", instead: "add from: \(example)")
+        let to = fields.require("to", "moveSlots needs a destination master", instead: "add to: \(example)")
+        let slots = fields.take("slots")
+        let duration = fields.take("over").map { Scalars.duration($0, "over", log) } ?? 0
+        var count: Int?
+        if let slots, slots.text != "all" {
+            count = Scalars.count(slots, "slots", in: 1...SlotLayout.slotCount, log)
+            guard count != nil else { return nil }
+        }
+        guard let from, let to, let duration, let source = targets.alone(from), let target = singleServer(to, "to"),
+            isMaster(source, from, "only masters have slots"), isMaster(target, to, "only masters have slots"),
+            source == .all || areDistinct(source, target, to)
+        else { return nil }
+        return .moveSlots(from: source, to: target, count: count, duration: duration)
+    }
+
+    // MARK: Targets
+
+    private var example: String {
+        targets.names.isKubernetes ? "pod/\(targets.names.pods.first ?? "NAME")" : "process/0"
+    }
+
+    /// A target that must be exactly one server.
+    private func singleServer(_ node: YAMLNode, _ key: String) -> Target? {
+        guard let target = targets.alone(node) else { return nil }
+        switch target {
+        case .process, .pod, .masters(count: 1), .replicas(count: 1), .sameAs, .successorOf: return target
+        case .masters, .replicas, .shard, .replicasOf, .node, .workerOf, .all, .union:
+            log.error(
+                at: node.place, "\(node.displayName) as \(key)", "one server is needed, but this may match several",
+                instead: "write \(key): \(example), or \(key): master")
+            return nil
+        }
+    }
+
+    /// Roles change over time, so a server's number implies a role only in the first step.
+    private func selectsMasters(_ target: Target) -> Bool {
+        switch target {
+        case .masters, .successorOf: true
+        default: isFirstStep && extent.isMastersOnly(target)
+        }
+    }
+
+    private func isMaster(_ target: Target, _ node: YAMLNode, _ why: String) -> Bool {
+        guard targets.selectsReplicas(target, isFirst: isFirstStep) else { return true }
+        log.error(at: node.place, "\(node.displayName), which is a replica", why, instead: "name a master")
+        return false
+    }
+
+    private func areDistinct(_ target: Target, _ other: Target, _ node: YAMLNode) -> Bool {
+        guard let shared = extent.overlap(target, other) else { return true }
+        log.error(
+            at: node.place, "\(shared) on both sides", "a server can't be both",
+            instead: "name another one")
+        return false
+    }
+}

@@ -1,0 +1,398 @@
+import ModelFile
+import SavedText
+import SystemModel
+
+/// Reads one step of a timeline: a time and one verb.
+struct StepReader {
+    /// The action of a step, named by its key.
+    private enum Verb: String, CaseIterable {
+        case delete, kill, terminate, freeze, crash, cut, partition, nfs, link, failover, loseVolume, rollout, drain
+        case uncordon, preStop, create, replicate, forget, reset, meet, moveSlots, outOfMemory, outOfService
+        case rollingRestart, fillDisk, upgrade, shutdown
+    }
+
+    private static let verbs = Verb.allCases.map(\.rawValue)
+
+    private enum NFSKind: String, CaseIterable { case slow, stall, drop, restart }
+
+    let model: SystemModel
+    let targets: TargetReader
+    let log: DiagnosticLog
+
+    private var names: SystemNames { targets.names }
+    private var orders: AdminCommandReader { AdminCommandReader(extent: extent, targets: targets, log: log) }
+
+    /// The step and its label; nil, with errors logged, if it is invalid.
+    func read(_ node: YAMLNode) -> (step: Scenario.Step, label: String?)? {
+        guard let fields = Fields(node, "a step", log) else { return nil }
+        let at = fields.require("at", "every step needs a time", instead: "add at: 0s")
+            .flatMap { Scalars.duration($0, "at", log) }
+        let label = fields.text("as")
+        let present = fields.keys.filter { Self.verbs.contains($0) }
+        let verb = fields.firstKey(among: Self.verbs)
+        let errors = log.errors.count
+        fields.finish()
+        guard let verb, present.count == 1 else {
+            // A misspelt verb has been reported as an unknown key.
+            if present.isEmpty, log.errors.count > errors { return nil }
+            let count = present.isEmpty ? "no verb" : present.joined(separator: " and ")
+            log.error(
+                at: node.place, "a step with \(count)", "a step must have exactly one verb",
+                instead: present.isEmpty
+                    ? "add one of \(Self.verbs.joined(separator: ", "))" : "write a step for each, with the same at:")
+            return nil
+        }
+        guard let at, let action = action(verb) else { return nil }
+        return (Scenario.Step(at: at, action: action), label)
+    }
+
+    private func action(_ entry: YAMLNode.Entry) -> Action? {
+        guard let verb = Verb(rawValue: entry.key) else { return nil }
+        let place = entry.keyPlace
+        switch verb {
+        case .delete: return mapping(entry) { delete($0, place) }
+        case .kill:
+            return mapping(entry) { fields in
+                let (after, isNew) = restart(fields)
+                return targets.read(fields).map { .kill($0, restartAfter: after, newAddress: isNew) }
+            }
+        case .terminate:
+            return mapping(entry) { fields in
+                let (after, isNew) = restart(fields)
+                return targets.read(fields).map { .terminate($0, restartAfter: after, newAddress: isNew) }
+            }
+        case .outOfMemory: return mapping(entry, outOfMemory)
+        case .freeze: return lasting(entry, targets.read) { .freeze($0, duration: $1) }
+        case .fillDisk: return lasting(entry, targets.read) { .fillDisk($0, duration: $1) }
+        case .crash: return lasting(entry, targets.failingWorkers) { .crashNode($0, duration: $1) }
+        case .cut: return lasting(entry, targets.failingWorkers) { .cutNode($0, duration: $1) }
+        case .partition:
+            if entry.value.elements != nil { return partition(entry.value, duration: nil) }
+            return mapping(entry, partition)
+        case .nfs: return mapping(entry) { nfs($0, place) }
+        case .link: return mapping(entry, link)
+        case .failover:
+            return mapping(entry) { fields in
+                let mode = fields.choice("mode", FailoverMode.self) ?? .plain
+                return targets.read(fields).flatMap { failover($0, mode, fields.node.place) }
+            }
+        case .loseVolume:
+            return mapping(entry) { fields in
+                let after = restartAfter(fields)
+                return targets.read(fields).map { .loseVolume($0, restartAfter: after) }
+            }
+        case .rollout: return rollout(entry)
+        case .rollingRestart: return mapping(entry) { restartServers($0, place) }
+        case .drain: return mapping(entry) { drain($0, place) }
+        case .shutdown: return mapping(entry) { shutdown($0, place) }
+        case .upgrade: return mapping(entry) { upgrade($0, place) }
+        case .uncordon: return mapping(entry) { targets.workers($0).flatMap { uncordon($0, place) } }
+        case .outOfService:
+            return mapping(entry) { fields in
+                requireKubernetes(place, "outOfService", "only a Kubernetes worker can be tainted")
+                return targets.workers(fields).map { .outOfService($0) }
+            }
+        case .preStop: return preStop(entry)
+        case .create: return create(entry)
+        case .replicate: return mapping(entry, orders.replicate)
+        case .forget: return mapping(entry, orders.forget)
+        case .reset: return mapping(entry, orders.reset)
+        case .meet: return mapping(entry, orders.meet)
+        case .moveSlots: return mapping(entry, orders.moveSlots)
+        }
+    }
+
+    /// A verb whose value is a mapping; nil after any error in it.
+    private func mapping(_ entry: YAMLNode.Entry, _ read: (Fields) -> Action?) -> Action? {
+        guard let fields = Fields(entry.value, entry.key, log) else { return nil }
+        let errors = log.errors.count
+        let action = read(fields)
+        // After an error some valid keys may not have been read.
+        if log.errors.count == errors { fields.finish() }
+        return log.errors.count == errors ? action : nil
+    }
+
+    /// A verb that affects a target for a duration.
+    private func lasting(
+        _ entry: YAMLNode.Entry, _ read: (Fields) -> Target?, _ action: (Target, Int64?) -> Action
+    ) -> Action? {
+        mapping(entry) { fields in
+            let duration = duration(fields)
+            return read(fields).map { action($0, duration) }
+        }
+    }
+
+    /// `outOfMemory: {role: master, when: copying, for: 10min}`
+    private func outOfMemory(_ fields: Fields) -> Action? {
+        let need = fields.choice("when", MemoryShortage.self) ?? .now
+        let lasting = fields.take("for")
+        let duration = duration(fields)
+        let after = restartAfter(fields)
+        if need == .now, let lasting {
+            log.error(
+                at: lasting.place, "a duration (for) on a single OOM kill", "a single kill has no duration",
+                instead: "add when: loaded, or copying, to have it killed again, or leave it out")
+        }
+        return targets.read(fields).map { .outOfMemory($0, need, duration: duration, restartAfter: after) }
+    }
+
+    private func drain(_ fields: Fields, _ place: Place) -> Action? {
+        requireKubernetes(place, "drain", "only a Kubernetes worker can be drained")
+        return targets.workers(fields).map { .drain($0) }
+    }
+
+    private func shutdown(_ fields: Fields, _ place: Place) -> Action? {
+        requireKubernetes(place, "shutdown", "only a kubelet stops the pods of its worker")
+        return targets.workers(fields).map { .shutDownNode($0) }
+    }
+
+    private func upgrade(_ fields: Fields, _ place: Place) -> Action? {
+        requireKubernetes(place, "upgrade", "only Kubernetes workers can be drained")
+        let strategy = fields.choice("strategy", UpgradeStrategy.self)
+        return targets.workers(fields).map { .upgradeWorkers($0, strategy) }
+    }
+
+    private func uncordon(_ target: Target, _ place: Place) -> Action? {
+        guard names.isKubernetes else {
+            log.error(
+                at: place, "uncordon in a model without Kubernetes", "only a Kubernetes worker can be cordoned",
+                instead: "leave the step out")
+            return nil
+        }
+        let cordoned = targets.earlier.drained + names.cordoned
+        guard let free = target.workers.first(where: { !cordoned.contains($0) }) else { return .uncordon(target) }
+        log.error(
+            at: place, "uncordon of \(free), which is not cordoned", "it already accepts pods",
+            instead: "write a step before it: drain: {node: \(free)}")
+        return nil
+    }
+
+    private func delete(_ fields: Fields, _ place: Place) -> Action? {
+        guard names.isKubernetes else {
+            log.error(
+                at: place, "delete in a model without Kubernetes", "only Kubernetes has pods to delete",
+                instead: "write kill (SIGKILL) or terminate (SIGTERM)")
+            return nil
+        }
+        let grace = fields.take("gracePeriod").flatMap(graceSeconds)
+        return targets.read(fields).map { .deletePod($0, graceSeconds: grace) }
+    }
+
+    /// Kubernetes counts grace periods in whole seconds.
+    private func graceSeconds(_ node: YAMLNode) -> Int64? {
+        guard let duration = Scalars.duration(node, "gracePeriod", log) else { return nil }
+        let (seconds, rest) = duration.quotientAndRemainder(dividingBy: 1_000_000_000)
+        if rest == 0 { return seconds }
+        log.error(
+            at: node.place, "\(node.displayName) as gracePeriod", "Kubernetes takes whole seconds",
+            instead: "write \(seconds)s or \(seconds + 1)s")
+        return nil
+    }
+
+    /// `rollingRestart: {atOnce: 10, restartAfter: 3s, failover: true}`
+    private func restartServers(_ fields: Fields, _ place: Place) -> Action? {
+        guard !names.isKubernetes else {
+            log.error(
+                at: place, "rollingRestart in a model with manifests", "the StatefulSet controller replaces the pods",
+                instead: "write rollout: restart")
+            return nil
+        }
+        let most = max(1, model.shape.nodes - 1)
+        let atOnce = fields.take("atOnce").map { Scalars.count($0, "atOnce", in: 1...most, log) } ?? 1
+        let downtime = fields.take("restartAfter").map { Scalars.duration($0, "restartAfter", log) } ?? 0
+        let failover = fields.take("failover")
+        let handsOver = failover.flatMap { Scalars.boolean($0, "failover", log) } ?? false
+        if handsOver, !model.shape.isReplicated, let failover {
+            log.error(
+                at: failover.place, "failover in a cluster without replicas", "no replica could take over the slots",
+                instead: "write failover: false, or set cluster.replicas-per-master")
+        }
+        guard let atOnce, let downtime else { return nil }
+        return .restartServers(atOnce: atOnce, downtime: downtime, handsOver: handsOver)
+    }
+
+    private func rollout(_ verb: YAMLNode.Entry) -> Action? {
+        guard names.isKubernetes else {
+            log.error(
+                at: verb.keyPlace, "rollout in a model without Kubernetes", "only a StatefulSet can be rolled out",
+                instead: "write rollingRestart: {atOnce: 1, restartAfter: 3s}")
+            return nil
+        }
+        if verb.value.text == "restart" { return .rollingRestart() }
+        if verb.value.text == "restartInTurn" { return .rollingRestart(inTurn: true) }
+        log.error(
+            at: verb.value.place, "\(verb.value.displayName) as rollout", "only a restart can be rolled out",
+            instead: "write rollout: restart, or restartInTurn for one StatefulSet after another")
+        return nil
+    }
+
+    private func preStop(_ verb: YAMLNode.Entry) -> Action? {
+        requireKubernetes(verb.keyPlace, "preStop", "only pods have hooks")
+        if verb.value.text == "failover" { return .handOverBeforeStop }
+        log.error(
+            at: verb.value.place, "\(verb.value.displayName) as preStop", "a hook can only hand the master's role over",
+            instead: "write preStop: failover")
+        return nil
+    }
+
+    private func requireKubernetes(_ place: Place, _ verb: String, _ why: String) {
+        guard !names.isKubernetes else { return }
+        log.error(
+            at: place, "\(verb) in a model without Kubernetes", why,
+            instead: "write terminate steps with restartAfter")
+    }
+
+    private func create(_ verb: YAMLNode.Entry) -> Action? {
+        if verb.value.text == "cluster" { return .create }
+        log.error(
+            at: verb.value.place, "\(verb.value.displayName) as create", "only the cluster can be created",
+            instead: "write create: cluster")
+        return nil
+    }
+
+    private func restart(_ fields: Fields) -> (after: Int64?, newAddress: Bool) {
+        let after = restartAfter(fields)
+        guard let node = fields.take("newAddress") else { return (after, false) }
+        let isNew = Scalars.boolean(node, "newAddress", log) ?? false
+        if names.isKubernetes {
+            log.error(
+                at: node.place, "newAddress in a model with manifests",
+                "a container that is started again keeps its pod's address", instead: "leave it out, or delete the pod")
+        } else if isNew, fields.take("restartAfter") == nil {
+            log.error(
+                at: node.place, "newAddress without restartAfter", "a server that is not restarted has no address",
+                instead: "add restartAfter: 3s")
+        }
+        return (after, isNew)
+    }
+
+    private func restartAfter(_ fields: Fields) -> Int64? {
+        guard let node = fields.take("restartAfter") else { return nil }
+        if names.isKubernetes {
+            log.error(
+                at: node.place, "restartAfter in a model with manifests", "the kubelet restarts containers that exit",
+                instead: "leave it out")
+        }
+        return Scalars.duration(node, "restartAfter", log)
+    }
+
+    /// How long a fault lasts; nil means forever, which is the default.
+    private func duration(_ fields: Fields) -> Int64? {
+        guard let node = fields.take("for"), node.text != "forever",
+            let duration = Scalars.duration(node, "for", log)
+        else { return nil }
+        if duration == 0 {
+            log.error(at: node.place, "for 0s", "a fault must last longer than 0s", instead: "write 1s, or forever")
+        }
+        return duration
+    }
+
+    private func partition(_ fields: Fields) -> Action? {
+        let duration = duration(fields)
+        return fields.require(
+            "groups", "a partition needs the groups to separate", instead: "add groups: [node/a, node/b]"
+        )
+        .flatMap { partition($0, duration: duration) }
+    }
+
+    private func partition(_ node: YAMLNode, duration: Int64?) -> Action? {
+        guard let elements = node.elements, elements.count >= 2 else {
+            log.error(
+                at: node.place, "\(node.displayName) as groups", "a partition needs at least two groups",
+                instead: "write groups: [node/a, [process/3, process/4]]")
+            return nil
+        }
+        let groups = elements.compactMap { targets.alone($0) }
+        for (index, group) in groups.enumerated() {
+            for (position, other) in groups.enumerated().dropFirst(index + 1) {
+                guard let shared = extent.overlap(group, other), position < elements.count else { continue }
+                log.error(
+                    at: elements[position].place, "\(shared) in two groups", "nothing can be cut off from itself",
+                    instead: "name each member in one group only")
+                return nil
+            }
+        }
+        return groups.count == elements.count ? .partition(groups, duration: duration) : nil
+    }
+
+    private var extent: TargetExtent { TargetExtent(model: model, names: names) }
+
+    /// Roles change over time, so a server's number implies a role only in the first step.
+    private func failover(_ target: Target, _ mode: FailoverMode, _ place: Place) -> Action? {
+        var selectsMasters = targets.earlier.isEmpty && extent.isMastersOnly(target)
+        switch target {
+        case .masters, .successorOf: selectsMasters = true
+        default: break
+        }
+        guard selectsMasters else { return .failover(target, mode) }
+        log.error(
+            at: place, "failover of a master", "CLUSTER FAILOVER is sent to the replica that should take over",
+            instead: !model.shape.isReplicated
+                ? "give the masters replicas: cluster.replicasPerMaster"
+                : "write replicasOf: {role: master}, or role: replica")
+        return nil
+    }
+
+    private func nfs(_ fields: Fields, _ place: Place) -> Action? {
+        guard hasNFS else {
+            log.error(
+                at: place, "nfs in a model without NFS", "its data is on local disks",
+                instead: "write storage: nfs in environment.yaml, or use volumes with nfs")
+            return nil
+        }
+        let kind = fields.require("kind", "it selects the type of storage failure", instead: "add kind: stall")
+            .flatMap { Scalars.choice($0, "kind", NFSKind.self, log) }
+        let delay = fields.take("by")
+        let duration = duration(fields)
+        let target = fields.take("target").map { targets.alone($0) } ?? .all
+        guard let kind, let target else { return nil }
+        if kind != .slow, let delay {
+            log.error(
+                at: delay.place, "by in an nfs fault of kind \(kind.rawValue)", "only slow has a delay",
+                instead: "leave it out")
+        }
+        switch kind {
+        case .stall: return .nfs(.stall, target, duration: duration)
+        case .drop: return .nfs(.drop, target, duration: duration)
+        case .restart: return .nfs(.restart, target, duration: duration)
+        case .slow:
+            guard let delay else {
+                log.error(
+                    at: fields.node.place, "slow without by", "slow needs the delay to add to each request",
+                    instead: "add by: 200ms")
+                return nil
+            }
+            return Scalars.duration(delay, "by", log).map { .nfs(.slow($0), target, duration: duration) }
+        }
+    }
+
+    private var hasNFS: Bool {
+        switch model.deployment {
+        case .processes(let deployment): deployment.storage == .nfs
+        case .kubernetes(let deployment): deployment.dataOnNFS
+        }
+    }
+
+    private func link(_ fields: Fields) -> Action? {
+        let duration = duration(fields)
+        let delay = fields.take("delay").flatMap { Scalars.duration($0, "delay", log) }
+        guard let node = fields.require("between", "a link has two ends", instead: "add between: [node/a, node/b]")
+        else {
+            return nil
+        }
+        guard let ends = node.elements, ends.count == 2 else {
+            log.error(
+                at: node.place, "\(node.displayName) as between", "a link has two ends",
+                instead: "write [node/a, node/b]")
+            return nil
+        }
+        guard let first = targets.alone(ends[0]), let second = targets.alone(ends[1]) else { return nil }
+        if let shared = extent.overlap(first, second) {
+            log.error(
+                at: ends[1].place, "\(shared) at both ends of a link", "there is no link from something to itself",
+                instead: "name two ends that don't overlap")
+            return nil
+        }
+        return .link(first, second, delay: delay, duration: duration)
+    }
+}
