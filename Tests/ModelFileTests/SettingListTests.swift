@@ -37,7 +37,8 @@ struct SettingListTests {
         let defaults = try Self.defaults()
         let sections = SettingGroup.all.map { group in
             let rows = group.settings.map { key, meaning in
-                "| `\(group.prefix)\(key)` | \(meaning)\(defaults[group.prefix + key].map { " Default: `\($0)`." } ?? "") |"
+                let value = defaults[group.prefix + key].map { " Default: `\($0)`." } ?? ""
+                return "| `\(group.prefix)\(key)` | \(meaning)\(value) |"
             }
             let table = (["| key | meaning |", "|---|---|"] + rows).joined(separator: "\n")
             return ["## \(group.title)", group.note, table].compactMap(\.self).joined(separator: "\n\n")
@@ -58,7 +59,7 @@ struct SettingListTests {
         """
 
     private static func defaults() throws -> [String: String] {
-        let files = try ScratchModel(copyOf: "valkey-three-zones")
+        let files = try ScratchModel(copyOf: "two-nodes-six-pods")
         let model = try files.read().model
         let empty = YAMLNode(content: .mapping([]), place: .start(of: "environment.yaml"))
         let environment = EnvironmentFile(empty, log: DiagnosticLog()).environment

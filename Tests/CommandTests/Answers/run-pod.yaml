@@ -3,7 +3,7 @@ version: "0.1.0"
 platform: "kubernetes"
 roles:
   source: "stated"
-model: "two-nodes-six-pods"
+model: "redis-app"
 scenario: "delete-pod"
 seed: 1
 replications: 40
@@ -13,6 +13,7 @@ parameters:
   pod: "redis-app-0"
 set: []
 horizon: 600000
+defaultLimit: 1000
 probabilities:
   promoted:
     count: 38
