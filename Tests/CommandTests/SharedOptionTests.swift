@@ -23,6 +23,12 @@ struct SharedOptionTests {
         #expect(result.status == 0 && result.output.contains("7654321"), "\(result.errors)")
     }
 
+    @Test func suggestedCommandsKeepTheWorkload() throws {
+        let demand = ["--demand", "models/two-nodes-six-pods/demand.yaml"]
+        let output = try Tool.run(["run", "models/six-processes", "kill-master", "--runs", "2"] + demand).output
+        #expect(output.contains("rehearse timeline models/six-processes " + demand.joined(separator: " ")))
+    }
+
     @Test func demandRefusesAFileOfAnotherKind() throws {
         let result = try Tool.run("check", "models/six-processes", "--demand", "models/two-hosts/environment.yaml")
         #expect(result.status == 1 && result.errors.contains("kind Demand"))
@@ -34,7 +40,7 @@ struct SharedOptionTests {
         for command in ["check", "scenarios", "timeline"] {
             #expect(try Tool.run([command] + input).output.contains("\"model\": \"shop/carts\""), "\(command)")
         }
-        let overview = try Tool.run(input + ["--no-advice", "--fail-on", "delete-pod"])
+        let overview = try Tool.run(input + ["--no-advice", "--fail-on", "delete-master"])
         #expect(overview.output.contains("\"name\": \"shop/carts\""))
     }
 }

@@ -13,7 +13,7 @@ struct NamedFilesTests {
     @Test func manifestsInOneFile() throws {
         let model = try SmallManifests.model(container: "args: [--cluster-enabled, \"yes\"]")
         let loaded = try ModelReader.read(["\(model.path)/kubernetes/all.yaml"])
-        #expect(loaded.model.name == "all")
+        #expect(loaded.model.name == "redis")
         #expect(loaded.model.shape == (try model.read()).model.shape)
     }
 
@@ -37,7 +37,7 @@ struct NamedFilesTests {
             """, to: "twice.yaml")
         let files = ["twice.yaml", "kubernetes/all.yaml", "latencies.yml"].map { "\(model.path)/\($0)" }
         let loaded = try ModelReader.read(files)
-        #expect(loaded.model.name == "production")
+        #expect(loaded.model.name == "redis")
         #expect(loaded.model.environment.network.betweenHosts.mean == 3_000_000)
         #expect(loaded.ownScenarioNames == ["twice"] && loaded.firstScenario == "twice")
         #expect(try loaded.scenario(named: "twice").question == "Two masters at once?")

@@ -1,3 +1,4 @@
+import Quantities
 import ClusterModel
 package import ModelFile
 package import SystemModel
@@ -17,10 +18,12 @@ struct TimelineReport {
 
     var result: TimelineResult {
         let outcome = story.outcome
+        let emptied = Int(outcome[.shardsEmptied])
         return TimelineResult(
             header: envelope.header, model: model.name, scenario: scenario.name, seed: UInt64(seed),
             replication: outcome.runNumber, horizon: story.end.inMilliseconds, recovered: outcome.recovered,
             obstacle: outcome.recovered ? nil : outcome.obstacle.rawValue, missing: story.missing,
+            shardsEmptied: emptied > 0 ? emptied : nil,
             anySlotUnserved: outcome.anySlotUnserved.inMilliseconds, elections: Int(outcome.elections),
             promotions: Int(outcome.promotions), fatalMachines: scene.fatalWorkers,
             before: story.initialNodeLines.map { InitialNodeLine(who: name(of: $0.process), line: $0.line) },

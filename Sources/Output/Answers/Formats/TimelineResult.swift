@@ -18,6 +18,8 @@ package struct TimelineResult: CommandResult {
     package var obstacle: String?
     /// Anything that is still missing at the end, as text.
     package var missing: [String]
+    /// The number of shards that have lost all their keys; omitted if there is none.
+    @OmittedIfNil package var shardsEmptied: Int?
     /// The total time in which at least one slot refuses writes, in ms.
     package var anySlotUnserved: Double?
     /// The number of elections that were started.

@@ -1,3 +1,4 @@
+import SavedText
 import Patching
 import SystemModel
 import Advice
@@ -54,7 +55,7 @@ package struct PlannedPatch {
         lines += files.omissions.map { "Set by hand: \($0.what), because \($0.why)." }
         lines += [script.method.sentence()].compactMap(\.self)
         let forecast =
-            input.arguments.contains("-")
+            input.arguments.contains(where: SourceFile.isPiped)
             ? "run the same command with \(Phrase.shellQuoted(folder)) after the input"
             : ResultEnvelope.command(
                 preview.command, input.paths + [folder] + input.demandOption + preview.options, input.overrides)

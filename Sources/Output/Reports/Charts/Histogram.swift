@@ -8,7 +8,7 @@ struct Histogram {
     private let start: Double
     private let step: Double
 
-    private static let columns = 20
+    static let columns = 20
 
     /// Nil if the runs that end all have the same downtime.
     init?(_ distribution: [CumulativePoint], limit: Double?) {
@@ -51,6 +51,6 @@ struct Histogram {
         let excess = limit ?? .infinity < end ? " Columns beyond the limit are red." : ""
         return Markup.element("div", class: "histogram", [shapes.joined()])
             + Markup.element("div", class: "ticks", ticks)
-            + Markup.note("The tallest column holds about \(Phrase.use(tallest)) of the runs.\(excess)")
+            + Markup.note("Smoothed. The tallest column holds about \(Phrase.use(tallest)) of the runs.\(excess)")
     }
 }

@@ -87,7 +87,7 @@ struct RunDashboard {
         let unlimited = [SummaryStatistic.p50, .p90, .p99].filter { !limits.map(\.statistic).contains($0.rawValue) }
         var rows = unlimited.map { statistic in
             var row = BarChart.Row(statistic.rawValue, downtime: downtime[statistic], tone: tone(of: statistic))
-            if statistic == .p99, let defaultLimit { row.marks.append(.rule(defaultLimit)) }
+            if statistic == .p99, downtime.p99 != nil, let defaultLimit { row.marks.append(.rule(defaultLimit)) }
             return row
         }
         for limit in limits {
@@ -97,7 +97,8 @@ struct RunDashboard {
         }
         let hasLimit = !limits.isEmpty || defaultLimit != nil
         let note =
-            (hasLimit ? "The vertical mark is the limit." : "No limit was given.")
+            (defaultLimit.map { "The default limit on p99 is \(Amounts.setting($0))." }
+                ?? (hasLimit ? "The vertical mark is the limit." : "No limit was given."))
             + (limits.isEmpty ? " To set your own, add --expect 'outage.anySlot p99 < 15s'." : "")
         let chart = BarChart(rows: rows.sorted { $0.label < $1.label }, note: note)
         let lines = expectations.map { Tone($0.verdict).line($0.verdict.rawValue.uppercased(), $0.expectation) }
@@ -107,6 +108,11 @@ struct RunDashboard {
     private var distribution: Card {
         guard let histogram = Histogram(downtime.distribution, limit: limits.map(\.time).max() ?? defaultLimit) else {
             return Card("Distribution", [])
+        }
+        guard result.replications - downtime.unended >= Histogram.columns else {
+            return Card(
+                "Distribution", width: .half,
+                [Markup.note("A chart needs at least \(Histogram.columns) runs that recover.")])
         }
         let endless = downtime.unended > 0 ? "Not shown: \(Phrase.count(downtime.unended, "run")) with no end." : ""
         return Card("Distribution", width: .half, [histogram.markup, Markup.note(endless)])
@@ -145,7 +151,9 @@ struct RunDashboard {
             // Downtime without an end has the alert colour, and is cut off at the edge.
             return (ink, ink == .alert ? name : "\(name) (\(Phrase.list(lengths)))")
         }
-        let note = "Each bar starts at the fault. The figure is the run's total downtime."
+        let note =
+            "Each bar starts at the fault. The figure is the run's total downtime."
+            + (result.cases.contains(where: \.unended) ? " Downtime without an end is cut off at the edge." : "")
         return Card(title, [BarChart(rows: rows, note: note, legend: legend).markup])
     }
 }

@@ -32,7 +32,8 @@ struct HTMLArticle {
     static func top(of dashboard: Dashboard, subject: String, notice: [String] = []) -> String {
         let explanation = dashboard.explanation.joined(separator: " ")
         let verdict = [
-            Markup.text("p", class: "subject", dashboard.subject ?? subject), Markup.text("h1", dashboard.verdict),
+            Markup.text("p", class: "subject", dashboard.subject ?? subject),
+            Markup.text("h1", dashboard.verdict.replacing(" %", with: "\u{A0}%")),
             explanation.isEmpty ? "" : Markup.text("p", explanation),
         ]
         return Markup.element("header", class: "verdict \(dashboard.tone.rawValue)", verdict)

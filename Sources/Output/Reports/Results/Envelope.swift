@@ -61,7 +61,7 @@ struct Envelope {
         return "\(Phrase.count(count, "input")) \(count == 1 ? "is an estimate" : "are estimates")\(listing)"
     }
 
-    private static let chartOptions = ["--chart", "--values", "--release", "--namespace"]
+    private static let inputOptions = ["--chart", "--values", "--release", "--namespace", "--demand"]
 
     /// The model's files, as the command names them before its options, quoted for a shell.
     var path: String? {
@@ -72,7 +72,7 @@ struct Envelope {
             if character == "'" { isQuoted.toggle() }
             if character == " ", !isQuoted { words.append("") } else { words[words.count - 1].append(character) }
         }
-        let files = words.dropFirst(2).prefix { !$0.hasPrefix("--") || Self.chartOptions.contains($0) }
+        let files = words.dropFirst(2).prefix { !$0.hasPrefix("--") || Self.inputOptions.contains($0) }
         return files.isEmpty ? nil : files.map(PipedModel.named).joined(separator: " ")
     }
 

@@ -19,7 +19,7 @@ struct TimelinePage {
         let replication = "run \(result.replication) of seed \(result.seed)"
         var report = Report(
             title: "\(subject): \(replication)", question: "What happens in one run, and what does each server see?",
-            answer: [ending, nextLoss, served].compactMap(\.self))
+            answer: [keyLoss, ending, nextLoss, served].compactMap(\.self))
         report.caption = "Times are after the fault."
         Envelope(result.header, result.provenance, seed: result.seed).fill(&report)
         report.opening = [
@@ -56,6 +56,10 @@ struct TimelinePage {
         var dashboard = Dashboard(tone: .down, verdict: served, explanation: [ending])
         if result.recovered { dashboard.tone = result.missing.isEmpty ? .neutral : .warn }
         if case .story(_, let headline) = drawing { dashboard.verdict = headline }
+        if let keyLoss {
+            dashboard.explanation.insert("\(dashboard.verdict).", at: 0)
+            (dashboard.tone, dashboard.verdict) = (.down, keyLoss)
+        }
         return dashboard
     }
 
@@ -100,6 +104,8 @@ struct TimelinePage {
         }
     }
 
+    private var keyLoss: String? { result.shardsEmptied.map { "All keys of \(Phrase.count($0, "shard")) are lost." } }
+
     private static let maxMissing = 4
 
     private var ending: String {
@@ -111,7 +117,7 @@ struct TimelinePage {
         let missing = result.missing
         guard missing.count > Self.maxMissing else {
             return missing.isEmpty
-                ? "\(end) the cluster has recovered: \(state)."
+                ? "\(end) \(keyLoss == nil ? "the cluster has recovered: " : "")\(state)."
                 : "\(end) \(state), but "
                     + "\(missing.joined(separator: "; "))."
         }

@@ -5,7 +5,7 @@ import Wording
 struct BriefStory {
     /// The most important first.
     private enum Rank: CaseIterable {
-        case fault, writes, role, process, failure, detection, recovery, clusterState, action
+        case fault, writes, role, process, failure, detection, recovery, clusterState, platform, action
     }
 
     private typealias Entry = (line: StoryLines.Line, rank: Rank)
@@ -13,7 +13,7 @@ struct BriefStory {
     let result: TimelineResult
 
     /// The heading and the ending take the rest of the screen.
-    private static let maxLines = 19
+    private static let maxLines = 18
 
     /// The ranks of observations that several servers share, by their kind. The other kinds are gossip about these.
     private static let observations: [Substring: Rank] = [
@@ -53,7 +53,7 @@ struct BriefStory {
 
     /// A server's own action ranks by the change that the scene has for it at that moment.
     private func rank(of line: StoryLines.Line, among changes: [SceneChange]) -> Rank? {
-        guard let who = line.who else { return .fault }
+        guard let who = line.who else { return line.text.hasPrefix(StoryPlayback.Line.fault) ? .fault : .platform }
         if let news = line.news { return Self.observations[news.prefix { $0 != " " }] }
         for change in changes where change.time == line.time {
             switch change.event {
