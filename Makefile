@@ -144,7 +144,7 @@ reports/%.html: reports/%.json
 	$(MAKE) --no-print-directory build report-dependencies
 	$(REHEARSE) report $< -o $@
 
-# Replays every trial of six scenarios on two engines. Writes one result for each of the twelve, and one page for all.
+# Replays every committed recording. Writes one result for each set of trials, and one page for all.
 LIVE := $(RESULTS)/live
 reports/live.html:
 	$(MAKE) --no-print-directory build report-dependencies

@@ -270,11 +270,10 @@ let package = Package(
         seldom(
             "Commands",
             [
-                "Runbook", "YAML", "Wording", "JSON", "Reports", "RESP", "RedisClient", "Recording", "FlightRecorder",
-                "StatusServer", "Answers", "Survival", "Assessment", "Availability", "LiveCluster", "Lab", "Replay",
-                "Watch", "Advice", "Clients", "LiveModel", "LiveCapacity", "Dataset", "Findings", "Capacity",
-                "ModelFile", "Scenarios", "SavedText", "Experiments", "ClusterModel", "SystemModel", "Quantities",
-                "Kubernetes", "RedisCluster", "Statistics", "DiscreteEvent", "Randomness",
+                "Advice", "Answers", "Assessment", "Clients", "Dataset", "Experiments", "FlightRecorder", "JSON",
+                "Kubernetes", "Lab", "LiveCapacity", "LiveCluster", "LiveModel", "ModelFile", "Quantities", "Recording",
+                "RedisClient", "RedisCluster", "Replay", "Reports", "Runbook", "SavedText", "Scenarios", "Statistics",
+                "StatusServer", "SystemModel", "Watch", "Wording",
                 .product(name: "ArgumentParser", package: "swift-argument-parser"),
             ]),
         .executableTarget(

@@ -133,7 +133,8 @@ struct NamedCountsTests {
         #expect(mkfifo(path, 0o600) == 0)
         let writer = Thread { try? text.write(to: URL(filePath: path)) }
         writer.start()
-        for _ in 0..<2 { #expect(try ModelReader.read([path]).model.conf.nodeTimeout == 7000) }
+        let input = ModelInput([path])
+        for _ in 0..<2 { #expect(try ModelReader.read(input).model.conf.nodeTimeout == 7000) }
     }
 
     /// Several Rehearse files in one text, as `cat` joins them.
