@@ -12,7 +12,7 @@ struct CapacityCommandTests {
         let page = try Tool.run(Self.command)
         #expect(page.status == 0, "\(page.errors)")
         let lines = page.output.split(separator: "\n")
-        #expect(lines.first == "two-nodes-six-pods: capacity")
+        #expect(lines.first == "redis-app: capacity")
         #expect(lines.dropFirst().first?.hasPrefix("FITS") == true)
         let result = try Tool.run(Self.command + ["-o", "json"])
         let json = try result.object()
@@ -38,7 +38,7 @@ struct CapacityCommandTests {
     func markdown() throws {
         let page = try Tool.run(Self.command + ["-o", "markdown"])
         #expect(page.status == 0)
-        #expect(page.output.hasPrefix("## two-nodes-six-pods: capacity\n"))
+        #expect(page.output.hasPrefix("## redis-app: capacity\n"))
         #expect(page.output.contains("\n| resource | today | needed |"))
         #expect(page.output.contains("\n| --- | ---: |"))
     }

@@ -16,7 +16,7 @@ struct PageVerdictTests {
 
     @Test func aMetExpectationIsGreenOnlyIfTheResultIsCompleteAndTheRolesAreKnown() throws {
         let output = try Tool.run(
-            "run", "models/six-processes", "freeze-master", "--runs", "30", "--expect", "outage.anySlot p50 < 60s",
+            "run", "models/six-processes", "kill-and-return", "--runs", "30", "--expect", "outage.anySlot p50 < 60s",
             "-o",
             "json")
         let result = try #require(SavedResult(output.output).file.result as? RunResult)

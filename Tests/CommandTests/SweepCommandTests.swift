@@ -161,8 +161,8 @@ struct SweepCommandTests {
         "run": "table, wide, markdown, json, yaml, csv, junit",
         "sweep": "table, wide, markdown, json, yaml, csv, junit",
         "check": "table, wide, markdown, json, yaml, sarif, junit", "place": "table, wide, markdown, json, yaml",
-        "scenarios": "table, markdown, json, yaml", "advise": "table, wide, markdown, json, yaml",
-        "capacity": "table, wide, markdown, json, yaml, junit", "timeline": "table, markdown, json, yaml",
+        "scenarios": "table, wide, markdown, json, yaml", "advise": "table, wide, markdown, json, yaml",
+        "capacity": "table, wide, markdown, json, yaml, junit", "timeline": "table, wide, markdown, json, yaml",
     ]
 
     @Test("Help lists a command's formats, and so does the error for an unsupported one", arguments: known)

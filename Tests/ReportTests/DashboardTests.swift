@@ -96,6 +96,14 @@ struct DashboardTests {
         let file = try Samples.shippedResult(Samples.package.appending(path: "reports/availability.json"))
         var result = try #require(file.result as? AvailabilityResult)
         result.gate = nil
+        for (verdict, tone) in [
+            (OverviewResult.Condition.Outcome.passed, Tone.ok), (.undecided, .unknown), (.failed, .down),
+        ] {
+            result.slo?.verdict = verdict
+            #expect(try dashboard(result).tone == tone)
+        }
+        // Older results have no verdict.
+        result.slo?.verdict = nil
         for (budget, tone) in [(1, Tone.down), (result.downtimeMinutes.value + 1, .unknown)] {
             result.slo?.budgetMinutes = budget
             #expect(try dashboard(result).tone == tone)
