@@ -20,11 +20,11 @@ import Testing
     private let brief = Effort(runCount: 6, seed: 1, threads: 2)
 
     /// The end states of four runs.
-    private func pilotRuns(_ model: SystemModel, _ scenario: Scenario) -> RunEndDetails {
-        let pilotRuns = RunEndDetails(model, scenario)
-        _ = Runner(model: model, scenario: scenario, seed: 1, onEnd: { pilotRuns.note($0, $1) })
+    private func endDetails(_ model: SystemModel, _ scenario: Scenario) -> RunEndDetails {
+        let endDetails = RunEndDetails(model, scenario)
+        _ = Runner(model: model, scenario: scenario, seed: 1, onEnd: { endDetails.note($0, $1) })
             .run(runCount: 4, threads: 2)
-        return pilotRuns
+        return endDetails
     }
 
     private func restart(_ model: SystemModel) throws -> MaintenanceStudy.Row {
@@ -46,9 +46,9 @@ import Testing
     @Test func serversRestartsTakeUntilTheLastIsBack() throws {
         let loaded = try ModelReader.read(directory: "\(Models.directory)/six-processes", overrides: [])
         let scenario = try loaded.scenario(named: "rolling-restart")
-        let length = try #require(pilotRuns(loaded.model, scenario).restart).length
+        let length = try #require(endDetails(loaded.model, scenario).restart).length
         #expect(length.p50.value > 6 * 3e9 && length.p50.value < 90e9 && length.unended == 0)
-        #expect(try pilotRuns(loaded.model, loaded.scenario(named: "kill-master")).restart == nil)
+        #expect(try endDetails(loaded.model, loaded.scenario(named: "kill-master")).restart == nil)
     }
 
     @Test func waitingForTheReplicasDataMakesTheHandOversWork() throws {

@@ -7,7 +7,7 @@ private let second = 1_000_000_000.0
 @Suite("Kubelet timing")
 struct KubeletTimingTests {
     /// Many samples, in seconds, of when the kubelet checks a wait that begins at 100 s.
-    private func pilotRuns(_ release: Int, wait: Double) -> [Double] {
+    private func noticeTimes(_ release: Int, wait: Double) -> [Double] {
         let rhythm = KubeletTiming(of: KubernetesRelease(major: 1, minor: release))
         var rng = RandomStream(key: 7)
         return (0..<500).map { _ in
@@ -23,10 +23,10 @@ struct KubeletTimingTests {
             (35, 80, 80...181),
         ])
     func backOff(release: Int, wait: Double, range: ClosedRange<Double>) throws {
-        let found = pilotRuns(release, wait: wait)
+        let found = noticeTimes(release, wait: wait)
         let (least, most) = (try #require(found.min()), try #require(found.max()))
         #expect(range.contains(least) && range.contains(most) && most - least > 4)
-        #expect(pilotRuns(release, wait: 0).allSatisfy { $0 == 0 })
+        #expect(noticeTimes(release, wait: 0).allSatisfy { $0 == 0 })
     }
 
     @Test("the watch reconnects within a minute after a long partition, and at once after a short one")

@@ -89,9 +89,7 @@ package final class ClusterState: Sendable {
         return found
     }
 
-    package var kubernetes: KubernetesDeployment? {
-        if case .kubernetes(let deployment) = model.deployment { deployment } else { nil }
-    }
+    package var kubernetes: KubernetesDeployment? { model.kubernetes }
 
     /// Without replicas every server is a master, so there is nothing to know.
     package var knowsRoles: Bool { servers.allSatisfy { $0.role.origin.isKnown } || !model.shape.isReplicated }

@@ -172,7 +172,7 @@ package struct FormulaMeasurements: Sendable {
             [["SET", Self.key(Int.random(in: 0..<keys, using: &rng)), Self.text(size)]]
         }
         guard try await server.info()["rdb_bgsave_in_progress"] == "1" else { throw TookTooLong() }
-        try await until(pilotRuns: 2400) { try await server.info()["rdb_bgsave_in_progress"] == "0" }
+        try await until(maxPolls: 2400) { try await server.info()["rdb_bgsave_in_progress"] == "0" }
         try await server.ask("CONFIG", "SET", "rdb-key-save-delay", "0")
         return MeasuredCase(
             .copied(keys: keys, writes: writes, size: size),
@@ -241,9 +241,9 @@ package struct FormulaMeasurements: Sendable {
         return sum
     }
 
-    /// Polls up to `pilotRuns` times, 50 ms apart. With a deadline, a busy machine would give up after too few polls.
-    private func until(pilotRuns: Int = 1200, _ condition: () async throws -> Bool) async throws {
-        for _ in 0..<pilotRuns {
+    /// Polls up to `maxPolls` times, 50 ms apart. With a deadline, a busy machine would give up after too few polls.
+    private func until(maxPolls: Int = 1200, _ condition: () async throws -> Bool) async throws {
+        for _ in 0..<maxPolls {
             if try await condition() { return }
             try await Task.sleep(for: .milliseconds(50))
         }

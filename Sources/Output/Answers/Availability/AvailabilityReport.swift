@@ -46,8 +46,7 @@ struct AvailabilityReport {
             missing: evidence.joined(study.missingEvidence),
             safeLayout: state.layoutSafeUnderAllRoles.map { .init(places: $0.places, serversEach: $0.serversEach) },
             fixes: plan?.fixes ?? [], withFixes: improvement, typicalYear: timeline,
-            gate: gate.isEmpty
-                ? nil : .init(passed: conditions.allSatisfy { $0.verdict == .passed }, conditions: conditions),
+            gate: gate.isEmpty ? nil : .init(conditions),
             provenance: envelope.provenance)
         result.plan = plan?.summary
         return result

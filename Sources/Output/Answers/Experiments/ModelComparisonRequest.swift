@@ -40,7 +40,7 @@ package struct ModelComparisonRequest {
         return Answer(result: report.result, isComplete: isComplete)
     }
 
-    /// A model with the options it was read with.
+    /// A model with the input that it was read from.
     private struct Side {
         let input: ClusterInput
         let loaded: LoadedModel

@@ -117,8 +117,8 @@ package struct RunResult: CommandResult {
     package var set: [String]
     /// The simulated time of a run, in ms.
     package var horizon: Double
-    /// The overview's limit on the p99 downtime of this kind of event, in ms. It does not affect the exit status, and
-    /// is omitted unless the scenario is one such event.
+    /// A gate's default limit on the p99 downtime of this kind of event, in ms. It does not affect the exit status. It
+    /// is omitted if the scenario has no such event, or has events with different limits.
     @OmittedIfNil package var defaultLimit: Double?
     /// The probability of each state at the horizon.
     package var probabilities: Probabilities

@@ -16,7 +16,7 @@ package struct ClusterInput: Sendable {
     /// The chart as it is rendered, with the release and the namespace of the dump.
     private(set) var chart: ChartSource?
 
-    /// Renders the chart, if there is one. Nothing else is read yet.
+    /// Runs Helm if there is a chart, and throws if that fails. The model itself is read later.
     package init(
         _ paths: [String], overrides: [String] = [], demand: String? = nil, chart: ChartSource? = nil,
         files: InputFiles = InputFiles(),

@@ -58,9 +58,7 @@ struct MaintenanceReport {
         return nil
     }
 
-    private var deployment: KubernetesDeployment? {
-        if case .kubernetes(let deployment) = loaded.model.deployment { deployment } else { nil }
-    }
+    private var deployment: KubernetesDeployment? { loaded.model.kubernetes }
 
     private var hasPDB: Bool { deployment?.hasPDB == true }
 

@@ -1,8 +1,8 @@
-package import Answers
+import Answers
 import Wording
 
 /// A sizing (`rehearse.capacity/v1`) as a report.
-package struct CapacityPage {
+struct CapacityPage {
     let result: CapacityResult
     let room: Report.Room
 
@@ -123,7 +123,7 @@ package struct CapacityPage {
         limit.months == nil ? "never" : SizeSections.when(limit.months, date: limit.date)
     }
 
-    package static func amount(_ value: Double?, _ unit: CapacityLimit.Unit) -> String { value.map(unit.text) ?? "-" }
+    static func amount(_ value: Double?, _ unit: CapacityLimit.Unit) -> String { value.map(unit.text) ?? "-" }
 
     // MARK: Memory
 
