@@ -6,7 +6,9 @@ import PackageDescription
 
 /// The targets of each folder under Sources.
 let layers: [String: [String]] = [
-    "Foundations": ["Randomness", "DiscreteEvent", "Statistics", "Quantities", "JSON", "YAML", "Wording"],
+    "Foundations": [
+        "Randomness", "Parallelism", "DiscreteEvent", "Statistics", "Quantities", "JSON", "YAML", "Wording",
+    ],
     "Domain": ["RedisCluster", "Kubernetes", "SystemModel", "Survival", "Runbook"],
     "Input": ["SavedText", "ContainerScripts", "ModelFile", "Scenarios", "Patching", "Dataset"],
     "Simulation": ["ClusterModel", "Clients", "Experiments"],
@@ -65,6 +67,13 @@ func hot(_ name: String, _ dependencies: [Target.Dependency] = []) -> Target {
     return .target(name: name, dependencies: dependencies, path: path(name), swiftSettings: settings + optimised)
 }
 
+/// Hot code whose small functions other modules may inline. Without that, they copy a large value to read one field.
+func inlined(_ name: String, _ dependencies: [Target.Dependency] = []) -> Target {
+    let target = hot(name, dependencies)
+    target.swiftSettings?.append(.unsafeFlags(["-cross-module-optimization"]))
+    return target
+}
+
 /// A C library of the system, from the Debian package of that name.
 func system(_ name: String, _ library: String, from debian: String) -> Target {
     .systemLibrary(name: name, path: path(name), pkgConfig: library, providers: [.apt([debian])])
@@ -108,16 +117,18 @@ let package = Package(
         seldom("JSON"),
         // Named streams of uniforms. Imports nothing.
         hot("Randomness"),
+        // A thread pool, and values that threads compute once. Imports nothing.
+        busy("Parallelism"),
         // The simulation kernel: event list, distributions and tallies. Independent of Redis.
         hot("DiscreteEvent", ["Randomness", "CGSL", "CProcessor"]),
         // Estimates with confidence intervals. Independent of the simulation.
         busy("Statistics", ["CGSL", "Randomness"]),
         // The protocol of Redis Cluster as a value: no clock, no socket, no file.
-        hot("RedisCluster", ["Randomness"]),
+        inlined("RedisCluster", ["Randomness"]),
         // Kubernetes' rules as functions of objects: scheduler, binder, controllers.
         hot("Kubernetes", ["Randomness"]),
         // The user's validated input: topology, environment and scenario.
-        hot("SystemModel", ["Quantities", "DiscreteEvent", "Kubernetes", "RedisCluster"]),
+        hot("SystemModel", ["Parallelism", "Quantities", "DiscreteEvent", "Kubernetes", "RedisCluster"]),
         // Whether a cluster survives a fault, given what is known about it.
         busy("Survival", ["SystemModel", "Kubernetes", "RedisCluster"]),
         // The commands that carry out a fix, for screens and for scripts.
@@ -136,7 +147,7 @@ let package = Package(
         seldom(
             "ModelFile",
             [
-                "Runbook",
+                "Runbook", "Parallelism",
                 "ContainerScripts", "SavedText", "YAML", "SystemModel", "Kubernetes", "DiscreteEvent",
                 "RedisCluster",
             ]),
@@ -158,14 +169,16 @@ let package = Package(
         // The simulation of processes, network, storage and control plane.
         hot(
             "ClusterModel",
-            ["SystemModel", "Quantities", "DiscreteEvent", "RedisCluster", "Kubernetes", "Randomness", "CProcessor"]),
+            [
+                "SystemModel", "Quantities", "DiscreteEvent", "RedisCluster", "Kubernetes", "Randomness", "Parallelism",
+                "CProcessor",
+            ]),
         // Runs on all cores, with summaries and forecasts.
         busy(
             "Experiments",
             [
                 "ClusterModel", "SystemModel", "Quantities", "Statistics", "DiscreteEvent", "RedisCluster",
-                "Kubernetes",
-                "Randomness",
+                "Kubernetes", "Parallelism", "Randomness",
             ]),
         // How an application's client library experiences a simulated failover.
         hot("Clients", ["ClusterModel", "SystemModel", "RedisCluster", "Randomness"]),
@@ -174,14 +187,14 @@ let package = Package(
             "Assessment",
             [
                 "Experiments", "ClusterModel", "Survival", "SystemModel", "Statistics", "DiscreteEvent", "RedisCluster",
-                "Kubernetes", "Capacity", "Quantities",
+                "Kubernetes", "Capacity", "Quantities", "Parallelism",
             ]),
         // Years of failures and maintenance, one after another on the same cluster.
         hot(
             "Availability",
             [
                 "Assessment", "ClusterModel", "Survival", "SystemModel", "Statistics", "DiscreteEvent", "RedisCluster",
-                "Kubernetes", "Randomness",
+                "Kubernetes", "Randomness", "Parallelism",
             ]),
         // Advice: what to change, which timeout to use, and when clients recover. It inspects each run, which costs
         // `losses` a second; optimising it would add half a minute to the build.
@@ -190,7 +203,7 @@ let package = Package(
             [
                 "Clients", "Experiments", "ClusterModel", "SystemModel", "Quantities", "Statistics", "DiscreteEvent",
                 "RedisCluster", "Kubernetes", "Randomness", "Wording", "Survival", "Assessment", "Availability",
-                "Runbook",
+                "Runbook", "Parallelism",
             ], resources: [.embedInCode("Scripts/failback.sh"), .embedInCode("Scripts/places.sh")]),
         // The search for a new cluster that meets a goal, and its files.
         seldom(
@@ -244,7 +257,7 @@ let package = Package(
             "Replay",
             [
                 "Recording", "Experiments", "ClusterModel", "SystemModel", "Statistics", "DiscreteEvent",
-                "RedisCluster", "Randomness", "Wording",
+                "RedisCluster", "Randomness", "Wording", "Parallelism",
             ]),
         // The answer of each command: a function from a cluster to a typed result, and its JSON.
         seldom(
@@ -253,7 +266,7 @@ let package = Package(
                 "Advice", "Assessment", "Availability", "Capacity", "Clients", "ClusterModel", "Dataset", "Design",
                 "DiscreteEvent", "Experiments", "Findings", "JSON", "Kubernetes", "ModelFile", "Patching", "Scenarios",
                 "Quantities", "Randomness", "Recording", "RedisClient", "RedisCluster", "Replay", "Runbook",
-                "SavedText", "Statistics", "Survival", "SystemModel", "Wording", "YAML",
+                "SavedText", "Statistics", "Survival", "SystemModel", "Wording", "YAML", "Parallelism",
             ]),
         // Renders results as pages, terminal text and data. It imports no simulation module.
         seldom("Reports", ["Answers", "SystemModel", "CCrypto", "Quantities", "Wording", "JSON"]),
@@ -391,8 +404,7 @@ let package = Package(
             "AccountingTests",
             [
                 "Advice", "Assessment", "Experiments", "Findings", "ModelFile", "Randomness",
-                "RedisCluster",
-                "Answers", "SavedText", "ScratchModels", "Survival", "SystemModel",
+                "RedisCluster", "Parallelism", "Answers", "SavedText", "ScratchModels", "Survival", "SystemModel",
             ], resources: [.copy("trial.sh")]),
         tests("SchemaTests", ["Answers", "Quantities", "JSON"], resources: [.copy("validate.py")]),
         tests("IncidentTests", ["Experiments", "ModelFile", "Scenarios", "SystemModel", "Quantities", "Statistics"]),

@@ -1,6 +1,7 @@
 import Experiments
 import Foundation
 import ModelFile
+import Parallelism
 import ScratchModels
 import Survival
 import SystemModel
@@ -70,7 +71,7 @@ struct DifferentialTests {
         let count = ProcessInfo.processInfo.environment["ACCESS_SEEDS"].flatMap(Int.init) ?? 6
         // The trial needs the directives of Redis 7.
         let usable = try servers.filter { try !Self.image(of: $0).hasPrefix("redis:6") }
-        let trials = try ParallelRuns.map(0..<count, threads: 6, means: {}) { _, seed in
+        let trials = try ThreadPool(size: 6).map(0..<count, context: {}) { _, seed in
             Result { try Self.trial(seed: seed, server: usable[seed % usable.count]) }
         }.map { try $0.get() }
         for trial in trials where trial.answer != .undecided {

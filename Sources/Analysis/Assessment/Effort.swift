@@ -1,5 +1,5 @@
 package import ClusterModel
-import Experiments
+import Parallelism
 import Synchronization
 package import SystemModel
 
@@ -13,13 +13,30 @@ package struct Effort: Sendable {
     /// The user asked for this number of runs, so sampling does not stop earlier.
     package private(set) var isFixed: Bool
     package let seed: UInt64
-    private let threads: Int
+    private let pool: ThreadPool
     private let shouldStop: @Sendable () -> Bool
     private let onProgress: @Sendable (Int) -> Void
     /// Shared by all copies, so that progress never runs backwards.
-    private let finished = Counter()
+    private let counters = Counters()
 
-    private final class Counter: Sendable { let value = Atomic<Int>(0) }
+    private final class Counters: Sendable {
+        let runs = Atomic(0)
+        let events = Atomic(0)
+    }
+
+    /// The amount of simulation. Unlike its duration, it is the same on every machine.
+    package struct Work: Sendable, Equatable {
+        package var runs: Int
+        /// Messages, timers and steps of Kubernetes.
+        package var events: Int
+
+        package init(runs: Int = 0, events: Int = 0) { (self.runs, self.events) = (runs, events) }
+    }
+
+    /// The work of this effort and its copies so far.
+    package var work: Work {
+        Work(runs: counters.runs.load(ordering: .relaxed), events: counters.events.load(ordering: .relaxed))
+    }
 
     /// - Parameters:
     ///   - runCount: the runs per scenario, at least 1.
@@ -33,7 +50,7 @@ package struct Effort: Sendable {
         self.runCount = max(1, runCount)
         self.isFixed = isFixed
         self.seed = seed
-        self.threads = max(1, threads)
+        pool = ThreadPool(size: threads)
         self.shouldStop = shouldStop
         self.onProgress = onProgress
     }
@@ -127,18 +144,21 @@ package struct Effort: Sendable {
     ) -> [Result]? {
         // Jobs of one scenario run together, so that a thread reuses its simulation.
         let order = jobs.indices.sorted { (jobs[$0].scenario, $0) < (jobs[$1].scenario, $1) }
-        let before = finished.value.load(ordering: .relaxed)
-        let results = ParallelRuns.map(
-            0..<jobs.count, threads: threads, shouldStop: shouldStop, onProgress: { onProgress(before + $0) },
-            means: { LastSimulation() },
-            body: { [seed] last, index in
+        let results = pool.map(
+            0..<jobs.count, shouldStop: shouldStop, onProgress: { _ in onProgress(work.runs) },
+            context: { LastSimulation() },
+            body: { [seed, counters] last, index in
                 let job = jobs[order[index]]
                 let simulation = last.simulation(of: job.scenario) {
                     ClusterSimulation(model: model, scenario: scenarios[job.scenario], seed: seed)
                 }
-                return body(simulation, job.run)
+                let eventsBefore = simulation.eventsDispatched
+                let result = body(simulation, job.run)
+                counters.events.add(simulation.eventsDispatched - eventsBefore, ordering: .relaxed)
+                counters.runs.add(1, ordering: .relaxed)
+                return result
             })
-        onProgress(finished.value.wrappingAdd(results.count, ordering: .relaxed).newValue)
+        onProgress(work.runs)
         guard results.count == jobs.count else { return nil }
         return zip(order, results).sorted { $0.0 < $1.0 }.map(\.1)
     }

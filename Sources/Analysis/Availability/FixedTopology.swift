@@ -6,7 +6,7 @@ import Survival
 import SystemModel
 
 /// The parts of a cluster that stay the same all year. Workers are indices into `workerNames`.
-struct FixedTopology {
+final class FixedTopology {
     let state: ClusterState
     /// All nodes of Kubernetes in the objects' order, or all hosts.
     let workerNames: [String]
@@ -42,18 +42,23 @@ struct FixedTopology {
     /// empty.
     let simulatesUpgrades: Bool
 
-    var operations: Operations { state.model.environment.operations }
-    var isKubernetes: Bool { state.kubernetes != nil }
+    let operations: Operations
+    let isKubernetes: Bool
+    let allowsFailback: Bool
+
     var knowsZones: Bool { state.workersWithoutZone.isEmpty }
 
     init(_ state: ClusterState) {
         self.state = state
         let (model, servers) = (state.model, state.servers)
+        operations = model.environment.operations
+        (isKubernetes, allowsFailback) = (state.kubernetes != nil, state.allowsFailback)
         let names = state.kubernetes?.objects.nodes.map(\.name) ?? state.workers
         let indexOfName = Dictionary(zip(names, names.indices)) { first, _ in first }
         func indices(_ workers: [String]) -> [Int] { workers.compactMap { indexOfName[$0] } }
         workerNames = names
-        workers = indices(state.workers)
+        let workers = indices(state.workers)
+        self.workers = workers
         interruptibleWorkers = indices(state.interruptibleWorkers)
 
         let labelled = model.evidence.workers.isKnown ? state.zones.map { indices($0.workers) } : []

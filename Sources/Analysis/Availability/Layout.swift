@@ -42,16 +42,18 @@ struct Layout {
                 site.state.harm(in: situation) { !isRunning($0, site) || group(of: $0) == lost } != nil
             }
         }
-        var held = Array(repeating: 0, count: isAway.count)
-        for (shard, master) in masters.enumerated() {
-            let own = group(of: master)
-            held[own] += 1
-            let hasSuccessor = site.shards[shard].contains {
-                site.isElectable[$0] && isRunning($0, site) && group(of: $0) != own
+        return withUnsafeTemporaryAllocation(of: Int.self, capacity: isAway.count) { held in
+            held.initialize(repeating: 0)
+            for shard in masters.indices {
+                let own = group(of: masters[shard])
+                held[own] += 1
+                let hasSuccessor = site.shards[shard].contains {
+                    site.isElectable[$0] && isRunning($0, site) && group(of: $0) != own
+                }
+                if !hasSuccessor || masters.count - held[own] < site.quorum { return true }
             }
-            if !hasSuccessor || masters.count - held[own] < site.quorum { return true }
+            return false
         }
-        return false
     }
 
     /// Servers that can't take over have no worker, as in every situation.

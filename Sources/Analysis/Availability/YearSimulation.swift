@@ -116,7 +116,7 @@ final class YearSimulation {
         switch arrival.cause {
         case .workerFailure: try fail([pick(site.workers)], for: length(site.operations.repairTime), .workerFailure)
         case .zoneFailure: try fail(pick(site.zones), for: length(site.operations.zoneRepairTime), .zoneFailure)
-        case .serverCrash: try crash(pick(Array(site.isAlive.indices)))
+        case .serverCrash: try crash(Int(arrival.target * Double(site.isAlive.count)))
         case .spotInterruption: try interrupt(pick(site.interruptibleWorkers))
         case .workerUpgrade: maintenance.upgrades += 1
         case .rollingRestart: maintenance.restarts += 1
@@ -233,7 +233,7 @@ final class YearSimulation {
         let isHealthy = layout.workerOfServer.indices.allSatisfy { server in
             layout.isRunning(server, site) && !placer.isClosed[layout.workerOfServer[server]]
         }
-        guard isHealthy, !isDown, site.state.allowsFailback else { return }
+        guard isHealthy, !isDown, site.allowsFailback else { return }
         let plan = FailbackPlan(
             shards: zip(site.shards, layout.masters).map { servers, master in
                 servers.filter { $0 == master || site.isElectable[$0] }

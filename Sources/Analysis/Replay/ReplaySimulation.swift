@@ -1,5 +1,6 @@
 package import ClusterModel
 import Experiments
+import Parallelism
 import Randomness
 package import RedisCluster
 package import SystemModel
@@ -38,7 +39,7 @@ package struct ReplaySimulation: Sendable {
     package func run(
         runCount count: Int, jobs: Int, shouldStop: @escaping @Sendable () -> Bool = { false }
     ) -> [[Seen]] {
-        ParallelRuns.map(0..<count, threads: jobs, shouldStop: shouldStop) {
+        ThreadPool(size: jobs).map(0..<count, shouldStop: shouldStop) {
             let simulation = ClusterSimulation(model: model, scenario: scenario, seed: seed)
             simulation.beginning = beginning
             return simulation

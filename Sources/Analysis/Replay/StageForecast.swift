@@ -1,5 +1,6 @@
 import ClusterModel
 import Experiments
+import Parallelism
 package import Recording
 package import RedisCluster
 package import SystemModel
@@ -10,7 +11,7 @@ package struct StageForecast: Sendable {
 
     package init(model: SystemModel, scenario: Scenario, polling: Polling, options: ReplayOptions) {
         let (seed, timeline) = (options.seed, scenario.timeline)
-        let runs = ParallelRuns.map(0..<options.runCount, threads: options.jobs, shouldStop: options.shouldStop) {
+        let runs = ThreadPool(size: options.jobs).map(0..<options.runCount, shouldStop: options.shouldStop) {
             ClusterSimulation(model: model, scenario: scenario, seed: seed)
         } body: { simulation, index -> [Int64?] in
             _ = simulation.watch(index, askedEvery: polling.views)

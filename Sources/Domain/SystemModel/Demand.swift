@@ -187,29 +187,41 @@ package struct Demand: Sendable {
 package struct ByteSizes: Sendable {
     package let distribution: Distribution
     package let text: String
+    /// Sizes of equal probability that represent the distribution, ascending.
+    package let points: [Double]
+
+    private static let pointCount = 200
 
     package init(_ distribution: Distribution, text: String) {
         self.distribution = distribution
         self.text = text
+        if case .constant(let value) = distribution.form {
+            points = [value]
+        } else {
+            points = (0..<Self.pointCount).map {
+                distribution.quantile((Double($0) + 0.5) / Double(Self.pointCount)).rounded()
+            }
+        }
     }
 
-    package init(constant bytes: Double) {
-        distribution = .constant(bytes)
-        text = "\(Int(bytes)) B"
-    }
+    package init(constant bytes: Double) { self.init(.constant(bytes), text: "\(Int(bytes)) B") }
 
     package var mean: Double { mean { $0 } }
 
     /// The mean of `value` over the sizes.
     package func mean(of value: (Double) -> Double) -> Double {
-        let points = points
-        return points.reduce(0) { $0 + value($1) } / Double(points.count)
+        points.mean(of: value)
     }
+}
 
-    /// Sizes of equal probability that represent the distribution.
-    package var points: [Double] {
-        if case .constant(let value) = distribution.form { return [value] }
-        let count = 200
-        return (0..<count).map { distribution.quantile((Double($0) + 0.5) / Double(count)).rounded() }
+extension [Double] {
+    /// The mean of `value` over the elements. It is evaluated once for each series of equal elements.
+    package func mean(of value: (Double) -> Double) -> Double {
+        var (sum, last): (Double, (element: Double, value: Double)) = (0, (.nan, 0))
+        for element in self {
+            if element != last.element { last = (element, value(element)) }
+            sum += last.value
+        }
+        return sum / Double(count)
     }
 }

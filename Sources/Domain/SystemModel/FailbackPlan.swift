@@ -31,12 +31,18 @@ package struct FailbackPlan {
         onWorker = Array(repeating: 0, count: zoneOfWorker.count)
         inZone = Array(repeating: 0, count: (zoneOfWorker.max() ?? -1) + 1)
         for master in masters { count(master, 1) }
-        while let moves = bestMove().map({ [$0.move] }) ?? bestPair() {
+        while !isEven, let moves = bestMove().map({ [$0.move] }) ?? bestPair() {
             for move in moves {
                 promote(move)
                 promotions.append(move.server)
             }
         }
+    }
+
+    /// No set of masters costs less than one that is spread evenly over all workers and zones.
+    private var isEven: Bool {
+        func isEven(_ counts: [Int]) -> Bool { (counts.max() ?? 0) - (counts.min() ?? 0) <= 1 }
+        return isEven(onWorker) && isEven(inZone) && (inZone.isEmpty || !zoneOfWorker.contains(-1))
     }
 
     private typealias Move = (shard: Int, server: Int)

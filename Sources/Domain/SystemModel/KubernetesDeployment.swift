@@ -2,11 +2,11 @@ package import Kubernetes
 
 /// The manifests' objects that matter to a run, and the choices made among them.
 package struct KubernetesDeployment: Sendable {
-    package var version: KubernetesVersion { didSet { placementCache = PlacementCache() } }
+    package var version: KubernetesVersion
     package var rhythm: KubeletTiming
-    package var objects: ClusterObjects { didSet { placementCache = PlacementCache() } }
+    package var objects: ClusterObjects
     /// The pods that run Redis: server p runs in pod p. Other sets may have the same name as one of the roster's.
-    package private(set) var roster: PodRoster { didSet { placementCache = PlacementCache() } }
+    package private(set) var roster: PodRoster
     /// The container in which redis-server runs, by set of the roster.
     package var containers: [Container]
     /// How that container is stopped, for each set of the roster.
@@ -41,8 +41,8 @@ package struct KubernetesDeployment: Sendable {
     /// The node of each pod at the start of a run, by pod number. If nil, the scheduler places the pods anew in each
     /// run.
     package var placement: [String?]?
-    /// Shared with copies until one of them changes what the scheduler sees.
-    private var placementCache = PlacementCache()
+    /// Shared with copies.
+    fileprivate var placementCache = PlacementCache()
 
     /// Updates the objects so that their sets match the roster's.
     package init(
@@ -84,8 +84,13 @@ package struct KubernetesDeployment: Sendable {
         PlacementStudy(objects: objects, roster: roster, version: version)
     }
 
-    /// The probability of each such placement. Advice asks for it dozens of times, and it takes up to seconds.
-    package var likelyPlacements: PlacementDistribution { placementCache.distribution { placementStudy.likely() } }
+    /// The probability of each such placement.
+    package var likelyPlacements: PlacementDistribution { placements(by: .likely) ?? .untried }
+
+    /// Nil if there are too many placements for an exact distribution.
+    package func placements(by method: PlacementMethod) -> PlacementDistribution? {
+        placementCache.distribution(of: placementStudy, by: method)
+    }
 
     /// Whether a set's pods have disks that attach to one worker at a time.
     package func hasDisks(_ set: StatefulSet) -> Bool { Attachment.isExclusive(toPodsOf: set, in: objects) }
@@ -133,5 +138,14 @@ package struct KubernetesDeployment: Sendable {
                 objects.statefulSets[index] = set
             }
         }
+    }
+}
+
+extension SystemModel {
+    /// Reuses the placements that were computed for another version of this cluster, if the scheduler sees no change.
+    package mutating func sharePlacements(with other: SystemModel) {
+        guard var own = kubernetes, let cache = other.kubernetes?.placementCache else { return }
+        own.placementCache = cache
+        deployment = .kubernetes(own)
     }
 }

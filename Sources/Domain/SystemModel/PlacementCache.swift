@@ -1,15 +1,30 @@
 import Kubernetes
-import Synchronization
+import Parallelism
 
-/// Computes a deployment's distribution of placements once, when it is first needed.
+/// The distributions of placements that a deployment and its variants have needed so far. Most changes, such as a hook
+/// or a setting, don't affect the scheduler, and a distribution can take seconds.
 final class PlacementCache: Sendable {
-    private let known = Mutex<PlacementDistribution?>(nil)
+    private struct Question: Equatable {
+        let method: PlacementMethod
+        let inputs: PlacementStudy.Inputs
+    }
 
-    func distribution(_ compute: () -> PlacementDistribution) -> PlacementDistribution {
-        known.withLock { known in
-            let distribution = known ?? compute()
-            known = distribution
-            return distribution
+    private let known = Memo<Question, PlacementDistribution?>()
+
+    func distribution(of study: PlacementStudy, by method: PlacementMethod) -> PlacementDistribution? {
+        known.value(for: Question(method: method, inputs: study.inputs)) {
+            switch method {
+            case .likely: study.likely()
+            case .exact(let limit): study.exact(limit: limit)
+            case .sampled(let trials): study.distribution(trials: trials, seed: 1, limit: 1)
+            }
         }
     }
+}
+
+/// How a distribution of placements is found; see `PlacementStudy`.
+package enum PlacementMethod: Sendable, Equatable {
+    case likely
+    case exact(limit: Int)
+    case sampled(trials: Int)
 }

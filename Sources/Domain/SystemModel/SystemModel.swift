@@ -88,7 +88,7 @@ package enum Deployment: Sendable {
     /// Servers on hosts, without Kubernetes.
     case processes(ProcessDeployment)
     /// Pods of one or several StatefulSets.
-    case kubernetes(KubernetesDeployment)
+    indirect case kubernetes(KubernetesDeployment)
 }
 
 package struct ProcessDeployment: Sendable {

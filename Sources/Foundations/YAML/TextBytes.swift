@@ -27,6 +27,19 @@ package enum TextBytes {
         }
     }
 
+    /// The start of the first series of exactly `count` hexadecimal digits that does not end the line.
+    package static func startOfHexDigits(_ count: Int, in line: Substring) -> Substring.Index? {
+        var (bytes, length) = (line, 0)
+        let end = bytes.withUTF8 { bytes in
+            bytes.firstIndex { byte in
+                let isComplete = length == count
+                length = isxdigit(Int32(byte)) != 0 ? length + 1 : 0
+                return isComplete && length == 0
+            }
+        }
+        return end.map { line.utf8.index(line.utf8.startIndex, offsetBy: $0 - count) }
+    }
+
     /// Split at line feeds, with or without a carriage return before them.
     package static func lines(of text: String) -> [Substring] {
         var text = text

@@ -2,7 +2,7 @@ package import Kubernetes
 package import SavedText
 
 /// The environment variables of a container, as far as the manifests give them.
-package struct ContainerVariables {
+package struct ContainerVariables: Sendable, Equatable {
     private var values: Labels = [:]
     /// The variables that are set, whether their value is known or not.
     private var names: Set<String> = []

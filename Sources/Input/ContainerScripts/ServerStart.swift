@@ -39,7 +39,7 @@ package struct ServerStart {
 }
 
 /// A script that is mounted into a container from a ConfigMap.
-package struct MountedScript {
+package struct MountedScript: Sendable, Equatable {
     /// Its name in messages: `start.sh of ConfigMap redis`.
     package var name: String
     package var text: String

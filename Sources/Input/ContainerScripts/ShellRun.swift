@@ -8,7 +8,7 @@ import Kubernetes
 /// for any script.
 package struct ShellRun {
     /// A program invocation.
-    package struct Command {
+    package struct Command: Sendable {
         enum Redirection: Equatable {
             case output(file: String, appends: Bool)
             case input(file: String)
@@ -65,7 +65,7 @@ package struct ShellRun {
     }
 
     /// A program that can't be run, and why.
-    package struct Denial: Equatable {
+    package struct Denial: Sendable, Equatable {
         package var program: String
         package var why: String
     }

@@ -16,7 +16,7 @@ struct ClientLinks {
     }
 
     /// A server that the client tries to reach again.
-    private struct Loss {
+    struct Loss {
         let address: Address
         var attempts = 0
         var next: Int64
@@ -25,7 +25,7 @@ struct ClientLinks {
 
     private let behaviour: ClientBehaviour
     private var links: [Link] = []
-    private var losses: [Loss] = []
+    private(set) var losses: [Loss] = []
     /// A loss, or an attempt to reconnect, makes the client ask for the topology.
     private var hasAlarm = false
     private var rng: RandomStream

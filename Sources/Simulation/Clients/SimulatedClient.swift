@@ -100,16 +100,15 @@ struct SimulatedClient {
     }
 
     private mutating func learn(_ world: ClusterSimulation, at time: Int64, byCommand: Bool) {
-        let links = links
-        let lanes = lanes
-        let hasNewTopology = topology.proceed(world, at: time, byCommand: byCommand) { address in
-            links.isLost(address) || lanes.contains { $0.failures > 0 && $0.target == address }
+        let hasNewTopology = topology.proceed(world, at: time, byCommand: byCommand) {
+            [lanes, lost = links.losses] address in
+            lost.contains { $0.address == address } || lanes.contains { $0.failures > 0 && $0.target == address }
         }
         guard hasNewTopology, let delay = behaviour.refresh.endsWaitsAfter else { return }
         for part in lanes.indices where !topology.owners.contains(lanes[part].target) {
             guard lanes[part].state == .queued || lanes[part].state == .listening else { continue }
-            self.lanes[part].cutAt = min(lanes[part].cutAt, time + delay)
-            self.lanes[part].at = min(lanes[part].at, self.lanes[part].cutAt)
+            lanes[part].cutAt = min(lanes[part].cutAt, time + delay)
+            lanes[part].at = min(lanes[part].at, lanes[part].cutAt)
         }
     }
 

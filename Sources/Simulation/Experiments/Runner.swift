@@ -1,4 +1,5 @@
 package import ClusterModel
+import Parallelism
 package import SystemModel
 
 /// Runs of one scenario on several threads.
@@ -48,9 +49,9 @@ package struct Runner: Sendable {
     ) {
         guard count > table.count else { return }
         let (known, offset) = (table.count, first)
-        let done = ParallelRuns.forEach(
-            known..<count, threads: threads, shouldStop: shouldStop, onProgress: { onProgress(known + $0) },
-            means: {
+        let done = ThreadPool(size: threads).forEach(
+            known..<count, shouldStop: shouldStop, onProgress: { onProgress(known + $0) },
+            context: {
                 let simulation = ClusterSimulation(model: model, scenario: scenario, seed: seed)
                 simulation.recorder.keepsServing = onEnd != nil
                 return simulation

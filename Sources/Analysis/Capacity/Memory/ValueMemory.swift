@@ -25,9 +25,7 @@ package struct ValueMemory: Sendable {
         guard value.kind == .string else {
             return collection(value) + names.reduce(0) { $0 + keys.name($1, expires: expires) } / Double(names.count)
         }
-        return names.reduce(0) { sum, name in
-            sum + value.size.mean { keys.string($0, name: name, expires: expires) }
-        } / Double(names.count)
+        return names.mean { name in value.size.mean { keys.string($0, name: name, expires: expires) } }
     }
 
     /// Mean bytes of a non-string value, without its object.
@@ -51,11 +49,9 @@ package struct ValueMemory: Sendable {
 
     private func hash(_ value: Demand.ValueClass) -> Double {
         let limit = directives.hashListpackValue
-        let fields = value.fieldSize.points
         let element =
             layout.embedsValues
-            ? fields.reduce(0) { sum, field in sum + value.size.mean { joined(field: field, value: $0) } }
-                / Double(fields.count)
+            ? value.fieldSize.mean { field in value.size.mean { joined(field: field, value: $0) } }
             : value.fieldSize.mean(of: allocator.string) + value.size.mean(of: allocator.string)
         return packed(
             value, entries: directives.hashListpackEntries,

@@ -27,15 +27,14 @@ struct PossiblePlacements {
     /// Exact if there are few random choices; else estimated from as many trials as keep `check` within a second or
     /// two. A trial's cost grows with the square of the pods and with the nodes.
     private static func distribution(of deployment: KubernetesDeployment) -> PlacementDistribution {
-        let study = deployment.placementStudy
         let (pods, nodes) = (max(deployment.roster.count, 1), max(deployment.objects.nodes.count, 1))
         // Each scheduling decision looks at all running pods.
         let others = deployment.objects.pods.count
-        if pods * nodes <= 60, others <= 200, let exact = study.exact(limit: 300) { return exact }
+        if pods * nodes <= 60, others <= 200, let exact = deployment.placements(by: .exact(limit: 300)) { return exact }
         let work = pods * (pods * nodes + others)
         guard work <= maxWork else { return .untried }
         let trials = min(max(trialWork / work, 10), 1000)
-        return study.distribution(trials: trials, seed: 1, limit: 1)
+        return deployment.placements(by: .sampled(trials: trials)) ?? .untried
     }
 
     /// Pods × pods × nodes of all trials together.

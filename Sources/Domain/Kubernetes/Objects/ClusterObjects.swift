@@ -43,3 +43,19 @@ package struct ClusterObjects: Sendable, Equatable {
         self.namespaces = namespaces
     }
 }
+
+/// Lookups that don't copy the objects that they pass over.
+extension ClusterObjects {
+    func indexOfClaim(_ name: String, in namespace: String) -> Int? {
+        persistentVolumeClaims.withUnsafeBufferPointer { claims in
+            claims.indices.first { claims[$0].name == name && claims[$0].namespace == namespace }
+        }
+    }
+
+    func volume(named name: String?) -> PersistentVolume? {
+        guard let name else { return nil }
+        return persistentVolumes.withUnsafeBufferPointer { volumes in
+            volumes.indices.first { volumes[$0].name == name }.map { volumes[$0] }
+        }
+    }
+}

@@ -265,7 +265,13 @@ package struct Pod: Sendable, Equatable {
     /// The Ready condition.
     package var ready: Bool
     package var podIP: String?
-    package var spec: PodSpec
+    /// The scheduler copies pods often.
+    private var boxedSpec: Boxed<PodSpec>
+
+    package var spec: PodSpec {
+        @inline(__always) _read { yield boxedSpec.value }
+        set { boxedSpec.value = newValue }
+    }
 
     package init(
         namespace: String = "default", name: String, uid: String = "", labels: Labels = [:],
@@ -283,7 +289,7 @@ package struct Pod: Sendable, Equatable {
         self.phase = phase
         self.ready = ready
         self.podIP = podIP
-        self.spec = spec
+        boxedSpec = Boxed(spec)
     }
 
     package var controller: OwnerReference? { owners.first(where: \.isController) }

@@ -25,8 +25,11 @@ struct ClusterSnapshot {
         let placedTotals = known ?? PlacedPodTotals([], version)
         let added = PlacedPodTotals(objects.pods[placedTotals.count...], version)
         nodes = objects.nodes.map { node in
-            var here = placedTotals.byNode[node.name] ?? PlacedPodTotals.NodeTotals()
-            if let more = added.byNode[node.name] { here.add(more) }
+            var here = added.byNode[node.name] ?? PlacedPodTotals.NodeTotals()
+            if var earlier = placedTotals.byNode[node.name] {
+                earlier.add(here)
+                here = earlier
+            }
             return NodeSnapshot(
                 node: node, pods: here.pods, requested: here.requested, nonZeroRequested: here.nonZero)
         }
@@ -40,6 +43,12 @@ struct PlacedPodTotals: Sendable {
         var requested = Resources()
         var nonZero = Resources()
 
+        mutating func add(_ pod: Pod, requested: Resources, nonZero: Resources) {
+            pods.append(pod)
+            self.requested.add(requested)
+            self.nonZero.add(nonZero)
+        }
+
         mutating func add(_ other: NodeTotals) {
             pods += other.pods
             requested.add(other.requested)
@@ -52,11 +61,23 @@ struct PlacedPodTotals: Sendable {
 
     init(_ pods: some Collection<Pod>, _ version: KubernetesVersion) {
         count = pods.count
+        var (requested, nonZero) = (Resources(), Resources())
+        var previous: Pod?
         for pod in pods where !pod.isFinished {
-            let requested = PodRequests.written(pod.spec, .inPlace(version))
-            let nonZero = PodRequests.nonZeroInPlace(pod.spec, version)
-            byNode[pod.nodeName ?? "", default: NodeTotals()].add(
-                NodeTotals(pods: [pod], requested: requested, nonZero: nonZero))
+            // The pods of one workload usually follow each other.
+            if previous?.spec.hasSameResources(as: pod.spec) != true {
+                requested = PodRequests.written(pod.spec, .inPlace(version))
+                nonZero = PodRequests.nonZeroInPlace(pod.spec, version)
+                previous = pod
+            }
+            byNode[pod.nodeName ?? "", default: NodeTotals()].add(pod, requested: requested, nonZero: nonZero)
         }
+    }
+}
+
+extension PodSpec {
+    fileprivate func hasSameResources(as other: PodSpec) -> Bool {
+        containers == other.containers && initContainers == other.initContainers && podLevel == other.podLevel
+            && overhead == other.overhead
     }
 }

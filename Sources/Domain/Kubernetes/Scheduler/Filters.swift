@@ -11,6 +11,8 @@ struct Filters {
     private let spread: TopologySpreadFilter?
     /// Another pod uses a claim that only one pod may use.
     private let isClaimTaken: Bool
+    private let claims: VolumeFilter.Claims
+    private let hostPorts: [HostPort]
 
     init(pod: Pod, snapshot: ClusterSnapshot, version: KubernetesVersion) {
         self.pod = pod
@@ -21,6 +23,8 @@ struct Filters {
         // The gate EvenPodsSpread is alpha and off in v1.17: the field has no effect there.
         spread = version == .v117 ? nil : TopologySpreadFilter(pod: pod, snapshot: snapshot)
         isClaimTaken = VolumeFilter.isClaimTaken(of: pod, snapshot)
+        claims = VolumeFilter.Claims(of: pod, in: snapshot.objects)
+        hostPorts = HostPort.all(of: pod.spec, version)
     }
 
     func verdicts(on node: NodeSnapshot) -> [FilterVerdict] {
@@ -71,6 +75,7 @@ struct Filters {
         let (all, used) = (node.node.allocatable, node.requested)
         if exceeds(request.cpuMilli, all.cpuMilli &- used.cpuMilli) { reasons.append("Insufficient cpu") }
         if exceeds(request.memoryBytes, all.memoryBytes &- used.memoryBytes) { reasons.append("Insufficient memory") }
+        if request.others.isEmpty, used.others.isEmpty { return reasons }
         // Ephemeral storage comes first; upstream iterates over the rest in Go map order.
         let names = [storage] + request.others.entries.map(\.key).filter { $0 != storage }
         for name in names
@@ -86,9 +91,9 @@ struct Filters {
     }
 
     private func ports(_ node: NodeSnapshot) -> [String] {
-        let wanted = HostPort.all(of: pod.spec, version)
-        let used = wanted.isEmpty ? [] : node.pods.flatMap { HostPort.all(of: $0.spec, version) }
-        let conflict = used.contains { port in wanted.contains { $0.conflicts(with: port) } }
+        guard !hostPorts.isEmpty else { return [] }
+        let used = node.pods.flatMap { HostPort.all(of: $0.spec, version) }
+        let conflict = used.contains { port in hostPorts.contains { $0.conflicts(with: port) } }
         return conflict ? ["node(s) didn't have free ports for the requested pod ports"] : []
     }
 
@@ -109,11 +114,11 @@ struct Filters {
     }
 
     private func volumes(_ node: NodeSnapshot) -> [String] {
-        VolumeFilter.reasons(of: pod, on: node.node, in: snapshot.objects, version: version)
+        VolumeFilter.reasons(for: claims, on: node.node, in: snapshot.objects, version: version)
     }
 
     private func volumeZone(_ node: NodeSnapshot) -> [String] {
-        VolumeZoneFilter.reasons(of: pod, on: node.node, in: snapshot.objects, version: version)
+        VolumeZoneFilter.reasons(for: claims, on: node.node, version: version)
     }
 }
 

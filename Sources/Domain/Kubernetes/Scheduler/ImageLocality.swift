@@ -8,6 +8,9 @@ enum ImageLocality {
     private static let most = 1000 * mebibyte
 
     static func score(_ cycle: ScoringCycle) -> [Int] {
+        guard cycle.snapshot.nodes.contains(where: { !$0.node.images.isEmpty }) else {
+            return Array(repeating: 0, count: cycle.feasible.count)
+        }
         var containers = cycle.pod.spec.containers
         // The current release counts init containers, and scales the upper bound with the number of containers.
         if cycle.version == .current { containers += cycle.pod.spec.initContainers }

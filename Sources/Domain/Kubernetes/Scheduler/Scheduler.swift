@@ -62,8 +62,8 @@ package struct Scheduler: Sendable {
             return Decision(nodes: verdicts, tied: [], unschedulableReason: failure)
         }
         score(pod, snapshot, &verdicts, where: \.feasible)
-        let best = verdicts.filter(\.feasible).map(\.total).max()
-        let tied = verdicts.filter { $0.feasible && $0.total == best }.map(\.node)
+        let best = verdicts.lazy.filter(\.feasible).map(\.total).max()
+        let tied = verdicts.compactMap { $0.feasible && $0.total == best ? $0.node : nil }
         return Decision(nodes: verdicts, tied: tied, unschedulableReason: tied.isEmpty ? fitError(verdicts) : nil)
     }
 
@@ -113,7 +113,9 @@ package struct Scheduler: Sendable {
         let indices = verdicts.indices.filter { admits(verdicts[$0]) }
         let cycle = ScoringCycle(
             pod: pod, feasible: indices.map { snapshot.nodes[$0] }, snapshot: snapshot, scheduler: self)
-        for plugin in ScorePlugin.defaults(of: version) {
+        let plugins = ScorePlugin.defaults(of: version)
+        for index in indices { verdicts[index].scores.reserveCapacity(plugins.count) }
+        for plugin in plugins {
             let scores = plugin.score(cycle)
             for (position, index) in indices.enumerated() {
                 verdicts[index].scores.append(

@@ -30,10 +30,16 @@ package enum VolumeBinder {
     ) -> [PersistentVolume] {
         // A volume is being provisioned for the claim.
         if node != nil, claim.selectedNode != nil { return [] }
-        let fitting = objects.persistentVolumes.filter { volume in
-            volume.volumeMode == claim.volumeMode && volume.capacityBytes >= claim.requestBytes
-                && claim.accessModes.allSatisfy(volume.accessModes.contains)
+        // Most volumes belong to other claims, so that is tested first, without copying them.
+        let fitting = objects.persistentVolumes.withUnsafeBufferPointer { volumes in
+            volumes.indices.filter { index in
+                (volumes[index].claim?.name ?? claim.name) == claim.name
+                    && volumes[index].volumeMode == claim.volumeMode
+                    && volumes[index].capacityBytes >= claim.requestBytes
+                    && claim.accessModes.allSatisfy(volumes[index].accessModes.contains)
+            }.map { volumes[$0] }
         }
+        if fitting.isEmpty { return [] }
         if let wanted = claim.volumeName {
             return fitting.filter { $0.name == wanted && ($0.claim == nil && isFree($0) || isReserved($0, for: claim)) }
         }
@@ -54,7 +60,7 @@ package enum VolumeBinder {
     package static func bind(
         claim name: String, namespace: String, in objects: inout ClusterObjects, random: inout RandomStream
     ) -> Binding {
-        guard let index = index(of: name, namespace, in: objects) else { return .pending }
+        guard let index = objects.indexOfClaim(name, in: namespace) else { return .pending }
         let claim = objects.persistentVolumeClaims[index]
         if claim.phase == .bound, let volume = claim.volumeName { return .bound(volume: volume) }
         if waitsForConsumer(claim, in: objects) { return .waitsForConsumer }
@@ -166,9 +172,5 @@ package enum VolumeBinder {
     private static func mounts(_ volume: PersistentVolume, _ node: KubernetesNode?) -> Bool {
         guard let node, let terms = volume.nodeAffinity else { return true }
         return terms.contains { $0.matches(node) }
-    }
-
-    private static func index(of name: String, _ namespace: String, in objects: ClusterObjects) -> Int? {
-        objects.persistentVolumeClaims.firstIndex { $0.name == name && $0.namespace == namespace }
     }
 }

@@ -24,25 +24,38 @@ enum VolumeFilter {
         return "error while running \"VolumeBinding\" filter plugin for pod \"\(pod.name)\": \(unboundReason)"
     }
 
+    /// A pod's claims and their volumes, which are looked up once for all nodes.
+    struct Claims {
+        fileprivate let hasUnboundImmediate: Bool
+        fileprivate let boundVolumes: [PersistentVolume]
+        fileprivate let unbound: [PersistentVolumeClaim]
+        /// The labels of the volumes that the claims name.
+        let volumeLabels: [Labels]
+
+        init(of pod: Pod, in objects: ClusterObjects) {
+            let claims = pod.spec.claimNames.compactMap { claim($0, of: pod, in: objects) }
+            let volumes = claims.map { objects.volume(named: $0.volumeName) }
+            unbound = claims.filter { $0.phase != .bound }
+            hasUnboundImmediate = unbound.contains { !VolumeBinder.waitsForConsumer($0, in: objects) }
+            boundVolumes = zip(claims, volumes).compactMap { $0.phase == .bound ? $1 : nil }
+            volumeLabels = volumes.compactMap { $0?.labels }.filter { !$0.isEmpty }
+        }
+    }
+
     /// The filter's verdict on one node.
     static func reasons(
-        of pod: Pod, on node: KubernetesNode, in objects: ClusterObjects, version: KubernetesVersion
+        for claims: Claims, on node: KubernetesNode, in objects: ClusterObjects, version: KubernetesVersion
     ) -> [String] {
-        if hasUnboundImmediateClaim(pod, in: objects) { return [unboundReason] }
-        let claims = pod.spec.claimNames.compactMap { claim($0, of: pod, in: objects) }
+        if claims.hasUnboundImmediate { return [unboundReason] }
         var reasons: [String] = []
-        let isElsewhere = claims.contains { claim in
-            guard claim.phase == .bound else { return false }
-            return objects.persistentVolumes.first { $0.name == claim.volumeName }.map { !admits($0, node) } ?? false
-        }
-        if isElsewhere {
+        if claims.boundVolumes.contains(where: { !admits($0, node) }) {
             switch version {
             case .v117: return ["node(s) had volume node affinity conflict"]
             case .current: reasons.append("node(s) didn't match PersistentVolume's node affinity")
             }
         }
         // Claims that are still unbound here wait for their first consumer.
-        if !VolumeBinder.canBind(claims.filter { $0.phase != .bound }, on: node, in: objects) {
+        if !claims.unbound.isEmpty, !VolumeBinder.canBind(claims.unbound, on: node, in: objects) {
             reasons.append("node(s) didn't find available persistent volumes to bind")
         }
         return reasons
@@ -72,7 +85,7 @@ enum VolumeFilter {
     }
 
     static func claim(_ name: String, of pod: Pod, in objects: ClusterObjects) -> PersistentVolumeClaim? {
-        objects.persistentVolumeClaims.first { $0.name == name && $0.namespace == pod.namespace }
+        objects.indexOfClaim(name, in: pod.namespace).map { objects.persistentVolumeClaims[$0] }
     }
 
     private static func admits(_ volume: PersistentVolume, _ node: KubernetesNode) -> Bool {

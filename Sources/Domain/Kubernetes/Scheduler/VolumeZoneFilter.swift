@@ -6,18 +6,15 @@ enum VolumeZoneFilter {
     private static let older = ["failure-domain.beta.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/region"]
     private static let newer = ["topology.kubernetes.io/zone", "topology.kubernetes.io/region"]
 
-    static func reasons(
-        of pod: Pod, on node: KubernetesNode, in objects: ClusterObjects, version: KubernetesVersion
-    ) -> [String] {
+    static func reasons(for claims: VolumeFilter.Claims, on node: KubernetesNode, version: KubernetesVersion)
+        -> [String]
+    {
+        guard !claims.volumeLabels.isEmpty else { return [] }
         let keys = version == .v117 ? older : older + newer
         // A node without any such label accepts every volume.
         guard keys.contains(where: { node.labels[$0] != nil }) else { return [] }
-        let isElsewhere = pod.spec.claimNames.contains { name in
-            let volume = VolumeFilter.claim(name, of: pod, in: objects)?.volumeName
-            guard let labels = objects.persistentVolumes.first(where: { $0.name == volume })?.labels else {
-                return false
-            }
-            return keys.contains { key in
+        let isElsewhere = claims.volumeLabels.contains { labels in
+            keys.contains { key in
                 guard let places = labels[key].flatMap(places) else { return false }
                 return !places.contains(place(of: node, key, version) ?? "")
             }

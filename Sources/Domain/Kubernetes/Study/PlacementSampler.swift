@@ -60,9 +60,7 @@ package struct PlacementSampler {
     }
 
     private static func claims(of pod: Pod, in objects: ClusterObjects) -> [PersistentVolumeClaim?] {
-        pod.spec.claimNames.map { name in
-            objects.persistentVolumeClaims.first { $0.name == name && $0.namespace == pod.namespace }
-        }
+        pod.spec.claimNames.map { VolumeFilter.claim($0, of: pod, in: objects) }
     }
 }
 

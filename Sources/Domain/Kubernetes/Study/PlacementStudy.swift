@@ -6,11 +6,11 @@ import Randomness
 /// Under OrderedReady a pod that stays pending ends the creation of its set; under Parallel the others are still tried.
 /// Pods that the sets already have in the objects are left out; their claims are kept.
 package struct PlacementStudy: Sendable {
-    package let scheduler: Scheduler
+    package private(set) var scheduler: Scheduler
     /// The cluster without the sets' own pods, with all claims that they will have.
-    let start: ClusterObjects
+    private(set) var start: ClusterObjects
     /// Indexed by pod number; not placed yet.
-    private let pods: [Pod]
+    package let pods: [Pod]
     /// In creation order: a set's lowest ordinal comes first, whatever its role in the cluster.
     let created: [Pod]
     /// The numbers of the pods in `created`.
@@ -55,6 +55,41 @@ package struct PlacementStudy: Sendable {
             guard seat.ordinal > 0, roster.sets[seat.set].podManagementPolicy == .orderedReady else { return nil }
             return turns[roster.number(set: seat.set, ordinal: seat.ordinal - 1)]
         }
+    }
+
+    /// The same pods on a cluster that has changed, which is much quicker than a new study.
+    ///
+    /// - Parameter objects: the result of `settled`, with changes to its nodes, volumes or other workloads' pods.
+    package func continuing(on objects: ClusterObjects) -> PlacementStudy {
+        var study = self
+        study.start = objects
+        if objects.pods != start.pods { study.scheduler = Scheduler(version: scheduler.version).caching(objects.pods) }
+        return study
+    }
+
+    /// Everything that decides where the pods land. Studies with equal inputs have equal results.
+    package struct Inputs: Sendable, Equatable {
+        fileprivate let version: KubernetesVersion
+        fileprivate let objects: ClusterObjects
+        fileprivate let created: [Pod]
+        fileprivate let numbers: [Int]
+        fileprivate let predecessors: [Int?]
+    }
+
+    package var inputs: Inputs {
+        var objects = start
+        (objects.configMaps, objects.podDisruptionBudgets, objects.services) = ([], [], [])
+        // Only the selectors of Services and StatefulSets count, for the default spreading.
+        for service in start.services {
+            let selecting = Service(namespace: service.namespace, name: "", selector: service.selector)
+            if !objects.services.contains(selecting) { objects.services.append(selecting) }
+        }
+        objects.statefulSets = start.statefulSets.map {
+            StatefulSet(namespace: $0.namespace, name: $0.name, selector: $0.selector)
+        }
+        return Inputs(
+            version: scheduler.version, objects: objects, created: created.map(\.withoutRunTimeSettings),
+            numbers: numbers, predecessors: predecessors)
     }
 
     // MARK: Trials
@@ -157,8 +192,10 @@ package struct PlacementStudy: Sendable {
     /// volume that fits, or a provisioned one.
     package func settled(_ assignment: [Placement]) -> ClusterObjects {
         var volumes = start
+        let unbound = Set(start.persistentVolumeClaims.lazy.filter { $0.phase != .bound }.map(\.name))
+        if unbound.isEmpty { return start }
         for (pod, placement) in zip(pods, assignment) {
-            guard let node = placement.node else { continue }
+            guard let node = placement.node, pod.spec.claimNames.contains(where: unbound.contains) else { continue }
             volumes = VolumeBranches.binding(pod, in: volumes, on: nil)[0].objects
             volumes = bindingAfterPlacement(of: pod, on: node, in: volumes)[0].objects
         }
@@ -183,6 +220,7 @@ package struct PlacementStudy: Sendable {
     /// The objects with pods running where they are placed.
     func populated(_ objects: ClusterObjects, _ pods: [Pod], _ placements: [Placement]) -> ClusterObjects {
         var populated = objects
+        populated.pods.reserveCapacity(objects.pods.count + placements.count)
         for (pod, placement) in zip(pods, placements) {
             guard let node = placement.node else { continue }
             var placed = pod
@@ -205,6 +243,25 @@ package struct PlacementStudy: Sendable {
     private func placement(_ node: String?, _ decision: Decision) -> Placement {
         if let node { return .node(node) }
         return .pending(reason: decision.unschedulableReason ?? "")
+    }
+}
+
+extension Pod {
+    /// A copy without the fields that only the kubelet reads.
+    fileprivate var withoutRunTimeSettings: Pod {
+        func stripped(_ container: Container) -> Container {
+            var container = container
+            (container.command, container.arguments, container.variables, container.mounts) = ([], [], [], [])
+            (container.preStop, container.readinessProbe) = (nil, nil)
+            (container.livenessProbe, container.startupProbe) = (nil, nil)
+            return container
+        }
+        var (pod, spec) = (self, spec)
+        (spec.containers, spec.initContainers) = (spec.containers.map(stripped), spec.initContainers.map(stripped))
+        spec.volumes.removeAll { if case .configMap = $0.source { true } else { false } }
+        spec.terminationGraceSeconds = 0
+        pod.spec = spec
+        return pod
     }
 }
 

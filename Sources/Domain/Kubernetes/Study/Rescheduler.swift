@@ -21,7 +21,6 @@ package struct Rescheduler {
     /// The keys of the best nodes, by the hash of the whole scheduling input.
     private var decisions: [UInt64: [UInt64]] = [:]
     private var keys: [UInt64]
-    private var best: [Int] = []
 
     /// The number of decisions that were not in the cache.
     package var evaluations: Int { decisions.count }
@@ -29,7 +28,7 @@ package struct Rescheduler {
     package init(objects: ClusterObjects, roster: PodRoster, version: KubernetesVersion) {
         let study = PlacementStudy(objects: objects, roster: roster, version: version)
         self.study = study
-        pods = roster.seats.indices.map { roster.pod($0, version: version) }
+        pods = study.pods
         setKeys = roster.seats.map { Self.hash(UInt64($0.set)) }
         let decisions = roster.sets.map { set in
             var alone = set
@@ -70,9 +69,14 @@ package struct Rescheduler {
         // A sum does not depend on the order of the nodes.
         let question = keys.reduce(setKeys[pod]) { $0 &+ Self.hash($1) }
         let answer = decisions[question] ?? decide(question, pod, nodeOfPod, isClosed, volumes)
-        best.removeAll(keepingCapacity: true)
-        for node in keys.indices where answer.contains(keys[node]) { best.append(node) }
-        return best.isEmpty ? nil : best[random.below(best.count)]
+        let tied = keys.count(where: answer.contains)
+        guard tied > 0 else { return nil }
+        var rank = random.below(tied)
+        for node in keys.indices where answer.contains(keys[node]) {
+            if rank == 0 { return node }
+            rank -= 1
+        }
+        return nil
     }
 
     private mutating func decide(

@@ -11,6 +11,7 @@ struct VolumeBranches {
     static func binding(_ pod: Pod, in objects: ClusterObjects, on node: KubernetesNode?) -> [VolumeBranches] {
         var branches = [VolumeBranches(objects: objects)]
         let claims = pod.spec.claimNames.compactMap { VolumeFilter.claim($0, of: pod, in: objects) }
+        if claims.allSatisfy({ $0.phase == .bound }) { return branches }
         for claim in node == nil ? claims : VolumeBinder.smallestFirst(claims) {
             branches = branches.flatMap { branch in branch.binding(claim.name, namespace: pod.namespace, on: node) }
         }
@@ -18,8 +19,7 @@ struct VolumeBranches {
     }
 
     private func binding(_ name: String, namespace: String, on node: KubernetesNode?) -> [VolumeBranches] {
-        let index = objects.persistentVolumeClaims.firstIndex { $0.name == name && $0.namespace == namespace }
-        guard let index else { return [self] }
+        guard let index = objects.indexOfClaim(name, in: namespace) else { return [self] }
         let claim = objects.persistentVolumeClaims[index]
         let waits = VolumeBinder.waitsForConsumer(claim, in: objects)
         guard claim.phase != .bound, waits == (node != nil) else { return [self] }

@@ -29,11 +29,14 @@ enum Credential: Equatable {
 }
 
 extension PodConfigurationReader {
+    /// `$(cat FILE)` and its variants. A literal in the function would be parsed again for each word of a script.
+    nonisolated(unsafe) private static let fileContents = /(?:\$\(|`)(?:cat |< ?)([^ )`]+)[)`]/
+
     /// Follows a variable or a mounted file to its Secret, so that two ways to one password compare as equal.
     func credential(_ text: String) -> Credential {
         guard !ShellText.isKnown(text) else { return Credential(text) }
         let plain = ShellText.plain(text).filter { !"\"'".contains($0) }
-        if let read = plain.wholeMatch(of: /(?:\$\(|`)(?:cat |< ?)([^ )`]+)[)`]/) {
+        if let read = plain.wholeMatch(of: Self.fileContents) {
             let word = String(read.1)
             return credential(inFile: word.hasPrefix("$") ? variables[ShellText.name(in: word)] ?? word : word)
         }

@@ -83,11 +83,11 @@ extension PodConfigurationReader {
     }
 
     /// Traces a probe's or a hook's command in the server's container.
-    func trace(_ command: [String], in other: Container? = nil) -> ShellRun {
+    func trace(_ command: [String], in other: Container? = nil) -> CommandTrace {
         let (container, own) = (other ?? container, other.map { choice.variables(of: $0, set.namespace) } ?? variables)
-        var run = ShellRun(image: container.image, variables: own) { choice.script(at: $0, in: container, of: set) }
-        run.run(container: command.map(own.substituted))
-        return run
+        return choice.directory.traces.trace(command, image: container.image, variables: own) {
+            choice.script(at: $0, in: container, of: set)
+        }
     }
 
     /// Whether the server answers a call of a probe or a hook.

@@ -126,7 +126,7 @@ struct PodAccount {
     }
 
     /// The first thing that a script does besides asking, waiting and forming the cluster.
-    private static func action(of run: ShellRun) -> (clause: String, scope: UnreadItem.Scope)? {
+    private static func action(of run: CommandTrace) -> (clause: String, scope: UnreadItem.Scope)? {
         if let denial = run.denial { return ("can't run \(denial.program)", .everything) }
         let actions = run.commands.compactMap { command -> (clause: String, scope: UnreadItem.Scope)? in
             if let call = command.clientCall {

@@ -2,6 +2,7 @@ import ContainerScripts
 import Kubernetes
 import Runbook
 import SavedText
+import YAML
 
 /// The commands of all containers in the manifests, including Jobs, Pods and `postStart` hooks.
 struct ManifestScripts {
@@ -45,8 +46,7 @@ struct ManifestScripts {
     }
 
     private func isAbout(_ node: YAMLNode) -> Bool {
-        // A large file has a million values, nearly all too short for any word.
-        if let text = node.text { return words.contains { text.utf8.count >= $0.utf8.count && text.contains($0) } }
+        if let text = node.text { return words.contains { TextBytes.has($0, in: text) } }
         return node.entries?.contains { isAbout($0.value) } ?? node.elements?.contains(where: isAbout) ?? false
     }
 

@@ -1,5 +1,6 @@
 import Foundation
 import SavedText
+import YAML
 
 /// Recovers the lines of CLUSTER NODES from a copy that is numbered, bulleted, in a table, CSV, or wrapped at any
 /// width. Each node is joined onto its first line, and the other lines are empty.
@@ -25,18 +26,7 @@ struct NodeLines {
 
     /// Finds a sequence of exactly 40 hexadecimal digits.
     private static func startOfID(in line: Substring) -> Substring.Index? {
-        var count = 0
-        var index = line.utf8.startIndex
-        while index < line.utf8.endIndex {
-            if isHex(line.utf8[index]) {
-                count += 1
-            } else {
-                if count == 40 { return line.utf8.index(index, offsetBy: -40) }
-                count = 0
-            }
-            index = line.utf8.index(after: index)
-        }
-        return nil
+        TextBytes.startOfHexDigits(40, in: line)
     }
 
     private static func isHex(_ byte: UInt8) -> Bool {

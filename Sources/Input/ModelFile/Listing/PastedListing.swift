@@ -78,7 +78,7 @@ package struct PastedListing {
     package static func isOne(_ file: SourceFile) -> Bool {
         if TextBytes.has("connected", in: file.text) {
             let isPlain = file.lines.contains { line in
-                isNode(line) || line.contains("\\n") && isNode(line.prefix { $0 != "\\" })
+                isNode(line) || TextBytes.has("\\n", in: String(line)) && isNode(line.prefix { $0 != "\\" })
             }
             if isPlain || !NodeLines(file.lines).nodes.isEmpty { return true }
         }

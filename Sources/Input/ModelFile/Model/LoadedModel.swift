@@ -101,3 +101,8 @@ package struct LoadedModel: Sendable {
     }
 
 }
+
+extension LoadedModel {
+    /// See `SystemModel.sharePlacements`.
+    package mutating func sharePlacements(with other: LoadedModel) { model.sharePlacements(with: other.model) }
+}

@@ -22,6 +22,7 @@ package struct ModelDirectory {
     /// The live objects that written manifests have replaced.
     var overlay = ManifestOverlay()
     var context = ReadingContext.none
+    var traces = TraceCache()
     /// False if the manifests change the settings that the servers report.
     var usesReportedSettings = true
     /// Where the manifests are: kubernetes/, or the model's directory itself.

@@ -17,6 +17,8 @@ package struct ModelInput: Sendable {
     /// Sizing uses more directives than the simulation.
     package var isForSizing = false
     package var context = ReadingContext.none
+    /// Shared between readings of the same cluster, which only makes them quicker.
+    package var traces = TraceCache()
 
     package init(
         _ paths: [String], overrides: [String] = [], files: InputFiles = InputFiles(), patch: ModelPatch? = nil

@@ -25,7 +25,7 @@ extension ModelDirectory {
             directories.first.map { ModelDirectory($0, in: files, log: log) } ?? ModelDirectory(of: paths, in: files)
         for (path, kind) in zip(paths, kinds) where kind == .file { model.add(path, log) }
         if let path = input.demand { model.replaceDemand(by: path, log) }
-        model.context = input.context
+        (model.context, model.traces) = (input.context, input.traces)
         model.resolve(log)
         for folder in patches where log.errors.isEmpty { model.applyPatchFolder(folder, log) }
         if let patch = input.patch, log.errors.isEmpty { model.applyPatch(patch, log) }

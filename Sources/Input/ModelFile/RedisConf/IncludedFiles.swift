@@ -62,7 +62,8 @@ extension RedisConfText {
 extension RedisConfText.Line {
     /// The file that the line includes; nil for another directive.
     fileprivate var included: (text: String, column: Int)? {
-        guard let words = RedisConfText.words(of: text), words.count == 2, words[0].text.lowercased() == "include"
+        guard !text.hasPrefix("#"), let words = RedisConfText.words(of: text), words.count == 2,
+            words[0].text.lowercased() == "include"
         else { return nil }
         return words[1]
     }

@@ -62,7 +62,7 @@ struct RedisConfText {
         let characters = Array(line.unicodeScalars)
         var index = 0
         while true {
-            while index < characters.count, characters[index].properties.isWhitespace { index += 1 }
+            while index < characters.count, isWhitespace(characters[index]) { index += 1 }
             guard index < characters.count else { return words }
             let column = index
             guard let word = word(in: characters, from: &index) else { return nil }
@@ -70,15 +70,21 @@ struct RedisConfText {
         }
     }
 
+    /// Looking up a Unicode property is slow, and nearly all characters are printable ASCII.
+    private static func isWhitespace(_ character: Unicode.Scalar) -> Bool {
+        let value = character.value
+        return value == 32 || (value < 32 || value > 126) && character.properties.isWhitespace
+    }
+
     private static func word(in characters: [Unicode.Scalar], from index: inout Int) -> String? {
         var word = String.UnicodeScalarView()
-        while index < characters.count, !characters[index].properties.isWhitespace {
+        while index < characters.count, !isWhitespace(characters[index]) {
             switch characters[index] {
             case "\"", "'":
                 guard let quoted = quoted(in: characters, from: &index) else { return nil }
                 word += quoted.unicodeScalars
                 // The closing quote ends the word; anything attached to it is an error.
-                if index < characters.count, !characters[index].properties.isWhitespace { return nil }
+                if index < characters.count, !isWhitespace(characters[index]) { return nil }
                 return String(word)
             default:
                 word.append(characters[index])

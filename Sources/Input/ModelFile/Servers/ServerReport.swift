@@ -1,6 +1,7 @@
 package import RedisCluster
 import SavedText
 import SystemModel
+import YAML
 
 /// One server's answers to INFO, CONFIG GET and CLUSTER NODES, as far as the model uses them. Pasted output of INFO or
 /// CONFIG GET is a partial report.
@@ -174,7 +175,7 @@ extension ServerReport {
     /// The reports in pasted output of INFO, or of some of its sections. A field that appears again begins the next
     /// server's report. Empty for any other text.
     static func pasted(info file: SourceFile) -> [ServerReport] {
-        guard distinctiveFields.contains(where: { file.text.contains("\($0):") }),
+        guard distinctiveFields.contains(where: { TextBytes.has("\($0):", in: file.text) }),
             !file.lines.contains(where: { $0.hasPrefix("kind:") || $0.hasPrefix("apiVersion:") })
         else { return [] }
         var reports: [ServerReport] = []

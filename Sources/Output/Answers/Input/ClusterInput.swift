@@ -15,6 +15,7 @@ package struct ClusterInput: Sendable {
     private(set) var files: InputFiles
     /// The chart as it is rendered, with the release and the namespace of the dump.
     private(set) var chart: ChartSource?
+    private let traces = TraceCache()
 
     /// Runs Helm if there is a chart, and throws if that fails. The model itself is read later.
     package init(
@@ -42,7 +43,7 @@ package struct ClusterInput: Sendable {
 
     var forReader: ModelInput {
         var input = ModelInput(paths, overrides: overrides, files: files)
-        input.demand = demand
+        (input.demand, input.traces) = (demand, traces)
         return input
     }
 

@@ -1,10 +1,10 @@
+import Parallelism
 import Patching
 import Advice
 import Capacity
 import Dataset
 import Findings
 import ModelFile
-import Synchronization
 import SystemModel
 
 /// Applies fixes as the owner of the files would, and reads the cluster back.
@@ -45,8 +45,9 @@ final class FilePatchReader: PatchReader {
     func read(_ fixes: [Proposal]) -> PatchedModel? {
         var patch = files(with: fixes).patch
         patch.outcome = outcome(of: fixes)
-        guard let changed = rereader.read(patch) else { return nil }
-        return PatchedModel(model: adjust(changed)) { [loaded, findings] in
+        guard var changed = rereader.read(patch) else { return nil }
+        changed.sharePlacements(with: loaded)
+        return PatchedModel(model: adjust(changed)) { [loaded, findings, changed] in
             let today = findings.value(for: loaded.model.name) { loaded.findings }
             return FindingChanges(from: (loaded.model, today), to: (changed.model, changed.findings)).added.filter {
                 $0.severity != .note
@@ -104,17 +105,5 @@ extension LoadedModel {
     /// The model with its workload, and with the failure rates that `watch` has counted.
     func model(withRates counts: EventCounts?) -> SystemModel {
         counts.map(modelWithWorkload.withRates) ?? modelWithWorkload
-    }
-}
-
-/// Caches the results for a few keys.
-private final class Memo<Key: Equatable & Sendable, Value: Sendable>: Sendable {
-    private let known = Mutex<[(key: Key, value: Value)]>([])
-
-    func value(for key: Key, _ compute: () -> Value) -> Value {
-        if let entry = known.withLock({ $0.first { $0.key == key } }) { return entry.value }
-        let value = compute()
-        known.withLock { $0.append((key, value)) }
-        return value
     }
 }

@@ -36,6 +36,7 @@ extension ClusterSimulation {
 
     /// Neighbouring parts are printed as one range.
     private func slotsLength(_ set: SlotSetID) -> Int {
+        guard set != SlotSets.empty else { return 0 }
         let (parts, order) = (bus.slots.layout.parts, bus.slots.layout.order)
         var length = 0
         var ownsPrevious = false

@@ -1,5 +1,6 @@
 package import DiscreteEvent
 import Glibc
+import Parallelism
 import Statistics
 
 /// One thread's context for tilted runs: a simulation whose delays come from the meter, and a scoring function. A
@@ -224,8 +225,8 @@ package struct RareEventSampler: Sendable {
     func run(
         _ range: Range<Int>, _ proposal: TailProposal, _ threads: Int, onProgress: (Int) -> Void
     ) -> [Observation] {
-        ParallelRuns.map(
-            range, threads: threads, shouldStop: shouldStop, onProgress: onProgress, means: { makeTrial(proposal) },
+        ThreadPool(size: threads).map(
+            range, shouldStop: shouldStop, onProgress: onProgress, context: { makeTrial(proposal) },
             body: { trial, runNumber in
                 trial.meter.reset()
                 let score = trial.score(runNumber)
