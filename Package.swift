@@ -7,7 +7,8 @@ import PackageDescription
 /// The targets of each folder under Sources.
 let layers: [String: [String]] = [
     "Foundations": [
-        "Randomness", "Parallelism", "DiscreteEvent", "Statistics", "Quantities", "JSON", "YAML", "Wording",
+        "Randomness", "Indirection", "Parallelism", "DiscreteEvent", "Statistics", "Quantities", "JSON", "YAML",
+        "Wording",
     ],
     "Domain": ["RedisCluster", "Kubernetes", "SystemModel", "Survival", "Runbook"],
     "Input": ["SavedText", "ContainerScripts", "ModelFile", "Scenarios", "Patching", "Dataset"],
@@ -38,6 +39,8 @@ let settings: [SwiftSetting] = [
     .treatAllWarnings(as: .error),
     // Run-time exclusivity checks cost a third of an event's time. Debug builds, and so the tests, keep them.
     .unsafeFlags(["-enforce-exclusivity=unchecked"], .when(configuration: .release)),
+    // A module is written by the job that compiles it, so its declarations are checked only once.
+    .unsafeFlags(["-no-emit-module-separately-wmo"]),
 ]
 
 /// Code that runs once per command, file or result. It is never optimised, which halves the first build's time and adds
@@ -65,13 +68,6 @@ func hot(_ name: String, _ dependencies: [Target.Dependency] = []) -> Target {
     let whole = ["-O", "-whole-module-optimization", "-num-threads", "2", "-disable-batch-mode"]
     let optimised: [SwiftSetting] = [.unsafeFlags(whole, .when(configuration: .debug))]
     return .target(name: name, dependencies: dependencies, path: path(name), swiftSettings: settings + optimised)
-}
-
-/// Hot code whose small functions other modules may inline. Without that, they copy a large value to read one field.
-func inlined(_ name: String, _ dependencies: [Target.Dependency] = []) -> Target {
-    let target = hot(name, dependencies)
-    target.swiftSettings?.append(.unsafeFlags(["-cross-module-optimization"]))
-    return target
 }
 
 /// A C library of the system, from the Debian package of that name.
@@ -117,6 +113,8 @@ let package = Package(
         seldom("JSON"),
         // Named streams of uniforms. Imports nothing.
         hot("Randomness"),
+        // A property wrapper that keeps large values on the heap. Imports nothing.
+        busy("Indirection"),
         // A thread pool, and values that threads compute once. Imports nothing.
         busy("Parallelism"),
         // The simulation kernel: event list, distributions and tallies. Independent of Redis.
@@ -124,11 +122,12 @@ let package = Package(
         // Estimates with confidence intervals. Independent of the simulation.
         busy("Statistics", ["CGSL", "Randomness"]),
         // The protocol of Redis Cluster as a value: no clock, no socket, no file.
-        inlined("RedisCluster", ["Randomness"]),
+        hot("RedisCluster", ["Randomness"]),
         // Kubernetes' rules as functions of objects: scheduler, binder, controllers.
-        hot("Kubernetes", ["Randomness"]),
+        hot("Kubernetes", ["Indirection", "Randomness"]),
         // The user's validated input: topology, environment and scenario.
-        hot("SystemModel", ["Parallelism", "Quantities", "DiscreteEvent", "Kubernetes", "RedisCluster"]),
+        hot(
+            "SystemModel", ["Indirection", "Parallelism", "Quantities", "DiscreteEvent", "Kubernetes", "RedisCluster"]),
         // Whether a cluster survives a fault, given what is known about it.
         busy("Survival", ["SystemModel", "Kubernetes", "RedisCluster"]),
         // The commands that carry out a fix, for screens and for scripts.
@@ -147,7 +146,7 @@ let package = Package(
         seldom(
             "ModelFile",
             [
-                "Runbook", "Parallelism",
+                "Indirection", "Runbook", "Parallelism",
                 "ContainerScripts", "SavedText", "YAML", "SystemModel", "Kubernetes", "DiscreteEvent",
                 "RedisCluster",
             ]),
@@ -156,7 +155,7 @@ let package = Package(
             "Scenarios",
             ["ModelFile", "DiscreteEvent", "Kubernetes", "Quantities", "RedisCluster", "SavedText", "SystemModel"]),
         // Writes changes into a model's files, and compares two models.
-        seldom("Patching", ["ModelFile", "Kubernetes", "RedisCluster", "SavedText", "SystemModel"]),
+        seldom("Patching", ["Indirection", "ModelFile", "Kubernetes", "RedisCluster", "SavedText", "SystemModel"]),
         // Static checks of a model: one small file per finding, and one list of them all.
         seldom(
             "Findings",
@@ -201,7 +200,8 @@ let package = Package(
         seldom(
             "Advice",
             [
-                "Clients", "Experiments", "ClusterModel", "SystemModel", "Quantities", "Statistics", "DiscreteEvent",
+                "Indirection", "Clients", "Experiments", "ClusterModel", "SystemModel", "Quantities", "Statistics",
+                "DiscreteEvent",
                 "RedisCluster", "Kubernetes", "Randomness", "Wording", "Survival", "Assessment", "Availability",
                 "Runbook", "Parallelism",
             ], resources: [.embedInCode("Scripts/failback.sh"), .embedInCode("Scripts/places.sh")]),
@@ -263,7 +263,8 @@ let package = Package(
         seldom(
             "Answers",
             [
-                "Advice", "Assessment", "Availability", "Capacity", "Clients", "ClusterModel", "Dataset", "Design",
+                "Indirection", "Advice", "Assessment", "Availability", "Capacity", "Clients", "ClusterModel", "Dataset",
+                "Design",
                 "DiscreteEvent", "Experiments", "Findings", "JSON", "Kubernetes", "ModelFile", "Patching", "Scenarios",
                 "Quantities", "Randomness", "Recording", "RedisClient", "RedisCluster", "Replay", "Runbook",
                 "SavedText", "Statistics", "Survival", "SystemModel", "Wording", "YAML", "Parallelism",
@@ -305,6 +306,7 @@ let package = Package(
         .executableTarget(
             name: "measure-capacity", dependencies: ["CapacityChecks", "Capacity"], path: path("measure-capacity"),
             swiftSettings: settings),
+        tests("ParallelismTests", ["Parallelism"]),
         tests("DiscreteEventTests", ["DiscreteEvent", "Randomness", "Statistics"]),
         tests("StatisticsTests", ["Statistics", "Randomness"]),
         tests(
@@ -410,6 +412,6 @@ let package = Package(
         tests("IncidentTests", ["Experiments", "ModelFile", "Scenarios", "SystemModel", "Quantities", "Statistics"]),
         tests("ReportTests", ["Reports", "Answers", "JSON"], resources: [.copy("OldResults")]),
         tests("DesignTests", ["Design", "Capacity", "ModelFile", "SystemModel", "Survival", "RedisCluster"]),
-        tests("CommandTests", ["Reports", "Answers", "JSON", "Wording"], resources: [.copy("Answers")]),
+        tests("CommandTests", ["Commands", "Reports", "Answers", "JSON", "Wording"], resources: [.copy("Answers")]),
     ]
 )

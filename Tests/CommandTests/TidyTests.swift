@@ -109,7 +109,9 @@ struct TidyTests {
 
     @Test(
         "The core modules import only their allowed dependencies",
-        arguments: [("Randomness", []), ("RedisCluster", ["Randomness"]), ("Kubernetes", ["Randomness"])])
+        arguments: [
+            ("Randomness", []), ("RedisCluster", ["Randomness"]), ("Kubernetes", ["Indirection", "Randomness"]),
+        ])
     func imports(target: String, allowed: [String]) throws {
         let statement = /^(?:[a-z@_]+ )*import (?:struct |enum |class |func )?([A-Za-z_]+)/
         for file in TidyTests.files where file.isSource && file.module == target {

@@ -1,3 +1,4 @@
+package import Indirection
 import Kubernetes
 package import RedisCluster
 
@@ -9,15 +10,15 @@ package struct SystemModel: Sendable {
     package var conf: RedisConf
     package var shape: ClusterShape
     package var deployment: Deployment
-    package var environment: Environment
+    @Indirect package var environment: Environment
     package var initialState: InitialClusterState
     /// Nil if nothing prevents the servers from forming a cluster.
     package var defect: Defect?
     /// The health and own configuration of each server.
-    package var servers = ServerRecords()
+    @Indirect package var servers = ServerRecords()
     package var evidence = Evidence()
     /// Nil if the user describes the dataset only by its loading time.
-    package var workload: Workload?
+    @Indirect package var workload: Workload?
     package var shardLoad = ShardLoad()
 
     package init(

@@ -1,3 +1,5 @@
+import Indirection
+
 package struct ContainerPort: Sendable, Equatable {
     package var name: String
     package var containerPort: Int
@@ -266,11 +268,11 @@ package struct Pod: Sendable, Equatable {
     package var ready: Bool
     package var podIP: String?
     /// The scheduler copies pods often.
-    private var boxedSpec: Boxed<PodSpec>
+    private var boxedSpec: Indirect<PodSpec>
 
     package var spec: PodSpec {
-        @inline(__always) _read { yield boxedSpec.value }
-        set { boxedSpec.value = newValue }
+        @inline(__always) _read { yield boxedSpec.wrappedValue }
+        set { boxedSpec.wrappedValue = newValue }
     }
 
     package init(
@@ -289,7 +291,7 @@ package struct Pod: Sendable, Equatable {
         self.phase = phase
         self.ready = ready
         self.podIP = podIP
-        boxedSpec = Boxed(spec)
+        boxedSpec = Indirect(wrappedValue: spec)
     }
 
     package var controller: OwnerReference? { owners.first(where: \.isController) }

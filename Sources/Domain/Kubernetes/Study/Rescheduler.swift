@@ -6,10 +6,12 @@ package import Randomness
 /// few thousand decisions cover most of the placements that occur.
 package struct Rescheduler {
     /// The volumes that the pods got when they were first placed.
-    package struct Volumes {
+    package final class Volumes {
         fileprivate let objects: ClusterObjects
         /// By pod and node: the node can mount the pod's volumes.
         fileprivate let reach: [[Bool]]
+
+        fileprivate init(objects: ClusterObjects, reach: [[Bool]]) { (self.objects, self.reach) = (objects, reach) }
     }
 
     private let study: PlacementStudy

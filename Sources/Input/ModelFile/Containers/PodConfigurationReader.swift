@@ -1,4 +1,5 @@
 import ContainerScripts
+import Indirection
 import Kubernetes
 import RedisCluster
 import SavedText
@@ -7,10 +8,10 @@ import SystemModel
 /// Reads the configuration of a StatefulSet's servers: the file that their command names, or else a mounted file that
 /// looks like a redis.conf.
 struct PodConfigurationReader {
-    let choice: RedisSetFinder
-    let set: StatefulSet
-    let container: Container
-    let start: ServerStart
+    @Indirect private(set) var choice: RedisSetFinder
+    @Indirect private(set) var set: StatefulSet
+    @Indirect private(set) var container: Container
+    @Indirect private(set) var start: ServerStart
     let variables: ContainerVariables
     /// The files show every directive, though maybe not its value.
     private(set) var showsAllSettings = false
@@ -34,7 +35,8 @@ struct PodConfigurationReader {
         self.container = container
         self.engine = engine
         self.count = count
-        start = choice.start(of: container, in: set)
+        let start = choice.start(of: container, in: set)
+        self.start = start
         variables = choice.variables(of: container, set.namespace)
         bitnami = BitnamiImage(container, start, variables)
         release = ContainerServer(of: container, in: choice.manifests).release(under: engine)

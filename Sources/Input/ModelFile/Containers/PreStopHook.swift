@@ -25,6 +25,9 @@ struct PreStopHook {
     /// Why the server refused an earlier query.
     private var silence: AccessResult?
 
+    /// The server's answers so far. A loop sends the same command many times.
+    private var answers: [[String?]: (connection: AccessResult, reply: AccessResult)] = [:]
+
     /// Commands that take no time and change nothing.
     fileprivate static let ignorable: Set<String> = [
         "", "echo", "printf", "[", "[[", "test", "true", "false", ":", "export", "grep", "egrep", "fgrep", "awk",
@@ -78,7 +81,9 @@ struct PreStopHook {
     }
 
     private mutating func read(_ call: ClientCall, _ command: ShellRun.Command) {
-        let (connection, reply) = pods.answer(to: call, password: command.password)
+        let request = command.words + [command.input, command.password]
+        let (connection, reply) = answers[request] ?? pods.answer(to: call, password: command.password)
+        answers[request] = (connection, reply)
         let answer = AccessResult.all([connection, reply])
         let refused = answer.isFailure ? answer : nil
         guard let failover = call.failover else {
@@ -177,9 +182,7 @@ extension ShellRun.Command {
     /// It takes no time, and changes nothing that a server depends on.
     var isIgnorable: Bool {
         let changesFiles = name == "rm" || name == "sed" && words.contains { $0.hasPrefix("-i") }
-        let namesServerFiles = words.contains { word in
-            [".conf", ".rdb", "append", "/data"].contains(where: word.contains)
-        }
-        return PreStopHook.ignorable.contains(name) && !(changesFiles && namesServerFiles)
+        guard changesFiles else { return PreStopHook.ignorable.contains(name) }
+        return !words.contains { word in [".conf", ".rdb", "append", "/data"].contains(where: word.contains) }
     }
 }

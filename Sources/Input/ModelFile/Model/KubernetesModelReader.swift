@@ -1,5 +1,6 @@
 import ContainerScripts
 import DiscreteEvent
+import Indirection
 import Kubernetes
 import RedisCluster
 import SavedText
@@ -7,9 +8,9 @@ import SystemModel
 
 /// Joins manifests and environment into a model whose servers are pods of StatefulSets.
 struct KubernetesModelReader {
-    let directory: ModelDirectory
+    @Indirect private(set) var directory: ModelDirectory
     /// If the file names no engine, the engine is derived from the image.
-    private(set) var file: EnvironmentFile
+    @Indirect private(set) var file: EnvironmentFile
     let overrides: [Override]
     let log: DiagnosticLog
     var notes = Notes()

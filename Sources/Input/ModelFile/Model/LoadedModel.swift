@@ -1,9 +1,10 @@
+package import Indirection
 package import SavedText
 package import SystemModel
 
 /// A model as read from its directory, with details of how it was read.
 package struct LoadedModel: Sendable {
-    package internal(set) var model: SystemModel
+    @Indirect package internal(set) var model: SystemModel
     /// The names of the scenarios: the model's own first, then the built-in ones.
     package var scenarioNames: [String] { scenarioFiles.map(\.name) }
     /// The names of the scenarios in the model's files.
@@ -20,14 +21,14 @@ package struct LoadedModel: Sendable {
     /// Input that is valid but may not do what the user expects.
     package internal(set) var warnings: [Diagnostic]
     /// The workload from the model's own demand file, the servers' INFO or `--set`; nil if it has none.
-    package internal(set) var demand: Demand?
+    @Indirect package internal(set) var demand: Demand?
     /// The objects of a dump that written manifests have replaced, such as `statefulset/redis`.
     package let replacedObjects: [String]
     let demandFile: SourceFile?
     var reportedDemand: ReportedDemand?
     package let scenarioFiles: [ScenarioFile]
     /// The same servers spread over zones and racks, if the files put them all on one host.
-    let spread: SystemModel?
+    @Indirect private(set) var spread: SystemModel?
     /// Where the model was read from.
     let directoryPath: String
     /// The location for messages about the model as a whole.
@@ -46,7 +47,7 @@ package struct LoadedModel: Sendable {
     /// Findings that need information which the model does not keep.
     package let readersFindings: [Finding]
     /// The source lines of findings.
-    package let places: FindingPlaces
+    @Indirect package private(set) var places: FindingPlaces
     /// Names of the directives that are set explicitly.
     package let givenDirectives: [String]
     /// The directives' values in the files, regardless of what the running servers report.
@@ -65,7 +66,8 @@ package struct LoadedModel: Sendable {
         warnings = all.warnings
         self.model = model
         let own = directory.scenarios
-        spread = Self.spread(model)
+        let spread = Self.spread(model)
+        self.spread = spread
         let others = BuiltInScenarios(model).files + Self.defaultLayoutScenarios(spread)
         scenarioFiles = own + others.filter { file in !own.contains { $0.name == file.name } }
         let given = own.filter(\.isGiven)

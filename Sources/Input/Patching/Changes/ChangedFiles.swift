@@ -1,3 +1,4 @@
+import Indirection
 package import ModelFile
 import SavedText
 package import SystemModel
@@ -39,7 +40,9 @@ package struct ChangedFiles: Sendable {
     private var indirect: ObjectEditor
     private var resourceSpec: Fragment?
     private var directEdits = FileChange()
-    private let loaded: LoadedModel
+    /// The edits that were tried so far, in any form.
+    private var triedEdits = FileChange()
+    @Indirect private var loaded: LoadedModel
 
     package init(_ change: FileChange, of loaded: LoadedModel, rereader: ModelRereader? = nil) {
         (self.loaded, owner) = (loaded, loaded.owner)
@@ -47,6 +50,7 @@ package struct ChangedFiles: Sendable {
         indirect = direct
         for case .file(let name, let lines) in change.edits { added[name] = lines.joined(separator: "\n") + "\n" }
         for part in parts(of: change, rereader) {
+            triedEdits.edits += part.edits
             do {
                 try add(part, rereader)
             } catch {
@@ -175,8 +179,13 @@ package struct ChangedFiles: Sendable {
         var next = self
         next.direct = try part.applied(to: direct)
         try next.write()
-        if part.setting == .directives, let rereader, rereader.read(next.patch).map(part.isApplied) != true {
-            throw UnsafeEdit("something that can't be edited here would override the new value")
+        if part.setting == .directives, let rereader {
+            let hasEffect = rereader.confirms(ModelRereader.Edits(triedEdits, of: loaded)) {
+                rereader.read(next.patch).map(part.isApplied) == true
+            }
+            guard hasEffect else {
+                throw UnsafeEdit("something that can't be edited here would override the new value")
+            }
         }
         next.directEdits.edits += part.edits
         self = next

@@ -1,11 +1,12 @@
 import ContainerScripts
+import Indirection
 package import Kubernetes
 import SavedText
 
 /// Finds, among a cluster's objects, the StatefulSets that run Redis and the redis.conf that each reads.
 struct RedisSetFinder {
     let manifests: ManifestSet
-    let directory: ModelDirectory
+    @Indirect private(set) var directory: ModelDirectory
     let log: DiagnosticLog
     let secrets: SecretKeys
 
