@@ -60,7 +60,8 @@ struct UpgradeTests {
     @Test("A drain that leaves every server with a new address needs an operator, not only the worker's return")
     func singleWorker() throws {
         let state = try Ring(workers: 1).state(Ring.only("rates.workerUpgrade=12/year"))
-        let forecast = try state.forecast(years: 50, costs: SimulatedCosts(Assessment(state, .forTests), runs: (2, 2)))
+        let forecast = try state.forecast(
+            years: 50, costs: SimulatedCosts(Assessment(state, .forTests), runs: ({ _ in 2 }, 2)))
         #expect(forecast.downtime.value > 0.9 * 12 * 1800)
     }
 
@@ -70,7 +71,7 @@ struct UpgradeTests {
         let state = try Ring(workers: 6).state(settings)
         let assessment = Assessment(state, .forTests)
         let whole = try #require(assessment.results(of: .upgradeWorkers, runs: 2).first).downtime.p50.value / 1e9
-        let forecast = try state.forecast(years: 200, costs: SimulatedCosts(assessment, runs: (2, 2)))
+        let forecast = try state.forecast(years: 200, costs: SimulatedCosts(assessment, runs: ({ _ in 2 }, 2)))
         #expect(whole > 100 && forecast.downtime.value > 0.9 * min(whole, 1800))
     }
 
@@ -93,7 +94,8 @@ struct UpgradeTests {
         var model = try Ring(workers: 6, isKubernetes: false).state(Ring.only("rates.serverCrash=1/year")).model
         model.servers[4].report(.down, from: .server)
         let state = ClusterState(model)
-        let forecast = try state.forecast(years: 500, costs: SimulatedCosts(Assessment(state, .forTests), runs: (4, 2)))
+        let forecast = try state.forecast(
+            years: 500, costs: SimulatedCosts(Assessment(state, .forTests), runs: ({ _ in 4 }, 2)))
         #expect(abs(forecast.lastingOutages - 1) < 0.15)
         #expect(drift(try result(.crash, state), state) == nil)
     }
@@ -104,7 +106,7 @@ struct UpgradeTests {
         let state = try Ring(workers: 4, provider: provider).state(Ring.only("rates.workerUpgrade=0.1/year"))
         let assessment = Assessment(state, Effort(runCount: 60, seed: 1, threads: 2))
         let detailed = try #require(assessment.results(of: .upgradeWorkers).first?.downtime.mean)
-        let forecast = try state.forecast(years: 5000, costs: SimulatedCosts(assessment, runs: (4, 16)))
+        let forecast = try state.forecast(years: 5000, costs: SimulatedCosts(assessment, runs: ({ _ in 4 }, 16)))
         #expect(abs(forecast.downtime.value / 0.1 / (detailed.value / 1e9) - 1) < 0.25)
     }
 }

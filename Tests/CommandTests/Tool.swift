@@ -1,7 +1,8 @@
+import Commands
 import Foundation
 import Testing
 
-/// The built tool, run as a user runs it: a process with arguments, two streams and a status.
+/// The tool as a user sees it: arguments, two streams and a status.
 enum Tool {
     struct Result: Sendable {
         var status: Int32
@@ -20,9 +21,17 @@ enum Tool {
     static let sixProcesses = "models/six-processes"
     static let twoNodes = "models/two-nodes-six-pods"
 
-    /// Runs the tool to completion, in the package's directory.
+    /// These start other processes, handle signals or show a terminal's pager.
+    private static let needingProcess: Set = ["lab", "watch", "record", "compare", "import", "man", "--from"]
+
+    /// Runs a command to completion, in the package's directory. It gets a process only if it needs one.
     static func run(_ arguments: [String], environment: [String: String] = [:]) throws -> Result {
-        try finish(start(executable, arguments, environment))
+        guard environment.isEmpty, needingProcess.isDisjoint(with: arguments) else {
+            return try finish(start(executable, arguments, environment))
+        }
+        try #require(FileManager.default.changeCurrentDirectoryPath(package.path))
+        let (status, output, errors) = Program.capture(arguments)
+        return Result(status: status, output: output, errors: errors)
     }
 
     static func run(_ arguments: String...) throws -> Result { try run(arguments) }
@@ -73,7 +82,7 @@ enum Tool {
         let deadline = Date(timeIntervalSinceNow: timeout)
         while running.process.isRunning {
             if Date() > deadline { kill(running.process.processIdentifier, SIGKILL) }
-            Thread.sleep(forTimeInterval: 0.02)
+            Thread.sleep(forTimeInterval: 0.005)
         }
         running.process.waitUntilExit()
         defer { try? FileManager.default.removeItem(at: running.output.deletingLastPathComponent()) }

@@ -117,3 +117,11 @@ struct DesignSearchTests {
         #expect(menu.tooSmall.first?.reason.contains("thread") == true)
     }
 }
+
+extension DesignSearch {
+    /// A finished search.
+    fileprivate init(_ menu: DesignSpace, goal: Goal, judge: inout some DesignEvaluator) throws {
+        self.init(menu, goal: goal)
+        try run(judge: &judge)
+    }
+}

@@ -116,7 +116,7 @@ struct WorkloadVerdictTests {
                 "demand.keys=\(1 + random.below(kind == .rollingRestart ? 200 : 20_000))k",
                 "demand.writes=\(1 + random.below(5))k",
             ])
-        let costs = SimulatedCosts(cluster.assessment, runs: (8, 8))
+        let costs = SimulatedCosts(cluster.assessment, runs: ({ _ in 8 }, 8))
         let year = try YearForecaster(cluster.assessment.state, costs: costs, cluster.assessment.effort).forecast(
             .init(years: 20_000))
         let mean = try #require(try cluster.result(of: kind).downtime.mean).value / 1e9

@@ -1,34 +1,42 @@
 package import ClusterModel
+import Parallelism
 import RedisCluster
 import Statistics
 package import Survival
+import Synchronization
 package import SystemModel
 
 /// The verdict and the durations of each fault of one cluster, computed when they are first asked for. The overview,
 /// gates, `advise`, `diff` and `watch` are all views of it.
-package final class Assessment {
+///
+/// Several threads may ask at once. No answer depends on the order of the questions, except that a kind of fault is
+/// shown with at least the runs of a gate that has judged it before.
+package final class Assessment: Sendable {
     package let state: ClusterState
     package let effort: Effort
     private let ownStore: TrialStore
     /// The stores of other models, for the faults on which the difference has no effect.
-    private var sharedStores: [FaultKind: TrialStore] = [:]
-    private var knownClasses: [FaultKind: [FaultClass]] = [:]
+    private let sharedStores: [FaultKind: TrialStore]
+    private let knownClasses = Memo<FaultKind, [FaultClass]>()
+    /// The most runs that a gate has used, by the faults of their class.
+    let judgedRuns = Mutex<[[Fault]: Int]>([:])
 
-    package init(_ state: ClusterState, _ effort: Effort) {
+    /// - Parameter others: for some kinds of fault, a model with the same servers in which they take the same course.
+    package init(_ state: ClusterState, _ effort: Effort, sharingRunsWith others: [FaultKind: Assessment] = [:]) {
         self.state = state
         self.effort = effort
         ownStore = TrialStore(state.model, effort)
+        sharedStores = Dictionary(uniqueKeysWithValues: others.map { ($0, $1.store(of: $0)) })
     }
 
     package var model: SystemModel { state.model }
 
     /// The assessment of a changed model, with the same random numbers.
-    package func assessing(_ changed: SystemModel) -> Assessment {
-        Assessment(ClusterState(changed.vouching(for: model.evidence.vouched), isStrict: state.isStrict), effort)
+    package func assessing(_ changed: SystemModel, sharingRunsWith others: [FaultKind: Assessment] = [:]) -> Assessment
+    {
+        let state = ClusterState(changed.vouching(for: model.evidence.vouched), isStrict: state.isStrict)
+        return Assessment(state, effort, sharingRunsWith: others)
     }
-
-    /// Takes the runs of one kind of fault from a model with the same servers, in which that fault has the same course.
-    package func share(_ kind: FaultKind, with other: Assessment) { sharedStores[kind] = other.store(of: kind) }
 
     func store(of kind: FaultKind) -> TrialStore { sharedStores[kind] ?? ownStore }
 
@@ -37,11 +45,7 @@ package final class Assessment {
     /// The downtime that an event may take unless a gate sets another limit, ns.
     package func defaultLimit(of kind: FaultKind) -> Double { kind.defaultLimit(in: model) }
 
-    func classes(of kind: FaultKind) -> [FaultClass] {
-        let classes = knownClasses[kind] ?? state.classes(of: kind)
-        knownClasses[kind] = classes
-        return classes
-    }
+    func classes(of kind: FaultKind) -> [FaultClass] { knownClasses.value(for: kind) { state.classes(of: kind) } }
 
     func trials(of faults: FaultClass, count: Int) throws(Interrupted) -> [Trial] {
         try store(of: faults.simulated[0].kind).trials(of: faults.simulated, count: count)
@@ -55,19 +59,15 @@ package final class Assessment {
     /// The results of a kind of fault, each sampled until it is known well enough to show. Empty if the cluster has no
     /// such fault.
     package func results(of kind: FaultKind) throws(Interrupted) -> [FaultResult] {
-        var results: [FaultResult] = []
-        for faults in classes(of: kind) { results += try separateWithFullest(faults, sample(faults)) }
-        return results
+        try effort.concurrently(classes(of: kind)) { [self] in try separateWithFullest($0, sample($0)) }.flatMap(\.self)
     }
 
     /// The results from a fixed number of runs, to compare with those of another model.
     package func results(of kind: FaultKind, runs: Int) throws(Interrupted) -> [FaultResult] {
-        var results: [FaultResult] = []
-        for faults in classes(of: kind) {
+        try effort.concurrently(classes(of: kind)) { [self] faults in
             let count = min(max(runs, coverage(of: faults)), maxRuns(of: faults, wanted: runs))
-            results += try separateWithFullest(faults, trials(of: faults, count: count))
-        }
-        return results
+            return try separateWithFullest(faults, trials(of: faults, count: count))
+        }.flatMap(\.self)
     }
 
     /// The results from the runs that exist already.
@@ -79,6 +79,17 @@ package final class Assessment {
     package func medianRun(of result: FaultResult) -> (simulation: ClusterSimulation, run: Int) {
         let median = result.trials.sorted { $0.downtime < $1.downtime }[result.trials.count / 2]
         return (store(of: median.fault.kind).simulation(repeating: median), median.outcome.runNumber)
+    }
+
+    /// The faults that a run of a kind can have: one for each class, since the runs take a class's faults in turn.
+    package func faults(of kind: FaultKind, inRun run: Int) -> [Fault] {
+        classes(of: kind).map { $0.simulated[run % $0.simulated.count] }
+    }
+
+    /// A simulation that repeats one run of a fault.
+    package func simulation(of fault: Fault, run: Int) throws(Interrupted) -> ClusterSimulation {
+        let store = store(of: fault.kind)
+        return store.simulation(repeating: try store.trial(of: fault, run: run))
     }
 
     // MARK: Sampling
@@ -98,7 +109,8 @@ package final class Assessment {
         let size = SampleSize(model)
         let most = maxRuns(of: faults, wanted: effort.runCount)
         // A gate may have made more runs, and the screen should not contradict it.
-        let least = max(known(faults).count, effort.isFixed ? most : coverage(of: faults))
+        let judged = judgedRuns.withLock { $0[faults.simulated] } ?? 0
+        let least = max(judged, effort.isFixed ? most : coverage(of: faults))
         var found = try trials(of: faults, count: max(least, min(most, 2 * size.pilotRuns)))
         if isSettledFailure(faults, found) { return found }
         found = try trials(of: faults, count: max(least, min(most, size.minRuns)))
@@ -111,9 +123,12 @@ package final class Assessment {
             && faults.members.allSatisfy { state.likeliestHarm(of: $0) != nil }
     }
 
-    /// The runs agree on the verdict and on the side of the limit, and the median is known to 0.5 s or 5 %.
+    /// The runs agree on the verdict and on the side of the limit, and the median is known to 0.5 s or 5 %. Only the
+    /// downtime that the verdict depends on counts.
     private func isPreciseEnough(_ trials: [Trial], _ kind: FaultKind) -> Bool {
-        guard Set(trials.map(\.harm)).count == 1, let downtime = Durations(trials.map(\.downtime)) else { return false }
+        guard Set(trials.map(\.harm)).count == 1, let downtime = Durations(trials.map(\.avoidableDowntime)) else {
+            return false
+        }
         let median = downtime.p50
         guard median.value.isFinite else { return true }
         let limit = defaultLimit(of: kind)

@@ -129,7 +129,7 @@ private struct BreakingPointSearch {
         var (passed, cause): (Double, BreakingPoint.Cause?) = (range.lowerBound, nil)
         _ = try Bisection.first(in: range, within: size.isLarge ? 1.25 : ratio) { position throws(Interrupted) in
             if passesAtStart, position == range.lowerBound { return false }
-            let store = TrialStore(model(at: path(position)), effort)
+            let store = TrialStore(model(at: path(position)), effort, endsAtResyncLoop: true)
             guard let failure = test.failure(in: try store.trials(of: test.faults, count: size.isLarge ? 1 : 2)) else {
                 passed = position
                 return false

@@ -1,6 +1,5 @@
 package import ClusterModel
 import Parallelism
-import Synchronization
 package import SystemModel
 
 /// How much is simulated, and on how many threads.
@@ -13,46 +12,34 @@ package struct Effort: Sendable {
     /// The user asked for this number of runs, so sampling does not stop earlier.
     package private(set) var isFixed: Bool
     package let seed: UInt64
-    private let pool: ThreadPool
+    private let pool: SimulationPool
     private let shouldStop: @Sendable () -> Bool
     private let onProgress: @Sendable (Int) -> Void
-    /// Shared by all copies, so that progress never runs backwards.
-    private let counters = Counters()
-
-    private final class Counters: Sendable {
-        let runs = Atomic(0)
-        let events = Atomic(0)
-    }
-
-    /// The amount of simulation. Unlike its duration, it is the same on every machine.
-    package struct Work: Sendable, Equatable {
-        package var runs: Int
-        /// Messages, timers and steps of Kubernetes.
-        package var events: Int
-
-        package init(runs: Int = 0, events: Int = 0) { (self.runs, self.events) = (runs, events) }
-    }
-
-    /// The work of this effort and its copies so far.
-    package var work: Work {
-        Work(runs: counters.runs.load(ordering: .relaxed), events: counters.events.load(ordering: .relaxed))
-    }
 
     /// - Parameters:
     ///   - runCount: the runs per scenario, at least 1.
-    ///   - threads: threads, at least 1.
     ///   - shouldStop: asked before each run.
-    ///   - onProgress: called with the number of runs finished so far, on the thread that started them.
+    ///   - onProgress: called about ten times a second with the number of runs that the pool has finished.
     package init(
-        runCount: Int, isFixed: Bool = true, seed: UInt64, threads: Int,
+        runCount: Int, isFixed: Bool = true, seed: UInt64, pool: SimulationPool,
         shouldStop: @escaping @Sendable () -> Bool = { false }, onProgress: @escaping @Sendable (Int) -> Void = { _ in }
     ) {
         self.runCount = max(1, runCount)
         self.isFixed = isFixed
         self.seed = seed
-        pool = ThreadPool(size: threads)
+        self.pool = pool
         self.shouldStop = shouldStop
         self.onProgress = onProgress
+    }
+
+    /// An effort with threads of its own.
+    package init(
+        runCount: Int, isFixed: Bool = true, seed: UInt64, threads: Int,
+        shouldStop: @escaping @Sendable () -> Bool = { false }, onProgress: @escaping @Sendable (Int) -> Void = { _ in }
+    ) {
+        self.init(
+            runCount: runCount, isFixed: isFixed, seed: seed, pool: SimulationPool(threads: threads),
+            shouldStop: shouldStop, onProgress: onProgress)
     }
 
     package var isInterrupted: Bool { shouldStop() }
@@ -129,6 +116,28 @@ package struct Effort: Sendable {
         map(model, [scenario], jobs: numbers.map { Job(scenario: 0, run: $0) }, body)
     }
 
+    /// The results of independent pieces of work, which run side by side and may simulate in parallel themselves. A
+    /// piece that is interrupted, or that has not begun by then, has no result.
+    package func finishedResults<Input: Sendable, Result: Sendable>(
+        of inputs: [Input], _ body: @escaping @Sendable (Input) throws -> Result
+    ) -> [Result?] {
+        let results = pool.threads.map(
+            inputs.indices, shouldStop: shouldStop, onProgress: { _ in onProgress(pool.work.runs) }, context: {},
+            body: { _, index in try? body(inputs[index]) })
+        return results + Array(repeating: nil, count: inputs.count - results.count)
+    }
+
+    /// Like `finishedResults`, but all results or none.
+    ///
+    /// - Parameter body: throws only if it is interrupted.
+    package func concurrently<Input: Sendable, Result: Sendable>(
+        _ inputs: [Input], _ body: @escaping @Sendable (Input) throws -> Result
+    ) throws(Interrupted) -> [Result] {
+        let results = finishedResults(of: inputs, body).compactMap(\.self)
+        guard results.count == inputs.count else { throw Interrupted() }
+        return results
+    }
+
     package struct Job: Sendable {
         /// An index into the scenarios.
         package let scenario: Int
@@ -144,21 +153,22 @@ package struct Effort: Sendable {
     ) -> [Result]? {
         // Jobs of one scenario run together, so that a thread reuses its simulation.
         let order = jobs.indices.sorted { (jobs[$0].scenario, $0) < (jobs[$1].scenario, $1) }
-        let results = pool.map(
-            0..<jobs.count, shouldStop: shouldStop, onProgress: { _ in onProgress(work.runs) },
+        let results = pool.threads.map(
+            0..<jobs.count, shouldStop: shouldStop, onProgress: { _ in onProgress(pool.work.runs) },
             context: { LastSimulation() },
-            body: { [seed, counters] last, index in
+            body: { [seed, pool] last, index in
                 let job = jobs[order[index]]
                 let simulation = last.simulation(of: job.scenario) {
-                    ClusterSimulation(model: model, scenario: scenarios[job.scenario], seed: seed)
+                    ClusterSimulation(
+                        model: model, scenario: scenarios[job.scenario], seed: seed, warmUps: pool.warmUps)
                 }
+                simulation.skipsIdleGossip = pool.skipsIdleGossip
                 let eventsBefore = simulation.eventsDispatched
                 let result = body(simulation, job.run)
-                counters.events.add(simulation.eventsDispatched - eventsBefore, ordering: .relaxed)
-                counters.runs.add(1, ordering: .relaxed)
+                pool.countRun(events: simulation.eventsDispatched - eventsBefore)
                 return result
             })
-        onProgress(work.runs)
+        onProgress(pool.work.runs)
         guard results.count == jobs.count else { return nil }
         return zip(order, results).sorted { $0.0 < $1.0 }.map(\.1)
     }

@@ -20,6 +20,7 @@ package struct MaintenanceObserver: WorldObserver {
     /// How long nothing may change before the cluster counts as stuck, during the work and after it, ns; nil stops
     /// watching when the work is done.
     private let stallTimeouts: (working: Int64, settling: Int64)?
+    private var endsAtResyncLoop = false
 
     private struct PodView: Equatable {
         var life: UInt32
@@ -32,7 +33,10 @@ package struct MaintenanceObserver: WorldObserver {
     package init(_ goal: MaintenanceGoal) { (self.goal, stallTimeouts) = (goal, nil) }
 
     /// Watches until the cluster has settled after the work, or nothing changes any more.
-    package init(_ goal: MaintenanceGoal, settling model: SystemModel) {
+    ///
+    /// - Parameter endsAtResyncLoop: the rest of the work is not needed once a resync is known to fail.
+    package init(_ goal: MaintenanceGoal, settling model: SystemModel, endsAtResyncLoop: Bool = false) {
+        self.endsAtResyncLoop = endsAtResyncLoop
         let settling = StandardFaults(model).horizon + Int64(model.environment.process.fullCopy.quantile(0.99))
         self.goal = goal
         let waiting = goal.isUpgrade ? UpgradeProcedure(model).timeBetweenDrains : 0
@@ -69,7 +73,7 @@ package struct MaintenanceObserver: WorldObserver {
     private func isOver(at time: Int64, _ world: ClusterSimulation) -> Bool {
         guard let stallTimeouts else { return doneAt != nil }
         // The rest can't change the verdict, but the downtime is only known while writes are accepted.
-        if world.isInResyncLoop, doneAt != nil, !world.refusesWrites { return true }
+        if world.isInResyncLoop, doneAt != nil || endsAtResyncLoop, !world.refusesWrites { return true }
         let quiet = time - changedAt
         guard let doneAt else { return quiet >= stallTimeouts.working }
         if time > doneAt, world.isSettled { return true }

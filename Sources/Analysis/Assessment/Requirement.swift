@@ -1,5 +1,6 @@
 import Statistics
 package import Survival
+import Synchronization
 
 /// The result of one condition of a gate: a kind of fault must be survived within a downtime limit.
 package struct RequirementResult: Sendable {
@@ -9,19 +10,26 @@ package struct RequirementResult: Sendable {
     package let verdict: Verdict
     /// The result that decides the verdict; nil if the cluster has no such fault.
     package let worst: FaultResult?
+
+    /// The runs of that result that recover, but only after the limit.
+    package var slowRuns: [Trial] { worst?.trials.filter { $0.downtime > limit && $0.downtime.isFinite } ?? [] }
 }
 
 extension Assessment {
     /// The fraction of runs that may exceed a limit: the limit applies to the 99th percentile.
-    private static let allowedExcess = 0.01
+    package static let allowedExcess = 0.01
     /// With none of this many runs over the limit, the 99th percentile is below it with 95 % confidence.
     private static let runsForDecision = 300
 
     /// Judges every fault of a kind. A downtime near the limit is sampled until it is decided, however few runs were
     /// asked for.
     ///
-    /// - Parameter limit: ns; nil for the usual one.
-    package func judge(_ kind: FaultKind, within limit: Double?) throws(Interrupted) -> RequirementResult {
+    /// - Parameters:
+    ///   - limit: ns; nil for the usual one.
+    ///   - maxRuns: a fault that is not decided after this many runs is left undecided.
+    package func judge(_ kind: FaultKind, within limit: Double?, maxRuns: Int = .max) throws(Interrupted)
+        -> RequirementResult
+    {
         let limit = limit ?? defaultLimit(of: kind)
         var results: [FaultResult] = []
         // One class that fails decides the gate, so the rules go first.
@@ -29,7 +37,8 @@ extension Assessment {
         for (faults, _) in classes.sorted(by: { $0.severity > $1.severity }) {
             if results.contains(where: { $0.verdict.harm != nil }) { break }
             let mayPass = results.allSatisfy(\.verdict.isSurvival) && verdict(of: faults.members, .passed).isSurvival
-            let (trials, withData) = try sample(faults, limit: limit, isThorough: mayPass)
+            let (trials, withData) = try sample(faults, limit: limit, isThorough: mayPass, maxRuns: maxRuns)
+            judgedRuns.withLock { $0[faults.simulated] = max($0[faults.simulated] ?? 0, trials.count) }
             let (test, runs) = (LoadTest(trials, gateLimit: limit), SampleSize(model).runsWithFix)
             let failure = withData == .passed ? try failureIfFull(faults, test, runs: runs) : nil
             let simulated = failure == nil ? withData : .failsIfFull
@@ -47,25 +56,43 @@ extension Assessment {
 
     /// - Parameter isThorough: false if the gate can't pass anyway, and the runs can only show that it fails.
     private func sample(
-        _ faults: FaultClass, limit: Double, isThorough: Bool
+        _ faults: FaultClass, limit: Double, isThorough: Bool, maxRuns: Int
     ) throws(Interrupted) -> ([Trial], SimulatedResult) {
         let size = SampleSize(model)
         let least = max(effort.isFixed ? effort.runCount : 0, faults.simulated.count)
-        let steps =
+        let allSteps =
             size.isLarge ? [8, 100, Self.runsForDecision, 600] : [24, Self.runsForDecision, 600, 1200, 2400, 4800]
+        let steps = allSteps.filter { $0 <= max(maxRuns, Self.runsForDecision) }
         var found: [Trial] = []
         for count in isThorough ? steps : [min(steps[0], effort.runCount)] {
             found = try trials(of: faults, count: max(count, isThorough ? least : 1))
             if let harm = found.harm { return (found, .failed(harm)) }
-            guard let late = Proportion(found.count { $0.downtime > limit }, of: found.count) else { break }
-            // The test is repeated as runs are added, so a failure needs more confidence than a single test would.
-            if late.clopperPearson(confidence: 0.99).low > Self.allowedExcess { return (found, .failed(.tooSlow)) }
-            if late.clopperPearson(confidence: 0.9).high <= Self.allowedExcess { return (found, .passed) }
+            let late = found.count { $0.downtime > limit }
+            if Self.fails(late: late, of: found.count) { return (found, .failed(.tooSlow)) }
+            if Self.passes(late: late, of: found.count) { return (found, .passed) }
             // Runs of a large cluster are slow, so it gets the benefit of a wide margin.
             if size.isLarge, found.count >= 100, found.allSatisfy({ $0.downtime < 0.9 * limit }) {
                 return (found, .passed)
             }
+            if Self.staysUndecided(late: late, of: found.count, upTo: steps[steps.count - 1]) { break }
         }
         return (found, isThorough ? .tooClose : .passed)
+    }
+
+    /// The test is repeated as runs are added, so a failure needs more confidence than a single test would.
+    private static func fails(late: Int, of runs: Int) -> Bool {
+        Proportion(late, of: runs).map { $0.clopperPearson(confidence: 0.99).low > allowedExcess } ?? false
+    }
+
+    private static func passes(late: Int, of runs: Int) -> Bool {
+        Proportion(late, of: runs).map { $0.clopperPearson(confidence: 0.9).high <= allowedExcess } ?? false
+    }
+
+    /// The gate can't pass even if no further run is late. It would not fail either if the further runs were late at
+    /// the upper quartile of the rates that fit those so far.
+    static func staysUndecided(late: Int, of runs: Int, upTo most: Int) -> Bool {
+        guard runs < most, !passes(late: late, of: most), let rate = Proportion(late, of: runs) else { return false }
+        let further = rate.clopperPearson(confidence: 0.5).high * Double(most - runs)
+        return !fails(late: late + Int(further), of: most)
     }
 }

@@ -1,3 +1,4 @@
+package import Survival
 package import SystemModel
 
 /// How much to simulate. The cost of a simulated second grows faster than the square of the server count, and the
@@ -75,6 +76,12 @@ package struct SampleSize: Sendable {
         case .large: 4
         case .huge: 2
         }
+    }
+
+    /// Runs with which a candidate of a plan is screened. In a large cluster, a restart of every server takes as long
+    /// to simulate as twenty other faults.
+    package func screeningRuns(of kind: FaultKind) -> Int {
+        isLarge && (kind == .restartAll || kind == .rollingRestart) ? 1 : comparisons
     }
 
     /// Runs per fault behind a figure that says what a change achieves.

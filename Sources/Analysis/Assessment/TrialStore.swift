@@ -1,3 +1,4 @@
+import Parallelism
 import RedisCluster
 import Quantities
 import DiscreteEvent
@@ -8,33 +9,45 @@ package import SystemModel
 /// The runs of one model. Each is simulated once, when it is first asked for.
 ///
 /// Run `n` of every fault, and of every model, uses the same random numbers, so runs can be compared in pairs.
-final class TrialStore {
+final class TrialStore: Sendable {
     let model: SystemModel
     private let effort: Effort
-    private var series: [[Fault]: [Trial]] = [:]
+    /// Maintenance is not followed beyond the first resync that will never finish.
+    private let endsAtResyncLoop: Bool
+    private let series = Memo<[Fault], Guarded<[Trial]>>()
+    private let knownFullest = Once<TrialStore?>()
 
     /// Kubernetes needs about eight minutes to replace a pod of a lost worker and move its disk, ns.
     private static let replacementTime: Int64 = 900_000_000_000
 
-    init(_ model: SystemModel, _ effort: Effort) {
-        self.model = model
-        self.effort = effort
+    init(_ model: SystemModel, _ effort: Effort, endsAtResyncLoop: Bool = false) {
+        (self.model, self.effort, self.endsAtResyncLoop) = (model, effort, endsAtResyncLoop)
     }
 
     /// The runs with as much data as fits; nil if the size is known or has no bound.
-    private(set) lazy var fullest: TrialStore? = model.fullest.map { TrialStore($0, effort) }
+    var fullest: TrialStore? { knownFullest.value { model.fullest.map { TrialStore($0, effort) } } }
 
     /// The first `count` runs of a class, which take its faults in turn.
     func trials(of faults: [Fault], count: Int) throws(Interrupted) -> [Trial] {
-        // The first runs wait for Kubernetes. The others do so only if that changed the result of one of these.
-        let pilotRuns = SampleSize(model).pilotRuns
-        try extend(faults, to: min(count, pilotRuns), waits: true)
-        try extend(faults, to: count, waits: known(faults).prefix(pilotRuns).contains(where: \.changedLate))
-        return Array(known(faults).prefix(count))
+        try series(of: faults).use { known throws(Interrupted) in
+            // The first runs wait for Kubernetes. The others do so only if that changed the result of one of these.
+            let pilotRuns = SampleSize(model).pilotRuns
+            known += try simulate(faults, runs: (0..<min(count, pilotRuns)).dropFirst(known.count), waits: true)
+            let waits = known.prefix(pilotRuns).contains(where: \.changedLate)
+            known += try simulate(faults, runs: (0..<count).dropFirst(known.count), waits: waits)
+            return Array(known.prefix(count))
+        }
+    }
+
+    /// One run of a fault, without those before it.
+    func trial(of fault: Fault, run: Int) throws(Interrupted) -> Trial {
+        try simulate([fault], runs: run..<run + 1, waits: true)[0]
     }
 
     /// The runs that exist already.
-    func known(_ faults: [Fault]) -> [Trial] { series[faults] ?? [] }
+    func known(_ faults: [Fault]) -> [Trial] { series(of: faults).use { $0 } }
+
+    private func series(of faults: [Fault]) -> Guarded<[Trial]> { series.value(for: faults) { Guarded([]) } }
 
     /// A simulation that repeats a run, so that it can be shown step by step.
     func simulation(repeating trial: Trial) -> ClusterSimulation {
@@ -50,9 +63,8 @@ final class TrialStore {
 
     private func model(for fault: Fault) -> SystemModel { fault.kind.needsWrites ? model.underLoad : model }
 
-    private func extend(_ faults: [Fault], to count: Int, waits: Bool) throws(Interrupted) {
-        let first = known(faults).count
-        guard count > first else { return }
+    private func simulate(_ faults: [Fault], runs: Range<Int>, waits: Bool) throws(Interrupted) -> [Trial] {
+        guard !runs.isEmpty else { return [] }
         let standard = StandardFaults(model)
         let model = model(for: faults[0])
         let goals = faults.map { fault in
@@ -67,8 +79,10 @@ final class TrialStore {
             } ?? stallTimeout
             + Self.replacementTime + model.longestRecoveryOfData
         let scenarios = faults.map { standard.scenario(of: $0, horizon: horizon) }
-        let workWatches = goals.map { $0.map { MaintenanceObserver($0, settling: model) } }
-        let jobs = (first..<count).map { Effort.Job(scenario: $0 % faults.count, run: $0) }
+        let workWatches = goals.map {
+            $0.map { MaintenanceObserver($0, settling: model, endsAtResyncLoop: endsAtResyncLoop) }
+        }
+        let jobs = runs.map { Effort.Job(scenario: $0 % faults.count, run: $0) }
         let trials = effort.map(model, scenarios, jobs: jobs) { simulation, run in
             let member = run % faults.count
             simulation.skipsIdleUpgradeTime = true
@@ -90,7 +104,7 @@ final class TrialStore {
                 resyncFailure: model.resyncFailure(after: outcome))
         }
         guard let trials else { throw Interrupted() }
-        series[faults, default: []] += trials
+        return trials
     }
 }
 

@@ -1,11 +1,12 @@
 package import Assessment
 import DiscreteEvent
+import Parallelism
 import Statistics
 package import Survival
 package import SystemModel
 
 /// A year of a cluster at its expected rates, and at the low and high ends of their ranges.
-package struct AvailabilityStudy {
+package struct AvailabilityStudy: Sendable {
     package let state: ClusterState
     package let expected: YearForecast
     package let low: YearForecast
@@ -41,10 +42,12 @@ package struct AvailabilityStudy {
     }
 
     private static func forecaster(_ assessment: Assessment) -> YearForecaster {
-        YearForecaster(assessment.state, costs: SimulatedCosts(assessment, runs: runs(assessment)), assessment.effort)
+        let (today, drains) = runs(assessment)
+        let costs = SimulatedCosts(assessment, runs: ({ _ in today }, drains))
+        return YearForecaster(assessment.state, costs: costs, assessment.effort)
     }
 
-    private static func runs(_ assessment: Assessment) -> SimulatedCosts.Runs {
+    private static func runs(_ assessment: Assessment) -> (today: Int, drains: Int) {
         let (size, effort) = (SampleSize(assessment.model), assessment.effort)
         return effort.isFixed ? (effort.runCount, effort.runCount) : (size.runsWithFix, size.comparisons)
     }
@@ -136,20 +139,24 @@ extension AvailabilityStudy {
 }
 
 /// The year of a cluster of unknown size, with as much data as fits. It is only simulated if a target depends on it.
-private final class FullestYear {
+private final class FullestYear: Sendable {
     private let assessment: Assessment
+    private let known = Once<Double>()
 
     init(_ assessment: Assessment) { self.assessment = assessment }
 
     /// Seconds at the high rates. It is infinite if the year needs repairs, and 0 if there is no such dataset.
-    private(set) lazy var downtime: Double = {
-        guard let full = assessment.model.fullest.map(assessment.assessing) else { return 0 }
+    var downtime: Double { known.value(simulate) }
+
+    private func simulate() -> Double {
+        guard let full = assessment.model.fullest.map({ assessment.assessing($0) }) else { return 0 }
         let runs = SampleSize(full.model).pilotRuns
-        let forecaster = YearForecaster(full.state, costs: SimulatedCosts(full, runs: (runs, runs)), full.effort)
+        let costs = SimulatedCosts(full, runs: ({ _ in runs }, runs))
+        let forecaster = YearForecaster(full.state, costs: costs, full.effort)
         guard let year = try? forecaster.forecast(at: .high, .init(years: 1250, work: 500_000)), !year.leavesDamage
         else { return .infinity }
         return year.downtime.value
-    }()
+    }
 }
 
 extension YearForecast {

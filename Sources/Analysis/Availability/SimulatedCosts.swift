@@ -1,57 +1,58 @@
 package import Assessment
 import ClusterModel
 import Kubernetes
-import Survival
+package import Survival
 package import SystemModel
 
 /// Costs from the trial store. Drains are simulated for each kind of placement that a year reaches, and the other
 /// events for today's placement.
 package final class SimulatedCosts: EventCosts {
     /// Runs of each event with today's placement, and of each kind of drain.
-    package typealias Runs = (today: Int, drains: Int)
+    package typealias Runs = (today: @Sendable (FaultKind) -> Int, drains: Int)
+
+    /// The costs that a cluster passes on to a changed one in which drains take the same course.
+    package struct Inheritance: Sendable {
+        fileprivate let drains: [CostedEvent: EventCost]
+        /// It provides the time in which a lost worker's pods are replaced.
+        fileprivate let assessment: Assessment
+    }
 
     private let assessment: Assessment
     private let runs: Runs
-    /// The costs of the unchanged cluster, and the test for events on which the change has no effect.
-    private let inherited: (costs: SimulatedCosts, applies: (CostedEvent) -> Bool)?
-    private var known: [CostedEvent: EventCost] = [:]
+    private let replacingWorkers: Assessment
+    private var known: [CostedEvent: EventCost]
     private var replacementTimes: [Double]?
 
-    package init(_ assessment: Assessment, runs: Runs) {
-        (self.assessment, self.runs, inherited) = (assessment, runs, nil)
-    }
-
-    /// The costs of a changed cluster, which are simulated again only for the events that the change affects.
-    package init(_ changed: Assessment, like base: SimulatedCosts, unless isAffected: @escaping (CostedEvent) -> Bool) {
-        (assessment, runs, inherited) = (changed, base.runs, (base, { !isAffected($0) }))
+    package init(_ assessment: Assessment, runs: Runs, inheriting inherited: Inheritance? = nil) {
+        (self.assessment, self.runs) = (assessment, runs)
+        (known, replacingWorkers) = (inherited?.drains ?? [:], inherited?.assessment ?? assessment)
     }
 
     private var model: SystemModel { assessment.model }
 
-    /// The object that stores an event's cost.
-    private func owner(of event: CostedEvent) -> SimulatedCosts {
-        guard let inherited, inherited.applies(event) else { return self }
-        return inherited.costs.owner(of: event)
+    /// The costs so far.
+    package var inheritance: Inheritance {
+        let drains = known.filter { if case .evacuation = $0.key { true } else { false } }
+        return Inheritance(drains: drains, assessment: replacingWorkers)
     }
 
     package func cost(of event: CostedEvent, example: () -> (Situation, String?)) throws(Interrupted) -> EventCost {
-        let owner = owner(of: event)
-        if let cost = owner.known[event] { return cost }
+        if let cost = known[event] { return cost }
         let cost: EventCost
         if case .evacuation(let evacuation) = event {
             let (situation, worker) = example()
             cost = try simulate(evacuation, of: worker ?? "", in: situation)
         } else {
-            cost = try owner.simulateToday(event)
+            cost = try simulateToday(event)
         }
-        owner.known[event] = cost
+        known[event] = cost
         return cost
     }
 
     package func replacementTime() throws(Interrupted) -> Double? {
-        if let inherited { return try inherited.costs.replacementTime() }
         if replacementTimes == nil {
-            replacementTimes = try trials(of: .loseWorker).compactMap(\.restoredAt).map { Double($0) / 1e9 }.sorted()
+            let losses = try replacingWorkers.results(of: .loseWorker, runs: runs.today(.loseWorker)).flatMap(\.trials)
+            replacementTimes = losses.compactMap(\.restoredAt).map { Double($0) / 1e9 }.sorted()
         }
         let times = replacementTimes ?? []
         return times.isEmpty ? nil : times[times.count / 2]
@@ -60,7 +61,7 @@ package final class SimulatedCosts: EventCosts {
     // MARK: With today's placement
 
     private func trials(of kind: FaultKind) throws(Interrupted) -> [Trial] {
-        try assessment.results(of: kind, runs: runs.today).flatMap(\.trials)
+        try assessment.results(of: kind, runs: runs.today(kind)).flatMap(\.trials)
     }
 
     private func simulateToday(_ event: CostedEvent) throws(Interrupted) -> EventCost {
@@ -87,7 +88,7 @@ package final class SimulatedCosts: EventCosts {
     /// If no worker's loss is survived today, a master that hangs shows how long a failover takes.
     private func survivedLosses() throws(Interrupted) -> [Trial] {
         let losses = failovers(try trials(of: .loseWorker))
-        return losses.count >= runs.today ? losses : survivable(try trials(of: .freeze))
+        return losses.count >= runs.today(.loseWorker) ? losses : survivable(try trials(of: .freeze))
     }
 
     private func failovers(_ trials: [Trial]) -> [Trial] { survivable(trials).filter { $0.downtime > 0 } }
@@ -103,7 +104,7 @@ package final class SimulatedCosts: EventCosts {
         let action = Action.restartServers(atOnce: 1, downtime: 3_000_000_000, handsOver: handsOver)
         let scenario = StandardFaults(model).scenario(
             "rolling restart", action, horizon: Maintenance.longestHorizon(model))
-        let count = min(runs.today, SampleSize(model).pilotRuns)
+        let count = min(runs.today(.rollingRestart), SampleSize(model).pilotRuns)
         guard let outcomes = assessment.effort.outcomes(model, scenario, count: count) else { throw Interrupted() }
         let promotions = Double(outcomes.reduce(0) { $0 + $1.promotions }) / Double(count * model.shape.masters)
         return EventCost(downtimes: outcomes.map { $0.anySlotOutage / 1e9 }, promotion: min(1, promotions))

@@ -23,6 +23,7 @@ package struct DesignSearch {
     /// The designs that the rules allow, but that were left out to save time.
     package private(set) var skipped = 0
 
+    private let menu: DesignSpace
     private let goal: Goal
     private var timeouts: [Int64] = []
     /// The sum of the servers of all screened designs.
@@ -40,8 +41,10 @@ package struct DesignSearch {
     private static let maxWork = 100
     private static let maxSaferDesigns = 2
 
-    package init(_ menu: DesignSpace, goal: Goal, judge: inout some DesignEvaluator) throws {
-        (self.goal, rejections) = (goal, menu.tooSmall)
+    package init(_ menu: DesignSpace, goal: Goal) { (self.menu, self.goal, rejections) = (menu, goal, menu.tooSmall) }
+
+    /// If the evaluator throws, the search keeps what it has found so far.
+    package mutating func run(judge: inout some DesignEvaluator) throws {
         timeouts = menu.nodeTimeouts.filter { goal.rejection(ofNodeTimeout: $0) == nil }
         let tooLong = menu.nodeTimeouts.compactMap(goal.rejection(ofNodeTimeout:)).last
         obstacle = timeouts.isEmpty ? tooLong : menu.tooSmall.last

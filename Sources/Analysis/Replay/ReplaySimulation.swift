@@ -39,8 +39,9 @@ package struct ReplaySimulation: Sendable {
     package func run(
         runCount count: Int, jobs: Int, shouldStop: @escaping @Sendable () -> Bool = { false }
     ) -> [[Seen]] {
-        ThreadPool(size: jobs).map(0..<count, shouldStop: shouldStop) {
-            let simulation = ClusterSimulation(model: model, scenario: scenario, seed: seed)
+        let warmUps = SharedWarmUps()
+        return ThreadPool(size: jobs).map(0..<count, shouldStop: shouldStop) {
+            let simulation = ClusterSimulation(model: model, scenario: scenario, seed: seed, warmUps: warmUps)
             simulation.beginning = beginning
             return simulation
         } body: { simulation, index in

@@ -10,9 +10,9 @@ package struct StageForecast: Sendable {
     private let predictions: [Prediction]
 
     package init(model: SystemModel, scenario: Scenario, polling: Polling, options: ReplayOptions) {
-        let (seed, timeline) = (options.seed, scenario.timeline)
+        let (seed, timeline, warmUps) = (options.seed, scenario.timeline, SharedWarmUps())
         let runs = ThreadPool(size: options.jobs).map(0..<options.runCount, shouldStop: options.shouldStop) {
-            ClusterSimulation(model: model, scenario: scenario, seed: seed)
+            ClusterSimulation(model: model, scenario: scenario, seed: seed, warmUps: warmUps)
         } body: { simulation, index -> [Int64?] in
             _ = simulation.watch(index, askedEvery: polling.views)
             let unknown = NodeName(high: 0, middle: 0, low: 0)

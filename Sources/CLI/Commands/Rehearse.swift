@@ -71,24 +71,40 @@ package enum Program {
     package static func main() {
         InvariantFailure.install()
         signal(SIGPIPE, SIG_IGN)
+        exit(run(Array(CommandLine.arguments.dropFirst())))
+    }
+
+    /// Runs a command without starting a process, and returns what the program would have printed and its exit status.
+    package static func capture(_ arguments: [String]) -> (status: Int32, output: String, errors: String) {
+        var status: Int32 = 0
+        let (output, errors) = StandardStream.capture { status = run(arguments) }
+        return (status, output, errors)
+    }
+
+    /// Returns the exit status.
+    private static func run(_ arguments: [String]) -> Int32 {
+        var words = arguments
+        if !isCluster(words.first), let text = MainHelp.text(for: words) {
+            print(answer: text)
+            return 0
+        }
         do {
-            var words = Array(CommandLine.arguments.dropFirst())
-            if !isCluster(words.first), let text = MainHelp.text(for: words) { return print(answer: text) }
             if isCluster(words.first) || beginsWithChart(words) { words.insert("overview", at: 0) }
             try refuseUnknownCommand(words)
             if words.first == "help" { try refuseUnknownCommand(Array(words.dropFirst())) }
             var command = try Rehearse.parseAsRoot(words)
             try command.run()
+            return 0
         } catch is CancellationError {
-            exit(Interruption.exitStatus)
+            return Interruption.exitStatus
         } catch is Interrupted {
-            exit(Interruption.exitStatus)
+            return Interruption.exitStatus
         } catch let error as UsageError {
-            end(with: ValidationError(error.description))
+            return report(ValidationError(error.description))
         } catch {
-            guard let status = status(of: error) else { end(with: error) }
+            guard let status = status(of: error) else { return report(error) }
             Console.error("\(error)")
-            exit(status)
+            return status
         }
     }
 
@@ -124,13 +140,13 @@ package enum Program {
     }
 
     /// Help and the version are written like results, so incomplete output is an error. Anything else is a usage error.
-    private static func end(with error: any Error) -> Never {
+    private static func report(_ error: any Error) -> Int32 {
         let status = Rehearse.exitCode(for: error)
         let message = Rehearse.fullMessage(for: error)
         if !message.isEmpty {
             if status.isSuccess { print(answer: message) } else { Console.error(message) }
         }
-        exit(status.rawValue)
+        return status.rawValue
     }
 
     /// Suggests the nearest command for a mistyped one, which the parser would only call unexpected. For a file or a

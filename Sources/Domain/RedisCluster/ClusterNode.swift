@@ -55,6 +55,8 @@ package struct ClusterNode: ~Copyable, Sendable {
     var mayNeedMigration = false
     var migrationIsStale = true
 
+    private let passedByAddress = PassedByAddress()
+
     package var conf: RedisConf {
         didSet { table.gossipPercentage = conf.gossipPercentage }
     }

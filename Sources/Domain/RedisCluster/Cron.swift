@@ -273,7 +273,7 @@ extension ClusterNode {
         return needsFullTick ? 0 : earliest
     }
 
-    private var needsReplicaAttention: Bool {
+    var needsReplicaAttention: Bool {
         guard isReplica else { return false }
         guard master != noPeer else { return true }
         return table.peers[Int(master)].flags.has(.fail) || replication.following == noAddress || mayNeedMigration

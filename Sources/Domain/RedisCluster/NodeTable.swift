@@ -33,6 +33,8 @@ package struct NodeTable: ~Copyable, Sendable {
         didSet { updateGossipWanted() }
     }
 
+    private let passedByAddress = PassedByAddress()
+
     package init() {}
 
     /// Reserves storage for `nodes` entries in the slab shared by all tables.

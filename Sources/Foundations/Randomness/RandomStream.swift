@@ -95,6 +95,7 @@ public enum StreamPurpose: UInt64, Sendable {
     case test = 19
     case replay = 20
     case clusterOperator = 21
+    case warmUp = 22
     case resampling = 30
 }
 

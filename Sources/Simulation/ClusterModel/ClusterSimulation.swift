@@ -55,6 +55,13 @@ package final class ClusterSimulation {
     /// not every tick runs clusterCron.
     package var batchesQuietTicks: Bool
 
+    // Rest
+    var sleep = BusSleep()
+    let warmUps: SharedWarmUps
+    /// If false, the bus never sleeps and each run has its own warm-up. That is slower, and a test shows that the
+    /// outcomes have the same distribution.
+    package var skipsIdleGossip = true
+
     // Network, Storage, Faults, Pods
     var network: Network
     var storage: Storage
@@ -72,7 +79,9 @@ package final class ClusterSimulation {
     package internal(set) var watch = Watch()
     var outcome = Outcome(runNumber: 0)
 
-    package init(model: SystemModel, scenario: Scenario?, seed: UInt64) {
+    /// - Parameter warmUps: pass the same to simulations of similar clusters, to save time.
+    package init(model: SystemModel, scenario: Scenario?, seed: UInt64, warmUps: SharedWarmUps = SharedWarmUps()) {
+        self.warmUps = warmUps
         self.model = model
         self.scenario = scenario
         self.seed = seed
@@ -86,7 +95,7 @@ package final class ClusterSimulation {
         writeBytesPerNanosecond = model.writeBytesPerNanosecond
         events = EventList(minimumCapacity: 1024)
         cronPeriods = CronPeriods(hz: model.conf.hz)
-        costs = Costs(model.environment, tickPeriod: cronPeriods.period)
+        costs = Costs(model.environment, tickPeriod: cronPeriods.period, nodeTimeout: model.conf.nodeTimeout)
         batchesQuietTicks = cronPeriods.cluster == 1
         servers = Servers(
             model: model,
@@ -176,8 +185,10 @@ package final class ClusterSimulation {
 
     @inline(never)
     private func dispatchRare(_ event: Event) {
+        if event.isChange { noteChange() }
         switch event {
-        case .arrive, .wake: break
+        case .arrive, .wake, .warmUpEnds: break
+        case .restCheck: checkForRest()
         case .connectDone(let connection, let generation, let succeeded):
             connectDone(connection, generation, succeeded: succeeded)
         case .closed(let connection, let generation, let atAcceptor):

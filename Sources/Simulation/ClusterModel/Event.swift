@@ -43,4 +43,8 @@ enum Event: BitwiseCopyable {
     case asked(Int16)
     /// An exiting master told this replica to take over.
     case handOver(Int16, generation: UInt32)
+    /// The bus may fall asleep; see `BusSleep`.
+    case restCheck
+    /// A bus that has slept through the warm-up wakes.
+    case warmUpEnds
 }

@@ -27,6 +27,8 @@ extension ClusterSimulation {
         servingChanged(at: 0)
         scheduleTimeline()
         pods?.retryPending(self)
+        beginRestChecks()
+        adoptSharedWarmUp()
     }
 
     /// The warm-up time before the fault, in addition to a node timeout, ns. Gossip spreads pong times in whole
@@ -50,6 +52,7 @@ extension ClusterSimulation {
     /// Resets every component for the next run.
     private func reset() {
         events.removeAll()
+        sleep = BusSleep()
         bus.reset()
         resetProcesses()
         var boot = stream(.wallClock, 1)

@@ -13,6 +13,7 @@ package struct Runner: Sendable {
     /// The number of the run in a table's first row.
     private let first: Int
     private let onEnd: OnEnd?
+    private let warmUps = SharedWarmUps()
 
     /// Inspects a run that has just ended, without changing anything. Called on the simulation threads.
     package typealias OnEnd = @Sendable (_ simulation: ClusterSimulation, _ outcome: Outcome) -> Void
@@ -52,7 +53,7 @@ package struct Runner: Sendable {
         let done = ThreadPool(size: threads).forEach(
             known..<count, shouldStop: shouldStop, onProgress: { onProgress(known + $0) },
             context: {
-                let simulation = ClusterSimulation(model: model, scenario: scenario, seed: seed)
+                let simulation = ClusterSimulation(model: model, scenario: scenario, seed: seed, warmUps: warmUps)
                 simulation.recorder.keepsServing = onEnd != nil
                 return simulation
             },

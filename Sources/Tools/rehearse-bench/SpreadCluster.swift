@@ -5,8 +5,6 @@ struct SpreadCluster {
     let masters: Int
     let replicasPerMaster: Int
     let workers: Int
-    /// Two masters are in one zone, which makes its loss fatal.
-    var hasFatalZone = false
 
     private var pods: Range<Int> { 0..<masters * (1 + replicasPerMaster) }
 
@@ -39,24 +37,9 @@ struct SpreadCluster {
         return file.path
     }
 
-    /// - Returns: the path of a workload of about 3 GB for each of three shards.
-    static func writeWorkload(into folder: URL) throws -> String {
-        let text = """
-            apiVersion: rehearse/v1
-            kind: Demand
-            metadata: {name: bench}
-            spec: {keys: 24M, keySize: 40, values: [{type: string, share: 100%, size: 300}], reads: 45k/s, writes: 6k/s}
-
-            """
-        let file = folder.appending(path: "demand.yaml")
-        try Data(text.utf8).write(to: file)
-        return file.path
-    }
-
     /// Neighbouring workers are in different zones, and each round of replicas is one zone further than its masters.
     private func worker(of pod: Int) -> Int {
         let (shard, round) = (pod % masters, pod / masters)
-        if hasFatalZone { return ((shard == 1 ? 3 : shard) + round * 4) % workers }
         return (shard + round * (masters < workers ? 4 : 1)) % workers
     }
 

@@ -3,7 +3,7 @@ import Foundation
 let usage = """
     Usage: rehearse-bench [--rounds N] [--no-rivals] [--model-only] [--case WORD] [--check]
            rehearse-bench --nodes N [--rounds N]
-           rehearse-bench --overview PROGRAM [--overview OTHER] [--chart PATH] [--case WORD] [--check]
+           rehearse-bench --overview PROGRAM [--against OTHER] [--chart PATH] [--case WORD] [--check]
            rehearse-bench --watch PROGRAM [--check]
 
     Measures the event list's throughput per CPU second, and compares it with Cimba and SimPy on the same events. If
@@ -15,8 +15,8 @@ let usage = """
 
     --nodes N simulates a few seconds of an idle cluster of N servers, and prints the CPU time per second.
 
-    --overview times that build of rehearse on clusters of 6 to 300 pods instead. Repeat it to compare two builds.
-    --chart adds the overview of that Helm chart, which needs helm.
+    --overview times that build of rehearse on clusters of 6 to 300 pods instead. With --against and a build of
+    890ef6d9, the goals are fractions of that build's times. --chart adds the overview of that Helm chart, which needs helm.
 
     --watch measures the CPU and memory of that build's `watch` with 60 idle servers. It needs redis-server.
     """
@@ -32,7 +32,8 @@ var modelOnly = false
 var checksTargets = false
 var onlyCase: String?
 var nodes: Int?
-var programs: [String] = []
+var program: String?
+var baseline: String?
 var watcher: String?
 var chart: String?
 var arguments = CommandLine.arguments.dropFirst()
@@ -55,7 +56,10 @@ while let argument = arguments.popFirst() {
         nodes = value
     case "--overview":
         guard let path = arguments.popFirst() else { stop("--overview takes a program\n\n\(usage)", status: 64) }
-        programs.append(path)
+        program = path
+    case "--against":
+        guard let path = arguments.popFirst() else { stop("--against takes a program\n\n\(usage)", status: 64) }
+        baseline = path
     case "--chart":
         guard let path = arguments.popFirst() else { stop("--chart takes a path\n\n\(usage)", status: 64) }
         chart = path
@@ -86,11 +90,12 @@ if let nodes {
         stop("\(error)", status: 70)
     }
 }
-if !programs.isEmpty || watcher != nil {
+if program != nil || watcher != nil {
     do {
         var targets = Targets()
-        if !programs.isEmpty {
-            try OverviewBenchmark(programs: programs, root: root, chart: chart).run(named: onlyCase, targets: &targets)
+        if let program {
+            try OverviewBenchmark(program: program, baseline: baseline, root: root, chart: chart).run(
+                named: onlyCase, targets: &targets)
         }
         if let watcher { try WatchBenchmark(program: watcher).run(targets: &targets) }
         exit(checksTargets && !targets.missed.isEmpty ? 1 : 0)

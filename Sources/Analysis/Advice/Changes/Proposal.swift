@@ -1,4 +1,5 @@
 import Assessment
+package import Indirection
 package import Kubernetes
 package import Runbook
 package import SystemModel
@@ -22,7 +23,7 @@ package struct Proposal: Sendable {
     package let title: String
     /// The workers, the placement, the roles and the servers' health afterwards; nil if it changes none of them. All
     /// other effects come from reading `files` back.
-    package let layout: SystemModel?
+    @Indirect package private(set) var layout: SystemModel?
     /// The part that changes the user's files.
     package let files: FileChange
     /// File changes that record the result of the steps. Without them, the next apply would undo the steps.

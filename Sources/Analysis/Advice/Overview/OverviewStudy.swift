@@ -5,7 +5,7 @@ package import Survival
 import SystemModel
 
 /// An overview of a cluster: the result of every event, the recommended changes, and the results with those changes.
-package struct OverviewStudy {
+package struct OverviewStudy: Sendable {
     /// The worst first.
     package private(set) var events: [OverviewEvent] = []
     /// The results of each kind that was simulated.
@@ -28,13 +28,23 @@ package struct OverviewStudy {
     }
 
     /// Simulates these kinds of fault. After an interruption, the study has those that were finished.
-    package mutating func simulate(_ kinds: [FaultKind]) throws(Interrupted) {
+    ///
+    /// - Parameter onStart: called for each kind when its runs begin, on any thread.
+    package mutating func simulate(_ kinds: [FaultKind], onStart: @escaping @Sendable (FaultKind) -> Void = { _ in })
+        throws(Interrupted)
+    {
         let grouping = EventGrouping(assessment: assessment)
-        for kind in kinds where grouping.isShown(kind) {
-            let found = try assessment.results(of: kind)
-            results[kind] = found
-            events = (events + grouping.events(found)).worstFirst
+        let shown = kinds.filter(grouping.isShown)
+        let finished = assessment.effort.finishedResults(of: shown) { [assessment] kind in
+            onStart(kind)
+            let results = try assessment.results(of: kind)
+            return (results: results, events: grouping.events(results))
         }
+        for case (let kind, let found?) in zip(shown, finished) {
+            results[kind] = found.results
+            events = (events + found.events).worstFirst
+        }
+        if finished.contains(where: { $0 == nil }) { throw Interrupted() }
     }
 
     /// A search for the others would take too long in a large cluster.
@@ -44,27 +54,36 @@ package struct OverviewStudy {
         return size.isHuge ? [.crash] : FaultKind.allCases.filter { !skipped.contains($0) }
     }
 
-    /// Finds the workload up to which each simulated kind of event is survived.
-    package mutating func findBreakingPoints() throws(Interrupted) {
-        for kind in kindsWithBreakingPoint {
-            if let point = try assessment.breakingPoint(of: results[kind] ?? []) { breakingPoints.append(point) }
-        }
-        breakingPoints.sort { $0.factor < $1.factor }
+    /// The workloads up to which these kinds of event are survived, if they were simulated.
+    package func breakingPoints(of kinds: [FaultKind]) throws(Interrupted) -> [BreakingPoint] {
+        try assessment.effort.concurrently(kindsWithBreakingPoint.filter(kinds.contains)) {
+            try assessment.breakingPoint(of: results[$0] ?? [])
+        }.compactMap(\.self)
     }
+
+    package mutating func add(_ points: [BreakingPoint]) {
+        func rank(_ point: BreakingPoint) -> (Double, Int) {
+            (point.factor, FaultKind.allCases.firstIndex(of: point.kind) ?? 0)
+        }
+        breakingPoints = (breakingPoints + points).sorted { rank($0) < rank($1) }
+    }
+
+    /// Finds the workload up to which each simulated kind of event is survived.
+    package mutating func findBreakingPoints() throws(Interrupted) { add(try breakingPoints(of: FaultKind.allCases)) }
 
     /// Finds the operator's action for each event whose downtime does not end by itself.
     package mutating func findInterventions() throws(Interrupted) {
-        let model = assessment.model
-        for (index, event) in events.enumerated()
-        where event.result.isDown && !event.result.hangs && event.result.resyncFailure == nil
-            && event.kind != .upgradeWorkers
-        {
-            let faults = StandardFaults(model)
-            let scenario = faults.scenario(of: event.result.trials[0].fault, horizon: 2 * faults.horizon)
-            events[index].rescue = try InterventionSearch(model, scenario).find(
-                insteadOf: event.result.aftermath.recovered.value, most: SampleSize(model).comparisons,
+        let rescues = try assessment.effort.concurrently(events) { [assessment] event -> Intervention? in
+            let (result, faults) = (event.result, StandardFaults(assessment.model))
+            guard result.isDown, !result.hangs, result.resyncFailure == nil, event.kind != .upgradeWorkers else {
+                return nil
+            }
+            let scenario = faults.scenario(of: result.trials[0].fault, horizon: 2 * faults.horizon)
+            return try InterventionSearch(faults.model, scenario).find(
+                insteadOf: result.aftermath.recovered.value, most: SampleSize(faults.model).comparisons,
                 assessment.effort)
         }
+        for index in events.indices { events[index].rescue = rescues[index] }
     }
 
     /// Adds each event's result after a plan.

@@ -33,12 +33,12 @@ struct Grade {
 }
 
 /// Judges candidates against the goal, and against the cluster as it is.
-final class Examiner {
+struct Examiner {
     let goal: PlanGoal
     /// The cluster after its repairs and the steps that the user insists on. No plan may be worse than this.
     let baseline: Candidate
     /// Events get few runs during the search. These kinds get all, because few have missed something.
-    var thorough: Set<FaultKind>
+    let thorough: Set<FaultKind>
     let checks: [Check]
     private let size: SampleSize
 
@@ -53,12 +53,46 @@ final class Examiner {
         checks = kinds.map(Check.event) + [.year, .findings]
     }
 
-    /// Whether more runs than those of the search would be simulated for the overview.
-    var hasThoroughRuns: Bool { !size.isLarge && baseline.assessment.effort.runCount > size.comparisons }
-
     func sample(_ kind: FaultKind) -> Candidate.Sample {
-        Candidate.Sample(kind: kind, runs: thorough.contains(kind) && hasThoroughRuns ? nil : size.comparisons)
+        guard thorough.contains(kind) else { return Candidate.Sample(kind: kind, runs: size.screeningRuns(of: kind)) }
+        let overviewHasMoreRuns = !size.isLarge && baseline.assessment.effort.runCount > size.comparisons
+        return Candidate.Sample(kind: kind, runs: overviewHasMoreRuns ? nil : size.comparisons)
     }
+
+    /// One check of one candidate.
+    typealias Question = (check: Check, candidate: Candidate)
+
+    /// Answers all questions at once.
+    ///
+    /// - Parameter others: further candidates that `answer` grades.
+    func concurrently<Answer: Sendable>(
+        _ questions: [Question], with others: [Candidate] = [],
+        _ answer: @escaping @Sendable (Question) throws -> Answer
+    ) throws(Interrupted) -> [Answer] {
+        let effort = baseline.assessment.effort
+        var candidates = [baseline] + others
+        for (_, candidate) in questions where !candidates.contains(where: { $0 === candidate }) {
+            candidates.append(candidate)
+        }
+        _ = try effort.concurrently(candidates) { $0.patched }
+        // Later candidates take runs from earlier ones, so their order must not depend on the threads.
+        for candidate in candidates { _ = candidate.assessment }
+        let withYear = questions.filter { $0.check == .year }.map(\.candidate)
+        for candidate in withYear.isEmpty ? [] : [baseline] + others + withYear { _ = candidate.year }
+        // A year is the longest task that does not run in parallel, so it starts first.
+        let order = questions.indices.sorted {
+            (questions[$0].check == .year ? 0 : 1, $0) < (questions[$1].check == .year ? 0 : 1, $1)
+        }
+        let answers = try effort.concurrently(order) { try answer(questions[$0]) }
+        return zip(order, answers).sorted { $0.0 < $1.0 }.map(\.1)
+    }
+
+    func grades(_ questions: [Question]) throws(Interrupted) -> [Grade] {
+        try concurrently(questions) { try grade($0.check, of: $0.candidate) }
+    }
+
+    /// The grades of a candidate, in the order of `checks`.
+    func grades(of candidate: Candidate) throws(Interrupted) -> [Grade] { try grades(checks.map { ($0, candidate) }) }
 
     func grade(_ check: Check, of candidate: Candidate) throws(Interrupted) -> Grade {
         guard candidate.patched != nil else {
@@ -74,9 +108,7 @@ final class Examiner {
     }
 
     func misses(of candidate: Candidate) throws(Interrupted) -> [Deficit] {
-        var misses: [Deficit] = []
-        for check in checks { misses += [try grade(check, of: candidate).miss].compactMap(\.self) }
-        return misses
+        try grades(of: candidate).compactMap(\.miss)
     }
 
     /// The deficit that makes a candidate worse in one check than a grade; nil if it is not worse. The rules or the
@@ -86,7 +118,8 @@ final class Examiner {
             let ruled = candidate.sequence.layout.severity(byRulesOf: kind)
             if ruled > other.severity { return Self.deficit(byRules: ruled, kind) }
             if other.severity == .none, candidate.patched != nil {
-                let events = try candidate.events(Candidate.Sample(kind: kind, runs: size.pilotRuns))
+                let runs = min(size.pilotRuns, size.screeningRuns(of: kind))
+                let events = try candidate.events(Candidate.Sample(kind: kind, runs: runs))
                 switch events.lazy.compactMap(goal.problem).first {
                 // So few runs can't tell how often roles drift.
                 case .drifts?, .leavesServerMissing?, nil: break

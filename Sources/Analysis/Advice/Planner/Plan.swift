@@ -1,20 +1,21 @@
 package import Assessment
 package import Availability
+package import Indirection
 import Statistics
 package import Survival
 import SystemModel
 
 /// The steps that take a cluster to its goal, and the cluster afterwards.
-package struct Plan {
-    package struct Step {
+package struct Plan: Sendable {
+    package struct Step: Sendable {
         package let fix: Proposal
         /// A deficit that the plan would have without it; nil for a repair, and for a step that the user insists on.
         package let reason: Deficit?
     }
 
     /// A condition of the goal that the plan does not meet.
-    package struct Leftover {
-        package enum Cause {
+    package struct Leftover: Sendable {
+        package enum Cause: Sendable {
             /// These further steps would meet it, but would also do this harm.
             case harmful([Proposal.Kind], Deficit)
             case skipped([Proposal.Kind])
@@ -51,7 +52,7 @@ package struct Plan {
     /// Changes of roles that make the loss of any worker safe today, if the plan needs new workers for more than that.
     package internal(set) var commandsFirst: [Proposal]?
     /// One more step that would make the cluster safer than the goal asks.
-    package internal(set) var safer: Proposal?
+    @Indirect package internal(set) var safer: Proposal?
     package internal(set) var offers: [Proposal] = []
     /// Steps that the user insists on, but that don't apply to this cluster.
     package internal(set) var inapplicable: [Proposal.Kind] = []

@@ -137,60 +137,51 @@ struct PlanSearch {
     }
 
     private func firstDeficit(of candidate: Candidate, except: Set<Check>) throws(Interrupted) -> (Check, Deficit)? {
-        for check in examiner.checks where !except.contains(check) {
-            if let deficit = try examiner.deficit(in: check, of: candidate, worseThan: Grade()) {
-                return (check, deficit)
+        // Most candidates that fail do so in one of the first four checks.
+        let checks = examiner.checks
+        let stages = [checks[..<2], checks[2..<4], checks[4...]].map { $0.filter { !except.contains($0) } }
+        return try firstDeficit(of: candidate, in: stages, worseThan: nil)
+    }
+
+    /// Makes the checks of each stage at once, and stops after the first stage with a deficit.
+    ///
+    /// - Parameter other: the candidate whose grades must be matched; nil asks for grades without any deficit.
+    private func firstDeficit(of candidate: Candidate, in stages: [[Check]], worseThan other: Candidate?)
+        throws(Interrupted) -> (Check, Deficit)?
+    {
+        for stage in stages where !stage.isEmpty {
+            let deficits = try examiner.concurrently(stage.map { ($0, candidate) }, with: other.map { [$0] } ?? []) {
+                [examiner] question in
+                let grade = try other.map { try examiner.grade(question.check, of: $0) }
+                return try examiner.deficit(in: question.check, of: candidate, worseThan: grade ?? Grade())
             }
+            for case (let check, let deficit?) in zip(stage, deficits) { return (check, deficit) }
         }
         return nil
     }
 
     // MARK: If no candidate meets the goal
 
-    /// The number of harms, then of events that are down, then of the other misses. Compare it lexicographically.
-    private func score(_ candidate: Candidate) throws(Interrupted) -> (score: [Int], harm: Deficit?) {
-        var grades: [Grade] = []
-        for check in examiner.checks { grades.append(try examiner.grade(check, of: candidate)) }
-        let downs = grades.filter { $0.severity >= .down }.reduce(0) { $0 + ($1.severity == .down ? 2 : 3) }
-        let harms = grades.compactMap(\.harm)
-        return (
-            [harms.count, downs, grades.count { $0.severity == .warn }, grades.count { $0.severity == .ifFull }],
-            harms.first
-        )
-    }
-
     /// The first of the harmless candidates that get furthest.
     private func bestCompromise(among tried: [Candidate]) throws(Interrupted) -> (Candidate, (Candidate, Deficit)?) {
-        var best = (candidate: baseline, score: try score(baseline).score)
-        var furthest: (candidate: Candidate, score: [Int], harm: Deficit?) = (baseline, best.score, nil)
-        for candidate in tried {
-            let (score, harm) = try score(candidate)
-            if score.lexicographicallyPrecedes(best.score) { best = (candidate, score) }
-            if score.dropFirst().lexicographicallyPrecedes(furthest.score.dropFirst()) {
-                furthest = (candidate, score, harm)
-            }
-        }
-        guard let harm = furthest.harm else { return (best.candidate, nil) }
-        for start in [furthest.candidate, tried[0]] {
-            let harmless = try withoutHarm(start)
-            let reached = try score(harmless).score
-            if reached.lexicographicallyPrecedes(best.score) { best = (harmless, reached) }
-        }
-        let getsFurther = furthest.score.dropFirst().lexicographicallyPrecedes(best.score.dropFirst())
-        return (best.candidate, getsFurther ? (furthest.candidate, harm) : nil)
+        var board = Scoreboard(examiner)
+        _ = try board.score(of: baseline)
+        let furthest = try board.best(of: [baseline] + tried, countingHarm: false)
+        let reach = try board.score(of: furthest)
+        guard let harm = reach.harms.first else { return (furthest, nil) }
+        let repaired = [try withoutHarm(furthest, &board), try withoutHarm(tried[0], &board)]
+        let best = try board.best(of: [baseline] + tried + repaired, countingHarm: true)
+        let getsFurther = reach.misses.lexicographicallyPrecedes(try board.score(of: best).misses)
+        return (best, getsFurther ? (furthest, harm) : nil)
     }
 
     /// Removes the steps that do harm, one at a time.
-    private func withoutHarm(_ start: Candidate) throws(Interrupted) -> Candidate {
+    private func withoutHarm(_ start: Candidate, _ board: inout Scoreboard) throws(Interrupted) -> Candidate {
         var candidate = start
-        while try score(candidate).harm != nil {
-            var options: [(candidate: Candidate, score: [Int])] = []
-            for kind in optionalSteps(of: candidate) {
-                let smaller = pool[candidate.recipe.removing(kind)]
-                options.append((smaller, try score(smaller).score))
-            }
-            guard let best = options.min(by: { $0.score.lexicographicallyPrecedes($1.score) }) else { return baseline }
-            candidate = best.candidate
+        while try !board.score(of: candidate).harms.isEmpty {
+            let options = optionalSteps(of: candidate).map { pool[candidate.recipe.removing($0)] }
+            guard !options.isEmpty else { return baseline }
+            candidate = try board.best(of: options, countingHarm: true)
         }
         return candidate
     }
@@ -234,10 +225,8 @@ struct PlanSearch {
             let today = try examiner.grade(.event(event), of: baseline)
             if today.missesMore(than: try examiner.grade(.event(event), of: candidate)) { return today.miss }
         }
-        for check in cured + examiner.checks.filter({ !cured.contains($0) }) {
-            let grade = try examiner.grade(check, of: candidate)
-            if let deficit = try examiner.deficit(in: check, of: smaller, worseThan: grade) { return deficit }
-        }
-        return nil
+        // A step that is needed usually shows that in the first event that it cures.
+        let stages = [Array(cured.prefix(1)), Array(cured.dropFirst()), examiner.checks.filter { !cured.contains($0) }]
+        return try firstDeficit(of: smaller, in: stages, worseThan: candidate)?.1
     }
 }

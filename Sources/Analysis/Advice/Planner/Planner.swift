@@ -6,7 +6,7 @@ package import Survival
 import SystemModel
 
 /// Makes the plan for a cluster. Every command that recommends a fix asks it.
-package final class Planner {
+package final class Planner: Sendable {
     package let today: Assessment
     private let goal: PlanGoal
     let pool: CandidatePool
@@ -40,18 +40,21 @@ package final class Planner {
     /// The search judges by few runs. Its result is confirmed with as many as the overview takes, and the search is
     /// repeated with these for each event that they judge differently.
     private func confirmedSearch(for goal: PlanGoal) throws(Interrupted) -> (PlanSearch, PlanSearch.Result) {
-        let examiner = Examiner(goal, baseline: pool[try baseRecipe()])
-        let search = PlanSearch(pool: pool, examiner: examiner)
+        let baseline = pool[try baseRecipe()]
+        let careful = Examiner(goal, baseline: baseline, thorough: Set(FaultKind.allCases))
+        var thorough = Set<FaultKind>()
         while true {
+            let quick = Examiner(goal, baseline: baseline, thorough: thorough)
+            let search = PlanSearch(pool: pool, examiner: quick)
             let result = try search.run()
-            let careful = Examiner(goal, baseline: examiner.baseline, thorough: Set(FaultKind.allCases))
-            var surprises: [FaultKind] = []
-            for case .event(let kind) in examiner.checks where !examiner.thorough.contains(kind) {
-                let quick = try examiner.grade(.event(kind), of: result.candidate)
-                if try careful.grade(.event(kind), of: result.candidate).isWorse(than: quick) { surprises.append(kind) }
+            let kinds = FaultKind.allCases.filter { !thorough.contains($0) }
+            let isWorse = try quick.concurrently(kinds.map { (.event($0), result.candidate) }) { check, candidate in
+                let grade = try quick.grade(check, of: candidate)
+                return try careful.grade(check, of: candidate).isWorse(than: grade)
             }
+            let surprises = zip(kinds, isWorse).filter(\.1).map(\.0)
             guard !surprises.isEmpty else { return (search, result) }
-            examiner.thorough.formUnion(surprises)
+            thorough.formUnion(surprises)
         }
     }
 
@@ -84,9 +87,9 @@ package final class Planner {
             goal: examiner.goal, recipe: candidate.recipe, after: candidate.assessment,
             year: try candidate.year?.forecast())
         plan.steps = candidate.sequence.fixes.map { Plan.Step(fix: $0, reason: result.reasons[$0.kind]) }
-        for check in examiner.checks {
+        for (check, grade) in zip(examiner.checks, try examiner.grades(of: candidate)) {
             if case .event(let kind) = check { plan.events += try candidate.events(examiner.sample(kind)) }
-            if let miss = try examiner.grade(check, of: candidate).miss {
+            if let miss = grade.miss {
                 plan.left.append(Plan.Leftover(deficit: miss, cause: cause(of: miss, result)))
             }
         }
@@ -100,10 +103,7 @@ package final class Planner {
 
     private func harm(ofForcedStepsIn candidate: Candidate) throws(Interrupted) -> Deficit? {
         let examiner = Examiner(goal, baseline: pool[Recipe(kinds: [.connection])])
-        for check in examiner.checks {
-            if let harm = try examiner.grade(check, of: candidate).harm { return harm }
-        }
-        return nil
+        return try examiner.grades(of: candidate).lazy.compactMap(\.harm).first
     }
 
     private func cause(of miss: Deficit, _ result: PlanSearch.Result) -> Plan.Leftover.Cause {
@@ -114,7 +114,7 @@ package final class Planner {
         }
         let skipped = Proposal.Kind.allCases.filter { goal.skipped.contains($0) && cures($0) }
         if !skipped.isEmpty { return .skipped(skipped) }
-        let blocked = Proposal.Kind.allCases.lazy.filter(cures).compactMap { self.pool.builder.obstacles[$0] }.last
+        let blocked = Proposal.Kind.allCases.lazy.filter(cures).compactMap { self.pool.builder.obstacle(to: $0) }.last
         if let blocked { return .unwritable(blocked) }
         return !goal.allowsNewWorkers && Proposal.Kind.addingWorkers.contains(where: cures) ? .needsWorkers : .noFix
     }

@@ -2,6 +2,7 @@ import Kubernetes
 import RedisCluster
 import Runbook
 import Survival
+import Synchronization
 import SystemModel
 
 /// A choice of fixes. Their order is that of `Proposal.Kind`.
@@ -60,20 +61,22 @@ struct FixSequence {
 }
 
 /// Turns recipes into fixes, and remembers the results.
-final class FixBuilder {
+final class FixBuilder: Sendable {
     private let today: ClusterState
     private let reader: any PatchReader
-    private var known: [Recipe: FixSequence] = [:]
-    /// Why the files can't take a fix, for those that were tried.
-    private(set) var obstacles: [Proposal.Kind: String] = [:]
+    private let known = Mutex<[Recipe: FixSequence]>([:])
+    private let obstacles = Mutex<[Proposal.Kind: String]>([:])
 
     /// A cluster has at most one repair of each sort.
     private static let mostRepairs = 8
 
     init(_ today: ClusterState, _ reader: any PatchReader) { (self.today, self.reader) = (today, reader) }
 
+    /// Why the files can't take a fix; nil if they can, or if it was not tried.
+    func obstacle(to kind: Proposal.Kind) -> String? { obstacles.withLock { $0[kind] } }
+
     func sequence(_ recipe: Recipe) -> FixSequence {
-        if let sequence = known[recipe] { return sequence }
+        if let sequence = known.withLock({ $0[recipe] }) { return sequence }
         guard let last = Proposal.Kind.allCases.last(where: recipe.kinds.contains) else { return FixSequence(today) }
         var sequence = sequence(recipe.removing(last))
         for _ in 0..<(last == .connection ? Self.mostRepairs : 1) {
@@ -84,7 +87,7 @@ final class FixBuilder {
             else { break }
             sequence.append(fix, reader)
         }
-        known[recipe] = sequence
+        known.withLock { [sequence] in $0[recipe] = sequence }
         return sequence
     }
 
@@ -103,7 +106,7 @@ final class FixBuilder {
         let refusal = (crossed ?? today.kubernetes?.login.obstacle(toRunning: kind.commands))
             .map { "the step \(kind.traits.id) is withheld, because \($0)" }
         guard let obstacle = refusal ?? reader.obstacle(to: fix.files + fix.filesAfterSteps) else { return fix }
-        obstacles[kind] = obstacle
+        obstacles.withLock { $0[kind] = obstacle }
         return nil
     }
 }

@@ -1,36 +1,62 @@
 package import Assessment
 package import Availability
+import Parallelism
 import Statistics
 import Survival
 import SystemModel
 
 /// A quick forecast of a cluster's year: precise enough for one line of the overview, and to compare plans.
-package final class YearOutlook {
-    private let forecaster: YearForecaster
-    private let limit: YearForecaster.YearLimit
-    fileprivate let costs: SimulatedCosts
-    private var known: [YearForecaster.Rates: YearForecast] = [:]
+package final class YearOutlook: Sendable {
+    private struct Simulation {
+        let costs: SimulatedCosts
+        let forecaster: YearForecaster
+    }
+
+    private struct Result {
+        let forecast: YearForecast
+        let costs: SimulatedCosts.Inheritance
+    }
+
+    private let assessment: Assessment
+    private let other: YearOutlook?
+    private let simulation = Guarded<Simulation?>(nil)
+    private let known = Memo<YearForecaster.Rates, Result>()
 
     /// Nil if the cluster has no meaningful year, or is too large for a quick forecast.
     ///
     /// - Parameter other: the outlook of a cluster whose drains take the same course, so that their runs are shared.
     package init?(_ assessment: Assessment, drainingLike other: YearOutlook? = nil) {
-        let size = SampleSize(assessment.model)
-        guard assessment.state.hasYear, !size.isHuge else { return nil }
-        if let other {
-            costs = SimulatedCosts(assessment, like: other.costs) { if case .evacuation = $0 { false } else { true } }
-        } else {
-            costs = SimulatedCosts(assessment, runs: (size.comparisons, size.isLarge ? 1 : size.pilotRuns))
-        }
-        forecaster = YearForecaster(assessment.state, costs: costs, assessment.effort)
-        limit = .init(years: 200, work: size.isLarge ? 1_000_000 : 60_000)
+        guard assessment.state.hasYear, !SampleSize(assessment.model).isHuge else { return nil }
+        (self.assessment, self.other) = (assessment, other)
     }
 
     package func forecast(at rates: YearForecaster.Rates = .expected) throws(Interrupted) -> YearForecast {
-        if let forecast = known[rates] { return forecast }
-        let forecast = try forecaster.forecast(at: rates, limit)
-        known[rates] = forecast
-        return forecast
+        try result(at: rates).forecast
+    }
+
+    /// A kind of drain is simulated in the first situation in which a year needs it. So the forecasts that share drains
+    /// are always made in the same order, whichever is asked for first.
+    private func result(at rates: YearForecaster.Rates) throws(Interrupted) -> Result {
+        if rates != .expected { _ = try result(at: .expected) }
+        return try known.value(for: rates) { () throws(Interrupted) in
+            let inherited = try other?.result(at: .expected).costs
+            let isLarge = SampleSize(assessment.model).isLarge
+            return try simulation.use { simulation throws(Interrupted) in
+                let current = simulation ?? newSimulation(inheriting: inherited)
+                simulation = current
+                let limit = YearForecaster.YearLimit(years: 200, work: isLarge ? 1_000_000 : 60_000)
+                return Result(
+                    forecast: try current.forecaster.forecast(at: rates, limit), costs: current.costs.inheritance)
+            }
+        }
+    }
+
+    private func newSimulation(inheriting inherited: SimulatedCosts.Inheritance?) -> Simulation {
+        let size = SampleSize(assessment.model)
+        let costs = SimulatedCosts(
+            assessment, runs: ({ size.screeningRuns(of: $0) }, size.isLarge ? 1 : size.pilotRuns), inheriting: inherited
+        )
+        return Simulation(costs: costs, forecaster: YearForecaster(assessment.state, costs: costs, assessment.effort))
     }
 }
 

@@ -39,6 +39,8 @@ struct AvailabilityCommand: ParsableCommand {
 
     @OptionGroup var patch: PatchOptions
 
+    @OptionGroup var work: WorkOption
+
     func validate() throws {
         if let slo, AvailabilityTarget.fraction(slo) == nil {
             throw ValidationError(
@@ -56,12 +58,16 @@ struct AvailabilityCommand: ParsableCommand {
         let conditions = try gate.read()
         let objective = slo.flatMap(AvailabilityTarget.fraction)
         let plan = try planning.request(gate: conditions, objective: objective)
-        var request = AvailabilityRequest(try options.values())
+        let values = try options.values()
+        defer { work.report(values) }
+        var request = AvailabilityRequest(values)
         (request.gate, request.isStrict, request.counts) = (conditions, gate.strict, try gate.eventCounts())
         (request.objective, request.years, request.arguments) = (objective, years, arguments)
         request.plan = noAdvice ? nil : plan
         do {
-            try show(request.answer())
+            let screen = options.output.output.format == .table ? ScreenInParts() : nil
+            let answer = try request.answer { screen?.append(Self.lines(of: $0.reportBeforePlan)) }
+            try show(answer, on: screen)
         } catch let failure as AvailabilityRequest.NoYear {
             Console.error("no forecast for a year: \(failure.condition.found). Run rehearse CLUSTER to see the fix.")
             if options.output.output.format == .junit { ResultStream.print(JUnit.text(of: [failure.condition])) }
@@ -72,11 +78,25 @@ struct AvailabilityCommand: ParsableCommand {
         }
     }
 
-    private func show(_ answer: Answer<AvailabilityResult>) throws {
+    private static func lines(of report: Report) -> [String] {
+        TerminalPage(report).lines(width: Console.width, heading: Console.heading).map(Console.printable)
+    }
+
+    /// - Parameter screen: nil for the formats that are printed in one piece.
+    private func show(_ answer: Answer<AvailabilityResult>, on screen: ScreenInParts?) throws {
         var result = answer.result
         result.patch = patch.folder
-        try options.output.emit(result) { _, stream in stream.write(JUnit.text(of: result.gate?.conditions ?? [])) }
+        if let screen {
+            screen.complete(with: Self.lines(of: result.report(in: .narrow)))
+            try options.output.reporting.writer()?.write(result)
+        } else {
+            try options.output.emit(result) { _, stream in stream.write(JUnit.text(of: result.gate?.conditions ?? [])) }
+        }
         try patch.write(answer.patch)
+        guard answer.isComplete else {
+            Console.error("interrupted: the forecast for today is complete, but the plan is not")
+            throw ExitCode(Interruption.exitStatus)
+        }
         try ExpectationStatus.check(result.gate?.conditions ?? [])
     }
 

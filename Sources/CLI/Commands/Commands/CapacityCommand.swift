@@ -98,11 +98,14 @@ struct CapacityCommand: ParsableCommand {
 
     @OptionGroup var patch: PatchOptions
 
+    @OptionGroup var work: WorkOption
+
     func validate() throws {
         if goal == nil { try system.validate() }
         if !steps.isEmpty, goal == nil || system.words.isEmpty {
             throw ValidationError("--with and --skip change a plan: add a cluster and --goal")
         }
+        if goal == nil, work.verbose { throw ValidationError("--verbose counts the runs of a search: add --goal") }
         if goal != nil, failOn != nil { throw ValidationError("--goal is already a gate: remove --fail-on") }
         if goal != nil, !from.isEmpty {
             throw ValidationError(
@@ -162,7 +165,9 @@ struct CapacityCommand: ParsableCommand {
             ? ClusterInput(
                 [], overrides: system.overrides, demand: input.demand.file, host: Terminal(isQuiet: progress.isQuiet))
             : system.input(isQuiet: progress.isQuiet)
-        var request = GoalRequest(goal, StudyOptions(cluster, seed: random.seed, threads: threads.count))
+        let options = StudyOptions(cluster, seed: random.seed, threads: threads.count)
+        defer { work.report(options) }
+        var request = GoalRequest(goal, options)
         (request.later, request.patchFolder) = (later, patch.folder)
         (request.steps, request.stepArguments) = (try steps.goal(), steps.arguments)
         request.chart = system.chartOptions.source(values: system.values)
@@ -181,9 +186,14 @@ struct CapacityCommand: ParsableCommand {
         }
         try output.emit(result) { _, stream in stream.write(JUnit.text(of: result.testCases)) }
         if patch.folder != nil {
-            let reason = result.outcome == .met ? "no change is needed" : "nothing meets the goal"
+            let missed = answer.isInterrupted ? "no design is confirmed" : "nothing meets the goal"
+            let reason = result.outcome == .met ? "no change is needed" : missed
             let lines = answer.hasFiles ? answer.instructions : ["--patch: \(reason), so nothing was written"]
             lines.forEach { Console.error($0) }
+        }
+        if answer.isInterrupted {
+            Console.error("interrupted: the answer covers only the designs that were simulated so far")
+            throw ExitCode(Interruption.exitStatus)
         }
         switch result.outcome {
         case .met: return

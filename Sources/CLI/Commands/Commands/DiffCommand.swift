@@ -1,5 +1,6 @@
 import Answers
 import ArgumentParser
+import Assessment
 import Reports
 
 /// Compares two versions of a cluster.
@@ -43,6 +44,8 @@ struct DiffCommand: ParsableCommand {
     @Flag(help: "Accepted for symmetry with rehearse CLUSTER: diff never simulates fixes.")
     var noAdvice = false
 
+    @OptionGroup var work: WorkOption
+
     func validate() throws {
         let words = options.system.words
         let comparesWithDump = words.count == 1 && !on.isEmpty
@@ -62,10 +65,15 @@ struct DiffCommand: ParsableCommand {
             on.map(ShippedModels.path), overrides: system.overrides, demand: system.demand.file,
             host: Terminal(isQuiet: options.progress.isQuiet))
         let chart = system.chartOptions.source(values: system.values)
+        let values = try options.values(for: shared)
+        defer { work.report(values) }
         var survey = DiffSurvey(
-            try options.values(for: shared), sides: chart == nil ? system.words.map(ShippedModels.path) : system.words)
+            values, sides: chart == nil ? system.words.map(ShippedModels.path) : system.words)
         (survey.chart, survey.isStrict, survey.isGate) = (chart, strict, failOn != nil)
-        return try survey.answer()
+        do { return try survey.answer() } catch is Interrupted {
+            Console.error("interrupted before both sides were simulated: there is nothing to compare")
+            throw ExitCode(Interruption.exitStatus)
+        }
     }
 
     func run() throws {

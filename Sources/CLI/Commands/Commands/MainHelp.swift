@@ -20,7 +20,7 @@ enum MainHelp {
           69   no cluster starts or answers, helm is missing, or gnuplot fails
           70   an internal error: please report it
           74   the results can't be written
-          130  interrupted; the results so far were printed
+          130  interrupted (143 by SIGTERM); the results so far were printed
         """
 
     private static let short = """

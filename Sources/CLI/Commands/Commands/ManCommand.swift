@@ -34,7 +34,7 @@ struct ManCommand: ParsableCommand {
             throw ExitCode(ResultStream.writeFailure)
         }
         let page = try page(of: manual)
-        if isatty(STDOUT_FILENO) == 1 { Pager.show(page.text) }
+        if StandardStream.output.isTerminal { Pager.show(page.text) }
         ResultStream.print(page.text)
     }
 

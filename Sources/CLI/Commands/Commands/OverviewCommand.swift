@@ -48,6 +48,8 @@ struct OverviewCommand: ParsableCommand {
 
     @OptionGroup var patch: PatchOptions
 
+    @OptionGroup var work: WorkOption
+
     private var width: Double? {
         precision.flatMap { text in
             text.hasSuffix("%") ? Double(text.dropLast()).map { $0 / 100 } : Double(text)
@@ -94,9 +96,14 @@ struct OverviewCommand: ParsableCommand {
         if patch.folder != nil, survey.choices.count > 1 {
             throw ValidationError("--patch writes one cluster's files: add --set environment.redis.statefulSet=NAME")
         }
-        var answer = try survey.answer()
+        let screen = ScreenInParts()
+        var answer = try survey.answer { cluster in
+            guard options.output.output.format == .table else { return }
+            screen.append(OverviewScreen(cluster, width: Console.width).eventLines.map(Console.render))
+        }
         answer.result.patch = patch.folder
-        try show(answer.result)
+        try show(answer.result, on: screen)
+        work.report(survey.options)
         try patch.write(answer.patch)
         guard answer.isComplete else {
             Console.error("interrupted: the answer covers only what was simulated so far")
@@ -114,15 +121,14 @@ struct OverviewCommand: ParsableCommand {
         return values.flatMap { option, value in value.map { [option, $0] } ?? [] } + planning.arguments + flags
     }
 
-    private func show(_ result: OverviewResult) throws {
+    private func show(_ result: OverviewResult, on screen: ScreenInParts) throws {
         guard options.output.output.format == .table else {
             return try options.output.emit(result) { _, stream in
                 stream.write(JUnit.text(of: result.gate?.conditions ?? [], isComplete: result.complete))
             }
         }
-        let stream = ResultStream()
-        for line in OverviewText(result, width: Console.width).lines { stream.write(Console.render(line) + "\n") }
-        stream.flush()
+        let text = OverviewText(result, width: Console.width)
+        screen.append((screen.isEmpty ? text.lines : text.linesAfterEvents).map(Console.render))
         try options.output.reporting.writer()?.write(result)
     }
 }

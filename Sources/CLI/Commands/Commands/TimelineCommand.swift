@@ -11,6 +11,7 @@ struct TimelineCommand: ParsableCommand {
             EXAMPLES
               rehearse timeline models/two-nodes-six-pods --scenario delete-pod --seed 1
               rehearse timeline models/six-processes --scenario kill-master --run 17
+              rehearse timeline models/two-nodes-six-pods --event delete-master --run 3
 
             Tells the story of the run on one screen. --verbose adds each CLUSTER NODES line that changed, and the
             servers that saw the change.
@@ -20,6 +21,15 @@ struct TimelineCommand: ParsableCommand {
 
     @Option(help: "The scenario to show.", completion: ModelCompletion.scenarios)
     var scenario: String?
+
+    @Option(
+        help: ArgumentHelp(
+            "Show a run of this event of the overview or a gate, such as lose-worker, in place of a scenario.",
+            valueName: "id"))
+    var event: String?
+
+    @Option(help: ArgumentHelp("With --event: the worker, zone or master that the run hits.", valueName: "name"))
+    var subject: String?
 
     @OptionGroup var random: RandomOptions
 
@@ -36,6 +46,8 @@ struct TimelineCommand: ParsableCommand {
     @OptionGroup var output: OutputOptions<DetailedFormats>
 
     func validate() throws {
+        if event != nil, scenario != nil { throw ValidationError("--event replaces --scenario: give only one") }
+        if event == nil, subject != nil { throw ValidationError("--subject needs --event") }
         guard (0..<RunCommand.maxRuns).contains(runNumber) else {
             throw ValidationError(
                 "--run \(runNumber) is out of range: use 0 to \(RunCommand.maxRuns - 1)")
@@ -43,6 +55,12 @@ struct TimelineCommand: ParsableCommand {
     }
 
     func run() throws {
+        if let event {
+            try system.refuseScenario()
+            let options = StudyOptions(try system.input(isQuiet: progress.isQuiet), seed: random.seed)
+            let result = try TimelineResult.answer(options, event: event, subject: subject, run: runNumber)
+            return try output.emit(result, isWide: verbose)
+        }
         let options = StudyOptions(try system.inputBesideScenario(), seed: random.seed, threads: ThreadOptions.cores)
         let (loaded, scenario) = try options.load(scenario: system.named(scenario))
         InvariantFailure.install(

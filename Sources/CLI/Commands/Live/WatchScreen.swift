@@ -21,7 +21,7 @@ final class WatchScreen: Sendable {
 
     /// Nil if standard output is not a terminal that can show the table.
     init?() {
-        guard isatty(STDOUT_FILENO) == 1, ProcessInfo.processInfo.environment["TERM"] != "dumb" else { return nil }
+        guard StandardStream.output.isSmartTerminal else { return nil }
     }
 
     func add(_ entries: [Recording.Entry]) {
@@ -69,14 +69,10 @@ final class WatchScreen: Sendable {
         return isOpen
     }
 
-    private static var width: Int {
-        var size = winsize()
-        return ioctl(STDOUT_FILENO, UInt(TIOCGWINSZ), &size) == 0 && size.ws_col > 0 ? Int(size.ws_col) : 80
-    }
+    private static var width: Int { StandardStream.output.columns ?? 80 }
 
     /// Ignores errors: if the terminal is gone, there is nowhere to report them.
     private func write(_ text: String) {
-        let bytes = Array(text.utf8)
-        _ = bytes.withUnsafeBytes { Foundation.write(STDOUT_FILENO, $0.baseAddress, $0.count) }
+        _ = StandardStream.output.write(ArraySlice(text.utf8))
     }
 }

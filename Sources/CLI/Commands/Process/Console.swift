@@ -9,38 +9,28 @@ enum Console {
 
     /// Writes the text as it is.
     static func write(_ text: String) {
-        let bytes = Array(text.utf8)
         // A failed write to standard error can't be reported anywhere.
-        _ = bytes.withUnsafeBytes { Foundation.write(STDERR_FILENO, $0.baseAddress, $0.count) }
+        _ = StandardStream.error.write(ArraySlice(text.utf8))
     }
 
     /// Whether standard error is a terminal that can redraw its line.
-    static var isInteractive: Bool {
-        isatty(STDERR_FILENO) == 1 && ProcessInfo.processInfo.environment["TERM"] != "dumb"
-    }
+    static var isInteractive: Bool { StandardStream.error.isSmartTerminal }
 
     /// The columns of the terminal on standard error; nil if there is none that can redraw its line.
-    static var errorWidth: Int? {
-        var size = winsize()
-        guard isInteractive, ioctl(STDERR_FILENO, UInt(TIOCGWINSZ), &size) == 0, size.ws_col > 0 else { return nil }
-        return Int(size.ws_col)
-    }
+    static var errorWidth: Int? { isInteractive ? StandardStream.error.columns : nil }
 
     /// Results have colours and bold headings only on a terminal, and only if NO_COLOR is not set
     /// (https://no-color.org).
     static let resultsAreStyled: Bool = {
-        let environment = ProcessInfo.processInfo.environment
-        let refused = environment["NO_COLOR"].map { !$0.isEmpty } ?? false
-        return isatty(STDOUT_FILENO) == 1 && environment["TERM"] != "dumb" && !refused
+        let refused = ProcessInfo.processInfo.environment["NO_COLOR"].map { !$0.isEmpty } ?? false
+        return StandardStream.output.isSmartTerminal && !refused
     }()
 
     /// Characters per line of results: COLUMNS, or else the terminal's width. Lines in a file may be long.
     static let width: Int = {
         let stated = ProcessInfo.processInfo.environment["COLUMNS"].flatMap { Int($0) }
         if let stated, (narrowest...10_000).contains(stated) { return stated }
-        var size = winsize()
-        guard ioctl(STDOUT_FILENO, UInt(TIOCGWINSZ), &size) == 0, size.ws_col > 0 else { return unlimited }
-        return max(narrowest, Int(size.ws_col))
+        return StandardStream.output.columns.map { max(narrowest, $0) } ?? unlimited
     }()
 
     /// Narrower output would be unreadable.

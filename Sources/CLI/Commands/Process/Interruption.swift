@@ -1,10 +1,15 @@
 import Foundation
 import Synchronization
 
-/// Handles Ctrl-C. The first requests the results so far, and the second ends the program.
+/// Handles Ctrl-C and SIGTERM. The first signal requests the results so far, and the second ends the program.
 enum Interruption {
-    /// As shells report it: 128 + SIGINT.
-    static let exitStatus: Int32 = 130
+    /// As shells report it: 128 plus the number of the signal that has ended a simulation. Work on a live cluster
+    /// reports SIGINT for any signal.
+    static var exitStatus: Int32 {
+        128 + (isSimulating.load(ordering: .relaxed) ? lastSignal.load(ordering: .relaxed) : SIGINT)
+    }
+
+    private static let isSimulating = Atomic(false)
 
     static var isRequested: Bool { firstInterruption.load(ordering: .relaxed) != never }
 
@@ -25,8 +30,17 @@ enum Interruption {
         return Int64(now.tv_sec) * 1000 + Int64(now.tv_nsec) / 1_000_000
     }
 
-    static func install(signals: [Int32] = [SIGINT]) {
-        // Initialise the global now, because a signal handler must not.
+    /// For simulations.
+    static func install() {
+        install(signals: [SIGINT, SIGTERM])
+        isSimulating.store(true, ordering: .relaxed)
+    }
+
+    static func install(signals: [Int32]) {
+        guard !StandardStream.areCaptured else { return }
+        isSimulating.store(false, ordering: .relaxed)
+        // Initialise the globals now, because a signal handler must not.
+        lastSignal.store(SIGINT, ordering: .relaxed)
         firstInterruption.store(never, ordering: .relaxed)
         // A parent that starts programs from worker threads may pass on a mask that blocks signals.
         var interrupts = sigset_t()
@@ -36,6 +50,7 @@ enum Interruption {
                 let first = firstInterruption.load(ordering: .relaxed)
                 let now = Interruption.milliseconds
                 if first == Interruption.never {
+                    lastSignal.store(number, ordering: .relaxed)
                     firstInterruption.store(now, ordering: .relaxed)
                 } else if now - first > Interruption.together {
                     signal(number, SIG_DFL)
@@ -56,3 +71,4 @@ enum Interruption {
 
 /// Global, because a signal handler captures nothing.
 private let firstInterruption = Atomic<Int64>(-1)
+private let lastSignal = Atomic<Int32>(0)

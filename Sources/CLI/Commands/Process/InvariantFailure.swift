@@ -6,6 +6,7 @@ enum InvariantFailure {
     /// Catches the signals of a failed precondition and of a stack overflow on the main thread. `context` describes how
     /// to reproduce the run.
     static func install(context: String = "") {
+        guard !StandardStream.areCaptured else { return }
         let text = "rehearse: an invariant of the simulator is broken; this is a bug, please report it. \(context)\n"
         let bytes = UnsafeMutableBufferPointer<UInt8>.allocate(capacity: text.utf8.count)
         _ = bytes.initialize(fromContentsOf: text.utf8)

@@ -9,6 +9,12 @@ final class ResultStream: TextOutput {
     private var buffer: [UInt8] = []
     private static let chunk = 1 << 16
 
+    private let outlivesReader: Bool
+
+    /// - Parameter outlivesReader: the program goes on if the pipe is closed, because it still has files to write or
+    ///   an exit status to find.
+    init(outlivesReader: Bool = false) { self.outlivesReader = outlivesReader }
+
     /// Writes a whole result.
     static func print(_ text: String) {
         let stream = ResultStream()
@@ -29,12 +35,11 @@ final class ResultStream: TextOutput {
     func flush() {
         var written = 0
         while written < buffer.count {
-            let count = buffer.withUnsafeBytes { bytes in
-                Foundation.write(STDOUT_FILENO, bytes.baseAddress! + written, bytes.count - written)
-            }
+            let count = StandardStream.output.write(buffer[written...])
             if count >= 0 {
                 written += count
             } else if errno == EPIPE {
+                if outlivesReader { break }
                 exit(0)
             } else if errno != EINTR {
                 Console.error("standard output: the results can't be written: \(String(cString: strerror(errno)))")

@@ -9,10 +9,16 @@ final class Terminal: StudyHost {
     private struct State {
         var bar: ProgressBar?
         var studies = 0
-        var runsOfEarlierStudies = 0
         var runs = 0
+        var handlesSignals = false
         /// The rows to erase when the study ends.
         var temporaryRows = 0
+
+        mutating func erase() {
+            bar?.clear()
+            if temporaryRows > 0 { Console.write("\r\u{1B}[\(temporaryRows)A\u{1B}[J") }
+            temporaryRows = 0
+        }
     }
 
     private let isQuiet: Bool
@@ -25,7 +31,8 @@ final class Terminal: StudyHost {
     func report(_ message: String) { Console.error(message) }
 
     func willSimulate(context: String) {
-        Interruption.install()
+        // Installing the handler again would forget a signal that came between two studies.
+        if !state.withLock({ exchange(&$0.handlesSignals, with: true) }) { Interruption.install() }
         InvariantFailure.install(context: context)
     }
 
@@ -41,21 +48,23 @@ final class Terminal: StudyHost {
             case .began(let total):
                 if state.bar == nil { state.bar = ProgressBar(total: nil, isWanted: !isQuiet) }
                 state.studies += 1
-                state.runsOfEarlierStudies = state.runs
                 state.bar?.total = state.studies == 1 ? total : nil
             case .step(let step, let steps, let name):
                 let (pass, runs) = (state.studies > 1 ? "pass \(state.studies), " : "", state.runs)
                 state.bar?.label = "\(pass)step \(step) of \(steps): \(name)"
                 state.bar?.show(runs)
             case .finishedRuns(let runs):
-                let all = state.runsOfEarlierStudies + runs
-                state.runs = all
-                state.bar?.show(all)
-            case .ended:
-                state.bar?.clear()
-                if state.temporaryRows > 0 { Console.write("\r\u{1B}[\(state.temporaryRows)A\u{1B}[J") }
-                state.temporaryRows = 0
+                state.runs = max(state.runs, runs)
+                state.bar?.show(runs)
+            case .ended: state.erase()
             }
+        }
+    }
+
+    func pauseProgress(during print: () -> Void) {
+        state.withLock { state in
+            state.erase()
+            print()
         }
     }
 

@@ -23,6 +23,9 @@ struct AvailabilityReport {
     private var words: AvailabilityText { AvailabilityText(study: study) }
     private var budgetSeconds: Double? { target.map { (1 - $0) * YearForecast.secondsPerYear } }
 
+    /// False if the search for a plan was interrupted.
+    var isComplete = true
+
     var result: AvailabilityResult {
         // The number of runs is part of the command only if the user gave one, because the default varies by event.
         let runs = options.hasRequestedRuns ? ["--runs", "\(options.runCount)"] : []
@@ -30,9 +33,11 @@ struct AvailabilityReport {
             "availability", arguments: options.input.arguments + arguments + runs + ["--seed", "\(options.seed)"],
             loaded: loaded, scenario: nil, settings: options.input.overrides)
         let evidence = MissingEvidenceText(state: state, rolesCommand: envelope.header.roles?.command)
-        let conditions = GateReport(state: state, cluster: loaded.model.name, evidence: evidence)
+        let replay = RunReplay(options.input, seed: options.seed)
+        let conditions = GateReport(state: state, cluster: loaded.model.name, evidence: evidence, replay: replay)
             .conditions(requirements, targets: gate.availabilityTargets, year: study)
-        var summary = options.summary(loaded, answer: words.headline, notes: words.notes(evidence), isComplete: true)
+        var summary = options.summary(
+            loaded, answer: words.headline, notes: words.notes(evidence), isComplete: isComplete)
         summary.replications = study.runs
         var result = AvailabilityResult(
             header: envelope.header, study: summary, years: study.expected.years,

@@ -6,7 +6,7 @@ import Availability
 import Survival
 
 /// Forecasts a year of failures and maintenance.
-package struct AvailabilityRequest {
+package struct AvailabilityRequest: Sendable {
     /// The cluster is down already, or can't form.
     package struct NoYear: Error {
         package let condition: OverviewResult.Condition
@@ -27,7 +27,10 @@ package struct AvailabilityRequest {
 
     package init(_ options: StudyOptions) { self.options = options }
 
-    package func answer() throws -> Answer<AvailabilityResult> {
+    /// - Parameter onToday: gets the forecast without the plan as soon as it is known, on any thread.
+    package func answer(onToday: @escaping @Sendable (AvailabilityResult) -> Void = { _ in }) throws -> Answer<
+        AvailabilityResult
+    > {
         let loaded = try options.input.loadForSimulation()
         let reader = options.input.patchReader(of: loaded, counts: counts)
         let state = ClusterState(loaded.model(withRates: counts).vouching(for: gate.vouched), isStrict: isStrict)
@@ -38,26 +41,54 @@ package struct AvailabilityRequest {
                     found: AvailabilityGate.obstacle(state), allowed: "-"))
         }
         let options = options.withDefaultRuns(to: loaded.model)
-        let report = try options.study(total: nil) { try self.report(reader, Assessment(state, $0), options) }
+        let report = try options.study(total: nil) {
+            try self.report(reader, Assessment(state, $0), options, onToday)
+        }
         return Answer(
             result: report.result,
-            patch: report.plan.map { PlannedPatch(fixes: $0.plan.fixes, reader: reader, input: options.input) })
+            patch: report.plan.map { PlannedPatch(fixes: $0.plan.fixes, reader: reader, input: options.input) },
+            isComplete: report.isComplete)
     }
 
-    private func report(_ reader: FilePatchReader, _ assessment: Assessment, _ options: StudyOptions)
+    private func report(
+        _ reader: FilePatchReader, _ assessment: Assessment, _ options: StudyOptions,
+        _ onToday: @escaping @Sendable (AvailabilityResult) -> Void
+    )
         throws(Interrupted) -> AvailabilityReport
     {
-        var report = AvailabilityReport(
-            study: try AvailabilityStudy(assessment, years: years), loaded: reader.loaded, options: options,
-            arguments: arguments,
-            target: objective ?? gate.availabilityTargets.max(), gate: gate,
-            requirements: try gate.judge(assessment))
-        guard let request = self.plan else { return report }
-        let plan = try Planner(assessment, goal: request.goal, reader: reader).plan()
-        if !plan.steps.isEmpty { report.withFixes = try report.study.expected(afterChangeTo: plan.after) }
+        // The gate goes first, because the plan counts its runs.
+        let requirements = try gate.judge(assessment)
+        let parts = assessment.effort.finishedResults(of: [nil] + (plan.map { [$0.goal] } ?? [])) {
+            goal -> Part in
+            if let goal { return .plan(try Planner(assessment, goal: goal, reader: reader).plan()) }
+            let today = AvailabilityReport(
+                study: try AvailabilityStudy(assessment, years: years), loaded: reader.loaded, options: options,
+                arguments: arguments, target: objective ?? gate.availabilityTargets.max(), gate: gate,
+                requirements: requirements)
+            let result = today.result
+            options.host.pauseProgress { onToday(result) }
+            return .today(today)
+        }
+        guard case .today(var report)? = parts[0] else { throw Interrupted() }
+        let study = report.study
+        guard let request = plan else { return report }
+        guard case .plan(let plan)? = parts[1] else {
+            report.isComplete = false
+            return report
+        }
+        if !plan.steps.isEmpty {
+            report.withFixes = try? study.expected(afterChangeTo: plan.after)
+            report.isComplete = report.withFixes != nil
+        }
         report.plan = PlanReport(
             plan: plan, today: assessment, reader: reader, conditions: request.conditions,
-            years: report.withFixes.map { (report.study.expected, $0) })
+            years: report.withFixes.map { (study.expected, $0) })
         return report
+    }
+
+    /// The parts that are simulated side by side.
+    private enum Part {
+        case today(AvailabilityReport)
+        case plan(Plan)
     }
 }

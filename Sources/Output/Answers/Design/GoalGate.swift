@@ -19,6 +19,8 @@ struct GoalGate {
     let seed: UInt64
     /// The command that adds CLUSTER NODES to the input; nil if the roles are known.
     var rolesCommand: String?
+    /// A condition that is not decided after this many runs of a fault is left undecided.
+    var maxRuns = Int.max
     private let options: StudyOptions
     private var proofs: UInt64 = 0
 
@@ -32,7 +34,7 @@ struct GoalGate {
     func effort(for model: SystemModel, seed: UInt64, runs: Int? = nil) -> Effort {
         Effort(
             runCount: runs ?? SampleSize(model).runCount, isFixed: runs != nil, seed: seed,
-            threads: options.threads, shouldStop: options.shouldStop)
+            pool: options.pool, shouldStop: options.shouldStop)
     }
 
     /// Stops at the first condition that does not pass. A year that is near its target is left to the proof.
@@ -40,7 +42,8 @@ struct GoalGate {
         let assessment = Assessment(ClusterState(model), effort(for: model, seed: seed, runs: Self.quick.runs))
         let report = report(assessment.state)
         for condition in gate.conditions {
-            let result = try assessment.judge(condition.kind, within: condition.limit.map(Double.init))
+            let result = try assessment.judge(
+                condition.kind, within: condition.limit.map(Double.init), maxRuns: maxRuns)
             if let shortfall = Self.shortfall(in: report.conditions([result], targets: [], year: nil)) {
                 return shortfall
             }
@@ -65,9 +68,14 @@ struct GoalGate {
 
     func judge(_ model: SystemModel, by gate: Gate, seed: UInt64) throws(Interrupted) -> Judgement {
         let assessment = Assessment(ClusterState(model), effort(for: model, seed: seed))
-        let requirements = try gate.judge(assessment)
         let needsYear = !gate.availabilityTargets.isEmpty && assessment.state.hasYear
-        let study = needsYear ? try AvailabilityStudy(assessment, years: nil) : nil
+        // A year takes one thread, and leaves the others to the events.
+        let parts = try assessment.effort.concurrently([true, false]) { [maxRuns] isYear in
+            isYear
+                ? (needsYear ? try AvailabilityStudy(assessment, years: nil) : nil, [])
+                : (AvailabilityStudy?.none, try gate.judge(assessment, maxRuns: maxRuns))
+        }
+        let (study, requirements) = (parts[0].0, parts[1].1)
         let conditions = report(assessment.state).conditions(
             requirements, targets: gate.availabilityTargets, year: study)
         return Judgement(conditions: conditions, shortfall: Self.shortfall(in: conditions), seed: seed)

@@ -51,6 +51,8 @@ package struct GoalOutput {
         result = DesignResult(header: header, seed: gate.seed, goal: gate.gate.texts)
     }
 
+    package var isInterrupted: Bool { result.interrupted == true }
+
     package var hasFiles: Bool { !files.isEmpty }
 
     package func write(to folder: String) throws { try PatchFolder(path: folder).write(files) }

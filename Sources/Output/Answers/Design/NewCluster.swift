@@ -1,4 +1,5 @@
 import Patching
+import Assessment
 import Capacity
 import Design
 import ModelFile
@@ -14,6 +15,9 @@ struct NewCluster {
     private let writer: DesignWriter
     private let gate: GoalGate
 
+    /// A design that is still undecided after this many runs is rejected: the user's own gate would seldom pass it.
+    private static let maxRuns = 600
+
     init(_ request: GoalRequest, _ gate: GoalGate) throws {
         let settings = try DesignSettings(request)
         let form: any DesignForm =
@@ -22,6 +26,8 @@ struct NewCluster {
         if RedisCLI(form.sample.model).isRedis4 {
             throw UsageError("--goal: a new cluster needs Redis 5 or later, or Valkey")
         }
+        var gate = gate
+        gate.maxRuns = Self.maxRuns
         (self.request, self.settings, self.gate) = (request, settings, gate)
         writer = DesignWriter(form: form, settings: settings, gate: gate.gate, months: request.months)
     }
@@ -41,8 +47,8 @@ struct NewCluster {
             writer: writer, gate: gate, bar: request.input.host.progress(total: nil, unit: "design"))
         defer { judge.bar?.clear() }
         let goal = Goal(events: gate.gate.conditions.map { ($0.kind, $0.limit) })
-        let search = try DesignSearch(menu, goal: goal, judge: &judge)
-        var answer = GoalOutput(gate)
+        var (search, answer) = (DesignSearch(menu, goal: goal), GoalOutput(gate))
+        do { try search.run(judge: &judge) } catch is Interrupted { answer.result.interrupted = true }
         answer.result.header.platform = .kubernetes
         answer.result.rejected = search.rejections.filter { $0 != search.obstacle }.map { .init($0) }
         answer.result.notes = [workload]
@@ -51,6 +57,9 @@ struct NewCluster {
             let (claim, cost) = (search.skipped > 0 ? "found" : "that meets the goal", best.design.cost)
             answer.result.answer =
                 "The cheapest design \(claim) has \(best.design.layout.summary): \(cost[1]) cores and \(cost[2]) GiB."
+            if answer.isInterrupted { answer.result.notes.append("Interrupted during the search for a safer design.") }
+        } else if answer.isInterrupted {
+            describe(unproven: judge.screened, in: &answer)
         } else if let obstacle = search.obstacle {
             answer.refuse(because: obstacle)
             answer.result.answer = Self.refusal(obstacle)
@@ -77,7 +86,10 @@ struct NewCluster {
     private func describe(_ best: FileEvaluator.Proof, safer: FileEvaluator.Proof?, in answer: inout GoalOutput) {
         let design = best.design
         answer.accept(best.judgement)
-        answer.result.designs = [.init(best, as: .cheapest)] + [safer].compactMap { $0.map { .init($0, as: .safer) } }
+        answer.result.designs = [(best, .cheapest), (safer, .safer)].compactMap {
+            (proof: FileEvaluator.Proof?, role: DesignResult.Design.Role) in
+            proof.map { .init($0.design, conditions: $0.judgement.conditions, as: role) }
+        }
         answer.result.notes += best.written.notes
         let judgesUpgrades = gate.gate.conditions.contains { $0.kind == .upgradeWorkers }
         if !design.hasWorkerPerPod, design.layout.replicas > 0, !judgesUpgrades {
@@ -101,6 +113,16 @@ struct NewCluster {
             "To check the goal in CI: \(ResultEnvelope.command("overview", check, []))",
             "To create the cluster: sh \(Phrase.shellQuoted(folder + "/commands.sh"))",
         ]
+    }
+
+    /// - Parameter design: the cheapest design that is not ruled out, if it has passed the quick test.
+    private func describe(unproven design: ClusterDesign?, in answer: inout GoalOutput) {
+        answer.result.outcome = .undecided
+        guard let design else { return answer.result.answer = "Interrupted before any design passed." }
+        answer.result.designs = [.init(design, conditions: [], as: .cheapest)]
+        answer.result.answer =
+            "Interrupted. The best design so far has \(design.layout.summary). It passed a quick test, but the whole "
+            + "gate has not confirmed it."
     }
 
     private var workload: String {
@@ -150,6 +172,8 @@ private struct FileEvaluator: DesignEvaluator {
     var gate: GoalGate
     /// The designs that have passed: the cheapest, and then the safer one.
     var proofs: [Proof] = []
+    /// The design that has passed the quick test, while the whole gate judges it.
+    var screened: ClusterDesign?
     var bar: (any ProgressDisplay)?
     var tests = 0
     var last: (design: ClusterDesign, written: DesignWriter.Written)?
@@ -160,9 +184,11 @@ private struct FileEvaluator: DesignEvaluator {
     }
 
     mutating func prove(_ design: ClusterDesign) throws -> Shortfall? {
+        screened = design
         let written = try files(of: design)
         let judgement = try gate.prove(written.loaded.modelWithWorkload, policy: written.policy)
         if judgement.shortfall == nil { proofs.append(Proof(design: design, written: written, judgement: judgement)) }
+        screened = nil
         return judgement.shortfall
     }
 
@@ -177,8 +203,8 @@ private struct FileEvaluator: DesignEvaluator {
 }
 
 extension DesignResult.Design {
-    fileprivate init(_ proof: FileEvaluator.Proof, as role: Role) {
-        let (design, layout, sizes) = (proof.design, proof.design.layout, proof.design.sizes)
+    fileprivate init(_ design: ClusterDesign, conditions: [OverviewResult.Condition], as role: Role) {
+        let (layout, sizes) = (design.layout, design.sizes)
         self.init(role: role)
         (shards, replicasPerMaster, workers, zones) = (layout.shards, layout.replicas, layout.workers, layout.zones)
         (nodeTimeoutMs, workerCores, workerGiB) = (
@@ -188,6 +214,6 @@ extension DesignResult.Design {
         memoryLimit = ClusterDesign.quantity(sizes.memoryLimit)
         (maxmemory, cpuRequest, volume) = (ClusterDesign.quantity(sizes.maxMemory), design.cpu, design.volume)
         (hook, disruptionBudget, failback) = (layout.replicas > 0, design.hasWorkerPerPod, design.hasFailback)
-        conditions = proof.judgement.conditions
+        self.conditions = conditions
     }
 }

@@ -6,7 +6,7 @@ package import SystemModel
 /// The timeline of one run, line by line.
 struct TimelineReport {
     let model: SystemModel
-    let scenario: Scenario
+    let scenario: String
     let seed: Int
     let scene: StoryScene
     let envelope: ResultEnvelope
@@ -20,7 +20,7 @@ struct TimelineReport {
         let outcome = story.outcome
         let emptied = Int(outcome[.shardsEmptied])
         return TimelineResult(
-            header: envelope.header, model: model.name, scenario: scenario.name, seed: UInt64(seed),
+            header: envelope.header, model: model.name, scenario: scenario, seed: UInt64(seed),
             replication: outcome.runNumber, horizon: story.end.inMilliseconds, recovered: outcome.recovered,
             obstacle: outcome.recovered ? nil : outcome.obstacle.rawValue, missing: story.missing,
             shardsEmptied: emptied > 0 ? emptied : nil,
@@ -50,11 +50,21 @@ extension TimelineResult {
             options.input.arguments + [
                 "--scenario", scenario.name, "--seed", "\(options.seed)", "--run", "\(run)",
             ]
+        return answer(options, loaded, simulation, run: run, arguments, scenarioFile: scenario.name)
+    }
+
+    /// - Parameters:
+    ///   - simulation: it has a scenario.
+    ///   - scenarioFile: the scenario whose file was read, if any.
+    static func answer(
+        _ options: StudyOptions, _ loaded: LoadedModel, _ simulation: ClusterSimulation, run: Int,
+        _ arguments: [String], scenarioFile: String? = nil
+    ) -> Self {
         let report = TimelineReport(
-            model: loaded.model, scenario: scenario, seed: options.seed,
+            model: loaded.model, scenario: simulation.scenario?.name ?? "", seed: options.seed,
             scene: StoryScene(of: run, in: simulation),
             envelope: ResultEnvelope(
-                "timeline", arguments: arguments, loaded: loaded, scenario: scenario.name,
+                "timeline", arguments: arguments, loaded: loaded, scenario: scenarioFile,
                 settings: options.input.overrides))
         return report.result
     }

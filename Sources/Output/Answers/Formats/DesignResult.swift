@@ -68,6 +68,8 @@ package struct DesignResult: CommandResult {
     package var goal: [String]
     /// Whether the goal is met.
     package var outcome = Outcome.unmet
+    /// True if the search was interrupted, so that the answer is the best one so far.
+    @OmittedIfNil package var interrupted: Bool?
     /// The result in one line.
     package var answer = ""
     /// The designs for a new cluster.

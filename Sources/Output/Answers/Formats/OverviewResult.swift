@@ -9,6 +9,17 @@ package struct OverviewResult: CommandResult {
         package var conditions: [Condition]
     }
 
+    package struct SlowRun: Codable, Sendable {
+        /// The run's number.
+        package var run: Int
+        /// The worker, zone or master that it hits.
+        package var subject: String?
+        /// Its downtime, in ms; null if it does not end.
+        package var downtime: Double?
+        /// The command that shows it step by step.
+        package var command: String?
+    }
+
     package struct Condition: Codable, Sendable {
         package enum Outcome: String, CaseIterable, Codable, Sendable {
             case passed, undecided
@@ -31,6 +42,8 @@ package struct OverviewResult: CommandResult {
         @OmittedIfNil package var needs: [EvidenceGap]?
         /// The number of runs behind the verdict.
         @OmittedIfNil package var runs: Int?
+        /// Up to ten runs that exceed the limit, slowest first, if they are the reason why the condition does not pass.
+        @OmittedIfNil package var slowRuns: [SlowRun]?
 
         package init(
             id: String, cluster: String, verdict: Outcome, found: String, allowed: String, harm: String? = nil,

@@ -14,6 +14,13 @@ package protocol StudyHost: Sendable {
     func progress(total: Int?, unit: String) -> (any ProgressDisplay)?
 
     func show(_ update: StudyUpdate)
+
+    /// Removes the progress from the screen while `print` writes a part of the result.
+    func pauseProgress(during print: () -> Void)
+}
+
+extension StudyHost {
+    package func pauseProgress(during print: () -> Void) { print() }
 }
 
 package protocol ProgressDisplay {
@@ -32,6 +39,7 @@ package enum StudyUpdate {
     /// The total is nil if the number of runs depends on their results.
     case began(total: Int?)
     case step(Int, of: Int, name: String)
+    /// The runs of all studies so far.
     case finishedRuns(Int)
     case ended
 }

@@ -1,19 +1,26 @@
-import Assessment
+package import Assessment
+package import Indirection
 import ModelFile
 import SystemModel
 
 /// A cluster, and the effort to spend on simulating it.
 package struct StudyOptions: Sendable {
-    package var input: ClusterInput
+    @Indirect package var input: ClusterInput
     /// The number of runs of each event, if the user has chosen it.
     var requestedRuns: Int?
     package let seed: Int
     let threads: Int
+    /// Shared by all copies.
+    let pool: SimulationPool
     private var defaultRuns = SampleSize.usual
 
     package init(_ input: ClusterInput, runs: Int? = nil, seed: Int = 1, threads: Int = 1) {
         (self.input, requestedRuns, self.seed, self.threads) = (input, runs, seed, threads)
+        pool = SimulationPool(threads: threads)
     }
+
+    /// The simulations of all studies with these options so far.
+    package var work: SimulationPool.Work { pool.work }
 
     var runCount: Int { requestedRuns ?? defaultRuns }
     var hasRequestedRuns: Bool { requestedRuns != nil }
@@ -29,7 +36,7 @@ package struct StudyOptions: Sendable {
 
     /// For simulations that show no progress.
     func effort(runs: Int = 1, isFixed: Bool = true) -> Effort {
-        Effort(runCount: runs, isFixed: isFixed, seed: UInt64(seed), threads: threads, shouldStop: shouldStop)
+        Effort(runCount: runs, isFixed: isFixed, seed: UInt64(seed), pool: pool, shouldStop: shouldStop)
     }
 
     /// Runs a study, and reports its progress to the host.
@@ -41,7 +48,7 @@ package struct StudyOptions: Sendable {
         defer { host.show(.ended) }
         return try study(
             Effort(
-                runCount: runCount, isFixed: hasRequestedRuns, seed: UInt64(seed), threads: threads,
+                runCount: runCount, isFixed: hasRequestedRuns, seed: UInt64(seed), pool: pool,
                 shouldStop: shouldStop, onProgress: { [host] in host.show(.finishedRuns($0)) }))
     }
 

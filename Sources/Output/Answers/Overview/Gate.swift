@@ -7,7 +7,7 @@ package import Survival
 import SystemModel
 
 /// The faults that must be survived, and their downtime limits: `--fail-on` and policy files.
-package struct Gate {
+package struct Gate: Sendable {
     struct Condition {
         let kind: FaultKind
         /// The limit in ns; nil uses the event's default limit.
@@ -127,11 +127,10 @@ package struct Gate {
         return FaultKind.allCases.filter(asked.contains)
     }
 
-    func judge(_ assessment: Assessment) throws(Interrupted) -> [RequirementResult] {
-        var results: [RequirementResult] = []
-        for condition in conditions {
-            results.append(try assessment.judge(condition.kind, within: condition.limit.map(Double.init)))
+    /// - Parameter maxRuns: a condition that is not decided after this many runs of a fault is left undecided.
+    func judge(_ assessment: Assessment, maxRuns: Int = .max) throws(Interrupted) -> [RequirementResult] {
+        try assessment.effort.concurrently(conditions) {
+            try assessment.judge($0.kind, within: $0.limit.map(Double.init), maxRuns: maxRuns)
         }
-        return results
     }
 }

@@ -1,6 +1,7 @@
 import Advice
 import Assessment
 import Availability
+import ClusterModel
 import Statistics
 import Survival
 import SystemModel
@@ -11,6 +12,10 @@ struct GateReport {
     let state: ClusterState
     let cluster: String
     let evidence: MissingEvidenceText
+    /// Nil if the cluster has no files that the user could pass to a command.
+    var replay: RunReplay?
+
+    private static let maxListedRuns = 10
 
     /// - Parameter year: nil if the cluster has no meaningful year.
     func conditions(_ requirements: [RequirementResult], targets: [Double], year: AvailabilityStudy?) -> [OverviewResult
@@ -29,12 +34,36 @@ struct GateReport {
                 case .undecided: .undecided
                 }
             let needs = requirement.verdict.needs.map(evidence.about(requirement.kind).gap)
-            return OverviewResult.Condition(
+            var condition = OverviewResult.Condition(
                 id: requirement.kind.rawValue, cluster: cluster, verdict: outcome, found: finding(requirement),
                 allowed: requirement.worst == nil ? "-" : Phrase.setting(requirement.limit),
                 harm: requirement.verdict.harm?.rawValue, needs: needs.isEmpty ? nil : needs,
                 runs: requirement.worst?.trials.count)
+            condition.slowRuns = slowRuns(of: requirement)
+            return condition
         }
+    }
+
+    /// The slowest runs, if they are the reason why a condition does not pass.
+    private func slowRuns(of requirement: RequirementResult) -> [OverviewResult.SlowRun]? {
+        let matters = requirement.verdict == .fails(.tooSlow) || requirement.verdict.needs.contains(.moreRuns)
+        guard matters, !requirement.slowRuns.isEmpty else { return nil }
+        return requirement.slowRuns.sorted { $0.downtime > $1.downtime }.prefix(Self.maxListedRuns).map { trial in
+            let (run, subject) = (trial.outcome.runNumber, state.subject(of: trial.fault))
+            return OverviewResult.SlowRun(
+                run: run, subject: subject, downtime: trial.downtime.inMilliseconds,
+                command: replay?.command(requirement.kind, subject: subject, run: run))
+        }
+    }
+
+    /// "5 of 300 runs (1.7 %) take 83 s to 85 s, which is too near the 1 % that may exceed the limit"
+    private func closeCall(_ requirement: RequirementResult, runs: Int) -> String? {
+        let times = requirement.slowRuns.map(\.downtime)
+        guard let shortest = times.min().map(Phrase.workingTime), let longest = times.max().map(Phrase.workingTime)
+        else { return nil }
+        return "\(times.count) of \(Phrase.count(runs, "run")) (\(Phrase.percent(Double(times.count) / Double(runs)))) "
+            + "\(times.count == 1 ? "takes" : "take") \(shortest == longest ? longest : "\(shortest) to \(longest)"), "
+            + "too close to the \(Phrase.percent(Assessment.allowedExcess)) of runs that may exceed the limit"
     }
 
     private func finding(_ requirement: RequirementResult) -> String {
@@ -61,7 +90,9 @@ struct GateReport {
                 (reason(for: result.kind, state) ?? (harm == .resyncFails ? result.resyncFailure?.words : nil)
                     ?? harm.words)
                 + subject
-        case .undecided(let needs): return needs == [.moreRuns] ? "\(downtime), too close to the limit" : unknown
+        case .undecided(let needs):
+            guard needs == [.moreRuns] else { return unknown }
+            return closeCall(requirement, runs: result.trials.count) ?? "\(downtime), too close to the limit"
         }
     }
 

@@ -3,6 +3,7 @@ import Assessment
 import Availability
 import Capacity
 import Clients
+import Indirection
 import Kubernetes
 import ModelFile
 import Statistics
@@ -12,7 +13,7 @@ import Wording
 
 /// One cluster as `rehearse CLUSTER` shows it.
 struct OverviewReport {
-    let loaded: LoadedModel
+    @Indirect private(set) var loaded: LoadedModel
     let envelope: ResultEnvelope
     /// Empty if no workload is given.
     let limits: [LimitForecast]
@@ -23,11 +24,13 @@ struct OverviewReport {
     /// The gate's availability targets, and the forecast that they are compared with.
     var availability: (targets: [Double], study: AvailabilityStudy?) = ([], nil)
     var problems: [Finding] = []
-    var plan: PlanReport?
+    @Indirect var plan: PlanReport?
     /// The user's reason for each accepted risk.
     var accepted: [FaultKind: String] = [:]
     /// The command for this cluster, without options.
     var command = ""
+    /// The commands that replay its runs.
+    var replay: RunReplay?
     /// The availability objective, a fraction.
     var objective: Double?
     /// A run of each of the first events, for the page.
@@ -39,7 +42,7 @@ struct OverviewReport {
     var isComplete = false
 
     var conditions: [OverviewResult.Condition] {
-        GateReport(state: state, cluster: cluster, evidence: evidence)
+        GateReport(state: state, cluster: cluster, evidence: evidence, replay: replay)
             .conditions(requirements, targets: availability.targets, year: availability.study)
     }
 

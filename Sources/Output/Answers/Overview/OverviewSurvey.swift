@@ -1,17 +1,14 @@
 import Advice
 import Assessment
-import Availability
 import Capacity
-import Clients
-import Findings
 import ModelFile
 import Survival
 import SystemModel
 
 /// Reads and assesses the clusters of an input, for `rehearse CLUSTER` and `diff`.
-package struct OverviewSurvey {
+package struct OverviewSurvey: Sendable {
     /// How much is simulated.
-    package enum Scope {
+    package enum Scope: Sendable {
         /// Only the gate's events.
         case gate
         /// All events, and the operator's actions that end them.
@@ -20,7 +17,7 @@ package struct OverviewSurvey {
         case everything
     }
 
-    var options: StudyOptions
+    package internal(set) var options: StudyOptions
     let scope: Scope
     package var gate = Gate()
     package var isStrict = false
@@ -44,7 +41,6 @@ package struct OverviewSurvey {
 
     /// More runs would take too long to change a figure.
     private static let maxRuns = 25_600
-    private static let defaultClients = ["jedis", "go-redis", "lettuce", "node-redis"]
 
     /// The workloads of each cluster; nil if there is one, or one was chosen.
     package var choices: [[String]?] {
@@ -60,8 +56,11 @@ package struct OverviewSurvey {
     }
 
     /// Studies each cluster of the input. There is a patch only if the input has one cluster.
-    package func answer() throws -> Answer<OverviewResult> {
-        var (survey, reports) = (self, try reports())
+    ///
+    /// - Parameter onEvents: called once a single cluster's headline and events are final, before its year and its
+    ///   plan are simulated. It is not called if there are several clusters, or if runs are added for precision.
+    package func answer(onEvents: (ClusterOverview) -> Void = { _ in }) throws -> Answer<OverviewResult> {
+        var (survey, reports) = (self, try reports(onEvents: onEvents))
         while let precision, !reports.allSatisfy({ $0.isKnown(within: precision) }), reports.allSatisfy(\.isComplete),
             survey.options.runCount < Self.maxRuns
         {
@@ -75,17 +74,25 @@ package struct OverviewSurvey {
             isComplete: reports.allSatisfy(\.isComplete))
     }
 
-    func reports() throws -> [OverviewReport] {
-        try choices.map { sets in
+    func reports(onEvents: (ClusterOverview) -> Void = { _ in }) throws -> [OverviewReport] {
+        let choices = choices
+        return try choices.map { sets in
             var reporter = WarningReporter(host: options.host)
             return report(
                 of: try reporter.readForSimulation(options.input.replacing(overrides: overrides(choosing: sets))),
-                sets: sets)
+                sets: sets
+            ) { early in
+                guard choices.count == 1, precision == nil else { return }
+                let overview = early.overview
+                options.host.pauseProgress { onEvents(overview) }
+            }
         }
     }
 
     /// - Parameter sets: the workloads that select one of several clusters.
-    func report(of loaded: LoadedModel, sets: [String]?) -> OverviewReport {
+    func report(of loaded: LoadedModel, sets: [String]?, onEvents: (OverviewReport) -> Void = { _ in })
+        -> OverviewReport
+    {
         let overrides = overrides(choosing: sets)
         let limits = loaded.capacityLimits
         let state = ClusterState(loaded.model(withRates: counts).vouching(for: gate.vouched), isStrict: isStrict)
@@ -99,98 +106,13 @@ package struct OverviewSurvey {
             var report = OverviewReport(
                 loaded: loaded, envelope: envelope, limits: limits,
                 study: OverviewStudy(Assessment(state, effort)))
-            if scope == .everything { report.problems = loaded.findings.filter { $0.severity == .problem } }
             report.accepted = request.accepted
             report.command = ResultEnvelope.next("overview", options.input.arguments + gateArguments, overrides)
+            report.replay = RunReplay(options.input.replacing(overrides: overrides), seed: options.seed)
             report.isGateOnly = scope == .gate
-            report.isComplete = (try? complete(&report, overrides)) != nil
+            report.isComplete = (try? complete(&report, overrides, onEvents: onEvents)) != nil
             return report
         }
-    }
-
-    /// The parts of a study, in their order.
-    private enum Step {
-        case gate, availability
-        case events(FaultKind)
-        case breakingPoints, recoveries, year, fixes, clients, examples
-
-        func name(in state: ClusterState) -> String {
-            switch self {
-            case .gate: "the gate"
-            case .availability, .year: "a year"
-            case .events(let kind): kind.words(in: state)
-            case .breakingPoints: "breaking points"
-            case .recoveries: "manual recovery"
-            case .fixes: "the plan"
-            case .clients: "client libraries"
-            case .examples: "replays for the page"
-            }
-        }
-    }
-
-    private func steps(simulating kinds: [FaultKind], _ model: SystemModel) -> [Step] {
-        var steps: [Step] = gate.conditions.isEmpty ? [] : [.gate]
-        if objective != nil || !gate.availabilityTargets.isEmpty { steps.append(.availability) }
-        steps += kinds.map(Step.events)
-        if scope != .gate || model.workload?.isSizeKnown == false { steps.append(.breakingPoints) }
-        if scope != .gate { steps += [.recoveries, .year] }
-        if scope == .everything { steps += [.fixes, .clients] }
-        // A story of a large cluster has thousands of lines.
-        if keepsExamples, !SampleSize(model).isLarge { steps.append(.examples) }
-        return steps
-    }
-
-    private func complete(_ report: inout OverviewReport, _ overrides: [String]) throws(Interrupted) {
-        let (assessment, loaded) = (report.study.assessment, report.loaded)
-        let kinds = scope == .gate ? gate.kinds(in: assessment.state) : FaultKind.allCases
-        report.pending = kinds.filter(report.study.hasEvents)
-        let steps = steps(simulating: report.pending, loaded.model)
-        let outlook = YearOutlook(assessment)
-        for (index, step) in steps.enumerated() {
-            options.host.show(.step(index + 1, of: steps.count, name: step.name(in: assessment.state)))
-            switch step {
-            case .gate: report.requirements = try gate.judge(assessment)
-            case .availability:
-                let study = assessment.state.hasYear ? try AvailabilityStudy(assessment, years: nil) : nil
-                (report.availability, report.year) = ((gate.availabilityTargets, study), study?.expected)
-                report.objective = objective ?? gate.availabilityTargets.max()
-            case .events(let kind):
-                try report.study.simulate([kind])
-                report.pending.removeFirst()
-            case .breakingPoints: try report.study.findBreakingPoints()
-            case .recoveries: try report.study.findInterventions()
-            case .year: if report.year == nil { report.year = try outlook?.forecast() }
-            case .fixes: try addPlan(to: &report, outlook, overrides)
-            case .clients: report.applications = try applications(loaded.model, assessment.effort)
-            case .examples: report.examples = report.study.events.map { .init(of: $0.result, in: assessment) }
-            }
-        }
-    }
-
-    private func addPlan(to report: inout OverviewReport, _ outlook: YearOutlook?, _ overrides: [String])
-        throws(Interrupted)
-    {
-        let reader = options.input.replacing(overrides: overrides).patchReader(of: report.loaded, counts: counts)
-        let today = report.study.assessment
-        let plan = try Planner(today, goal: request.goal, year: outlook, reader: reader).plan()
-        // Both years must come from the same method, or the savings would not add up.
-        let study = plan.steps.isEmpty ? nil : report.availability.study
-        let after = try study?.expected(afterChangeTo: plan.after) ?? plan.year
-        report.study.add(plan)
-        report.plan = PlanReport(
-            plan: plan, today: today, reader: reader, conditions: request.conditions,
-            years: report.year.flatMap { before in after.map { (before, $0) } })
-    }
-
-    private func applications(_ model: SystemModel, _ effort: Effort) throws(Interrupted) -> [ClientStudy.Row] {
-        let chosen = (clients.isEmpty ? Self.defaultClients : clients).compactMap(ClientBehaviour.preset(named:))
-        let size = SampleSize(model)
-        let study = ClientStudy(
-            model, ClientFaults(model).ofMaster, clients: chosen, effort.limited(to: size.isHuge ? 1 : size.comparisons)
-        )
-        guard study.isComplete else { throw Interrupted() }
-        // Clients connect to the servers' addresses; going through the Service makes little difference.
-        return chosen.compactMap { client in study.rows.first { $0.client.name == client.name } }
     }
 
     func result(of reports: [OverviewReport]) -> OverviewResult {

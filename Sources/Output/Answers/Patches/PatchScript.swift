@@ -1,3 +1,4 @@
+import Indirection
 import Patching
 import Advice
 import Foundation
@@ -19,9 +20,9 @@ struct PatchScript {
     let method: RolloutMethod
     private let recovery: [Proposal]
     private let proposals: [Proposal]
-    private let changed: ChangedFiles
-    private let layout: PatchLayout
-    private let loaded: LoadedModel
+    @Indirect private var changed: ChangedFiles
+    @Indirect private var layout: PatchLayout
+    @Indirect private var loaded: LoadedModel
     private let chart: ChartSource?
     private let deployment: KubernetesDeployment?
     /// The cluster after the commands.

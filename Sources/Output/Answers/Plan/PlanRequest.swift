@@ -2,7 +2,7 @@ package import Advice
 package import Survival
 
 /// The user's wishes for a plan.
-package struct PlanRequest {
+package struct PlanRequest: Sendable {
     package var goal = PlanGoal()
     /// The user's reason for each accepted risk; it may be empty.
     package var accepted: [FaultKind: String] = [:]

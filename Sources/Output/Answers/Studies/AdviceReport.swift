@@ -1,5 +1,6 @@
 import Advice
 import Assessment
+import Indirection
 import ModelFile
 import RedisCluster
 import Statistics
@@ -10,12 +11,12 @@ import Wording
 /// The output of `advise`.
 struct AdviceReport {
     let model: SystemModel
-    let study: AdviceStudy
+    @Indirect private(set) var study: AdviceStudy
     /// Nil if the study was interrupted.
-    let plan: PlanReport?
+    @Indirect private(set) var plan: PlanReport?
     let options: StudyOptions
     let arguments: [String]
-    let loaded: LoadedModel
+    @Indirect private(set) var loaded: LoadedModel
 
     private var faults: StandardFaults { StandardFaults(model) }
     private var table: SafetyTable { study.table }

@@ -53,9 +53,6 @@ struct EventTable {
             columns.append(column("p99") { StyledLine($0.tailText, $0.limitClause == nil ? .plain : .warning) })
             columns.append(column("LIMIT") { StyledLine($0.limitText) })
         }
-        if events.contains(where: { $0.fixColumn != nil }) {
-            columns.append(column("WITH FIX", isNumber: false) { StyledLine($0.fixColumn ?? "", .good) })
-        }
         return columns
     }
 

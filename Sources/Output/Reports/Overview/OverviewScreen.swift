@@ -16,13 +16,18 @@ package struct OverviewScreen {
         self.width = min(max(width, 60), 110)
     }
 
-    package var lines: [StyledLine] {
+    package var lines: [StyledLine] { eventLines + laterLines }
+
+    /// The headline and the events, which are known first.
+    package var eventLines: [StyledLine] {
         let style: StyledLine.Style = cluster.keepGreen == nil ? .strong : .good
         let heading = missingEvidence + paragraph("\(cluster.name): \(cluster.headline)", style) + [counts]
         let table = EventTable(cluster: cluster, width: width).lines
-        let parts = [heading, table + notes + paragraph(cluster.legend, .muted), forecasts, fixes, basis]
-        return Array(parts.filter { !$0.isEmpty }.joined(separator: [StyledLine()]))
+        return heading + [StyledLine()] + table + notes + paragraph(cluster.legend, .muted)
     }
+
+    /// The forecasts, the plan and the assumptions.
+    var laterLines: [StyledLine] { [forecasts, fixes, basis].filter { !$0.isEmpty }.flatMap { [StyledLine()] + $0 } }
 
     static func whereFilesAre(_ patch: String?) -> String {
         patch.map { "The files are in \(Phrase.shellQuoted($0))." } ?? "To write the plan as files, add --patch fix."
@@ -72,14 +77,15 @@ package struct OverviewScreen {
     private var fixes: [StyledLine] {
         let notes = cluster.planNotes.flatMap { paragraph($0) }
         // A command is never wrapped, so that it can be copied.
-        let gate =
-            cluster.keepGreen.map { paragraph("To catch regressions, run this in CI:") + [StyledLine("  \($0)")] } ?? []
+        let green = paragraph("There is nothing left to fix. To catch regressions, run this in CI:", .good)
+        let gate = cluster.keepGreen.map { green + [StyledLine("  \($0)")] } ?? []
         guard !cluster.fixes.isEmpty else { return notes + gate }
-        let steps = cluster.fixes.flatMap { labelled(StyledLine("[\($0.id)]", .good), $0.sentences, indent: 4) }
-        let hasFigures = cluster.events.contains { $0.fixColumn != nil }
-        let note = hasFigures ? " (WITH FIX: the step that helps, and the downtime after the whole plan)" : ""
+        let steps = cluster.fixes.flatMap { fix in
+            labelled(
+                StyledLine("[\(fix.id)]", .good), fix.sentences(downtimes: cluster.downtimes(after: fix)), indent: 4)
+        }
         let skip = cluster.plan == nil ? "" : " To leave a step out, add --skip ID."
-        return [StyledLine("PLAN", .strong) + StyledLine(note, .muted)] + steps + notes
+        return [StyledLine("PLAN", .strong)] + steps + notes
             + paragraph(Self.whereFilesAre(patch) + skip)
     }
 

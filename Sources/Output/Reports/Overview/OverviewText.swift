@@ -16,6 +16,11 @@ package struct OverviewText {
         return OverviewScreen(result.clusters[0], width: width, patch: result.patch).lines + gate
     }
 
+    /// The rest of `lines`, if `OverviewScreen.eventLines` of the only cluster have been printed already.
+    package var linesAfterEvents: [StyledLine] {
+        result.clusters.flatMap { OverviewScreen($0, width: width, patch: result.patch).laterLines } + gate
+    }
+
     private var several: [StyledLine] {
         let clusters = result.clusters
         let longest = clusters.map(\.name.count).max() ?? 0
@@ -53,7 +58,8 @@ package struct OverviewText {
         let line =
             StyledLine(condition.verdict.rawValue, condition.verdict.status.style)
             + StyledLine("  \(columns.joined(separator: "  "))   allowed: \(condition.allowed)")
-        return [line] + commands.map { StyledLine("  to decide: \($0)") }
+        let remarks = commands.map { "to decide: \($0)" } + condition.slowRunLines
+        return [line] + remarks.map { StyledLine("  \($0)") }
     }
 }
 
@@ -68,5 +74,18 @@ extension ClusterOverview {
         if others.contains(.fails) { return .warn }
         let isUndecided = !complete || events.contains { $0.status == .unknown } || others.contains(.undecided)
         return isUndecided ? .unknown : .ok
+    }
+}
+
+extension OverviewResult.Condition {
+    /// The runs that exceed the limit, and the command that replays the slowest.
+    var slowRunLines: [String] {
+        guard let slowRuns, let slowest = slowRuns.first else { return [] }
+        let named = slowRuns.prefix(3).map { slow in
+            let details = [slow.subject, ClusterOverview.Event.time(slow.downtime)].compactMap(\.self)
+            return "\(slow.run) (\(details.joined(separator: ", ")))"
+        }
+        let replay = slowest.command.map { ["to replay run \(slowest.run): \($0)"] } ?? []
+        return ["slowest \(named.count == 1 ? "run" : "runs"): \(named.joined(separator: ", "))"] + replay
     }
 }

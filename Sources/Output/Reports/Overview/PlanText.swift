@@ -35,6 +35,18 @@ extension ClusterOverview {
         return [plan.outcome(yearBefore: year, hasSteps: !fixes.isEmpty)].compactMap(\.self) + plan.remarks
     }
 
+    /// The median downtime after the whole plan, for the events with which a step helps most; nil if there is none.
+    func downtimes(after fix: Fix) -> String? {
+        var groups: [(time: String, ids: [String])] = []
+        for event in events where event.fix?.step == fix.id && !groups.contains(where: { $0.ids.contains(event.id) }) {
+            guard let time = event.fix?.downtime.p50.map({ Event.time($0) }) else { continue }
+            if !groups.contains(where: { $0.time == time }) { groups.append((time, [])) }
+            for index in groups.indices where groups[index].time == time { groups[index].ids.append(event.id) }
+        }
+        let figures = groups.map { "\($0.time) for \(Phrase.list($0.ids))" }
+        return figures.isEmpty ? nil : "Downtime after the plan: \(figures.joined(separator: "; "))."
+    }
+
     /// For results of earlier releases, which have no plan: the events that stop writes and that no fix helps with.
     private var unfixedNote: String? {
         let unfixed = events.filter { $0.status == .down && $0.fix == nil }.map(\.words)
@@ -44,7 +56,14 @@ extension ClusterOverview {
 
 extension ClusterOverview.Fix {
     /// The change, its benefit, its trade-off and its condition.
-    var sentences: String { (["\(heading)."] + notes).joined(separator: " ") }
+    var sentences: String { sentences(downtimes: nil) }
+
+    /// - Parameter downtimes: a sentence on the events that it cures, which follows its benefit.
+    func sentences(downtimes: String?) -> String {
+        var all = notes
+        if let downtimes { all.insert(downtimes, at: benefit == nil ? 0 : 1) }
+        return (["\(heading)."] + all).joined(separator: " ")
+    }
 
     var heading: String { key.map { "\($0): \(title)" } ?? title }
 

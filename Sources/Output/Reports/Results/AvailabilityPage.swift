@@ -58,8 +58,9 @@ struct AvailabilityPage {
 
     private var causes: Report.Block {
         guard result.downtimeMinutes.value > 0 else { return .paragraph("No simulated year had any write downtime.") }
-        let (hasBudget, hasFixes) = (result.slo != nil, result.withFixes != nil)
-        let rows = result.causes.map { cause in
+        // A terminal shows this table before the plan is known.
+        let (hasBudget, hasFixes) = (result.slo != nil, result.withFixes != nil && room != .narrow)
+        let rows = result.causes.filter { hasFixes || $0.perYear > 0 || $0.minutes > 0 }.map { cause in
             let each = cause.perYear > 0 ? YearFormat.time(minutes: cause.minutes / cause.perYear) : "-"
             return [cause.words, YearFormat.count(cause.perYear), each, YearFormat.time(minutes: cause.minutes)]
                 + (hasBudget ? [Phrase.use(cause.budgetUsed ?? 0)] : [])
@@ -81,10 +82,17 @@ struct AvailabilityPage {
                 .paragraph(
                     "After this plan, losing a \(place) is fatal for \(YearFormat.percent(after.workerExposure)) "
                         + "of the year\(zone), and the downtime is \(YearFormat.time(minutes: after.downtimeMinutes))."
-                        + "\(slo) \(OverviewScreen.whereFilesAre(result.patch))"))
+                        + "\(largestCauseAfterPlan)\(slo) \(OverviewScreen.whereFilesAre(result.patch))"))
         }
         blocks += ((result.plan?.remarks ?? []) + [safeLayout].compactMap(\.self)).map(Report.Block.paragraph)
         return Report.Section("Plan", blocks)
+    }
+
+    /// A sentence with a leading space; empty if next to no downtime is left.
+    private var largestCauseAfterPlan: String {
+        let largest = result.causes.max { $0.minutesWithFixes ?? 0 < $1.minutesWithFixes ?? 0 }
+        guard let largest, let minutes = largest.minutesWithFixes, minutes * 60 >= 1 else { return "" }
+        return " Its largest cause is \"\(largest.words)\", with \(YearFormat.time(minutes: minutes))."
     }
 
     private var place: String { result.header.workerNoun }
@@ -126,5 +134,14 @@ struct AvailabilityPage {
         return Report.Section(
             "Gate",
             conditions.map { .paragraph("\($0.verdict.rawValue)  \($0.id): \($0.found). Allowed: \($0.allowed).") })
+    }
+}
+
+extension AvailabilityResult {
+    /// The beginning of the narrow report, which does not depend on the plan.
+    package var reportBeforePlan: Report {
+        var report = AvailabilityPage(result: self, room: .narrow).report
+        (report.sections, report.closing) = (Array(report.sections.prefix(1)), [])
+        return report
     }
 }

@@ -14,12 +14,21 @@ struct BusTraffic: ~Copyable {
     private var end: Int64 = 0
     private var restBegins: Int64 = 0
     private var faultTime: Int64 = 0
-    /// Totals over the whole seconds before the fault: bytes and server-seconds.
-    private var rest = (bytes: 0, seconds: 0)
-    /// Peak bytes per second: of one server before the fault, of one server after it, and of the mean over all servers.
-    private(set) var highestAtRest = 0
+    private(set) var rest = AtRest()
+    /// Peak bytes per second after the fault: of one server, and of the mean over all servers.
     private(set) var highest = 0
     private(set) var busiest = 0.0
+
+    /// The whole seconds of the steady state before the fault.
+    struct AtRest {
+        var bytes = 0
+        var serverSeconds = 0
+        /// Peak bytes per second of one server.
+        var highest = 0
+
+        /// Bytes that a server sends in a second.
+        var mean: Double { serverSeconds > 0 ? Double(bytes) / Double(serverSeconds) : 0 }
+    }
 
     static let second: Int64 = 1_000_000_000
 
@@ -39,12 +48,11 @@ struct BusTraffic: ~Copyable {
         (self.restBegins, self.faultTime) = (restBegins, faultTime)
         end = faultTime % Self.second
         for p in 0..<count { sent[p] = 0 }
-        rest = (0, 0)
-        (highestAtRest, highest, busiest) = (0, 0, 0)
+        (rest, highest, busiest) = (AtRest(), 0, 0)
     }
 
-    /// Bytes that a server sends in a second at rest.
-    var atRest: Double { rest.seconds > 0 ? Double(rest.bytes) / Double(rest.seconds) : 0 }
+    /// Takes the figures of a shared warm-up in place of this run's.
+    mutating func adopt(_ shared: AtRest) { (rest, restBegins) = (shared, .max) }
 
     /// A message leaves.
     @inline(__always)
@@ -68,8 +76,8 @@ struct BusTraffic: ~Copyable {
             highest = max(highest, most)
             busiest = max(busiest, Double(all) / Double(max(1, senders)))
         } else if end - Self.second >= restBegins {
-            rest = (rest.bytes + all, rest.seconds + senders)
-            highestAtRest = max(highestAtRest, most)
+            rest = AtRest(
+                bytes: rest.bytes + all, serverSeconds: rest.serverSeconds + senders, highest: max(rest.highest, most))
         }
         end += ((now - end) / Self.second + 1) * Self.second
     }
@@ -77,8 +85,8 @@ struct BusTraffic: ~Copyable {
 
 extension ClusterSimulation {
     func tallyTraffic() {
-        outcome[.busAtRest] = network.traffic.atRest
-        outcome[.busHighestAtRest] = Double(network.traffic.highestAtRest)
+        outcome[.busAtRest] = network.traffic.rest.mean
+        outcome[.busHighestAtRest] = Double(network.traffic.rest.highest)
         outcome[.busBusiest] = network.traffic.busiest
         outcome[.busHighest] = Double(network.traffic.highest)
     }

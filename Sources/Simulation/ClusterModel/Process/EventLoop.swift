@@ -218,6 +218,7 @@ extension ClusterSimulation {
             processes[p].secondsRun += 1
         }
         processes[p].untilReplicationCron -= 1
+        if sleep.isAsleep { return skipToReplicationCron(p, at: time) }
         // Whether a tick is quiet is decided at its start, as in makeUpTicks.
         let isClusterTick = isClusterTick(p)
         let isQuiet = isClusterTick && nodes[p].passQuietTick(at: wall(time))
@@ -249,6 +250,7 @@ extension ClusterSimulation {
 
     /// Delivers an input other than a packet or a tick in the server's next loop iteration.
     func act(_ input: Input, _ p: Int) {
+        noteChange()
         guard var time = nextTurn(p) else { return }
         perform(input, p, &time)
         finishSideIteration(p, time)
@@ -313,6 +315,7 @@ extension ClusterSimulation {
                 processes[p].writesPausedUntil = 0
                 servingChanged(at: time)
             case .observed(let observation):
+                if !observation.kind.isReport { noteChange() }
                 mayServe = mayServe || observation.kind.mayBeginService
                 observe(observation, by: p, at: time)
             }

@@ -9,6 +9,7 @@ extension ClusterSimulation {
     /// `isCleanShutdown` it has completed its shutdown saves.
     func die(_ p: Int, closesSockets: Bool, isCleanShutdown: Bool = false) {
         guard processes[p].isAlive else { return }
+        noteChange()
         passQuietTicks(p, until: events.now)
         let time = events.now
         updateReplicaOffsets(of: p, at: time)
@@ -38,6 +39,7 @@ extension ClusterSimulation {
     /// SIGSTOP: the kernel goes on accepting and buffering, the process does nothing.
     func freeze(_ p: Int, for duration: Int64?, _ words: String = "process frozen") {
         guard processes[p].state == .running else { return }
+        noteChange()
         passQuietTicks(p, until: events.now)
         updateOffset(p, at: events.now)
         processes[p].state = .frozen
@@ -152,6 +154,7 @@ extension ClusterSimulation {
 
     func terminate(_ p: Int) {
         guard processes[p].isAlive else { return }
+        noteChange()
         passQuietTicks(p, until: events.now)
         processes[p].shutdownRequested = true
         note(p, "SIGTERM")

@@ -38,6 +38,8 @@ struct RedisProcess: BitwiseCopyable {
     var refusals = Queues<Refusal>.Queue()
     /// Ticks until the next clusterCron, if not every tick runs it.
     var untilClusterCron: Int32 = 0
+    /// The ticks before the next one that a sleeping bus skips.
+    var skippedTicks: Int32 = 0
     /// The number of replicationCron runs so far.
     var secondsRun: Int64 = 0
     /// SIGTERM was delivered: the next serverCron begins the shutdown.

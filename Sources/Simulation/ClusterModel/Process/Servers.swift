@@ -107,13 +107,22 @@ struct Costs {
     let wakeUp: Distribution
     /// Another host refuses a connect before the next tick, except once in a million times.
     let refusesBeforeNextTick: Bool
+    /// The mean time from one tick to the next, ns.
+    let meanTickInterval: Int64
+    /// A ping is answered long before it could count as lost, except once in a million times.
+    let isPrompt: Bool
 
-    init(_ environment: Environment, tickPeriod: Int64) {
+    /// - Parameter nodeTimeout: ms.
+    init(_ environment: Environment, tickPeriod: Int64, nodeTimeout: Int64) {
         packet = environment.process.packetCost
         connect = environment.process.connectCost
         tick = environment.process.tickCost
         wakeUp = environment.process.wakeUp
         refusesBeforeNextTick = environment.network.betweenHosts.quantile(1 - 1e-6) * 2 < Double(tickPeriod)
+        let links = [environment.network.withinHost, environment.network.betweenHosts]
+        let slowestPong = ([packet, tick, wakeUp] + links + links).reduce(0) { $0 + $1.quantile(1 - 1e-6) }
+        isPrompt = slowestPong < Double(min(ClusterNode.longestPong, nodeTimeout / 4)) * 1e6
+        meanTickInterval = tickPeriod + (isPrompt ? Int64(tick.mean + wakeUp.mean) : 0)
     }
 }
 

@@ -119,7 +119,7 @@ package struct ServingChange: Sendable, Equatable {
 }
 
 extension Observation.Kind {
-    fileprivate var isReport: Bool { self == .reported || self == .reportWithdrawn }
+    var isReport: Bool { self == .reported || self == .reportWithdrawn }
 
     /// Whether it concerns another server or the cluster state, so that many servers may report it.
     fileprivate var isSeen: Bool {

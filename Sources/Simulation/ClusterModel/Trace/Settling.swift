@@ -62,7 +62,7 @@ extension ClusterSimulation {
     }
 
     /// Some master has lost all its replicas, and another one has a replica to spare.
-    private var awaitsMigration: Bool {
+    var awaitsMigration: Bool {
         guard model.conf.allowReplicaMigration, !mastersWithoutReplica.isEmpty else { return false }
         return (0..<count).contains { isRunningMaster($0) && runningReplicas(of: $0) > model.conf.migrationBarrier }
     }
@@ -74,14 +74,11 @@ extension ClusterSimulation {
             guard q != p, index != noPeer else { return true }
             let peer = nodes[p].table.peers[Int(index)]
             guard processes[q].state == .running else { return peer.flags.has(.fail) && !peer.ownsSlots }
-            let awaitsPong = peer.pingSent != 0 && wall(now) - peer.pingSent > Self.longestPong
+            let awaitsPong = peer.pingSent != 0 && wall(now) - peer.pingSent > ClusterNode.longestPong
             return !peer.flags.has([.fail, .pfail]) && !awaitsPong && peer.isMaster == nodes[q].isMaster
                 && peer.address == network.addresses[q]
         }
     }
-
-    /// A ping that has gone unanswered for longer may end in PFAIL, ms.
-    private static let longestPong: Int64 = 200
 }
 
 extension PodWorld {

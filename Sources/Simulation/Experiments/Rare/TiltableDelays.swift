@@ -49,7 +49,7 @@ extension RareEventSampler {
             let delay = model.environment[keyPath: $0.path]
             return delay.quantile(0.999) > delay.quantile(0.001)
         }
-        let score = EventScore(event)
+        let (score, warmUps) = (EventScore(event), SharedWarmUps())
         self.init(delays: varying.map(\.name), threshold: EventScore.threshold, shouldStop: shouldStop) { proposal in
             let meter = TailMeter()
             var tilted = model
@@ -57,7 +57,7 @@ extension RareEventSampler {
                 tilted.environment[keyPath: delay.path] = meter.tilted(
                     model.environment[keyPath: delay.path], lower: tilt.lower, upper: tilt.upper, extreme: tilt.extreme)
             }
-            let simulation = ClusterSimulation(model: tilted, scenario: scenario, seed: seed)
+            let simulation = ClusterSimulation(model: tilted, scenario: scenario, seed: seed, warmUps: warmUps)
             let row = OutcomeTable(capacity: 1)
             return WeightedTrial(meter: meter) { runNumber in
                 row.set(0, simulation.replicate(runNumber))

@@ -1,0 +1,70 @@
+import Assessment
+
+/// Finds the best of some candidates, and grades the others only until they are certain to lose.
+///
+/// A score only rises with each further grade. So the candidate with the lowest score so far is graded further, and it
+/// has won once it has all its grades.
+struct Scoreboard {
+    /// The grades of a candidate, counted.
+    struct Score {
+        /// In the order of the checks.
+        let harms: [Deficit]
+        /// The events that are down, then the other misses. Compare it lexicographically.
+        let misses: [Int]
+
+        /// Harms come before misses. Compare it lexicographically.
+        var rank: [Int] { [harms.count] + misses }
+    }
+
+    private let examiner: Examiner
+    private var grades: [Recipe: [Check: Grade]] = [:]
+
+    init(_ examiner: Examiner) { self.examiner = examiner }
+
+    /// The score with all grades.
+    mutating func score(of candidate: Candidate) throws(Interrupted) -> Score {
+        try grade(ungraded(candidate).map { ($0, candidate) })
+        return scoreSoFar(candidate)
+    }
+
+    /// The first of the candidates with the lowest score.
+    ///
+    /// - Parameter candidates: at least one.
+    mutating func best(of candidates: [Candidate], countingHarm: Bool) throws(Interrupted) -> Candidate {
+        while true {
+            let ranks = candidates.map { countingHarm ? scoreSoFar($0).rank : scoreSoFar($0).misses }
+            let lowest = ranks.min { $0.lexicographicallyPrecedes($1) }
+            let leaders = candidates.indices.filter { ranks[$0] == lowest }.map { candidates[$0] }
+            // A check that others have failed is the likeliest to rule a candidate out.
+            let suspects = (countingHarm ? checks { $0.harm != nil } : []) + checks { $0.miss != nil }
+            let questions = leaders.map { leader in
+                suspects.first(where: ungraded(leader).contains).map { ($0, leader) }
+            }
+            if ungraded(leaders[0]).isEmpty { return leaders[0] }
+            if questions[0] == nil { _ = try score(of: leaders[0]) } else { try grade(questions.compactMap(\.self)) }
+        }
+    }
+
+    private mutating func grade(_ questions: [Examiner.Question]) throws(Interrupted) {
+        for (question, grade) in zip(questions, try examiner.grades(questions)) {
+            grades[question.candidate.recipe, default: [:]][question.check] = grade
+        }
+    }
+
+    private func ungraded(_ candidate: Candidate) -> [Check] {
+        examiner.checks.filter { grades[candidate.recipe]?[$0] == nil }
+    }
+
+    /// The checks in which some candidate has such a grade.
+    private func checks(where matches: (Grade) -> Bool) -> [Check] {
+        examiner.checks.filter { check in grades.values.contains { $0[check].map(matches) ?? false } }
+    }
+
+    private func scoreSoFar(_ candidate: Candidate) -> Score {
+        let known = examiner.checks.compactMap { grades[candidate.recipe]?[$0] }
+        let downs = known.filter { $0.severity >= .down }.reduce(0) { $0 + ($1.severity == .down ? 2 : 3) }
+        return Score(
+            harms: known.compactMap(\.harm),
+            misses: [downs, known.count { $0.severity == .warn }, known.count { $0.severity == .ifFull }])
+    }
+}

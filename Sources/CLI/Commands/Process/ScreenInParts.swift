@@ -1,0 +1,23 @@
+import Synchronization
+
+/// A result for people whose beginning is printed while the rest is still being simulated.
+final class ScreenInParts: Sendable {
+    private let printed = Mutex<[String]>([])
+
+    var isEmpty: Bool { printed.withLock(\.isEmpty) }
+
+    /// Prints more lines. They must be free of the input's control characters.
+    func append(_ lines: [String]) {
+        // `head` may close the pipe between two parts, and that must not make a gate pass.
+        let stream = ResultStream(outlivesReader: true)
+        stream.write(lines.map { $0 + "\n" }.joined())
+        stream.flush()
+        printed.withLock { $0 += lines }
+    }
+
+    /// Prints the whole result, without its beginning if that is on the screen already.
+    func complete(with lines: [String]) {
+        let known = printed.withLock { lines.starts(with: $0) ? $0.count : 0 }
+        append(Array(lines.dropFirst(known)))
+    }
+}

@@ -1,0 +1,44 @@
+import Foundation
+import Synchronization
+
+/// Standard output or standard error. While a command runs inside another program, both are buffers.
+enum StandardStream: Int32 {
+    case output = 1
+    case error = 2
+
+    private static let buffers = Mutex<[StandardStream: [UInt8]]?>(nil)
+    private static let turn = Mutex(())
+
+    /// The process belongs to another program, so a command must leave its signals alone.
+    static var areCaptured: Bool { buffers.withLock { $0 != nil } }
+
+    /// Collects everything that `body` writes. Calls from several threads take turns.
+    static func capture(_ body: () -> Void) -> (output: String, errors: String) {
+        turn.withLock { _ in
+            buffers.withLock { $0 = [:] }
+            body()
+            let written = buffers.withLock { exchange(&$0, with: nil) } ?? [:]
+            return (
+                String(decoding: written[.output] ?? [], as: UTF8.self),
+                String(decoding: written[.error] ?? [], as: UTF8.self)
+            )
+        }
+    }
+
+    /// Like write(2), returns the number of bytes that were written, or -1.
+    func write(_ bytes: ArraySlice<UInt8>) -> Int {
+        if Self.buffers.withLock({ $0?[self, default: []].append(contentsOf: bytes) }) != nil { return bytes.count }
+        return bytes.withUnsafeBytes { Foundation.write(rawValue, $0.baseAddress, $0.count) }
+    }
+
+    var isTerminal: Bool { !Self.areCaptured && isatty(rawValue) == 1 }
+
+    /// A terminal that has colours and can redraw a line.
+    var isSmartTerminal: Bool { isTerminal && ProcessInfo.processInfo.environment["TERM"] != "dumb" }
+
+    /// Nil unless it is a terminal that knows its size.
+    var columns: Int? {
+        var size = winsize()
+        return isTerminal && ioctl(rawValue, UInt(TIOCGWINSZ), &size) == 0 && size.ws_col > 0 ? Int(size.ws_col) : nil
+    }
+}

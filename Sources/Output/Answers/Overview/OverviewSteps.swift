@@ -1,0 +1,172 @@
+import Advice
+import Assessment
+import Availability
+import Clients
+import Findings
+import ModelFile
+import Survival
+import Synchronization
+import SystemModel
+
+/// The simulations of an overview. Those that the table of events needs come first, and the others run side by side.
+extension OverviewSurvey {
+    /// A step that changes neither the headline nor the events' lines.
+    private enum LaterStep {
+        case availability, plan, breakingPoints, year, clients, findings, examples
+
+        var name: String {
+            switch self {
+            case .availability, .year: "a year"
+            case .plan: "the plan"
+            case .breakingPoints: "breaking points"
+            case .clients: "client libraries"
+            case .findings: "findings"
+            case .examples: "replays for the page"
+            }
+        }
+    }
+
+    /// Adds the result of a step to a report.
+    private typealias Addition = @Sendable (inout OverviewReport) -> Void
+
+    private static let defaultClients = ["jedis", "go-redis", "lettuce", "node-redis"]
+
+    private var hasAvailabilityTarget: Bool { objective != nil || !gate.availabilityTargets.isEmpty }
+
+    /// The longest first.
+    private func laterSteps(_ model: SystemModel) -> [LaterStep] {
+        var steps: [LaterStep] = scope == .everything ? [.plan] : []
+        if hasAvailabilityTarget { steps.append(.availability) }
+        if scope != .gate || model.workload?.isSizeKnown == false { steps.append(.breakingPoints) }
+        if scope != .gate { steps.append(.year) }
+        if scope == .everything { steps += [.clients, .findings] }
+        // A story of a large cluster has thousands of lines.
+        if keepsExamples, !SampleSize(model).isLarge { steps.append(.examples) }
+        return steps
+    }
+
+    /// After an interruption, the report has the steps that were finished.
+    func complete(_ report: inout OverviewReport, _ overrides: [String], onEvents: (OverviewReport) -> Void)
+        throws(Interrupted)
+    {
+        let assessment = report.study.assessment
+        let kinds = scope == .gate ? gate.kinds(in: assessment.state) : FaultKind.allCases
+        report.pending = kinds.filter(report.study.hasEvents)
+        let later = laterSteps(assessment.model)
+        let others = (gate.conditions.isEmpty ? 0 : 1) + (scope == .gate ? 0 : 1)
+        let progress = StepCounter(total: report.pending.count + later.count + others, host: options.host)
+        try addEvents(to: &report, progress)
+        onEvents(report)
+
+        let (early, outlook) = (report, YearOutlook(assessment))
+        let additions = assessment.effort.finishedResults(of: later) { step in
+            progress.begin(step.name)
+            defer { progress.end(step.name) }
+            return try addition(of: step, to: early, outlook, overrides)
+        }
+        for case let add? in additions { add(&report) }
+        if additions.contains(where: { $0 == nil }) { throw Interrupted() }
+        try addYearAfterPlan(to: &report)
+    }
+
+    private func addEvents(to report: inout OverviewReport, _ progress: StepCounter) throws(Interrupted) {
+        let state = report.study.assessment.state
+        if !gate.conditions.isEmpty {
+            progress.begin("the gate")
+            report.requirements = try gate.judge(report.study.assessment)
+        }
+        defer { report.pending = report.pending.filter { [study = report.study] in study.results[$0] == nil } }
+        try report.study.simulate(report.pending) { progress.begin($0.words(in: state)) }
+        // The line of an event that fails with a full dataset names the size at which it does.
+        let failingIfFull = report.study.events.filter { $0.result.failureIfFull != nil }.map(\.kind)
+        report.study.add(try report.study.breakingPoints(of: failingIfFull))
+        guard scope != .gate else { return }
+        progress.begin("manual recovery")
+        try report.study.findInterventions()
+        progress.endAll()
+    }
+
+    private func addition(of step: LaterStep, to early: OverviewReport, _ outlook: YearOutlook?, _ overrides: [String])
+        throws(Interrupted) -> Addition
+    {
+        let today = early.study.assessment
+        switch step {
+        case .availability:
+            let study = today.state.hasYear ? try AvailabilityStudy(today, years: nil) : nil
+            return { [targets = gate.availabilityTargets, objective] report in
+                (report.availability, report.year) = ((targets, study), study?.expected)
+                report.objective = objective ?? targets.max()
+            }
+        case .plan:
+            let reader = options.input.replacing(overrides: overrides).patchReader(of: early.loaded, counts: counts)
+            let plan = try Planner(today, goal: request.goal, year: outlook, reader: reader).plan()
+            return { [conditions = request.conditions] report in
+                report.study.add(plan)
+                report.plan = PlanReport(plan: plan, today: today, reader: reader, conditions: conditions)
+            }
+        case .breakingPoints:
+            let known = early.study.breakingPoints.map(\.kind)
+            let points = try early.study.breakingPoints(of: FaultKind.allCases.filter { !known.contains($0) })
+            return { $0.study.add(points) }
+        case .year:
+            let year = hasAvailabilityTarget ? nil : try outlook?.forecast()
+            return { $0.year = $0.year ?? year }
+        case .clients:
+            let rows = try applications(early.loaded.model, today.effort)
+            return { $0.applications = rows }
+        case .findings:
+            let problems = early.loaded.findings.filter { $0.severity == .problem }
+            return { $0.problems = problems }
+        case .examples:
+            let examples = try today.effort.concurrently(early.study.events) {
+                ClusterOverview.Example(of: $0.result, in: today)
+            }
+            return { $0.examples = examples }
+        }
+    }
+
+    /// Both years must come from the same method, or the savings would not add up.
+    private func addYearAfterPlan(to report: inout OverviewReport) throws(Interrupted) {
+        guard let plan = report.plan?.plan, let before = report.year else { return }
+        let study = plan.steps.isEmpty ? nil : report.availability.study
+        let after = try study?.expected(afterChangeTo: plan.after) ?? plan.year
+        report.plan?.years = after.map { (before, $0) }
+    }
+
+    private func applications(_ model: SystemModel, _ effort: Effort) throws(Interrupted) -> [ClientStudy.Row] {
+        let chosen = (clients.isEmpty ? Self.defaultClients : clients).compactMap(ClientBehaviour.preset(named:))
+        let size = SampleSize(model)
+        let study = ClientStudy(
+            model, ClientFaults(model).ofMaster, clients: chosen, effort.limited(to: size.isHuge ? 1 : size.comparisons)
+        )
+        guard study.isComplete else { throw Interrupted() }
+        // Clients connect to the servers' addresses; going through the Service makes little difference.
+        return chosen.compactMap { client in study.rows.first { $0.client.name == client.name } }
+    }
+}
+
+/// Numbers the steps of a study as they begin, and shows the oldest that is still running.
+private final class StepCounter: Sendable {
+    private let total: Int
+    private let host: any StudyHost
+    private let state = Mutex<(begun: Int, running: [String])>((0, []))
+
+    init(total: Int, host: any StudyHost) { (self.total, self.host) = (total, host) }
+
+    func begin(_ name: String) {
+        state.withLock { state in
+            state.begun += 1
+            state.running.append(name)
+            host.show(.step(state.begun, of: total, name: name))
+        }
+    }
+
+    func end(_ name: String) {
+        state.withLock { state in
+            state.running.removeAll { $0 == name }
+            if let oldest = state.running.first { host.show(.step(state.begun, of: total, name: oldest)) }
+        }
+    }
+
+    func endAll() { state.withLock { $0.running = [] } }
+}

@@ -1,0 +1,46 @@
+import Advice
+import Assessment
+import ModelFile
+import SavedText
+import Survival
+import SystemModel
+import Wording
+
+/// The commands that show single runs of a gate or an overview step by step.
+struct RunReplay: Sendable {
+    private let input: ClusterInput
+    private let seed: Int
+
+    init(_ input: ClusterInput, seed: Int) { (self.input, self.seed) = (input, seed) }
+
+    func command(_ kind: FaultKind, subject: String?, run: Int) -> String {
+        ResultEnvelope.command("timeline", arguments(kind, subject: subject, run: run), input.overrides)
+    }
+
+    func arguments(_ kind: FaultKind, subject: String?, run: Int) -> [String] {
+        input.arguments + ["--event", kind.rawValue] + (subject.map { ["--subject", $0] } ?? [])
+            + ["--seed", "\(seed)", "--run", "\(run)"]
+    }
+}
+
+extension TimelineResult {
+    /// One run of an event of the overview, as a gate has simulated it.
+    ///
+    /// - Parameter subject: the worker, zone or master that it hits; it is needed if several have a run of that number.
+    package static func answer(_ options: StudyOptions, event: String, subject: String?, run: Int) throws -> Self {
+        let kind = try Gate.kind(named: event, .start(of: "--event"), among: [])
+        let loaded = try options.input.loadForSimulation()
+        let assessment = Assessment(ClusterState(loaded.modelWithWorkload), options.effort())
+        let (state, faults) = (assessment.state, assessment.faults(of: kind, inRun: run))
+        guard !faults.isEmpty else { throw UsageError("--event \(kind.rawValue) does not apply to this cluster") }
+        let matching = faults.filter { subject == nil || state.subject(of: $0) == subject }
+        guard matching.count == 1 else {
+            let choices = faults.compactMap(state.subject).map { "--subject \(Phrase.shellQuoted($0))" }
+            let remedy = choices.isEmpty ? "remove --subject" : "use \(Phrase.list(choices, "or"))"
+            let problem = subject.map { "does not hit \(PrintableText.line(of: $0))" } ?? "exists for several subjects"
+            throw UsageError("run \(run) of \(kind.rawValue) \(problem): \(remedy)")
+        }
+        let arguments = RunReplay(options.input, seed: options.seed).arguments(kind, subject: subject, run: run)
+        return answer(options, loaded, try assessment.simulation(of: matching[0], run: run), run: run, arguments)
+    }
+}

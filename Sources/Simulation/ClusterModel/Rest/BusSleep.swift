@@ -1,0 +1,142 @@
+import DiscreteEvent
+import RedisCluster
+import SystemModel
+
+/// The state of the cluster bus: awake, or asleep because every server's view is current.
+///
+/// Most of a long run is spent waiting for Kubernetes or for a resync, while the servers exchange pings that change
+/// nothing. While the bus sleeps, each server only runs replicationCron. Anything that a server could notice wakes the
+/// bus, and the pongs are then as old as they were when it fell asleep, to the nearest second.
+struct BusSleep {
+    /// When it fell asleep; nil while it is awake.
+    fileprivate(set) var since: Int64?
+    /// The last time that something happened which a server could notice.
+    fileprivate var lastChange: Int64 = 0
+    /// A check for rest is among the events.
+    fileprivate var isCheckScheduled = false
+
+    var isAsleep: Bool { since != nil }
+
+    /// How long nothing must have changed, and the interval between checks; ns.
+    fileprivate static let quietTime: Int64 = 2_000_000_000
+    fileprivate static let checkInterval: Int64 = 1_000_000_000
+}
+
+extension ClusterSimulation {
+    /// Pings could fail by themselves if servers are slow, and an AOF on slow storage is flushed in every tick.
+    var canSleep: Bool { skipsIdleGossip && costs.isPrompt && cronPeriods.cluster == 1 && !storage.appends }
+
+    /// Call before anything that a server could notice: it wakes the bus, and keeps it awake for a while.
+    @inline(__always)
+    func noteChange() {
+        sleep.lastChange = events.now
+        if sleep.isAsleep { wakeBus() }
+    }
+
+    /// The first check follows the fault, because a bus that wakes before it has to stay awake.
+    func beginRestChecks() {
+        if canSleep { scheduleRestCheck(at: faultTime + BusSleep.quietTime) }
+    }
+
+    private func scheduleRestCheck(at time: Int64) {
+        guard !sleep.isCheckScheduled else { return }
+        sleep.isCheckScheduled = true
+        events.schedule(.restCheck, at: time)
+    }
+
+    func checkForRest() {
+        sleep.isCheckScheduled = false
+        let quietAt = sleep.lastChange + BusSleep.quietTime
+        guard now >= quietAt else { return scheduleRestCheck(at: quietAt) }
+        if isBusAtRest { fallAsleep(asOf: now) } else { scheduleRestCheck(at: now + BusSleep.checkInterval) }
+    }
+
+    /// No server has anything to learn or to decide.
+    var isBusAtRest: Bool {
+        guard network.isFaultFree else { return false }
+        var running = 0
+        for p in 0..<count where processes[p].state == .running {
+            passQuietTicks(p, until: now)
+            guard isAtRest(p) else { return false }
+            running += 1
+        }
+        let time = wall(now)
+        for p in 0..<count where processes[p].state == .running {
+            guard nodes[p].table.count == running + nodes[p].writtenOffPeers else { return false }
+            for q in 0..<count where q != p && processes[q].state == .running {
+                guard nodes[p].isCurrent(about: nodes[q], at: network.addresses[q], now: time) else { return false }
+            }
+        }
+        return !awaitsMigration
+    }
+
+    /// A server that loads an RDB leaves its pending work until it has finished.
+    private func isAtRest(_ p: Int) -> Bool {
+        nodes[p].isAtRest && (nodes[p].todo.isEmpty || isLoadingRDB(p)) && !processes[p].shutdownRequested
+            && max(processes[p].busyUntil, processes[p].stalledUntil) <= now + Self.longWait
+    }
+
+    /// - Parameter time: the instant to which the servers' pong times refer.
+    func fallAsleep(asOf time: Int64) {
+        sleep.since = time
+        for p in 0..<count where processes[p].state == .running { ensureTick(p) }
+    }
+
+    /// Ends a tick of a sleeping bus. The next one is the tick of the next replicationCron.
+    func skipToReplicationCron(_ p: Int, at time: Int64) {
+        let skipped = processes[p].untilReplicationCron
+        nodes[p].skipTicks(Int(skipped) + 1)
+        processes[p].skippedTicks = skipped
+        processes[p].untilReplicationCron = 0
+        processes[p].timerDue = time + Int64(skipped + 1) * costs.meanTickInterval
+        processes[p].wakeUp = 0
+    }
+
+    @inline(never)
+    private func wakeBus() {
+        guard let since = sleep.since else { return }
+        sleep.since = nil
+        let pause = (now - since + 500_000_000) / 1_000_000_000 * 1000
+        for p in 0..<count where processes[p].state == .running {
+            nodes[p].resume(after: pause, at: wall(now)) { node in
+                let q = recorder.process(of: node, count: count)
+                return q < 0 ? nil : offset(of: q, at: now)
+            }
+            restoreSkippedTicks(p)
+            ensureTick(p)
+        }
+        scheduleRestCheck(at: now + BusSleep.quietTime)
+    }
+
+    /// The skipped ticks that still lie ahead run after all.
+    private func restoreSkippedTicks(_ p: Int) {
+        let ahead = min(Int64(processes[p].skippedTicks), (processes[p].timerDue - now) / costs.meanTickInterval)
+        processes[p].skippedTicks = 0
+        guard ahead > 0 else { return }
+        processes[p].timerDue -= ahead * costs.meanTickInterval
+        processes[p].tickAt -= ahead * costs.meanTickInterval
+        processes[p].untilReplicationCron += Int32(ahead)
+        nodes[p].skipTicks(-Int(ahead))
+    }
+}
+
+extension Event {
+    /// Whether a server could notice it. Those that only may lead to a change call `noteChange` when they do.
+    var isChange: Bool {
+        switch self {
+        case .arrive, .wake, .connectDone, .closed, .acknowledged, .restCheck: false
+        case .kubernetes(_, let step, _):
+            switch step {
+            case .probed, .ready, .bind, .reconcile, .upgrade, .drained, .objectRemoved, .unknown, .taint, .operate,
+                .rejoin:
+                false
+            case .signal, .graceOver, .sandboxStopped, .started, .restarted, .evict, .back, .nodeRemoved, .collected,
+                .hooked, .lookUpNames:
+                true
+            }
+        case .replication, .fault, .cutEnds, .start, .loaded, .resume, .exit, .starved, .portClosed, .thaw, .creation,
+            .order, .asked, .handOver, .warmUpEnds:
+            true
+        }
+    }
+}

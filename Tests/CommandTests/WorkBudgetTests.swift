@@ -1,0 +1,57 @@
+import Testing
+
+/// Counts of runs and events are the same on every machine, so a test can keep the commands fast without a clock.
+///
+/// Each budget is the count that `--verbose` printed, plus 10 %. If you raise one, say why in the commit. If a change
+/// saves more than 10 %, lower the budget.
+@Suite("The usual questions stay within their budgets of work")
+struct WorkBudgetTests {
+    struct Budget: CustomTestStringConvertible {
+        let testDescription: String
+        let command: String
+        let runs: Int
+        let events: Int
+
+        init(_ name: String, _ command: String, runs: Int, events: Int) {
+            (testDescription, self.command, self.runs, self.events) = (name, command, runs, events)
+        }
+    }
+
+    private static let gke = "Tests/FixedModels/gke-sessions"
+    private static let loaded = "\(gke)/today \(gke)/demand.yaml"
+
+    static let budgets = [
+        Budget("the reference", Tool.twoNodes, runs: 1, events: 1),
+        Budget("9 pods with a workload", loaded, runs: 1, events: 1),
+        Budget("a year of the same", "availability \(loaded)", runs: 1, events: 1),
+        Budget("a cache", "Tests/FixedModels/session-cache", runs: 1, events: 1),
+        Budget("manifests without roles", "Tests/FixedModels/two-nodes-six-pods/kubernetes", runs: 1, events: 1),
+        Budget(
+            "a new image",
+            "diff \(gke)/before-bump \(gke)/after-bump --on \(gke)/fixed --on \(gke)/demand.yaml --fail-on worse",
+            runs: 1, events: 1),
+        Budget(
+            "a design",
+            "capacity --set demand.keys=40M --set demand.writes=20k --goal lose-zone:15s,availability:99.95%",
+            runs: 1, events: 1),
+    ]
+
+    @Test(arguments: budgets)
+    func work(_ budget: Budget) throws {
+        let result = try Tool.run(budget.command.split(separator: " ").map(String.init) + ["--verbose"])
+        let counts = try #require(result.errors.firstMatch(of: /simulated ([\d,]+) runs with ([\d,]+) events/))
+        for (text, limit) in [(counts.1, budget.runs), (counts.2, budget.events)] {
+            let count = try #require(Int(text.replacing(",", with: "")))
+            #expect(count <= limit, "\(counts.0), which is over the budget")
+            #expect(count * 5 >= limit * 4, "\(counts.0): lower the budget")
+        }
+    }
+
+    @Test("The answer and its counts don't depend on the number of threads")
+    func threads() throws {
+        let results = try ["1", "7"].map { try Tool.run(Tool.twoNodes, "-o", "json", "--verbose", "--jobs", $0) }
+        #expect(results[0].status == 0 && results[0].errors.contains("simulated"))
+        #expect(results[0].output == results[1].output)
+        #expect(results[0].errors == results[1].errors)
+    }
+}

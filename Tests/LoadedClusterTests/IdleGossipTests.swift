@@ -1,0 +1,105 @@
+import Assessment
+import ClusterModel
+import Foundation
+import ModelFile
+import ScratchModels
+import Survival
+import SystemModel
+import Testing
+
+/// Runs share their warm-up, and the bus sleeps while nothing happens. That changes each run's random numbers, so the
+/// runs are compared as distributions.
+@Suite("Skipping idle gossip keeps the distributions")
+struct IdleGossipTests {
+    private static let runs = 2000
+
+    @Test("A kill, a freeze and a drain of the reference", arguments: [FaultKind.crash, .freeze, .drain])
+    func reference(kind: FaultKind) throws {
+        try compare(kind, ScratchModel(copyOf: "two-nodes-six-pods").read().model)
+    }
+
+    @Test("A rolling restart with a workload")
+    func loadedRollout() throws { try compare(.rollingRestart, LoadedCluster(LoadedCluster.sized).model) }
+
+    @Test("A restart of all pods, which find each other again")
+    func restartAll() throws {
+        let dump = URL(filePath: #filePath).appending(path: "../../FixedModels/gke-sessions/fixed").standardized
+        try compare(.restartAll, ScratchModel(at: dump.path).read().model)
+    }
+
+    private func compare(_ kind: FaultKind, _ model: SystemModel) throws {
+        let (fast, plain) = (try Sample(kind, model, skips: true), try Sample(kind, model, skips: false))
+        let (one, other) = (fast.downtimes, plain.downtimes)
+        // The test of Kolmogorov and Smirnov, at the level of 0.1 %.
+        let critical = 1.95 * (2 / Double(Self.runs)).squareRoot()
+        let distances = [Self.distance(one, other), Self.distance(fast.recoveries, plain.recoveries)]
+        #expect(distances.allSatisfy { $0 < critical })
+
+        let slow = Self.quantile(0.99, of: one + other)
+        let slowRuns = [one, other].map { $0.count { $0 > slow } }
+        let harmfulRuns = [fast, plain].map { $0.trials.count { $0.harm != nil } }
+        for counts in [slowRuns, harmfulRuns] {
+            #expect(Double(abs(counts[0] - counts[1])) <= 3.3 * Double(counts[0] + counts[1]).squareRoot())
+        }
+        // The ratio has 1 as its mean and 0.1 as its standard deviation if the runs are independent.
+        let clustering = fast.varianceRatioOfWarmUps
+        #expect(clustering < 1.35)
+        #expect(fast.events < plain.events)
+
+        let quantiles = [0.5, 0.99].map { p in [one, other].map { (Self.quantile(p, of: $0) * 100).rounded() / 100 } }
+        print(
+            "measured: \(kind.rawValue), with and without: p50 \(quantiles[0]) s, p99 \(quantiles[1]) s, "
+                + "slow runs \(slowRuns), harmful runs \(harmfulRuns), events \([fast.events, plain.events]), "
+                + String(format: "distance %.3f, variance ratio %.2f", distances.max() ?? 0, clustering))
+    }
+
+    private struct Sample {
+        let trials: [Trial]
+        let events: Int
+
+        init(_ kind: FaultKind, _ model: SystemModel, skips: Bool) throws {
+            let pool = SimulationPool(threads: 2, skipsIdleGossip: skips)
+            let assessment = Assessment(ClusterState(model), Effort(runCount: runs, seed: skips ? 1 : 2, pool: pool))
+            trials = try #require(assessment.results(of: kind, runs: runs).first).trials
+            events = pool.work.events
+            try #require(trials.count == runs)
+        }
+
+        /// Seconds.
+        var downtimes: [Double] { trials.map { $0.downtime / 1e9 } }
+
+        /// Until every server is back, in seconds.
+        var recoveries: [Double] { trials.map { $0.restoredAt.map { Double($0) / 1e9 } ?? .infinity } }
+
+        /// The variance of being slow between the groups of eight runs that share a warm-up, as a multiple of the
+        /// variance of independent runs.
+        var varianceRatioOfWarmUps: Double {
+            let median = quantile(0.5, of: downtimes)
+            let isSlow = downtimes.map { $0 > median }
+            let rate = Double(isSlow.count(where: \.self)) / Double(runs)
+            guard rate > 0 else { return 1 }
+            let groups = Dictionary(grouping: 0..<runs) { $0 / 128 * 16 + $0 % 16 }.values.filter { $0.count == 8 }
+            let deviations = groups.map { group in Double(group.count { isSlow[$0] }) - 8 * rate }
+            return deviations.reduce(0) { $0 + $1 * $1 } / Double(groups.count) / (8 * rate * (1 - rate))
+        }
+    }
+
+    private static func quantile(_ p: Double, of values: [Double]) -> Double {
+        values.sorted()[Int(p * Double(values.count))]
+    }
+
+    /// The largest gap between the distribution functions of two samples of the same size.
+    private static func distance(_ one: [Double], _ other: [Double]) -> Double {
+        var steps: [Double: Int] = [:]
+        for (first, second) in zip(one, other) {
+            steps[first, default: 0] += 1
+            steps[second, default: 0] -= 1
+        }
+        var (gap, largest) = (0, 0)
+        for (_, step) in steps.sorted(by: { $0.key < $1.key }) {
+            gap += step
+            largest = max(largest, abs(gap))
+        }
+        return Double(largest) / Double(one.count)
+    }
+}
