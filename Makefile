@@ -3,6 +3,10 @@
 REHEARSE := .build/release/rehearse
 # Makes it an error to import a module that the target does not declare.
 CHECKED  := --explicit-target-dependency-import-check error
+# Debug information, the index for editors and the compiler's checks of its own output cost a fifth of a build. For a
+# debugger, add BUILD_FLAGS= to the command.
+BUILD_FLAGS := -debug-info-format none --disable-index-store \
+               $(addprefix -Xswiftc ,-Xfrontend -disable-llvm-verify -Xfrontend -sil-verify-none)
 
 REPORTS  := overview failover advice availability placement timeout restart maintenance storage slow-storage capacity live
 
@@ -22,7 +26,7 @@ build: dependencies static-libraries
 	$(RELEASED) SlowStorage
 
 # All release builds use the same flags, so that one target does not recompile the output of another.
-RELEASED = PKG_CONFIG_PATH="$(STATIC)" swift build -c release --static-swift-stdlib $(CHECKED) --product
+RELEASED = PKG_CONFIG_PATH="$(STATIC)" swift build -c release --static-swift-stdlib $(CHECKED) $(BUILD_FLAGS) --product
 
 # pkg-config files for GSL, OpenSSL, libyaml and libevent that point to a folder with only static libraries. The program
 # then needs only glibc, and runs without Swift or GSL installed. The shared libraries are used if the system has no
@@ -78,7 +82,7 @@ package-test: package
 kubernetes-test: $(if $(filter file,$(origin REHEARSE)),build)
 	REHEARSE="$(REHEARSE)" Tests/Kubernetes/run.sh
 
-## The fast tests, which need no server and no browser. ONLY=PATTERN selects tests, and BUILD_FLAGS go to swift build.
+## The fast tests, which need no server and no browser. ONLY=PATTERN selects tests.
 test quick: test-build
 	.ci/test fast '$(ONLY)'
 
@@ -91,11 +95,11 @@ test-build: dependencies
 
 ## Regenerates the pinned output in Tests/CommandTests/Answers, and docs/schemas. `git diff` shows the changes.
 answers: test-build
-	REHEARSE_PIN_ANSWERS=1 swift test --skip-build --filter PinnedAnswerTests --filter SchemaFileTests --filter SettingListTests
+	REHEARSE_PIN_ANSWERS=1 .ci/test all 'PinnedAnswerTests|SchemaFileTests|SettingListTests'
 
 ## Simulates with one seed after another, until one fails or you press Ctrl-C.
 soak: dependencies
-	swift build --product rehearse $(CHECKED)
+	swift build --product rehearse $(CHECKED) $(BUILD_FLAGS)
 	.ci/soak
 
 ## Builds the reports under reports/ and their index. An existing result is rendered without simulating it again.
@@ -164,11 +168,11 @@ reports/README.md: $(INDEXED) $(REPORTS:%=reports/%.html)
 bench: bench-overview bench-watch venv-dependencies
 	.build/release/rehearse-bench
 
-## Times the overview of 6 to 300 pods, and `availability`. AGAINST names another build to compare with, CHART adds a Helm
-## chart, and CASE selects the cases with that word in their name.
+## Times the overview of 6 to 300 pods, `availability`, `diff` and a design. AGAINST names a build of 890ef6d9, to which
+## the goals refer. CHART adds a Helm chart, and CASE selects the cases with that word in their name.
 bench-overview: build
 	$(RELEASED) rehearse-bench
-	.build/release/rehearse-bench --overview $(REHEARSE) $(AGAINST:%=--overview %) $(CHART:%=--chart %) $(CASE:%=--case %)
+	.build/release/rehearse-bench --overview $(REHEARSE) $(AGAINST:%=--against %) $(CHART:%=--chart %) $(CASE:%=--case %)
 
 ## Measures the CPU and memory of `watch` with 60 idle servers. Takes five minutes.
 bench-watch: build

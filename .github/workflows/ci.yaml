@@ -1,4 +1,4 @@
-# What a change must pass.
+# What a change must pass: the steps of .ci/run, as parallel jobs.
 name: CI
 on:
   push:
@@ -7,12 +7,55 @@ on:
 permissions:
   contents: read
 jobs:
-  test:
+  check:
+    strategy:
+      fail-fast: false
+      matrix:
+        command: [make lint, .ci/fuzz 15]
     runs-on: ubuntu-latest
     container: swift:6.3-bookworm
-    timeout-minutes: 90
+    timeout-minutes: 30
+    steps:
+      - run: apt-get update -qq && apt-get install -y -qq make
+      - uses: actions/checkout@v6
+      - run: ${{ matrix.command }}
+
+  build:
+    runs-on: ubuntu-latest
+    container: swift:6.3-bookworm
+    timeout-minutes: 60
+    steps:
+      - run: apt-get update -qq && apt-get install -y -qq make git-restore-mtime
+      - uses: actions/checkout@v6
+        with:
+          fetch-depth: 0
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      # The compiler rebuilds each file whose time has changed, and a checkout sets them all to now.
+      - run: git restore-mtime
+      - uses: actions/cache@v5
+        with:
+          path: .build
+          key: tests-${{ hashFiles('Package.*', 'Makefile') }}-${{ github.sha }}
+          restore-keys: tests-${{ hashFiles('Package.*', 'Makefile') }}-
+      - run: make test-build
+
+  test:
+    needs: build
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [1, 2, 3]
+    runs-on: ubuntu-latest
+    container: swift:6.3-bookworm
+    timeout-minutes: 60
     steps:
       - run: apt-get update -qq && apt-get install -y -qq make
       - uses: actions/checkout@v6
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: .ci/run
+      - uses: actions/cache/restore@v5
+        with:
+          path: .build
+          key: tests-${{ hashFiles('Package.*', 'Makefile') }}-${{ github.sha }}
+          fail-on-cache-miss: true
+      - run: make dependencies test-dependencies
+      - run: PART=${{ matrix.part }}/3 .ci/test all
