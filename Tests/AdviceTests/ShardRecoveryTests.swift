@@ -60,7 +60,8 @@ struct ShardRecoveryTests {
             #expect(ShardRecovery.Range(p5: down[0], p50: down[3], p95: down[6]) == range, "\(moment)")
         }
         let ends = timelines.map(Self.end).sorted()
-        #expect(recovery.unwritable.none.p50.value == Double(ends[3]))
+        // Two servers that resume within a few milliseconds may be counted in the other order.
+        #expect(abs(recovery.unwritable.none.p50.value - Double(ends[3])) < 10e6)
         #expect(recovery.unwritable.most.value == 9 && recovery.masterless.most.value == 3)
         #expect(recovery.masterless.counts[0] == ShardRecovery.Range(p5: 3, p50: 3, p95: 3))
     }

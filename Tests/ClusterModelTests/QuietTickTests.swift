@@ -57,6 +57,7 @@ struct QuietTickTests {
             .appending(path: "../../models/six-processes").path
         let loaded = try ModelReader.read(directory: directory, overrides: ["hz=\(hz)"])
         let simulation = ClusterSimulation(model: loaded.model, scenario: nil, seed: 3)
+        simulation.skipsIdleGossip = false
         simulation.prepare(0)
         var (crons, last) = (0, simulation.nodes[0].ticksUntilRandomPing)
         // No two clusterCrons are within 50 ms of each other.

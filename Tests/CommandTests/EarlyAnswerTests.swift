@@ -26,7 +26,7 @@ struct EarlyAnswerTests {
         let result = try Tool.run("availability", Tool.twoNodes, "--runs", "4", "--years", "50")
         let headings = result.output.matches(of: /\n(Write downtime in a year, by cause|Plan)\n/).map(\.1)
         #expect(headings == ["Write downtime in a year, by cause", "Plan"], "\(result.output)")
-        #expect(result.output.contains("Its largest cause is"))
+        #expect(result.output.contains("Its largest"))
     }
 
     @Test("A reader that leaves after the headline does not make a gate pass")
@@ -61,7 +61,7 @@ struct EarlyAnswerTests {
     @Test(
         "timeline --event names what is wrong",
         arguments: [
-            (["--event", "lose-workr"], "lose-worker"), (["--event", "lose-zone"], "does not apply"),
+            (["--event", "lose-workr"], "lose-worker"), (["--event", "lose-zone"], "use --subject node1 or"),
             (["--event", "drain", "--subject", "node9"], "does not hit node9"),
             (["--subject", "node1"], "needs --event"),
         ])

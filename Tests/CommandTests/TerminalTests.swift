@@ -46,7 +46,7 @@ struct TerminalTests {
 
     @Test("After Ctrl-C every event is listed, and none that was not simulated is OK")
     func interrupted() throws {
-        let styled = try screen("$REHEARSE \(Tool.twoNodes) --runs 100000", columns: 80, interruptAt: "step 1 of")
+        let styled = try screen("$REHEARSE \(Tool.twoNodes) --runs 100000", columns: 80, interruptAt: "runs in")
         let plain = styled.replacing(/\e\[[0-9;]*m/, with: "")
         #expect(plain.hasPrefix("redis-app: interrupted") && plain.contains("status 130"), "\(plain)")
         #expect(plain.contains("DOWN  a worker dies: ") && plain.contains("?     a worker is drained: not simulated"))

@@ -28,7 +28,8 @@ struct WorkBudgetTests {
         Budget("manifests without roles", "Tests/FixedModels/two-nodes-six-pods/kubernetes", runs: 1, events: 1),
         Budget(
             "a new image",
-            "diff \(gke)/before-bump \(gke)/after-bump --on \(gke)/fixed --on \(gke)/demand.yaml --fail-on worse",
+            "diff \(gke)/before-bump \(gke)/after-bump --on \(gke)/fixed/cluster.yaml --on \(gke)/fixed/nodes.txt "
+                + "--on \(gke)/demand.yaml --fail-on worse",
             runs: 1, events: 1),
         Budget(
             "a design",
@@ -47,9 +48,13 @@ struct WorkBudgetTests {
         }
     }
 
-    @Test("The answer and its counts don't depend on the number of threads")
-    func threads() throws {
-        let results = try ["1", "7"].map { try Tool.run(Tool.twoNodes, "-o", "json", "--verbose", "--jobs", $0) }
+    @Test(
+        "The answer and its counts don't depend on the number of threads",
+        arguments: [
+            [Tool.twoNodes, "--runs", "20"], ["models/valkey-three-zones", "--goal", "lose-zone,lose-worker"],
+        ])
+    func threads(arguments: [String]) throws {
+        let results = try ["1", "7"].map { try Tool.run(arguments + ["-o", "json", "--verbose", "--jobs", $0]) }
         #expect(results[0].status == 0 && results[0].errors.contains("simulated"))
         #expect(results[0].output == results[1].output)
         #expect(results[0].errors == results[1].errors)

@@ -23,8 +23,7 @@ struct IdleGossipTests {
 
     @Test("A restart of all pods, which find each other again")
     func restartAll() throws {
-        let dump = URL(filePath: #filePath).appending(path: "../../FixedModels/gke-sessions/fixed").standardized
-        try compare(.restartAll, ScratchModel(at: dump.path).read().model)
+        try compare(.restartAll, BitnamiManifests().model().read().model)
     }
 
     private func compare(_ kind: FaultKind, _ model: SystemModel) throws {

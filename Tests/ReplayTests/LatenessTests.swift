@@ -29,7 +29,10 @@ struct LatenessTests {
             let time = try #require(punctual[stage.rawValue].before)
             #expect(punctual[stage.rawValue].after == time, "\(stage)")
             #expect(found[stage.rawValue].after == time, "\(stage)")
-            #expect(found[stage.rawValue].before == (stage == .cleared ? time : time + Self.delay * 1000), "\(stage)")
+            // A pong's time is rounded up to the millisecond, which can put it after one more poll.
+            let delayed = time + Self.delay * 1000
+            let expected = stage == .cleared ? time...(time + 25_000_000) : delayed...delayed
+            #expect(expected.contains(try #require(found[stage.rawValue].before)), "\(stage)")
             #expect(elsewhere[stage.rawValue].before == time + Self.delay * 1000, "\(stage)")
         }
     }

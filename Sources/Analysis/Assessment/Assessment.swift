@@ -18,8 +18,8 @@ package final class Assessment: Sendable {
     /// The stores of other models, for the faults on which the difference has no effect.
     private let sharedStores: [FaultKind: TrialStore]
     private let knownClasses = Memo<FaultKind, [FaultClass]>()
-    /// The most runs that a gate has used, by the faults of their class.
-    let judgedRuns = Mutex<[[Fault]: Int]>([:])
+    /// The most runs that a gate has used, by the event and the faults of their class.
+    let judgedRuns = Mutex<[FaultKind: [[Fault]: Int]]>([:])
 
     /// - Parameter others: for some kinds of fault, a model with the same servers in which they take the same course.
     package init(_ state: ClusterState, _ effort: Effort, sharingRunsWith others: [FaultKind: Assessment] = [:]) {
@@ -59,7 +59,8 @@ package final class Assessment: Sendable {
     /// The results of a kind of fault, each sampled until it is known well enough to show. Empty if the cluster has no
     /// such fault.
     package func results(of kind: FaultKind) throws(Interrupted) -> [FaultResult] {
-        try effort.concurrently(classes(of: kind)) { [self] in try separateWithFullest($0, sample($0)) }.flatMap(\.self)
+        try effort.concurrently(classes(of: kind)) { [self] in try separateWithFullest($0, sample($0, of: kind)) }
+            .flatMap(\.self)
     }
 
     /// The results from a fixed number of runs, to compare with those of another model.
@@ -105,11 +106,11 @@ package final class Assessment: Sendable {
         }
     }
 
-    private func sample(_ faults: FaultClass) throws(Interrupted) -> [Trial] {
+    private func sample(_ faults: FaultClass, of kind: FaultKind) throws(Interrupted) -> [Trial] {
         let size = SampleSize(model)
         let most = maxRuns(of: faults, wanted: effort.runCount)
         // A gate may have made more runs, and the screen should not contradict it.
-        let judged = judgedRuns.withLock { $0[faults.simulated] } ?? 0
+        let judged = judgedRuns.withLock { $0[kind]?[faults.simulated] } ?? 0
         let least = max(judged, effort.isFixed ? most : coverage(of: faults))
         var found = try trials(of: faults, count: max(least, min(most, 2 * size.pilotRuns)))
         if isSettledFailure(faults, found) { return found }
@@ -123,12 +124,11 @@ package final class Assessment: Sendable {
             && faults.members.allSatisfy { state.likeliestHarm(of: $0) != nil }
     }
 
-    /// The runs agree on the verdict and on the side of the limit, and the median is known to 0.5 s or 5 %. Only the
-    /// downtime that the verdict depends on counts.
+    /// The runs agree on the verdict and on the side of the limit, and the median is known to 0.5 s or 5 %. Of
+    /// work with several handovers, only the downtime of the worst shard counts.
     private func isPreciseEnough(_ trials: [Trial], _ kind: FaultKind) -> Bool {
-        guard Set(trials.map(\.harm)).count == 1, let downtime = Durations(trials.map(\.avoidableDowntime)) else {
-            return false
-        }
+        let downtimes = trials.map(kind.sumsHandovers ? \.avoidableDowntime : \.downtime)
+        guard Set(trials.map(\.harm)).count == 1, let downtime = Durations(downtimes) else { return false }
         let median = downtime.p50
         guard median.value.isFinite else { return true }
         let limit = defaultLimit(of: kind)

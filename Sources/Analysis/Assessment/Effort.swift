@@ -187,3 +187,27 @@ private final class LastSimulation {
         return simulation
     }
 }
+
+extension Effort {
+    private enum Either<First: Sendable, Second: Sendable> {
+        case first(First)
+        case second(Second)
+    }
+
+    /// Runs two tasks side by side. The result of one that was interrupted is nil.
+    package func finishedResults<First: Sendable, Second: Sendable>(
+        of first: @escaping @Sendable () throws -> First, and second: @escaping @Sendable () throws -> Second
+    ) -> (First?, Second?) {
+        let parts: [Either<First, Second>?] = finishedResults(of: [0, 1]) {
+            $0 == 0 ? .first(try first()) : .second(try second())
+        }
+        var results: (First?, Second?)
+        for case let part? in parts {
+            switch part {
+            case .first(let value): results.0 = value
+            case .second(let value): results.1 = value
+            }
+        }
+        return results
+    }
+}

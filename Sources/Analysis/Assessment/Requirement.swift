@@ -38,7 +38,9 @@ extension Assessment {
             if results.contains(where: { $0.verdict.harm != nil }) { break }
             let mayPass = results.allSatisfy(\.verdict.isSurvival) && verdict(of: faults.members, .passed).isSurvival
             let (trials, withData) = try sample(faults, limit: limit, isThorough: mayPass, maxRuns: maxRuns)
-            judgedRuns.withLock { $0[faults.simulated] = max($0[faults.simulated] ?? 0, trials.count) }
+            judgedRuns.withLock {
+                $0[kind, default: [:]].merge([faults.simulated: trials.count], uniquingKeysWith: max)
+            }
             let (test, runs) = (LoadTest(trials, gateLimit: limit), SampleSize(model).runsWithFix)
             let failure = withData == .passed ? try failureIfFull(faults, test, runs: runs) : nil
             let simulated = failure == nil ? withData : .failsIfFull

@@ -1,8 +1,9 @@
 /// A node at rest only exchanges pings, and learns nothing from them. A host may then skip them, and keep the ages of
 /// the pongs as they were.
 extension ClusterNode {
-    /// Its ticks have nothing to decide: no election, manual failover or migration is due or under way.
-    package var isAtRest: Bool { stateIsOk && manualFailover.end == 0 && !needsReplicaAttention }
+    /// Its ticks have nothing to decide: no election, manual failover or migration is due or under way, and no
+    /// CLUSTER FORGET has yet to expire.
+    package var isAtRest: Bool { stateIsOk && manualFailover.end == 0 && !needsReplicaAttention && forgotten.isEmpty }
 
     /// A ping that has gone unanswered for longer may end in PFAIL, ms.
     package static let longestPong: Milliseconds = 200
@@ -19,13 +20,17 @@ extension ClusterNode {
                 == actual.flags.intersection(announced),
             known.pingSent == 0 || now - known.pingSent <= Self.longestPong, reportCount(index, now) == 0
         else { return false }
-        guard actual.isReplica else { return known.configEpoch == actual.configEpoch }
+        guard actual.isReplica else {
+            // One of two masters with the same epoch takes a new one when it hears from the other.
+            return known.configEpoch == actual.configEpoch
+                && (isReplica || table.peers[0].configEpoch != actual.configEpoch)
+        }
         return known.master != noPeer && actual.master != noPeer
             && table.peers[Int(known.master)].id == other.table.peers[Int(actual.master)].id
     }
 
-    /// The number of peers that are flagged FAIL and have no slots, so that nothing is left to do about them.
-    package var writtenOffPeers: Int {
+    /// Nothing is left to do about these peers.
+    package var failedPeersWithoutSlots: Int {
         table.peers.indices.count { index in
             let peer = table.peers[index]
             return peer.inUse && peer.flags.has(.fail) && !peer.ownsSlots

@@ -48,6 +48,7 @@ package struct SlotSets: Sendable {
     /// The layout before any split.
     private let original: SlotLayout
     private var members: [[Bool]]
+    private let passedByAddress = PassedByAddress()
 
     package init(layout: SlotLayout) {
         self.layout = layout
@@ -58,6 +59,18 @@ package struct SlotSets: Sendable {
     package static let empty: SlotSetID = 0
 
     package func contains(_ set: SlotSetID, _ part: Int) -> Bool { members[Int(set)][part] }
+
+    /// The sum of `value` over the first and the last slot of each range of a set. Neighbouring parts are one range.
+    package func sumOverEnds(of set: SlotSetID, _ value: (Int) -> Int) -> Int {
+        let (owned, order) = (members[Int(set)], layout.order)
+        var sum = 0
+        for place in order.indices where owned[order[place]] {
+            let part = layout.parts[order[place]]
+            if place == 0 || !owned[order[place - 1]] { sum += value(part.lowerBound) }
+            if place + 1 == order.count || !owned[order[place + 1]] { sum += value(part.upperBound) }
+        }
+        return sum
+    }
 
     /// The parts of a set, ascending.
     package func parts(of set: SlotSetID) -> [Int] { members[Int(set)].indices.filter { members[Int(set)][$0] } }

@@ -10,6 +10,8 @@ import Synchronization
 package final class ThreadPool: Sendable {
     private struct State {
         var freeCores: Int
+        /// How many more threads may be started.
+        var spareThreads: Int
         /// The batches that may still have work, oldest first.
         var open: [Batch] = []
         /// Threads that have finished waiting, and need a core to continue.
@@ -37,8 +39,14 @@ package final class ThreadPool: Sendable {
     /// Simulations recurse deeper than a thread's default stack allows.
     private static let stackBytes = 8 << 20
 
+    /// A waiting thread keeps its memory, so only this many exist for each core. A batch never needs a new thread to
+    /// finish, because the thread that starts it takes part.
+    private static let threadsPerCore = 4
+
     /// - Parameter size: the most threads that work at the same time, at least 1.
-    package init(size: Int) { state = Mutex(State(freeCores: max(1, size))) }
+    package init(size: Int) {
+        state = Mutex(State(freeCores: max(1, size), spareThreads: Self.threadsPerCore * max(1, size)))
+    }
 
     /// Calls `work` on up to `count` threads, and returns when all calls have returned. Each call takes items from a
     /// shared source until none is left, so one call is enough to do everything.
@@ -101,7 +109,8 @@ package final class ThreadPool: Sendable {
         while state.freeCores > 0 {
             if !state.resuming.isEmpty {
                 state.resuming.removeFirst().signal()
-            } else if let batch = state.open.first {
+            } else if state.spareThreads > 0, let batch = state.open.first {
+                state.spareThreads -= 1
                 join(batch, &state)
                 Self.startThread { self.help(with: batch) }
             } else {
@@ -116,7 +125,9 @@ package final class ThreadPool: Sendable {
         batch.work()
         state.withLock { state in
             let isLast = leave(batch, &state)
-            if !isLast || !batch.ownerNeedsCore.load(ordering: .relaxed) { releaseCore(&state) }
+            state.spareThreads += 1
+            if !isLast || !batch.ownerNeedsCore.load(ordering: .relaxed) { state.freeCores += 1 }
+            assignCores(&state)
             if isLast { batch.finished.signal() }
         }
     }

@@ -50,7 +50,9 @@ struct OverviewBenchmark {
         let workload = fixed("gke-sessions/demand.yaml")
         let loaded = [fixed("gke-sessions/today"), workload]
         let bump = ["diff", fixed("gke-sessions/before-bump"), fixed("gke-sessions/after-bump")]
-        let onDump = ["--on", fixed("gke-sessions/fixed"), "--on", workload, "--fail-on", "worse"]
+        let onDump = ["cluster.yaml", "nodes.txt", "../demand.yaml"].flatMap {
+            ["--on", fixed("gke-sessions/fixed/\($0)")]
+        }
         let sixty = try SpreadCluster(masters: 30, replicasPerMaster: 1, workers: 12).write(into: folder)
         let reference = root.appending(path: "models/two-nodes-six-pods").path
         let charts = chart.map { [Case("usual: a chart", ["--chart", $0], .fractions(whole: 0.5, events: 0.2))] }
@@ -60,7 +62,7 @@ struct OverviewBenchmark {
             Case("usual: a year of the same", ["availability"] + loaded, .fractions(whole: 20 / 41, events: 8 / 41)),
             Case("usual: a cache", [fixed("session-cache")], .fractions(whole: 15 / 53, events: 4 / 53)),
             Case("usual: 60 pods", sixty, .fractions(whole: 45 / 110, events: 20 / 110)),
-            Case("usual: a diff", bump + onDump, .fractions(whole: 25 / 74, events: nil)),
+            Case("usual: a diff", bump + onDump + ["--fail-on", "worse"], .fractions(whole: 25 / 74, events: nil)),
             Case("usual: a design", Self.design, .fractions(whole: 40 / 141, events: nil)),
         ] + (charts ?? [])
     }

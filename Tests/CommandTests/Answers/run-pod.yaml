@@ -42,90 +42,90 @@ probabilities:
 outage:
   anySlot:
     unended: 0
-    mean: 7970.223
-    p50: 7973.05
-    p90: 9027.226
-    p95: 9117.972
-    p99: 9438.23
+    mean: 8050.455
+    p50: 8273.496
+    p90: 8756.049
+    p95: 9040.459
+    p99: 9074.942
     intervals:
-      mean: [7727.217, 8213.228]
-      p50: [7646.213, 8327.082]
-      p90: [8491.492, 9609.603]
-      p95: [8944.671, null]
-      p99: [9115.224, null]
+      mean: [7846.221, 8254.689]
+      p50: [7637.771, 8442.622]
+      p90: [8579.931, 9090.836]
+      p95: [8708.321, null]
+      p99: [9039.952, null]
     distribution:
-      - [0, 6490.905]
-      - [0.01, 6502.181]
-      - [0.02, 6513.457]
-      - [0.05, 6763.472]
-      - [0.1, 6969.371]
-      - [0.15, 7215.079]
-      - [0.2, 7370.224]
-      - [0.25, 7499.625]
-      - [0.3, 7573.876]
-      - [0.35, 7666.429]
-      - [0.4, 7770.881]
-      - [0.45, 7872.394]
-      - [0.5, 7973.05]
-      - [0.55, 8104.434]
-      - [0.6, 8198.096]
-      - [0.65, 8320.796]
-      - [0.7, 8345.983]
-      - [0.75, 8411.274]
-      - [0.8, 8525.105]
-      - [0.85, 8797.103]
-      - [0.9, 9027.226]
-      - [0.91, 9032.837]
-      - [0.92, 9038.448]
-      - [0.93, 9060.438]
-      - [0.94, 9089.707]
-      - [0.95, 9117.972]
-      - [0.96, 9139.406]
-      - [0.97, 9160.841]
-      - [1, 9609.603]
+      - [0, 6913.966]
+      - [0.01, 6942.806]
+      - [0.02, 6971.646]
+      - [0.05, 7005.493]
+      - [0.1, 7089.838]
+      - [0.15, 7351.607]
+      - [0.2, 7401.021]
+      - [0.25, 7504.543]
+      - [0.3, 7571.774]
+      - [0.35, 7648.872]
+      - [0.4, 7921.41]
+      - [0.45, 8096.99]
+      - [0.5, 8273.496]
+      - [0.55, 8297.814]
+      - [0.6, 8329.908]
+      - [0.65, 8382.448]
+      - [0.7, 8522.818]
+      - [0.75, 8551.817]
+      - [0.8, 8585.1]
+      - [0.85, 8664.037]
+      - [0.9, 8756.049]
+      - [0.91, 8786.993]
+      - [0.92, 8817.938]
+      - [0.93, 8884.833]
+      - [0.94, 8967.705]
+      - [0.95, 9040.459]
+      - [0.96, 9044.409]
+      - [0.97, 9048.359]
+      - [1, 9090.836]
   worstSlot:
     unended: 0
-    mean: 7892.654
-    p50: 7856.147
-    p90: 8951.936
-    p95: 9072.405
-    p99: 9372.096
+    mean: 7972.274
+    p50: 8195.465
+    p90: 8723.801
+    p95: 9013.159
+    p99: 9046.52
     intervals:
-      mean: [7647.936, 8137.372]
-      p50: [7572.898, 8230.818]
-      p90: [8442.411, 9527.194]
-      p95: [8860.95, null]
-      p99: [9069.4, null]
+      mean: [7764.632, 8179.916]
+      p50: [7625.827, 8320.733]
+      p90: [8522.378, 9050.081]
+      p95: [8606.506, null]
+      p99: [9011.697, null]
     distribution:
-      - [0, 6390.493]
-      - [0.01, 6409.669]
-      - [0.02, 6428.845]
-      - [0.05, 6694.052]
-      - [0.1, 6869.776]
-      - [0.15, 7140.733]
-      - [0.2, 7283.281]
-      - [0.25, 7415.547]
-      - [0.3, 7497.191]
-      - [0.35, 7577.562]
-      - [0.4, 7706.704]
-      - [0.45, 7766.323]
-      - [0.5, 7856.147]
-      - [0.55, 8062.803]
-      - [0.6, 8150.553]
-      - [0.65, 8195.79]
-      - [0.7, 8274.492]
-      - [0.75, 8323.025]
-      - [0.8, 8471.773]
-      - [0.85, 8677.317]
-      - [0.9, 8951.936]
-      - [0.91, 8983.938]
-      - [0.92, 9015.94]
-      - [0.93, 9037.563]
-      - [0.94, 9054.571]
-      - [0.95, 9072.405]
-      - [0.96, 9095.847]
-      - [0.97, 9119.289]
-      - [1, 9527.194]
+      - [0, 6854.545]
+      - [0.01, 6873.342]
+      - [0.02, 6892.139]
+      - [0.05, 6941.208]
+      - [0.1, 6978.112]
+      - [0.15, 7254.533]
+      - [0.2, 7275.435]
+      - [0.25, 7402.572]
+      - [0.3, 7533.911]
+      - [0.35, 7633.591]
+      - [0.4, 7847.052]
+      - [0.45, 8021.463]
+      - [0.5, 8195.465]
+      - [0.55, 8213.428]
+      - [0.6, 8246.46]
+      - [0.65, 8302.596]
+      - [0.7, 8381.221]
+      - [0.75, 8450.476]
+      - [0.8, 8528.565]
+      - [0.85, 8578.653]
+      - [0.9, 8723.801]
+      - [0.91, 8751.142]
+      - [0.92, 8778.482]
+      - [0.93, 8847.591]
+      - [0.94, 8935.264]
+      - [0.95, 9013.159]
+      - [0.96, 9024.569]
+      - [0.97, 9035.978]
+      - [1, 9050.081]
 obstacles: []
 shards:
   of: 3
@@ -137,27 +137,27 @@ shards:
     halfBack:
       count: 40
       unended: 0
-      mean: 8012.712
-      p50: 7998.432
-      p90: 9115.127
-      p99: 9460.153
+      mean: 8468.623
+      p50: 8344.121
+      p90: 9041.521
+      p99: 14548.065
       intervals:
-        p50: [7668.757, 8376.684]
-        p90: [8642.987, 9619.802]
-        p99: [9133.623, null]
-        mean: [7762.466, 8262.957]
+        p50: [7949.543, 8562.451]
+        p90: [8745.389, 15688.576]
+        p99: [9184.469, null]
+        mean: [7986.606, 8950.641]
     allBack:
       count: 40
       unended: 0
-      mean: 8434.389
-      p50: 8254.484
-      p90: 9213.447
-      p99: 14902.067
+      mean: 8802.194
+      p50: 8416.004
+      p90: 9088.631
+      p99: 18259.089
       intervals:
-        p50: [7792.311, 8544.499]
-        p90: [9073.001, 16287.443]
-        p99: [9701.591, null]
-        mean: [7901.135, 8967.643]
+        p50: [8000.424, 8687.865]
+        p90: [8833.971, 19790.853]
+        p99: [12771.282, null]
+        mean: [8053.698, 9550.69]
   withoutMaster:
     most:
       value: 1
@@ -165,66 +165,42 @@ shards:
     halfBack:
       count: 40
       unended: 0
-      mean: 7894.851
-      p50: 7918.352
-      p90: 9001.683
-      p99: 9459.657
+      mean: 7958.84
+      p50: 8253.749
+      p90: 8702.534
+      p99: 8990.362
       intervals:
-        p50: [7551.234, 8324.231]
-        p90: [8539.358, 9619.183]
-        p99: [9132.823, null]
-        mean: [7627.838, 8161.865]
+        p50: [7620.319, 8388.771]
+        p90: [8564.144, 9037.608]
+        p99: [8803.949, null]
+        mean: [7727.859, 8189.822]
     allBack:
       count: 40
       unended: 0
-      mean: 7894.851
-      p50: 7918.352
-      p90: 9001.683
-      p99: 9459.657
+      mean: 7958.84
+      p50: 8253.749
+      p90: 8702.534
+      p99: 8990.362
       intervals:
-        p50: [7551.234, 8324.231]
-        p90: [8539.358, 9619.183]
-        p99: [9132.823, null]
-        mean: [7627.838, 8161.865]
+        p50: [7620.319, 8388.771]
+        p90: [8564.144, 9037.608]
+        p99: [8803.949, null]
+        mean: [7727.859, 8189.822]
   moments:
     -
       time: 0
       withoutWrites: [0, 0, 0]
       withoutMaster: [0, 0, 0]
     -
-      time: 200
+      time: 500
       withoutWrites: [1, 1, 1]
       withoutMaster: [0, 0, 0]
-    -
-      time: 400
-      withoutWrites: [1, 1, 1]
-      withoutMaster: [0, 0, 0]
-    -
-      time: 600
-      withoutWrites: [1, 1, 1]
-      withoutMaster: [0, 0, 1]
-    -
-      time: 800
-      withoutWrites: [1, 1, 1]
-      withoutMaster: [1, 1, 1]
     -
       time: 1000
       withoutWrites: [1, 1, 1]
       withoutMaster: [1, 1, 1]
     -
-      time: 1200
-      withoutWrites: [1, 1, 1]
-      withoutMaster: [1, 1, 1]
-    -
-      time: 1400
-      withoutWrites: [1, 1, 1]
-      withoutMaster: [1, 1, 1]
-    -
-      time: 1600
-      withoutWrites: [1, 1, 1]
-      withoutMaster: [1, 1, 1]
-    -
-      time: 1800
+      time: 1500
       withoutWrites: [1, 1, 1]
       withoutMaster: [1, 1, 1]
     -
@@ -232,19 +208,7 @@ shards:
       withoutWrites: [1, 1, 1]
       withoutMaster: [1, 1, 1]
     -
-      time: 2200
-      withoutWrites: [1, 1, 1]
-      withoutMaster: [1, 1, 1]
-    -
-      time: 2400
-      withoutWrites: [1, 1, 1]
-      withoutMaster: [1, 1, 1]
-    -
-      time: 2600
-      withoutWrites: [1, 1, 1]
-      withoutMaster: [1, 1, 1]
-    -
-      time: 2800
+      time: 2500
       withoutWrites: [1, 1, 1]
       withoutMaster: [1, 1, 1]
     -
@@ -252,19 +216,7 @@ shards:
       withoutWrites: [1, 1, 1]
       withoutMaster: [1, 1, 1]
     -
-      time: 3200
-      withoutWrites: [1, 1, 1]
-      withoutMaster: [1, 1, 1]
-    -
-      time: 3400
-      withoutWrites: [1, 1, 1]
-      withoutMaster: [1, 1, 1]
-    -
-      time: 3600
-      withoutWrites: [1, 1, 1]
-      withoutMaster: [1, 1, 1]
-    -
-      time: 3800
+      time: 3500
       withoutWrites: [1, 1, 1]
       withoutMaster: [1, 1, 1]
     -
@@ -272,19 +224,7 @@ shards:
       withoutWrites: [1, 1, 1]
       withoutMaster: [1, 1, 1]
     -
-      time: 4200
-      withoutWrites: [1, 1, 1]
-      withoutMaster: [1, 1, 1]
-    -
-      time: 4400
-      withoutWrites: [1, 1, 1]
-      withoutMaster: [1, 1, 1]
-    -
-      time: 4600
-      withoutWrites: [1, 1, 1]
-      withoutMaster: [1, 1, 1]
-    -
-      time: 4800
+      time: 4500
       withoutWrites: [1, 1, 1]
       withoutMaster: [1, 1, 1]
     -
@@ -292,19 +232,7 @@ shards:
       withoutWrites: [1, 1, 1]
       withoutMaster: [1, 1, 1]
     -
-      time: 5200
-      withoutWrites: [1, 1, 1]
-      withoutMaster: [1, 1, 1]
-    -
-      time: 5400
-      withoutWrites: [1, 1, 1]
-      withoutMaster: [1, 1, 1]
-    -
-      time: 5600
-      withoutWrites: [1, 1, 1]
-      withoutMaster: [1, 1, 1]
-    -
-      time: 5800
+      time: 5500
       withoutWrites: [1, 1, 1]
       withoutMaster: [1, 1, 1]
     -
@@ -312,79 +240,59 @@ shards:
       withoutWrites: [1, 1, 1]
       withoutMaster: [1, 1, 1]
     -
-      time: 6200
+      time: 6500
       withoutWrites: [1, 1, 3]
       withoutMaster: [1, 1, 1]
-    -
-      time: 6400
-      withoutWrites: [1, 1, 3]
-      withoutMaster: [1, 1, 1]
-    -
-      time: 6600
-      withoutWrites: [1, 1, 3]
-      withoutMaster: [0, 1, 1]
-    -
-      time: 6800
-      withoutWrites: [1, 1, 3]
-      withoutMaster: [0, 1, 1]
     -
       time: 7000
-      withoutWrites: [0, 1, 3]
+      withoutWrites: [1, 1, 3]
       withoutMaster: [0, 1, 1]
     -
-      time: 7200
-      withoutWrites: [0, 1, 3]
-      withoutMaster: [0, 1, 1]
-    -
-      time: 7400
-      withoutWrites: [0, 1, 3]
-      withoutMaster: [0, 1, 1]
-    -
-      time: 7600
-      withoutWrites: [0, 1, 3]
-      withoutMaster: [0, 1, 1]
-    -
-      time: 7800
+      time: 7500
       withoutWrites: [0, 1, 3]
       withoutMaster: [0, 1, 1]
     -
       time: 8000
       withoutWrites: [0, 1, 3]
-      withoutMaster: [0, 0, 1]
+      withoutMaster: [0, 1, 1]
     -
-      time: 8200
-      withoutWrites: [0, 0, 3]
-      withoutMaster: [0, 0, 1]
-    -
-      time: 8400
-      withoutWrites: [0, 0, 3]
-      withoutMaster: [0, 0, 1]
-    -
-      time: 8600
-      withoutWrites: [0, 0, 3]
-      withoutMaster: [0, 0, 1]
-    -
-      time: 8800
+      time: 8500
       withoutWrites: [0, 0, 3]
       withoutMaster: [0, 0, 1]
     -
       time: 9000
-      withoutWrites: [0, 0, 3]
-      withoutMaster: [0, 0, 1]
-    -
-      time: 9200
       withoutWrites: [0, 0, 1]
       withoutMaster: [0, 0, 0]
     -
-      time: 9400
+      time: 9500
       withoutWrites: [0, 0, 0]
       withoutMaster: [0, 0, 0]
     -
-      time: 9600
+      time: 10000
       withoutWrites: [0, 0, 0]
       withoutMaster: [0, 0, 0]
     -
-      time: 9800
+      time: 10500
+      withoutWrites: [0, 0, 0]
+      withoutMaster: [0, 0, 0]
+    -
+      time: 11000
+      withoutWrites: [0, 0, 0]
+      withoutMaster: [0, 0, 0]
+    -
+      time: 11500
+      withoutWrites: [0, 0, 0]
+      withoutMaster: [0, 0, 0]
+    -
+      time: 12000
+      withoutWrites: [0, 0, 0]
+      withoutMaster: [0, 0, 0]
+    -
+      time: 12500
+      withoutWrites: [0, 0, 0]
+      withoutMaster: [0, 0, 0]
+    -
+      time: 13000
       withoutWrites: [0, 0, 0]
       withoutMaster: [0, 0, 0]
   fullCoverage: true
@@ -473,272 +381,271 @@ fatalMachines:
     p95: [2, null]
     p99: [2, null]
 stalledServers:
-  mean: 0.55
+  mean: 0.725
   p50: 0
   p90: 2
   p95: 2.05
-  p99: 3
+  p99: 4.22
   intervals:
-    mean: [0.279, 0.821]
+    mean: [0.378, 1.072]
     p50: [0, 1]
-    p90: [1, 3]
-    p95: [1, null]
+    p90: [1, 5]
+    p95: [2, null]
     p99: [2, null]
 longestStall:
-  mean: 44.139
+  mean: 51.287
   p50: 0
-  p90: 125.599
-  p95: 128.491
-  p99: 147.752
+  p90: 122.938
+  p95: 131.989
+  p99: 187.191
   intervals:
-    mean: [25.452, 62.827]
-    p50: [0, 103.879]
-    p90: [113.629, 158.733]
-    p95: [123.146, null]
-    p99: [128.381, null]
+    mean: [31.244, 71.329]
+    p50: [0, 104.288]
+    p90: [113.204, 205.329]
+    p95: [118.51, null]
+    p99: [130.577, null]
 readOutage:
-  mean: 7461.639
-  p50: 7463.792
-  p90: 8527.79
-  p95: 8610.46
-  p99: 8925.644
+  mean: 7541.871
+  p50: 7745.333
+  p90: 8248.418
+  p95: 8503.358
+  p99: 8569.653
   intervals:
-    mean: [7217.779, 7705.499]
-    p50: [7137.617, 7812.602]
-    p90: [7997.225, 9125.277]
-    p95: [8446.084, null]
-    p99: [8610.306, null]
+    mean: [7338.404, 7745.339]
+    p50: [7129.175, 7900.36]
+    p90: [8096.476, 8582.166]
+    p95: [8202.955, null]
+    p99: [8500.899, null]
 readOutageWithReplicas:
-  mean: 888.523
-  p50: 914.46
-  p90: 1119.568
-  p95: 1141.422
-  p99: 1185.646
+  mean: 889.775
+  p50: 931.348
+  p90: 1145.159
+  p95: 1168.946
+  p99: 1272.807
   intervals:
-    mean: [809.332, 967.714]
-    p50: [844.521, 1007.295]
-    p90: [1052.037, 1188.606]
-    p95: [1101.723, null]
-    p99: [1139.338, null]
+    mean: [807.173, 972.377]
+    p50: [836.366, 978.579]
+    p90: [1075.596, 1338.368]
+    p95: [1097.192, null]
+    p99: [1168.877, null]
 busAtRest:
-  mean: 9288.119
-  p50: 9296.876
-  p90: 9534.851
-  p95: 9556.042
-  p99: 9602.047
+  mean: 9325.141
+  p50: 9303.556
+  p90: 9588.381
+  p95: 9706.815
+  p99: 9706.815
   intervals:
-    mean: [9232.699, 9343.539]
-    p50: [9225.981, 9367.185]
-    p90: [9442.629, 9622.622]
-    p95: [9451.543, null]
-    p99: [9555.314, null]
+    mean: [9262.294, 9387.988]
+    p50: [9241.852, 9404.444]
+    p90: [9466.59, 9706.815]
+    p95: [9564.63, null]
+    p99: [9706.815, null]
 busHighestAtRest:
-  mean: 19891.6
+  mean: 19686
   p50: 20544
   p90: 20544
-  p95: 20672.4
-  p99: 24678.48
+  p95: 20544
+  p99: 20544
   intervals:
-    mean: [19342.58, 20440.62]
+    mean: [19184.197, 20187.803]
     p50: [20440, 20544]
-    p90: [20544, 25680]
+    p90: [20544, 20544]
     p95: [20544, null]
     p99: [20544, null]
 busBusiest:
-  mean: 16095.6
-  p50: 16203.333
-  p90: 17903.707
-  p95: 17959.533
-  p99: 19352.16
+  mean: 14859.78
+  p50: 14526
+  p90: 17123.04
+  p95: 17941.333
+  p99: 18827.867
   intervals:
-    mean: [15699.965, 16491.235]
-    p50: [15408, 16246.667]
-    p90: [17068, 20232]
-    p95: [17120, null]
-    p99: [17958.667, null]
+    mean: [14332.329, 15387.231]
+    p50: [13944, 15373.333]
+    p90: [16229.333, 19394.667]
+    p95: [16264, null]
+    p99: [17941.333, null]
 busHighest:
-  mean: 28231.2
+  mean: 27932
   p50: 27000
-  p90: 32136
-  p95: 32338.4
-  p99: 36784.24
+  p90: 31751.2
+  p95: 32136
+  p99: 34668.72
   intervals:
-    mean: [27294, 29168.4]
-    p50: [26896, 29360]
-    p90: [29568, 37168]
-    p95: [32136, null]
+    mean: [27091.051, 28772.949]
+    p50: [26896, 29464]
+    p90: [29568, 36288]
+    p95: [29568, null]
     p99: [32136, null]
 milestones:
   firstSuspected:
-    count: 40
-    mean: 5691.859
-    p50: 5575.791
-    p90: 6348.222
-    p95: 6446.488
-    p99: 6543.098
+    count: 39
+    mean: 5663.569
+    p50: 5540.274
+    p90: 6296.593
+    p95: 6374.01
+    p99: 6804.858
     intervals:
-      mean: [5549.771, 5833.947]
-      p50: [5350.241, 5911.36]
-      p90: [6149.738, 6601.871]
-      p95: [6328.13, null]
-      p99: [6446.241, null]
+      mean: [5517.245, 5809.893]
+      p50: [5375.721, 5713.867]
+      p90: [6125.042, 7056.534]
+      p95: [6249.632, null]
+      p99: [6371.764, null]
   lastSuspected:
-    count: 40
-    mean: 6721.618
-    p50: 6966.045
-    p90: 7465.764
-    p95: 7534.21
-    p99: 7665.511
+    count: 39
+    mean: 6777.343
+    p50: 6784.997
+    p90: 7498.611
+    p95: 7554.244
+    p99: 7608.006
     intervals:
-      mean: [6517.406, 6925.829]
-      p50: [6403.038, 7146.557]
-      p90: [7236.989, 7705.092]
-      p95: [7387.761, null]
-      p99: [7530.558, null]
+      mean: [6581.808, 6972.878]
+      p50: [6340.66, 7258.137]
+      p90: [7338.415, 7612.454]
+      p95: [7485.661, null]
+      p99: [7549.077, null]
   failed:
     count: 38
-    mean: 7075.188
-    p50: 7126.157
-    p90: 8050.935
-    p95: 8141.59
-    p99: 8393.386
+    mean: 7156.585
+    p50: 7326.196
+    p90: 7796.446
+    p95: 7945.752
+    p99: 8226.454
     intervals:
-      mean: [6832.406, 7317.97]
-      p50: [6654.79, 7485.237]
-      p90: [7648.853, 8459.877]
-      p95: [7992.966, null]
-      p99: [8117.134, null]
+      mean: [6954.488, 7358.681]
+      p50: [6727.637, 7560.207]
+      p90: [7648.995, 8286.79]
+      p95: [7734.327, null]
+      p99: [7914.345, null]
   stateDown:
     count: 38
-    mean: 7075.188
-    p50: 7126.157
-    p90: 8050.935
-    p95: 8141.59
-    p99: 8393.386
+    mean: 7156.585
+    p50: 7326.196
+    p90: 7796.446
+    p95: 7945.752
+    p99: 8226.454
     intervals:
-      mean: [6832.406, 7317.97]
-      p50: [6654.79, 7485.237]
-      p90: [7648.853, 8459.877]
-      p95: [7992.966, null]
-      p99: [8117.134, null]
+      mean: [6954.488, 7358.681]
+      p50: [6727.637, 7560.207]
+      p90: [7648.995, 8286.79]
+      p95: [7734.327, null]
+      p99: [7914.345, null]
   electionScheduled:
     count: 38
-    mean: 7151.102
-    p50: 7238.539
-    p90: 8127.05
-    p95: 8202.072
-    p99: 8486.684
+    mean: 7234.482
+    p50: 7393.76
+    p90: 7860.944
+    p95: 8030.173
+    p99: 8313.046
     intervals:
-      mean: [6910.275, 7391.928]
-      p50: [6779.738, 7522.899]
-      p90: [7712.605, 8560.654]
-      p95: [8086.296, null]
-      p99: [8174.072, null]
+      mean: [7033.634, 7435.329]
+      p50: [6766.635, 7641.169]
+      p90: [7720.96, 8382.208]
+      p95: [7788.681, null]
+      p99: [8001.036, null]
   electionStarted:
     count: 38
-    mean: 7914.018
-    p50: 7906.853
-    p90: 8989.889
-    p95: 9107.029
-    p99: 9423.507
+    mean: 7997.806
+    p50: 8224.124
+    p90: 8679.553
+    p95: 8900.356
+    p99: 9061.703
     intervals:
-      mean: [7661, 8167.035]
-      p50: [7516.318, 8279.589]
-      p90: [8416.093, 9567.222]
-      p95: [8719.324, null]
-      p99: [9094.363, null]
+      mean: [7788.032, 8207.581]
+      p50: [7592.365, 8360.168]
+      p90: [8493.133, 9106.028]
+      p95: [8646.716, null]
+      p99: [8885.202, null]
   promoted:
     count: 38
-    mean: 7953.093
-    p50: 7980.955
-    p90: 9009.599
-    p95: 9132.816
-    p99: 9461.82
+    mean: 8036.565
+    p50: 8274.822
+    p90: 8734.922
+    p95: 8926.067
+    p99: 9093.552
     intervals:
-      mean: [7699.703, 8206.482]
-      p50: [7534.731, 8327.344]
-      p90: [8527.41, 9613.99]
-      p95: [8748.703, null]
-      p99: [9120.48, null]
+      mean: [7826.624, 8246.506]
+      p50: [7649.688, 8420.613]
+      p90: [8545.638, 9135.258]
+      p95: [8692.617, null]
+      p99: [8909.043, null]
   healed:
     count: 38
-    mean: 7972.276
-    p50: 7998.551
-    p90: 9026.866
-    p95: 9145.242
-    p99: 9468.576
+    mean: 8056.213
+    p50: 8291.641
+    p90: 8763.721
+    p95: 8935.512
+    p99: 9130.328
     intervals:
-      mean: [7720.097, 8224.455]
-      p50: [7565.322, 8334.377]
-      p90: [8539.858, 9619.802]
-      p95: [8770.347, null]
-      p99: [9133.623, null]
+      mean: [7845.737, 8266.69]
+      p50: [7658.064, 8438.959]
+      p90: [8565.243, 9184.469]
+      p95: [8698.675, null]
+      p99: [8917.401, null]
   demoted:
     count: 38
-    mean: 13564.407
-    p50: 13184.768
-    p90: 18403.722
-    p95: 18686.176
-    p99: 21304.03
+    mean: 13582.935
+    p50: 13218.396
+    p90: 18318.029
+    p95: 18714.828
+    p99: 21276.65
     intervals:
-      mean: [12436.17, 14692.643]
-      p50: [12131.085, 15033.253]
-      p90: [16003.714, 22280.512]
-      p95: [17942.471, null]
-      p99: [18517.612, null]
+      mean: [12462.292, 14703.578]
+      p50: [12143.311, 14967.798]
+      p90: [16040.379, 22227.467]
+      p95: [17964.295, null]
+      p99: [18548.44, null]
   resynchronised:
     count: 38
-    mean: 19415.836
-    p50: 19261.299
-    p90: 23917.929
-    p95: 24958.075
-    p99: 27400.424
+    mean: 19432.26
+    p50: 19198.224
+    p90: 23841.65
+    p95: 24851.576
+    p99: 27329.71
     intervals:
-      mean: [18270.857, 20560.815]
-      p50: [18192.548, 20735.32]
-      p90: [21760.245, 27974.761]
-      p95: [23657.497, null]
-      p99: [24699.648, null]
+      mean: [18293.916, 20570.605]
+      p50: [18130.439, 20803.457]
+      p90: [21872.643, 27883.295]
+      p95: [23611.69, null]
+      p99: [24580.598, null]
 cases:
   -
     case: "median"
-    replication: 38
-    anySlotUnserved: 8025.409
+    replication: 30
+    anySlotUnserved: 8281.069
     unended: false
     recovered: true
     milestones:
-      firstSuspected: 5911.36
-      lastSuspected: 6582.56
-      failed: 7053.237
-      stateDown: 7053.237
-      electionScheduled: 7089.078
-      electionStarted: 7894.711
-      promoted: 7982.581
-      healed: 7999.645
-      demoted: 16148.671
-      resynchronised: 21551.149
+      firstSuspected: 5512.774
+      lastSuspected: 7600.75
+      failed: 7601.179
+      stateDown: 7601.179
+      electionScheduled: 7648.209
+      electionStarted: 8254.067
+      promoted: 8283.704
+      healed: 8299.897
+      demoted: 14967.798
+      resynchronised: 20583.03
     unserved:
-      - [150.17, 8061.951]
-      - [16173.814, 16287.443]
+      - [113.048, 8394.117]
   -
     case: "99th percentile"
-    replication: 0
-    anySlotUnserved: 9609.603
+    replication: 33
+    anySlotUnserved: 9090.836
     unended: false
     recovered: true
     milestones:
-      firstSuspected: 5234.818
-      lastSuspected: 7249.464
-      failed: 8459.877
-      stateDown: 8459.877
-      electionScheduled: 8560.654
-      electionStarted: 9567.222
-      promoted: 9613.99
-      healed: 9619.802
-      demoted: 11604.752
-      resynchronised: 16477.002
+      firstSuspected: 6125.042
+      lastSuspected: 7490.683
+      failed: 8123.721
+      stateDown: 8123.721
+      electionScheduled: 8195.284
+      electionStarted: 9106.028
+      promoted: 9135.258
+      healed: 9184.469
+      demoted: 9183.466
+      resynchronised: 15021.771
     unserved:
-      - [91.988, 9701.591]
+      - [142.424, 9233.261]
 placement:
   probability: 1
   workers:
@@ -836,13 +743,13 @@ bestChange:
   measure: "some slot takes no writes, p50"
   unit: "ms"
   before:
-    value: 7973.049737
-    interval: [7646.212677, 8327.081654]
+    value: 8273.496419
+    interval: [7637.770893, 8442.621968]
   after:
-    value: 146.825881
-    interval: [70.249751, 162.631073]
+    value: 154.93262
+    interval: [71.010817, 176.214224]
   apply: ["# if the servers have a password: set REDISCLI_AUTH in the container's env, or redis-cli gets NOAUTH", "# in the StatefulSet's spec.template.spec.containers, next to the image", "lifecycle:", "  preStop:", "    exec:", "      command:", "        - sh", "        - -c", "        - |", "          role() { redis-cli ROLE | head -n 1; }", "          fail() { echo \"preStop: no handover: $1\" | tee /dev/termination-log /proc/1/fd/1; exit 1; }", "          hand_over() (", "            role=$(role)", "            [ \"$role\" != slave ] || exit 0", "            [ \"$role\" = master ] || fail \"ROLE answered: $role\"", "            replica=$(redis-cli INFO replication | tr -d '\\r' |", "              sed -n 's/^slave[0-9]*:ip=\\(.*\\),port=\\(.*\\),state=online.*/-h \\1 -p \\2/p' | head -n 1)", "            [ -n \"$replica\" ] || fail 'no replica is in sync'", "            reply=$(timeout 2 redis-cli $replica CLUSTER FAILOVER)", "            [ \"$reply\" = OK ] || fail \"the replica answered: ${reply:-nothing}\"", "            for turn in $(seq 100); do [ \"$(role)\" != slave ] || exit 0; sleep 0.1; done", "            fail 'the replica did not take over'", "          )", "          hand_over"]
-  outage: 146.826
+  outage: 154.933
   picture:
     machines:
       -
@@ -926,91 +833,61 @@ bestChange:
         clients: "OK"
     changes:
       -
-        time: 79.269
+        time: 72.163
         slots: "10923-16383"
         master: null
         clients: "no answer"
       -
-        time: 114.137
+        time: 106.833
         server: "redis-app-3"
         role: "master"
         shard: 1
       -
-        time: 169.669
+        time: 142.439
         slots: "10923-16383"
         master: "redis-app-3"
         clients: "OK"
       -
-        time: 170.068
-        slots: "5462-10922"
-        master: null
-        clients: "no answer"
-      -
-        time: 170.136
+        time: 142.592
         server: "redis-app-0"
         role: "replica"
         shard: 1
       -
-        time: 306.765
-        slots: "5462-10922"
-        master: "redis-app-1"
-        clients: "OK"
-      -
-        time: 798.135
+        time: 723.753
         server: "redis-app-0"
         state: "down"
       -
-        time: 12473.749
+        time: 12593.437
         server: "redis-app-0"
         machine: null
       -
-        time: 12485.061
+        time: 12608.338
         server: "redis-app-0"
         machine: "node1"
       -
-        time: 15754.965
+        time: 14533.653
         server: "redis-app-0"
         state: "loading"
       -
-        time: 16183.167
+        time: 14986.24
         server: "redis-app-0"
         state: "running"
       -
-        time: 16254.812
-        slots: "5462-10922"
-        master: null
-        clients: "no answer"
-      -
-        time: 16255.293
-        slots: "0-5461"
-        master: null
-        clients: "no answer"
-      -
-        time: 16282.378
+        time: 15066.322
         slots: "10923-16383"
         master: null
         clients: "no answer"
       -
-        time: 16360.391
-        slots: "5462-10922"
-        master: "redis-app-1"
-        clients: "OK"
-      -
-        time: 16398.234
-        slots: "0-5461"
-        master: "redis-app-2"
-        clients: "OK"
-      -
-        time: 16421.523
+        time: 15172.186
         slots: "10923-16383"
         master: "redis-app-3"
         clients: "OK"
       -
-        time: 21335.334
+        time: 20322.434
         server: "redis-app-0"
         state: "frozen"
       -
-        time: 21413.344
+        time: 20400.444
         server: "redis-app-0"
         state: "running"
 picture:
@@ -1096,86 +973,76 @@ picture:
       clients: "OK"
   changes:
     -
-      time: 150.17
+      time: 113.048
       slots: "10923-16383"
       master: null
       clients: "connection refused"
     -
-      time: 665.98
+      time: 700.388
       server: "redis-app-0"
       state: "down"
     -
-      time: 5911.36
+      time: 5512.774
       slots: "10923-16383"
       master: null
       clients: "no route to host"
     -
-      time: 7053.237
+      time: 7601.179
       slots: "0-5461"
       master: null
       clients: "CLUSTERDOWN"
     -
-      time: 7073.465
+      time: 7608.364
       slots: "5462-10922"
       master: null
       clients: "CLUSTERDOWN"
     -
-      time: 7982.581
+      time: 8283.704
       server: "redis-app-3"
       role: "master"
       shard: 1
     -
-      time: 7999.147
+      time: 8298.842
       slots: "10923-16383"
       master: "redis-app-3"
       clients: "OK"
     -
-      time: 8018.686
+      time: 8376.586
       slots: "0-5461"
       master: "redis-app-2"
       clients: "OK"
     -
-      time: 8061.951
+      time: 8394.117
       slots: "5462-10922"
       master: "redis-app-1"
       clients: "OK"
     -
-      time: 12341.632
+      time: 12569.964
       server: "redis-app-0"
       machine: null
     -
-      time: 12352.944
+      time: 12584.864
       server: "redis-app-0"
       machine: "node1"
     -
-      time: 15622.848
+      time: 14510.179
       server: "redis-app-0"
       state: "loading"
     -
-      time: 16094.096
+      time: 14958.156
       server: "redis-app-0"
       state: "running"
     -
-      time: 16148.671
+      time: 14967.798
       server: "redis-app-0"
       role: "replica"
       shard: 1
     -
-      time: 16173.814
-      slots: "0-5461"
-      master: null
-      clients: "no answer"
-    -
-      time: 16287.443
-      slots: "0-5461"
-      master: "redis-app-2"
-      clients: "OK"
-    -
-      time: 21189.905
+      time: 20221.787
       server: "redis-app-0"
       state: "frozen"
     -
-      time: 21267.915
+      time: 20299.796
       server: "redis-app-0"
       state: "running"
 intervention: null

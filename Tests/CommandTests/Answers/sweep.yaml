@@ -36,13 +36,13 @@ alternatives:
         unit: "share"
         difference: null
       "outage.anySlot p50":
-        value: 3817.818
-        interval: [3507.576, 4075.427]
+        value: 3693.687
+        interval: [3512.795, 3837.491]
         unit: "ms"
         difference: null
       "outage.anySlot p99":
-        value: 4771.532
-        interval: [4533.199, null]
+        value: 4693.451
+        interval: [4392.272, null]
         unit: "ms"
         difference: null
       "elections mean":
@@ -80,19 +80,19 @@ alternatives:
           interval: [-0.161125, 0.161125]
           visible: false
       "outage.anySlot p50":
-        value: 8113.346
-        interval: [7666.423, 8516.948]
+        value: 7929.026
+        interval: [7520.027, 8112.805]
         unit: "ms"
         difference:
-          value: 4295.528
-          interval: [3793.898, 4839.76]
+          value: 4235.339
+          interval: [3942.214, 4434.113]
           visible: true
       "outage.anySlot p99":
-        value: 9274.499
-        interval: [9182.867, null]
+        value: 9640.836
+        interval: [9247.055, null]
         unit: "ms"
         difference:
-          value: 4502.967
+          value: 4947.386
           interval: [null, null]
           visible: false
       "elections mean":

@@ -100,7 +100,11 @@ struct Examiner {
             return Grade(severity: .down, miss: check == .findings ? unreadable : nil, harm: unreadable)
         }
         switch check {
-        case .event(let kind): return try grade(kind, of: candidate, sample(kind))
+        case .event(let kind):
+            let screened = try grade(kind, of: candidate, sample(kind))
+            guard screened.harm != nil, let runs = sample(kind).runs, runs < size.comparisons else { return screened }
+            // One run can differ from today's by chance, and a candidate that does harm is never considered again.
+            return try grade(kind, of: candidate, Candidate.Sample(kind: kind, runs: size.comparisons))
         case .year: return try gradeYear(of: candidate)
         case .findings:
             return Grade(harm: candidate.newFindings.first { !baseline.newFindings.contains($0) }.map(Deficit.finding))

@@ -32,21 +32,29 @@ package final class Planner: Sendable {
         let (whole, result, _) = try cheapestSearch()
         var narrow = goal
         (narrow.events, narrow.availability) = (goal.events.intersection(events), nil)
-        let examiner = Examiner(narrow, baseline: whole.examiner.baseline, thorough: whole.examiner.thorough)
-        let search = PlanSearch(pool: pool, examiner: examiner)
-        return try plan(of: try search.pruned(result.candidate), search)
+        let (search, pruned) = try confirmed(narrow, from: whole.examiner.baseline, thorough: whole.examiner.thorough) {
+            search throws(Interrupted) in try search.pruned(result.candidate)
+        }
+        return try plan(of: pruned, search)
     }
 
-    /// The search judges by few runs. Its result is confirmed with as many as the overview takes, and the search is
-    /// repeated with these for each event that they judge differently.
     private func confirmedSearch(for goal: PlanGoal) throws(Interrupted) -> (PlanSearch, PlanSearch.Result) {
-        let baseline = pool[try baseRecipe()]
+        try confirmed(goal, from: pool[try baseRecipe()], thorough: []) { search throws(Interrupted) in try search.run()
+        }
+    }
+
+    /// A search judges by few runs. Its result is confirmed with as many as the overview takes, and the search is
+    /// repeated with these for each event that they judge differently.
+    private func confirmed(
+        _ goal: PlanGoal, from baseline: Candidate, thorough: Set<FaultKind>,
+        _ find: (PlanSearch) throws(Interrupted) -> PlanSearch.Result
+    ) throws(Interrupted) -> (PlanSearch, PlanSearch.Result) {
         let careful = Examiner(goal, baseline: baseline, thorough: Set(FaultKind.allCases))
-        var thorough = Set<FaultKind>()
+        var thorough = thorough
         while true {
             let quick = Examiner(goal, baseline: baseline, thorough: thorough)
             let search = PlanSearch(pool: pool, examiner: quick)
-            let result = try search.run()
+            let result = try find(search)
             let kinds = FaultKind.allCases.filter { !thorough.contains($0) }
             let isWorse = try quick.concurrently(kinds.map { (.event($0), result.candidate) }) { check, candidate in
                 let grade = try quick.grade(check, of: candidate)

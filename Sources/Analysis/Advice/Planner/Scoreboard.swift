@@ -36,9 +36,9 @@ struct Scoreboard {
             let lowest = ranks.min { $0.lexicographicallyPrecedes($1) }
             let leaders = candidates.indices.filter { ranks[$0] == lowest }.map { candidates[$0] }
             // A check that others have failed is the likeliest to rule a candidate out.
-            let suspects = (countingHarm ? checks { $0.harm != nil } : []) + checks { $0.miss != nil }
+            let likelyFailures = (countingHarm ? checks { $0.harm != nil } : []) + checks { $0.miss != nil }
             let questions = leaders.map { leader in
-                suspects.first(where: ungraded(leader).contains).map { ($0, leader) }
+                likelyFailures.first(where: ungraded(leader).contains).map { ($0, leader) }
             }
             if ungraded(leaders[0]).isEmpty { return leaders[0] }
             if questions[0] == nil { _ = try score(of: leaders[0]) } else { try grade(questions.compactMap(\.self)) }

@@ -94,7 +94,7 @@ struct AvailabilityCommand: ParsableCommand {
         }
         try patch.write(answer.patch)
         guard answer.isComplete else {
-            Console.error("interrupted: the forecast for today is complete, but the plan is not")
+            Console.error("interrupted: the answer covers only what was simulated so far")
             throw ExitCode(Interruption.exitStatus)
         }
         try ExpectationStatus.check(result.gate?.conditions ?? [])

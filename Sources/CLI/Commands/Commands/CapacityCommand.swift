@@ -184,7 +184,9 @@ struct CapacityCommand: ParsableCommand {
             try answer.write(to: folder)
             result.patch = folder
         }
-        try output.emit(result) { _, stream in stream.write(JUnit.text(of: result.testCases)) }
+        try output.emit(result) { _, stream in
+            stream.write(JUnit.text(of: result.testCases, isComplete: !answer.isInterrupted))
+        }
         if patch.folder != nil {
             let missed = answer.isInterrupted ? "no design is confirmed" : "nothing meets the goal"
             let reason = result.outcome == .met ? "no change is needed" : missed

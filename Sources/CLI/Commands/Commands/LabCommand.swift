@@ -160,7 +160,7 @@ struct LabCommand: ParsableCommand {
 /// Prints a line for each trial as it ends.
 private final class LabReport: Sendable {
     private let total: Int
-    private let lines = Mutex((count: 0, stream: ResultStream()))
+    private let lines = Mutex((count: 0, stream: ResultStream(endsWithReader: true)))
 
     init(total: Int) { self.total = total }
 

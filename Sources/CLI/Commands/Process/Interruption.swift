@@ -6,7 +6,7 @@ enum Interruption {
     /// As shells report it: 128 plus the number of the signal that has ended a simulation. Work on a live cluster
     /// reports SIGINT for any signal.
     static var exitStatus: Int32 {
-        128 + (isSimulating.load(ordering: .relaxed) ? lastSignal.load(ordering: .relaxed) : SIGINT)
+        128 + (isSimulating.load(ordering: .relaxed) ? firstSignal.load(ordering: .relaxed) : SIGINT)
     }
 
     private static let isSimulating = Atomic(false)
@@ -40,7 +40,7 @@ enum Interruption {
         guard !StandardStream.areCaptured else { return }
         isSimulating.store(false, ordering: .relaxed)
         // Initialise the globals now, because a signal handler must not.
-        lastSignal.store(SIGINT, ordering: .relaxed)
+        firstSignal.store(SIGINT, ordering: .relaxed)
         firstInterruption.store(never, ordering: .relaxed)
         // A parent that starts programs from worker threads may pass on a mask that blocks signals.
         var interrupts = sigset_t()
@@ -50,7 +50,7 @@ enum Interruption {
                 let first = firstInterruption.load(ordering: .relaxed)
                 let now = Interruption.milliseconds
                 if first == Interruption.never {
-                    lastSignal.store(number, ordering: .relaxed)
+                    firstSignal.store(number, ordering: .relaxed)
                     firstInterruption.store(now, ordering: .relaxed)
                 } else if now - first > Interruption.together {
                     signal(number, SIG_DFL)
@@ -71,4 +71,4 @@ enum Interruption {
 
 /// Global, because a signal handler captures nothing.
 private let firstInterruption = Atomic<Int64>(-1)
-private let lastSignal = Atomic<Int32>(0)
+private let firstSignal = Atomic<Int32>(0)

@@ -9,11 +9,10 @@ final class ResultStream: TextOutput {
     private var buffer: [UInt8] = []
     private static let chunk = 1 << 16
 
-    private let outlivesReader: Bool
+    private let endsWithReader: Bool
 
-    /// - Parameter outlivesReader: the program goes on if the pipe is closed, because it still has files to write or
-    ///   an exit status to find.
-    init(outlivesReader: Bool = false) { self.outlivesReader = outlivesReader }
+    /// - Parameter endsWithReader: a closed pipe ends the program, for work whose only purpose is this output.
+    init(endsWithReader: Bool = false) { self.endsWithReader = endsWithReader }
 
     /// Writes a whole result.
     static func print(_ text: String) {
@@ -31,7 +30,7 @@ final class ResultStream: TextOutput {
     func line(_ text: String = "") { write(Console.printable(text) + "\n") }
 
     /// Writes the buffered output, and ends the program if that fails. A closed pipe is not an error (`rehearse run ...
-    /// | head`) and ends it silently; other failures print a message.
+    /// | head`): the output is dropped, and the program goes on to its files and its exit status.
     func flush() {
         var written = 0
         while written < buffer.count {
@@ -39,8 +38,8 @@ final class ResultStream: TextOutput {
             if count >= 0 {
                 written += count
             } else if errno == EPIPE {
-                if outlivesReader { break }
-                exit(0)
+                if endsWithReader { exit(0) }
+                break
             } else if errno != EINTR {
                 Console.error("standard output: the results can't be written: \(String(cString: strerror(errno)))")
                 exit(ResultStream.writeFailure)

@@ -8,10 +8,7 @@ final class ScreenInParts: Sendable {
 
     /// Prints more lines. They must be free of the input's control characters.
     func append(_ lines: [String]) {
-        // `head` may close the pipe between two parts, and that must not make a gate pass.
-        let stream = ResultStream(outlivesReader: true)
-        stream.write(lines.map { $0 + "\n" }.joined())
-        stream.flush()
+        ResultStream.print(lines.map { $0 + "\n" }.joined())
         printed.withLock { $0 += lines }
     }
 

@@ -61,10 +61,10 @@ final class Terminal: StudyHost {
         }
     }
 
-    func pauseProgress(during print: () -> Void) {
+    func pauseProgress(during body: () -> Void) {
         state.withLock { state in
             state.erase()
-            print()
+            body()
         }
     }
 

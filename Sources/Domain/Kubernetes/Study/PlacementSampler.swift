@@ -13,7 +13,8 @@ package struct PlacementSampler {
         self.study = study
         settled = study.start
         memory = DecisionCache(
-            isCacheable: study.start.storageClasses.allSatisfy { $0.bindingMode == .immediate },
+            isCacheable: study.start.persistentVolumes.isEmpty
+                || study.start.storageClasses.allSatisfy { $0.bindingMode == .immediate },
             distinguishesVolumes: study.start.persistentVolumes.contains { $0.nodeAffinity != nil }
                 || study.start.storageClasses.contains { $0.reach != .everywhere })
     }
@@ -66,7 +67,7 @@ package struct PlacementSampler {
 
 /// Caches decisions for the same pods in the same places. A decision depends on which of the pod's claims are bound,
 /// and, if volumes are tied to nodes, on those volumes. With claims that wait for the pod's node it depends on all
-/// remaining volumes, so nothing is cached then.
+/// remaining volumes, so nothing is cached then, unless every volume is provisioned for its claim.
 private struct DecisionCache {
     struct Key: Hashable {
         let path: [Placement]

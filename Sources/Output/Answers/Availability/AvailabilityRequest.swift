@@ -41,9 +41,11 @@ package struct AvailabilityRequest: Sendable {
                     found: AvailabilityGate.obstacle(state), allowed: "-"))
         }
         let options = options.withDefaultRuns(to: loaded.model)
-        let report = try options.study(total: nil) {
+        var report = try options.study(total: nil) {
             try self.report(reader, Assessment(state, $0), options, onToday)
         }
+        // An interruption may also have cut short a year that the verdict on a target needs.
+        report.isComplete = report.isComplete && !options.host.isInterrupted
         return Answer(
             result: report.result,
             patch: report.plan.map { PlannedPatch(fixes: $0.plan.fixes, reader: reader, input: options.input) },
@@ -58,21 +60,21 @@ package struct AvailabilityRequest: Sendable {
     {
         // The gate goes first, because the plan counts its runs.
         let requirements = try gate.judge(assessment)
-        let parts = assessment.effort.finishedResults(of: [nil] + (plan.map { [$0.goal] } ?? [])) {
-            goal -> Part in
-            if let goal { return .plan(try Planner(assessment, goal: goal, reader: reader).plan()) }
+        let (today, planned) = assessment.effort.finishedResults {
             let today = AvailabilityReport(
                 study: try AvailabilityStudy(assessment, years: years), loaded: reader.loaded, options: options,
                 arguments: arguments, target: objective ?? gate.availabilityTargets.max(), gate: gate,
                 requirements: requirements)
             let result = today.result
             options.host.pauseProgress { onToday(result) }
-            return .today(today)
+            return today
+        } and: {
+            try plan.map { try Planner(assessment, goal: $0.goal, reader: reader).plan() }
         }
-        guard case .today(var report)? = parts[0] else { throw Interrupted() }
+        guard var report = today else { throw Interrupted() }
         let study = report.study
         guard let request = plan else { return report }
-        guard case .plan(let plan)? = parts[1] else {
+        guard case let plan?? = planned else {
             report.isComplete = false
             return report
         }
@@ -84,11 +86,5 @@ package struct AvailabilityRequest: Sendable {
             plan: plan, today: assessment, reader: reader, conditions: request.conditions,
             years: report.withFixes.map { (study.expected, $0) })
         return report
-    }
-
-    /// The parts that are simulated side by side.
-    private enum Part {
-        case today(AvailabilityReport)
-        case plan(Plan)
     }
 }

@@ -70,12 +70,12 @@ struct GoalGate {
         let assessment = Assessment(ClusterState(model), effort(for: model, seed: seed))
         let needsYear = !gate.availabilityTargets.isEmpty && assessment.state.hasYear
         // A year takes one thread, and leaves the others to the events.
-        let parts = try assessment.effort.concurrently([true, false]) { [maxRuns] isYear in
-            isYear
-                ? (needsYear ? try AvailabilityStudy(assessment, years: nil) : nil, [])
-                : (AvailabilityStudy?.none, try gate.judge(assessment, maxRuns: maxRuns))
+        let parts = assessment.effort.finishedResults {
+            needsYear ? try AvailabilityStudy(assessment, years: nil) : nil
+        } and: { [maxRuns] in
+            try gate.judge(assessment, maxRuns: maxRuns)
         }
-        let (study, requirements) = (parts[0].0, parts[1].1)
+        guard case (let study?, let requirements?) = parts else { throw Interrupted() }
         let conditions = report(assessment.state).conditions(
             requirements, targets: gate.availabilityTargets, year: study)
         return Judgement(conditions: conditions, shortfall: Self.shortfall(in: conditions), seed: seed)

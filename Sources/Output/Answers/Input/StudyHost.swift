@@ -15,12 +15,12 @@ package protocol StudyHost: Sendable {
 
     func show(_ update: StudyUpdate)
 
-    /// Removes the progress from the screen while `print` writes a part of the result.
-    func pauseProgress(during print: () -> Void)
+    /// Removes the progress from the screen while `body` prints a part of the result.
+    func pauseProgress(during body: () -> Void)
 }
 
 extension StudyHost {
-    package func pauseProgress(during print: () -> Void) { print() }
+    package func pauseProgress(during body: () -> Void) { body() }
 }
 
 package protocol ProgressDisplay {

@@ -33,13 +33,11 @@ extension OverviewSurvey {
 
     private var hasAvailabilityTarget: Bool { objective != nil || !gate.availabilityTargets.isEmpty }
 
-    /// The longest first.
+    /// Today's year comes before the plan, which takes longest, so that an interruption is unlikely to lose it.
     private func laterSteps(_ model: SystemModel) -> [LaterStep] {
-        var steps: [LaterStep] = scope == .everything ? [.plan] : []
-        if hasAvailabilityTarget { steps.append(.availability) }
+        var steps: [LaterStep] = hasAvailabilityTarget ? [.availability] : scope != .gate ? [.year] : []
+        if scope == .everything { steps += [.plan, .clients, .findings] }
         if scope != .gate || model.workload?.isSizeKnown == false { steps.append(.breakingPoints) }
-        if scope != .gate { steps.append(.year) }
-        if scope == .everything { steps += [.clients, .findings] }
         // A story of a large cluster has thousands of lines.
         if keepsExamples, !SampleSize(model).isLarge { steps.append(.examples) }
         return steps
@@ -55,6 +53,9 @@ extension OverviewSurvey {
         let later = laterSteps(assessment.model)
         let others = (gate.conditions.isEmpty ? 0 : 1) + (scope == .gate ? 0 : 1)
         let progress = StepCounter(total: report.pending.count + later.count + others, host: options.host)
+        // Findings need no simulation, so an interrupted overview has them too.
+        var lacksFindings = later.contains(.findings)
+        defer { if lacksFindings { report.problems = Self.problems(report.loaded) } }
         try addEvents(to: &report, progress)
         onEvents(report)
 
@@ -66,6 +67,7 @@ extension OverviewSurvey {
         }
         for case let add? in additions { add(&report) }
         if additions.contains(where: { $0 == nil }) { throw Interrupted() }
+        lacksFindings = false
         try addYearAfterPlan(to: &report)
     }
 
@@ -109,13 +111,13 @@ extension OverviewSurvey {
             let points = try early.study.breakingPoints(of: FaultKind.allCases.filter { !known.contains($0) })
             return { $0.study.add(points) }
         case .year:
-            let year = hasAvailabilityTarget ? nil : try outlook?.forecast()
-            return { $0.year = $0.year ?? year }
+            let year = try outlook?.forecast()
+            return { $0.year = year }
         case .clients:
             let rows = try applications(early.loaded.model, today.effort)
             return { $0.applications = rows }
         case .findings:
-            let problems = early.loaded.findings.filter { $0.severity == .problem }
+            let problems = Self.problems(early.loaded)
             return { $0.problems = problems }
         case .examples:
             let examples = try today.effort.concurrently(early.study.events) {
@@ -123,6 +125,10 @@ extension OverviewSurvey {
             }
             return { $0.examples = examples }
         }
+    }
+
+    private static func problems(_ loaded: LoadedModel) -> [Finding] {
+        loaded.findings.filter { $0.severity == .problem }
     }
 
     /// Both years must come from the same method, or the savings would not add up.

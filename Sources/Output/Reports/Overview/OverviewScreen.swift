@@ -84,8 +84,11 @@ package struct OverviewScreen {
             labelled(
                 StyledLine("[\(fix.id)]", .good), fix.sentences(downtimes: cluster.downtimes(after: fix)), indent: 4)
         }
+        let hasFigures = cluster.fixes.contains { cluster.downtimes(after: $0) != nil }
+        let note = hasFigures ? " (afterwards: the median downtime after the whole plan)" : ""
         let skip = cluster.plan == nil ? "" : " To leave a step out, add --skip ID."
-        return [StyledLine("PLAN", .strong)] + steps + notes
+        return [StyledLine("PLAN", .strong) + StyledLine(note, .muted)] + steps
+            + notes
             + paragraph(Self.whereFilesAre(patch) + skip)
     }
 

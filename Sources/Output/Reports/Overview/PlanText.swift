@@ -44,7 +44,7 @@ extension ClusterOverview {
             for index in groups.indices where groups[index].time == time { groups[index].ids.append(event.id) }
         }
         let figures = groups.map { "\($0.time) for \(Phrase.list($0.ids))" }
-        return figures.isEmpty ? nil : "Downtime after the plan: \(figures.joined(separator: "; "))."
+        return figures.isEmpty ? nil : "Afterwards: \(figures.joined(separator: "; "))."
     }
 
     /// For results of earlier releases, which have no plan: the events that stop writes and that no fix helps with.

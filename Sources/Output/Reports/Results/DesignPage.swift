@@ -3,7 +3,7 @@ import Wording
 
 extension DesignResult: Reportable {
     package func report(in room: Report.Room) -> Report {
-        DesignPage(result: self).report.headed(by: dashboard, in: room)
+        DesignPage(result: self).report.headed(by: dashboard.interrupted(if: interrupted == true), in: room)
     }
 }
 

@@ -315,7 +315,7 @@ extension ClusterSimulation {
                 processes[p].writesPausedUntil = 0
                 servingChanged(at: time)
             case .observed(let observation):
-                if !observation.kind.isReport { noteChange() }
+                if !observation.kind.isReport { noteChangeOfView() }
                 mayServe = mayServe || observation.kind.mayBeginService
                 observe(observation, by: p, at: time)
             }

@@ -15,6 +15,11 @@ struct BusSleep {
     /// A check for rest is among the events.
     fileprivate var isCheckScheduled = false
 
+    /// Without `skipsIdleGossip`: the bus would be asleep.
+    fileprivate var wouldSleep = false
+    /// Without `skipsIdleGossip`: how often a server learned something while the bus would have slept. Tests require 0.
+    fileprivate(set) var missedChanges = 0
+
     var isAsleep: Bool { since != nil }
 
     /// How long nothing must have changed, and the interval between checks; ns.
@@ -24,18 +29,26 @@ struct BusSleep {
 
 extension ClusterSimulation {
     /// Pings could fail by themselves if servers are slow, and an AOF on slow storage is flushed in every tick.
-    var canSleep: Bool { skipsIdleGossip && costs.isPrompt && cronPeriods.cluster == 1 && !storage.appends }
+    var canSleep: Bool { costs.isPrompt && cronPeriods.cluster == 1 && !storage.appends }
 
     /// Call before anything that a server could notice: it wakes the bus, and keeps it awake for a while.
     @inline(__always)
     func noteChange() {
         sleep.lastChange = events.now
-        if sleep.isAsleep { wakeBus() }
+        if sleep.isAsleep || sleep.wouldSleep { wakeBus() }
     }
 
-    /// The first check follows the fault, because a bus that wakes before it has to stay awake.
+    /// Call when a server has changed its view.
+    func noteChangeOfView() {
+        if sleep.wouldSleep { sleep.missedChanges += 1 }
+        noteChange()
+    }
+
+    /// The bus stays awake from the first step of the scenario to the last, so that each fault meets pongs whose ages
+    /// have been free to spread out.
     func beginRestChecks() {
-        if canSleep { scheduleRestCheck(at: faultTime + BusSleep.quietTime) }
+        let lastStep = scenario?.timeline.last?.at ?? 0
+        if canSleep { scheduleRestCheck(at: faultTime + lastStep + BusSleep.quietTime) }
     }
 
     private func scheduleRestCheck(at time: Int64) {
@@ -48,7 +61,8 @@ extension ClusterSimulation {
         sleep.isCheckScheduled = false
         let quietAt = sleep.lastChange + BusSleep.quietTime
         guard now >= quietAt else { return scheduleRestCheck(at: quietAt) }
-        if isBusAtRest { fallAsleep(asOf: now) } else { scheduleRestCheck(at: now + BusSleep.checkInterval) }
+        guard isBusAtRest else { return scheduleRestCheck(at: now + BusSleep.checkInterval) }
+        if skipsIdleGossip { fallAsleep(asOf: now) } else { pretendToSleep() }
     }
 
     /// No server has anything to learn or to decide.
@@ -62,7 +76,7 @@ extension ClusterSimulation {
         }
         let time = wall(now)
         for p in 0..<count where processes[p].state == .running {
-            guard nodes[p].table.count == running + nodes[p].writtenOffPeers else { return false }
+            guard nodes[p].table.count == running + nodes[p].failedPeersWithoutSlots else { return false }
             for q in 0..<count where q != p && processes[q].state == .running {
                 guard nodes[p].isCurrent(about: nodes[q], at: network.addresses[q], now: time) else { return false }
             }
@@ -82,18 +96,13 @@ extension ClusterSimulation {
         for p in 0..<count where processes[p].state == .running { ensureTick(p) }
     }
 
-    /// Ends a tick of a sleeping bus. The next one is the tick of the next replicationCron.
-    func skipToReplicationCron(_ p: Int, at time: Int64) {
-        let skipped = processes[p].untilReplicationCron
-        nodes[p].skipTicks(Int(skipped) + 1)
-        processes[p].skippedTicks = skipped
-        processes[p].untilReplicationCron = 0
-        processes[p].timerDue = time + Int64(skipped + 1) * costs.meanTickInterval
-        processes[p].wakeUp = 0
-    }
+    /// Stays awake, and counts the changes that a sleeping bus would miss.
+    func pretendToSleep() { sleep.wouldSleep = true }
 
     @inline(never)
     private func wakeBus() {
+        defer { scheduleRestCheck(at: now + BusSleep.quietTime) }
+        sleep.wouldSleep = false
         guard let since = sleep.since else { return }
         sleep.since = nil
         let pause = (now - since + 500_000_000) / 1_000_000_000 * 1000
@@ -105,18 +114,6 @@ extension ClusterSimulation {
             restoreSkippedTicks(p)
             ensureTick(p)
         }
-        scheduleRestCheck(at: now + BusSleep.quietTime)
-    }
-
-    /// The skipped ticks that still lie ahead run after all.
-    private func restoreSkippedTicks(_ p: Int) {
-        let ahead = min(Int64(processes[p].skippedTicks), (processes[p].timerDue - now) / costs.meanTickInterval)
-        processes[p].skippedTicks = 0
-        guard ahead > 0 else { return }
-        processes[p].timerDue -= ahead * costs.meanTickInterval
-        processes[p].tickAt -= ahead * costs.meanTickInterval
-        processes[p].untilReplicationCron += Int32(ahead)
-        nodes[p].skipTicks(-Int(ahead))
     }
 }
 

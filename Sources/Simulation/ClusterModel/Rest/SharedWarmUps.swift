@@ -36,10 +36,11 @@ package final class SharedWarmUps: Sendable {
         var states: [Key: Once<[State]>] = [:]
         /// The keys of `states`, oldest first.
         var keys: [Key] = []
+        /// Each idle cluster counts once, even if it has left the cache and was simulated again.
+        var eventCounts: [Key: Int] = [:]
     }
 
     private let cache = Mutex(Cache())
-    private let events = Atomic(0)
 
     /// The states of a larger cluster would take too much memory.
     static let maxServers = 400
@@ -51,7 +52,7 @@ package final class SharedWarmUps: Sendable {
     package init() {}
 
     /// The events of the idle clusters so far.
-    package var eventCount: Int { events.load(ordering: .relaxed) }
+    package var eventCount: Int { cache.withLock { $0.eventCounts.values.reduce(0, +) } }
 
     func state(ofRun run: Int, _ model: SystemModel, seed: UInt64) -> State {
         let (turn, conf) = (run / Self.interleaved, model.conf)
@@ -86,7 +87,7 @@ package final class SharedWarmUps: Sendable {
             second += 2 + Int64(random.below(3))
             return State(pongAges: idle.pongAges, traffic: idle.network.traffic.rest)
         }
-        events.add(idle.eventsDispatched, ordering: .relaxed)
+        cache.withLock { [events = idle.eventsDispatched] in $0.eventCounts[key] = events }
         return states
     }
 }
@@ -127,6 +128,7 @@ extension ClusterSimulation {
             (0..<count).allSatisfy({ processes[$0].state == .running && traits[$0].conf.pings(like: model.conf) }),
             isBusAtRest
         else { return }
+        guard skipsIdleGossip else { return pretendToSleep() }
         let state = warmUps.state(ofRun: outcome.runNumber, model, seed: seed)
         var random = stream(.warmUp, 1)
         let places = random.shuffled(Array(0..<count))

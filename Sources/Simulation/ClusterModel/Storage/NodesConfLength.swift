@@ -34,29 +34,15 @@ extension ClusterSimulation {
         return length == 0 ? "noflags".utf8.count : length - 1
     }
 
-    /// Neighbouring parts are printed as one range.
     private func slotsLength(_ set: SlotSetID) -> Int {
-        guard set != SlotSets.empty else { return 0 }
-        let (parts, order) = (bus.slots.layout.parts, bus.slots.layout.order)
-        var length = 0
-        var ownsPrevious = false
-        for (place, part) in order.enumerated() {
-            let owned = bus.slots.contains(set, part)
-            if owned, !ownsPrevious { length += 1 + digits(parts[part].lowerBound) }
-            let endsRange = owned && (place + 1 == order.count || !bus.slots.contains(set, order[place + 1]))
-            if endsRange { length += 1 + digits(parts[part].upperBound) }
-            ownsPrevious = owned
-        }
-        return length
+        set == SlotSets.empty ? 0 : bus.slots.sumOverEnds(of: set) { 1 + digits($0) }
     }
 
     private func digits(_ value: some BinaryInteger) -> Int {
-        var rest = value / 10
-        var count = 1
-        while rest != 0 {
-            rest /= 10
-            count += 1
-        }
+        // Times have 13 digits, and comparisons are faster than divisions.
+        let number = UInt64(value.magnitude)
+        var (count, limit): (Int, UInt64) = number >= 1_000_000_000_000 ? (13, 10_000_000_000_000) : (1, 10)
+        while count < 20, number >= limit { (count, limit) = (count + 1, limit &* 10) }
         return count
     }
 }

@@ -22,6 +22,7 @@ struct Availability {
     /// For each part created by a split, in order: the part it came from, and when.
     private(set) var cuts: [(part: Int, time: Int64)] = []
     var shardHistory = ShardHistory()
+    private let passedByAddress = PassedByAddress()
 
     private enum Readers: UInt8 { case none, replicas, master }
 

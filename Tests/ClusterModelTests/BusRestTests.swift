@@ -1,0 +1,42 @@
+import Foundation
+import ModelFile
+import RedisCluster
+import Scenarios
+import SystemModel
+import Testing
+
+@testable import ClusterModel
+
+/// The bus may only sleep if gossip would change nothing. These runs keep it awake, and count what it would have missed.
+@Suite("No server learns anything while the bus could sleep")
+struct BusRestTests {
+    private static let models = URL(filePath: #filePath).appending(path: "../../../models").standardized
+
+    @Test(
+        "In every scenario of a model", arguments: ["six-processes", "two-hosts", "two-nodes-six-pods"],
+        ["redis:6.2", "redis:7.2", "valkey:9.0"])
+    func scenarios(model: String, engine: String) throws {
+        let overrides = ["engine=\(engine)"]
+        let loaded = try ModelReader.read(directory: Self.models.appending(path: model).path, overrides: overrides)
+        for file in loaded.scenarioFiles {
+            let scenario = try loaded.scenario(named: file.name, overrides: overrides)
+            #expect(Self.missedChanges(loaded.model, scenario) == 0, "\(file.name)")
+        }
+    }
+
+    @Test("If all masters begin with the same epoch")
+    func epochCollision() throws {
+        let dump = URL(filePath: #filePath).appending(path: "../../FixedModels/equal-epochs").standardized
+        let loaded = try ModelReader.read(directory: dump.path, overrides: [])
+        #expect(Self.missedChanges(loaded.model, try loaded.scenario(named: "freeze-master", overrides: [])) == 0)
+    }
+
+    private static func missedChanges(_ model: SystemModel, _ scenario: Scenario) -> Int {
+        let simulation = ClusterSimulation(model: model, scenario: scenario, seed: 1)
+        simulation.skipsIdleGossip = false
+        return (0..<4).reduce(0) { count, run in
+            _ = simulation.replicate(run)
+            return count + simulation.sleep.missedChanges
+        }
+    }
+}
