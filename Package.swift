@@ -51,10 +51,8 @@ func seldom(_ name: String, _ dependencies: [Target.Dependency] = [], resources:
         swiftSettings: settings + unoptimised)
 }
 
-/// Compile files one by one, as in a debug build, so that only changed files are rebuilt.
-let unoptimised: [SwiftSetting] = [
-    .unsafeFlags(["-Onone", "-no-whole-module-optimization", "-enable-batch-mode"], .when(configuration: .release))
-]
+/// A release build still compiles each module as a whole, which takes less time than its files one by one.
+let unoptimised: [SwiftSetting] = [.unsafeFlags(["-Onone"], .when(configuration: .release))]
 
 /// Code that runs once per simulation run or per message of a live cluster, but not for each event.
 func busy(_ name: String, _ dependencies: [Target.Dependency] = []) -> Target {
@@ -146,9 +144,8 @@ let package = Package(
         seldom(
             "ModelFile",
             [
-                "Indirection", "Runbook", "Parallelism",
-                "ContainerScripts", "SavedText", "YAML", "SystemModel", "Kubernetes", "DiscreteEvent",
-                "RedisCluster",
+                "Indirection", "Runbook", "Parallelism", "ContainerScripts", "SavedText", "YAML", "SystemModel",
+                "Kubernetes", "DiscreteEvent", "RedisCluster",
             ]),
         // Reads scenarios, expectations and experiments, and validates them against a model.
         seldom(
@@ -201,9 +198,8 @@ let package = Package(
             "Advice",
             [
                 "Indirection", "Clients", "Experiments", "ClusterModel", "SystemModel", "Quantities", "Statistics",
-                "DiscreteEvent",
-                "RedisCluster", "Kubernetes", "Randomness", "Wording", "Survival", "Assessment", "Availability",
-                "Runbook", "Parallelism",
+                "DiscreteEvent", "RedisCluster", "Kubernetes", "Randomness", "Wording", "Survival", "Assessment",
+                "Availability", "Runbook", "Parallelism",
             ], resources: [.embedInCode("Scripts/failback.sh"), .embedInCode("Scripts/places.sh")]),
         // The search for a new cluster that meets a goal, and its files.
         seldom(
@@ -264,10 +260,9 @@ let package = Package(
             "Answers",
             [
                 "Indirection", "Advice", "Assessment", "Availability", "Capacity", "Clients", "ClusterModel", "Dataset",
-                "Design",
-                "DiscreteEvent", "Experiments", "Findings", "JSON", "Kubernetes", "ModelFile", "Patching", "Scenarios",
-                "Quantities", "Randomness", "Recording", "RedisClient", "RedisCluster", "Replay", "Runbook",
-                "SavedText", "Statistics", "Survival", "SystemModel", "Wording", "YAML", "Parallelism",
+                "Design", "DiscreteEvent", "Experiments", "Findings", "JSON", "Kubernetes", "ModelFile", "Patching",
+                "Scenarios", "Quantities", "Randomness", "Recording", "RedisClient", "RedisCluster", "Replay",
+                "Runbook", "SavedText", "Statistics", "Survival", "SystemModel", "Wording", "YAML", "Parallelism",
             ]),
         // Renders results as pages, terminal text and data. It imports no simulation module.
         seldom("Reports", ["Answers", "SystemModel", "CCrypto", "Quantities", "Wording", "JSON"]),

@@ -7,7 +7,7 @@ import Testing
 
 @testable import ClusterModel
 
-/// The bus may only sleep if gossip would change nothing. These runs keep it awake, and count what it would have missed.
+/// The bus may only sleep if gossip would change nothing. These runs keep it awake, and count the changes.
 @Suite("No server learns anything while the bus could sleep")
 struct BusRestTests {
     private static let models = URL(filePath: #filePath).appending(path: "../../../models").standardized

@@ -21,20 +21,22 @@ struct WorkBudgetTests {
     private static let loaded = "\(gke)/today \(gke)/demand.yaml"
 
     static let budgets = [
-        Budget("the reference", Tool.twoNodes, runs: 1, events: 1),
-        Budget("9 pods with a workload", loaded, runs: 1, events: 1),
-        Budget("a year of the same", "availability \(loaded)", runs: 1, events: 1),
-        Budget("a cache", "Tests/FixedModels/session-cache", runs: 1, events: 1),
-        Budget("manifests without roles", "Tests/FixedModels/two-nodes-six-pods/kubernetes", runs: 1, events: 1),
+        Budget("the reference", Tool.twoNodes, runs: 1630, events: 5_690_000),
+        Budget("9 pods with a workload", loaded, runs: 1834, events: 22_100_000),
+        Budget("a year of the same", "availability \(loaded)", runs: 1812, events: 21_210_000),
+        Budget("a cache", "Tests/FixedModels/session-cache", runs: 2068, events: 12_600_000),
+        Budget(
+            "manifests without roles", "Tests/FixedModels/two-nodes-six-pods/kubernetes",
+            runs: 1355, events: 4_920_000),
         Budget(
             "a new image",
             "diff \(gke)/before-bump \(gke)/after-bump --on \(gke)/fixed/cluster.yaml --on \(gke)/fixed/nodes.txt "
                 + "--on \(gke)/demand.yaml --fail-on worse",
-            runs: 1, events: 1),
+            runs: 1399, events: 18_940_000),
         Budget(
             "a design",
             "capacity --set demand.keys=40M --set demand.writes=20k --goal lose-zone:15s,availability:99.95%",
-            runs: 1, events: 1),
+            runs: 7024, events: 48_850_000),
     ]
 
     @Test(arguments: budgets)

@@ -8,10 +8,10 @@ import SystemModel
 import Testing
 
 /// Runs share their warm-up, and the bus sleeps while nothing happens. That changes each run's random numbers, so the
-/// runs are compared as distributions.
+/// runs are compared as distributions. GOSSIP_RUNS sets the size of the samples.
 @Suite("Skipping idle gossip keeps the distributions")
 struct IdleGossipTests {
-    private static let runs = 2000
+    private static let runs = ProcessInfo.processInfo.environment["GOSSIP_RUNS"].flatMap(Int.init) ?? 2000
 
     @Test("A kill, a freeze and a drain of the reference", arguments: [FaultKind.crash, .freeze, .drain])
     func reference(kind: FaultKind) throws {

@@ -35,14 +35,17 @@ struct PastedTextTests {
         }
     }
 
-    @Test(arguments: [
+    /// As untyped arguments of a test, this list and `replies` take half a minute to compile.
+    private static let listings: [String] = [
         lines { "     \($0)\t\($1)" }, lines { "\($0):\($1)" }, lines { "nodes.txt:\($0):\($1)" },
         lines { "\($0). \($1)" },
         lines { "- \($1)" }, lines { "  * \($1)" }, lines { "• \($1)" }, lines { "redis-\($0)  | \($1)" },
         "id,address,flags\n" + table(",", quoting: true), table(";"), table(","), table("\t"),
         "| id | address |\n|---|---|\n" + lines { "| \($1.replacingOccurrences(of: " ", with: " | ")) |" },
         lines { "│ \($1.replacingOccurrences(of: " ", with: " │ ")) │" },
-    ])
+    ]
+
+    @Test(arguments: listings)
     func listed(text: String) throws { try check(text) }
 
     /// Terminals wrap lines anywhere, and mail wraps them between words.
@@ -99,14 +102,16 @@ struct PastedTextTests {
         ("proc-title-template", "{title} {listen-addr}"),
     ]
 
-    @Test(arguments: [
+    private static let replies: [String] = [
         pairs.map { "\($0.0)\n\($0.1)\n" }.joined(),
         pairs.map { $0.1.isEmpty ? "\($0.0)\n" : "\($0.0)\n\($0.1)\n" }.joined(),
         pairs.enumerated().map { " \($0 * 2 + 1)) \"\($1.0)\"\n \($0 * 2 + 2)) \"\($1.1)\"\n" }.joined(),
         pairs.enumerated().map { "\($0 + 1)# \"\($1.0)\" => \"\($1.1)\"\n" }.joined(),
         "$ redis-cli config get cluster-node-timeout\ncluster-node-timeout\n2000\n",
         "{" + pairs.map { "\"\($0.0)\":\"\($0.1)\"" }.joined(separator: ",") + "}\n",
-    ])
+    ]
+
+    @Test(arguments: replies)
     func configGet(text: String) throws {
         let loaded = try read([Self.six.joined(separator: "\n"), text])
         #expect(loaded.model.conf.nodeTimeout == 2000)

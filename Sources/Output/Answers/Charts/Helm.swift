@@ -60,6 +60,8 @@ enum Helm {
         let (process, output, errors) = (Process(), Pipe(), Pipe())
         process.executableURL = URL(filePath: "/usr/bin/env")
         process.arguments = command
+        // A plan renders a chart a dozen times, and each time Go would spend a quarter of it collecting garbage.
+        process.environment = ProcessInfo.processInfo.environment.merging(["GOGC": "400"]) { users, _ in users }
         process.standardInput = FileHandle.nullDevice
         (process.standardOutput, process.standardError) = (output, errors)
         try process.run()
