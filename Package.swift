@@ -51,8 +51,10 @@ func seldom(_ name: String, _ dependencies: [Target.Dependency] = [], resources:
         swiftSettings: settings + unoptimised)
 }
 
-/// A release build still compiles each module as a whole, which takes less time than its files one by one.
-let unoptimised: [SwiftSetting] = [.unsafeFlags(["-Onone"], .when(configuration: .release))]
+/// Compile files one by one, as in a debug build, so that all cores work and only changed files are rebuilt.
+let unoptimised: [SwiftSetting] = [
+    .unsafeFlags(["-Onone", "-no-whole-module-optimization", "-enable-batch-mode"], .when(configuration: .release))
+]
 
 /// Code that runs once per simulation run or per message of a live cluster, but not for each event.
 func busy(_ name: String, _ dependencies: [Target.Dependency] = []) -> Target {

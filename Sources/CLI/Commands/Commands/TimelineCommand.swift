@@ -28,7 +28,9 @@ struct TimelineCommand: ParsableCommand {
             valueName: "id"))
     var event: String?
 
-    @Option(help: ArgumentHelp("With --event: the worker, zone or master that the run hits.", valueName: "name"))
+    @Option(
+        help: ArgumentHelp(
+            "With --event: the subject that the gate names for the run, such as a worker.", valueName: "name"))
     var subject: String?
 
     @OptionGroup var random: RandomOptions

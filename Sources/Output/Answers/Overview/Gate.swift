@@ -102,7 +102,7 @@ package struct Gate: Sendable {
             Diagnostic(
                 at: place, "no event \"\(PrintableText.line(of: name))\"",
                 "\(hint)events are named by the IDs that the overview shows",
-                instead: "write one or more of \(names.joined(separator: ", "))")
+                instead: "the IDs are \(names.joined(separator: ", "))")
         ])
     }
 

@@ -56,14 +56,15 @@ struct GateReport {
         }
     }
 
-    /// "5 of 300 runs (1.7 %) take 83 s to 85 s, which is too near the 1 % that may exceed the limit"
+    /// "5 of 300 runs (1.7 %) exceed the limit and take 83 s to 85 s; that is too close to the allowed 1 % to decide"
     private func closeCall(_ requirement: RequirementResult, runs: Int) -> String? {
         let times = requirement.slowRuns.map(\.downtime)
-        guard let shortest = times.min().map(Phrase.workingTime), let longest = times.max().map(Phrase.workingTime)
+        guard let shortest = times.min().map(Phrase.duration), let longest = times.max().map(Phrase.duration)
         else { return nil }
         return "\(times.count) of \(Phrase.count(runs, "run")) (\(Phrase.percent(Double(times.count) / Double(runs)))) "
-            + "\(times.count == 1 ? "takes" : "take") \(shortest == longest ? longest : "\(shortest) to \(longest)"), "
-            + "too close to the \(Phrase.percent(Assessment.allowedExcess)) of runs that may exceed the limit"
+            + "\(times.count == 1 ? "exceeds the limit and takes" : "exceed the limit and take") "
+            + "\(shortest == longest ? longest : "\(shortest) to \(longest)"); for this number of runs, that is too "
+            + "close to the allowed \(Phrase.percent(Assessment.allowedExcess)) to decide"
     }
 
     private func finding(_ requirement: RequirementResult) -> String {

@@ -36,9 +36,10 @@ extension TimelineResult {
         let matching = faults.filter { subject == nil || state.subject(of: $0) == subject }
         guard matching.count == 1 else {
             let choices = faults.compactMap(state.subject).map { "--subject \(Phrase.shellQuoted($0))" }
-            let remedy = choices.isEmpty ? "remove --subject" : "use \(Phrase.list(choices, "or"))"
-            let problem = subject.map { "does not hit \(PrintableText.line(of: $0))" } ?? "exists for several subjects"
-            throw UsageError("run \(run) of \(kind.rawValue) \(problem): \(remedy)")
+            let event = "run \(run) of \(kind.rawValue)"
+            guard !choices.isEmpty else { throw UsageError("\(event) chooses its own target: remove --subject") }
+            let problem = subject.map { "does not hit \(PrintableText.line(of: $0))" } ?? "has several possible targets"
+            throw UsageError("\(event) \(problem): use \(Phrase.list(choices, "or"))")
         }
         let arguments = RunReplay(options.input, seed: options.seed).arguments(kind, subject: subject, run: run)
         return answer(options, loaded, try assessment.simulation(of: matching[0], run: run), run: run, arguments)

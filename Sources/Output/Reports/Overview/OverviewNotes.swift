@@ -149,7 +149,7 @@ extension ClusterOverview {
             return least == most ? "\(most)" : "\(least) to \(most)"
         }
         let counts = events.map(\.downtime.count)
-        guard let runs = range(counts) else { return "Nothing was simulated." }
+        guard let runs = range(counts) else { return "No event was simulated to the end." }
         let withFix = range(events.compactMap { $0.fix?.downtime.count }).map { " (\($0) with fixes)" } ?? ""
         var sentences = ["Forecast from \(runs) \(Set(counts) == [1] ? "run" : "runs") per event\(withFix)."]
         if events.contains(where: { $0.ends == .alone && $0.downtime.count < 100 }) {

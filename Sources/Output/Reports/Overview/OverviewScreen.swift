@@ -85,7 +85,7 @@ package struct OverviewScreen {
                 StyledLine("[\(fix.id)]", .good), fix.sentences(downtimes: cluster.downtimes(after: fix)), indent: 4)
         }
         let hasFigures = cluster.fixes.contains { cluster.downtimes(after: $0) != nil }
-        let note = hasFigures ? " (afterwards: the median downtime after the whole plan)" : ""
+        let note = hasFigures ? " (\"Afterwards\" is the median downtime once all steps are applied)" : ""
         let skip = cluster.plan == nil ? "" : " To leave a step out, add --skip ID."
         return [StyledLine("PLAN", .strong) + StyledLine(note, .muted)] + steps
             + notes

@@ -82,10 +82,10 @@ extension OverviewResult.Condition {
     var slowRunLines: [String] {
         guard let slowRuns, let slowest = slowRuns.first else { return [] }
         let named = slowRuns.prefix(3).map { slow in
-            let details = [slow.subject, ClusterOverview.Event.time(slow.downtime)].compactMap(\.self)
-            return "\(slow.run) (\(details.joined(separator: ", ")))"
+            let details = [slow.subject, slow.downtime.map { Phrase.duration($0 * 1e6) }].compactMap(\.self)
+            return "run \(slow.run) (\(details.joined(separator: ", ")))"
         }
         let replay = slowest.command.map { ["to replay run \(slowest.run): \($0)"] } ?? []
-        return ["slowest \(named.count == 1 ? "run" : "runs"): \(named.joined(separator: ", "))"] + replay
+        return ["slowest: \(named.joined(separator: ", "))"] + replay
     }
 }

@@ -72,6 +72,9 @@ struct AvailabilityPage {
     }
 
     private var advice: Report.Section {
+        guard result.study.complete || !result.fixes.isEmpty else {
+            return Report.Section("Plan", [.paragraph("Interrupted before the plan was finished.")])
+        }
         var blocks = result.fixes.flatMap { fix in
             [Report.Block.paragraph("[\(fix.id)] \(fix.sentences)")] + (room == .narrow ? [] : [.code(fix.apply)])
         }
