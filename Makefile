@@ -3,7 +3,7 @@
 REHEARSE := .build/release/rehearse
 # Makes it an error to import a module that the target does not declare.
 CHECKED  := --explicit-target-dependency-import-check error
-# Debug information, the index for editors and the compiler's checks of its own output cost a fifth of a build. For a
+# Debug information, the index for editors and the compiler's checks of its own output only slow a build down. For a
 # debugger, add BUILD_FLAGS= to the command.
 BUILD_FLAGS := -debug-info-format none --disable-index-store \
                $(addprefix -Xswiftc ,-Xfrontend -disable-llvm-verify -Xfrontend -sil-verify-none)
