@@ -3,6 +3,7 @@
 #   REHEARSE  the program to test
 #   CASES     the cases to run, by their names in the folder "cases" (default: all)
 #   JOBS      how many cases run at the same time (default: 2)
+#   SEED      selects the moments at which rehearse apply is killed (default: 1)
 set -euo pipefail
 tests=$(dirname "$(readlink -f "$0")")
 build=$(dirname "$(dirname "$tests")")/.build/kubernetes
@@ -21,6 +22,7 @@ done
 [ -d /sys/fs/cgroup/memory ] || refuse "it needs cgroup v1: boot with systemd.unified_cgroup_hierarchy=0"
 [ -x "${REHEARSE:-}" ] || refuse "REHEARSE must be the path of the program to test"
 [[ ${JOBS:=2} =~ ^[1-9][0-9]*$ ]] || refuse "JOBS must be a positive number"
+[[ ${SEED:=1} =~ ^[1-9][0-9]*$ ]] || refuse "SEED must be a positive number"
 
 all=$(basename --suffix .sh "$tests"/cases/*.sh | xargs)
 read -ra cases <<<"${CASES:-$all}"
@@ -40,7 +42,7 @@ start_case() {
     rm -rf "$folder"
     mkdir -p "$folder"
     touch "$folder/summary"
-    "$tests/lab/lab.sh" "$build/tools" "$folder/lab" timeout --foreground 1500 \
+    "$tests/lab/lab.sh" "$build/tools" "$folder/lab" env SEED="$SEED" timeout --foreground 1500 \
         "$tests/library/run-case.sh" "$1" "$folder" "$(readlink -f "$REHEARSE")" </dev/null >"$folder/log" 2>&1 &
     running[$!]=$1 started[$1]=$SECONDS
 }

@@ -17,8 +17,21 @@ wait_until "the cluster is healthy" is_healthy 6
 check "every pod becomes Ready" kube rollout status statefulset/cache --timeout 60s
 
 # redis-cli may have chosen the planned roles by chance, so the script has to repair the worst ones too.
-sed "s/assign_roles '[^']*'/assign_roles '1:1:1 1:1:2 2:2:3 2:2:3 3:3:1 3:3:2'/" fix/commands.sh >fix/misplace.sh
-INSTALLED=yes sh fix/misplace.sh
+# pod_on WORKER ROLE
+pod_on() {
+    local pod
+    for pod in {0..5}; do
+        if [ "$(worker_of "$pod")" = "$1" ] && replies "$pod" "^$2" ROLE; then echo "$pod"; fi
+    done
+}
+for pair in node1:node2 node2:node1 node3:node3; do
+    redis "$(pod_on "${pair%:*}" slave)" CLUSTER REPLICATE "$(redis "$(pod_on "${pair#*:}" master)" CLUSTER MYID)"
+done
+wait_until "the replicas follow their new masters" is_healthy 6
+promoted=$(pod_on node1 slave)
+redis "$promoted" CLUSTER FAILOVER
+wait_until "cache-$promoted is a master" is_master "$promoted"
+wait_until "the cluster is healthy with the worst roles" is_healthy 6
 check "two masters share a worker" not masters_are_spread
 check "a replica is on its master's worker" not replicas_are_elsewhere
 INSTALLED=yes run_commands

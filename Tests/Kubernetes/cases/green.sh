@@ -11,12 +11,13 @@ check "the plan meets the goal" answer .clusters[0].plan.meetsGoal
 restart_promise=$(promised restart-all)
 revisions() { kube get controllerrevisions --no-headers | wc -l; }
 
+track_pods
 begin_fault "commands.sh"
 apply_patch 6
 check "no hook has held up its pod" [ "$(seconds_since_fault)" -lt 400 ]
 expect_no_downtime
 check "there was one rollout" [ "$(revisions)" = 2 ]
-check "each pod was replaced once" [ "$(count_events SuccessfulDelete)" = 6 ]
+check "each pod was replaced once" [ "$(count_replacements)" = 6 ]
 
 # An upgrade is at the edge of its limit, so 24 runs judge it differently from one cluster to the next (docs/fixes.md).
 ask kubectl rehearse -n shop --accept 'nfs-stall: the lab has no other storage' \

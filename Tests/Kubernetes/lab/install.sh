@@ -1,6 +1,7 @@
 #!/bin/bash
 # Usage: install.sh FOLDER
-# Downloads Kubernetes, Helm, Redis and Prometheus into FOLDER and builds the images. Nothing is installed system-wide.
+# Downloads Kubernetes, Helm, Redis, Valkey and Prometheus into FOLDER and builds the images.
+# Nothing is installed system-wide.
 set -euo pipefail
 tools=$1
 packages=(
@@ -14,10 +15,12 @@ images=$(dirname "$(readlink -f "$0")")/images.sh
 
 # The installation is reused until these scripts change.
 cat "$0" "$images" | cmp -s - "$tools/installed-by" && exit
-echo "Installing Kubernetes, Helm, Redis and Prometheus in $tools"
+echo "Installing Kubernetes, Helm, Redis, Valkey and Prometheus in $tools"
 rm -rf "$tools"
 mkdir -p "$tools/images"
 micromamba create --yes --quiet --prefix "$tools/conda" --channel conda-forge "${packages[@]}"
+# Valkey's package conflicts with that of Redis.
+micromamba create --yes --quiet --prefix "$tools/valkey" --channel conda-forge valkey-server=9.0.3
 # conda-forge has no containerd. The image of watch has Debian's kubectl.
 for package in containerd kubernetes-client prometheus; do
     (cd "$tools" && apt-get download -qq $package && dpkg -x "$package"_*.deb $package && rm "$package"_*.deb)
@@ -29,6 +32,9 @@ copy_programs "$tools/images/pause" /usr/bin/sleep
 pack_image "$tools/images/pause" lab/pause:1 '["sleep", "infinity"]'
 copy_programs "$tools/images/redis" "${basics[@]}" /usr/bin/bash "$tools"/conda/bin/redis-{server,cli}
 pack_image "$tools/images/redis" redis:8.8.0 '["redis-server"]'
+# Workers load this image only if a case asks for it.
+copy_programs "$tools/valkey/image" "${basics[@]}" /usr/bin/bash "$tools"/valkey/bin/valkey-{server,cli}
+pack_image "$tools/valkey/image" valkey/valkey:9.0.3 '["valkey-server"]'
 copy_programs "$tools/images/curl" "${basics[@]}" /usr/bin/curl
 pack_image "$tools/images/curl" curlimages/curl:8.11.1
 cat "$0" "$images" >"$tools/installed-by"

@@ -11,7 +11,7 @@ here=$(dirname "$(readlink -f "$0")")
 tools=$1 logs=$2
 shift 2
 
-# shellcheck disable=SC2317 # The trap calls it.
+# shellcheck disable=SC2317,SC2329 # The trap calls it.
 clean_up() {
     trap '' INT TERM HUP
     if [ -n "${lab:-}" ]; then kill -KILL "$lab" 2>/dev/null || true; fi

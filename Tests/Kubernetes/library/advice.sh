@@ -1,10 +1,11 @@
 # shellcheck shell=bash
 # Runs Rehearse, and applies its advice.
+: "${statefulset:?}"
 
 # ask COMMAND...: runs rehearse or its kubectl plug-in, and saves the answer as answer.json.
 ask() {
     step "$*"
-    [[ $* == *--replications* ]] || set -- "$@" --replications 24
+    [[ $* == *--replications* || $* == *--runs* ]] || set -- "$@" --replications 24
     "$@" --quiet -o json >answer.json
 }
 
@@ -36,7 +37,7 @@ run_commands() {
     rm -f /run/lab/keyboard
     mkfifo /run/lab/keyboard
     exec {enter}<>/run/lab/keyboard {script}< <(
-        sh "fix/${1:-commands.sh}" </run/lab/keyboard 2>&1 && echo "exit status 0" || echo "exit status $?"
+        sh "fix/${1:-commands.sh}" --no-forecast </run/lab/keyboard 2>&1 && echo "exit status 0" || echo "exit status $?"
     )
     commands_status=
     while IFS= read -r -t 300 -u "$script" line; do
@@ -62,22 +63,22 @@ commands_fail() {
 apply_patch() {
     run_commands commands.sh
     check "commands.sh succeeds (exit status $commands_status)" [ "$commands_status" = 0 ]
-    check "the rollout is complete when commands.sh ends" kube rollout status statefulset/cache --timeout 5s
+    check "the rollout is complete when commands.sh ends" kube rollout status "statefulset/$statefulset" --timeout 5s
     wait_until "the cluster is healthy after commands.sh" is_healthy "$1"
     expect_writes_kept
 }
 
 # These take a jq filter.
-statefulset_has() { kube get statefulset cache -o json | jq -e "$1"; }
+statefulset_has() { kube get statefulset "$statefulset" -o json | jq -e "$1"; }
 release_has() { helm get values cache -n shop -o json | jq -e "$1"; }
 
 # expect_lasting_setting DIRECTIVE VALUE: every server has the value, including one that restarts now.
 expect_lasting_setting() {
     local pod
     pod=$(first_replica)
-    kube delete pod "cache-$pod"
+    kube delete pod "$statefulset-$pod"
     wait_until "the cluster is healthy again" is_healthy 6
-    for pod in {0..5}; do check "cache-$pod has $1 $2" replies "$pod" "^$1.$2\$" CONFIG GET "$1"; done
+    for pod in {0..5}; do check "$statefulset-$pod has $1 $2" replies "$pod" "^$1.$2\$" CONFIG GET "$1"; done
 }
 
 # run_failback_job [SECONDS]: runs the CronJob's job now, with a quiet time of 4 node timeouts instead of 30 minutes.
@@ -85,7 +86,7 @@ run_failback_job() {
     local job=failback-$SECONDS quiet=${1:-20}
     step "run the failback job"
     sleep $((quiet + 1))
-    kube create job "$job" --from cronjob/cache-failback --dry-run=client -o json |
+    kube create job "$job" --from "cronjob/$statefulset-failback" --dry-run=client -o json |
         jq --arg quiet "$quiet" '(.. | objects | select(.name == "FAILBACK_QUIET_SECONDS") | .value) = $quiet' |
         kube create -f -
     wait_until "the failback job ends" job_has "$job" '.succeeded or .failed'

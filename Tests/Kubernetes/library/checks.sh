@@ -27,7 +27,7 @@ wait_until() {
 }
 
 start_writer() {
-    REDISCLI_AUTH=$password python3 "$tests/library/writer.py" write writes.log &
+    REDISCLI_AUTH=$password python3 "$tests/library/writer.py" write writes.log "${selector:?}" "${certificates:-}" &
     wait_until "the first writes are acknowledged" takes_writes
 }
 

@@ -1,6 +1,12 @@
 # shellcheck shell=bash
-# Creates and inspects the Redis Cluster of a case: StatefulSet "cache" in namespace "shop". Pods are named by ordinal.
+# Creates and inspects the Redis Cluster of a case: a StatefulSet in namespace "shop". Pods are named by ordinal.
 : "${password:?}"
+
+# A case may change these before it creates the pods, and may set an empty password.
+statefulset=cache
+selector='app=cache,!job-name'
+# For servers with TLS: a folder with tls.crt and tls.key.
+certificates=
 
 # The context's own namespace stays "default", so a command of Rehearse's that omits the namespace fails.
 kube() { kubectl --namespace shop "$@"; }
@@ -39,14 +45,14 @@ start_pods() {
     kubectl cordon --selector kubernetes.io/hostname
     "$@"
     for worker in $workers; do
-        wait_until "cache-$pod exists" kube get pod "cache-$pod"
-        jq -n --arg pod "cache-$pod" --arg worker "$worker" \
+        wait_until "$statefulset-$pod exists" kube get pod "$statefulset-$pod"
+        jq -n --arg pod "$statefulset-$pod" --arg worker "$worker" \
             '{apiVersion: "v1", kind: "Binding", metadata: {name: $pod}, target: {kind: "Node", name: $worker}}' |
             kube create -f -
         pod=$((pod + 1))
     done
     kubectl uncordon --selector kubernetes.io/hostname
-    while ((pod--)); do wait_until "cache-$pod answers" replies "$pod" PONG PING; done
+    while ((pod--)); do wait_until "$statefulset-$pod answers" replies "$pod" PONG PING; done
 }
 
 # form_cluster COUNT: pods 0 to 2 become masters. Pod 3 follows pod 0, pod 4 follows pod 1, and so on.
@@ -58,7 +64,7 @@ form_cluster() {
     redis 2 CLUSTER ADDSLOTSRANGE 10923 16383
     for ((pod = 1; pod < $1; pod++)); do redis 0 CLUSTER MEET "$(address_of "$pod")" 6379; done
     for ((pod = 3; pod < $1; pod++)); do
-        wait_until "cache-$pod is a replica" redis "$pod" CLUSTER REPLICATE "$(redis $((pod % 3)) CLUSTER MYID)"
+        wait_until "$statefulset-$pod is a replica" redis "$pod" CLUSTER REPLICATE "$(redis $((pod % 3)) CLUSTER MYID)"
     done
     wait_until "the cluster is healthy" is_healthy "$1"
     start_writer
@@ -86,8 +92,17 @@ count_keys() {
     for pod in $(list_masters | cut -d' ' -f1); do redis "$pod" DBSIZE; done | awk '{ sum += $1 } END { print sum }'
 }
 
-# count_events REASON
-count_events() { kube get events --field-selector "reason=$1" -o json | jq '[.items[].count] | add'; }
+# Logs the name and UID of each pod from now on. Events can't be counted instead, because Kubernetes drops repeated ones.
+track_pods() {
+    kube get pods --selector "$selector" --watch -o 'jsonpath={.metadata.name} {.metadata.uid}{"\n"}' >pods.log &
+    wait_until "the pods are tracked" test -s pods.log
+}
+
+# count_replacements [POD]: since track_pods, of one pod or of all.
+count_replacements() {
+    awk -v pod="${1:+$statefulset-$1}" '(pod == "" || $1 == pod) && !uids[$2]++ && names[$1]++ { count++ }
+        END { print count + 0 }' pods.log
+}
 
 # configure DIRECTIVE VALUE: sets a directive in the manifests.
 configure() {
@@ -103,12 +118,16 @@ request_share_of_worker() {
     sed -i "/^          ports:/i\\          resources: {requests: {cpu: $request}}" manifests/statefulset.yaml
 }
 
-address_of() { kube get pod "cache-$1" -o 'jsonpath={.status.podIP}'; }
-worker_of() { kube get pod "cache-$1" -o 'jsonpath={.spec.nodeName}'; }
+address_of() { kube get pod "$statefulset-$1" -o 'jsonpath={.status.podIP}'; }
+worker_of() { kube get pod "$statefulset-$1" -o 'jsonpath={.spec.nodeName}'; }
 
 # redis POD COMMAND...: fails if the server answers with an error.
 redis() { redis_at "$(address_of "$1")" "${@:2}"; }
-redis_at() { REDISCLI_AUTH=$password timeout 5 redis-cli -e -h "$@" | tr -d '\r'; }
+redis_at() (
+    [ -z "$password" ] || export REDISCLI_AUTH=$password
+    tls=(--tls --cacert "$certificates/tls.crt" --cert "$certificates/tls.crt" --key "$certificates/tls.key")
+    timeout 5 redis-cli ${certificates:+"${tls[@]}"} -e -h "$@" | tr -d '\r'
+)
 
 # replies POD PATTERN COMMAND...
 replies() { [[ $(redis "$1" "${@:3}") =~ $2 ]]; }
@@ -116,9 +135,9 @@ is_master() { replies "$1" ^master ROLE; }
 
 # Prints "POD WORKER ADDRESS" for each pod that has an address and is not being deleted.
 list_pods() {
-    kube get pods --selector 'app=cache,!job-name' -o json | jq -r '.items[]
+    kube get pods --selector "$selector" -o json | jq -r '.items[]
         | select(.status.podIP and .metadata.deletionTimestamp == null)
-        | "\(.metadata.name | ltrimstr("cache-")) \(.spec.nodeName) \(.status.podIP)"'
+        | "\(.metadata.name | split("-") | last) \(.spec.nodeName) \(.status.podIP)"'
 }
 
 # Prints "POD WORKER" for each master.
@@ -132,6 +151,9 @@ first_master() { list_masters | awk 'NR == 1 { print $1 }'; }
 first_replica() { list_masters | awk '{ master[$1] } END { for (pod = 0; pod in master; pod++); print pod }'; }
 pods_are_apart() { [ -z "$(list_pods | cut -d' ' -f2 | sort | uniq -d)" ]; }
 masters_are_spread() { [ "$(list_masters | cut -d' ' -f2 | sort -u | wc -l)" = 3 ]; }
+
+# Prints each server's node ID, and that of its master.
+list_roles() { redis 0 CLUSTER NODES | cut -d' ' -f1,4 | sort; }
 
 # Prints "WORKER SHARD" for each worker that has several servers of one shard.
 list_shared_workers() {

@@ -1,12 +1,13 @@
 # shellcheck shell=bash
 # The faults. Each one takes the promised downtime in milliseconds, and checks it and the acknowledged writes.
+: "${statefulset:?}"
 
 # delete_master PROMISE
 delete_master() {
     local pod
     pod=$(first_master)
-    begin_fault "delete the master cache-$pod"
-    kube delete pod "cache-$pod"
+    begin_fault "delete the master $statefulset-$pod"
+    kube delete pod "$statefulset-$pod"
     wait_until "the cluster is healthy again" is_healthy "$(pod_count)"
     expect_downtime "$1"
     expect_writes_kept
@@ -15,8 +16,8 @@ delete_master() {
 # restart_pods PROMISE
 restart_pods() {
     begin_fault "rolling restart"
-    kube rollout restart statefulset/cache
-    kube rollout status statefulset/cache --timeout 400s
+    kube rollout restart "statefulset/$statefulset"
+    kube rollout status "statefulset/$statefulset" --timeout 400s
     wait_until "the cluster is healthy again" is_healthy "$(pod_count)"
     expect_downtime "$1"
     expect_writes_kept
@@ -40,4 +41,4 @@ lose_workers() {
     expect_writes_kept 1
 }
 
-pod_count() { kube get statefulset cache -o 'jsonpath={.spec.replicas}'; }
+pod_count() { kube get statefulset "$statefulset" -o 'jsonpath={.spec.replicas}'; }

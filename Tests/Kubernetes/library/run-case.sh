@@ -14,6 +14,8 @@ password="it's \$ $(openssl rand -hex 8)"
 . "$tests/library/cluster.sh"
 # shellcheck source=Tests/Kubernetes/library/advice.sh
 . "$tests/library/advice.sh"
+# shellcheck source=Tests/Kubernetes/library/apply.sh
+. "$tests/library/apply.sh"
 # shellcheck source=Tests/Kubernetes/library/faults.sh
 . "$tests/library/faults.sh"
 # shellcheck source=Tests/Kubernetes/library/monitoring.sh
@@ -29,9 +31,9 @@ save_final_state() {
     local pod address
     kube get pods,statefulsets,events -o wide
     list_pods | while read -r pod _ address; do
-        echo "--- cache-$pod"
+        echo "--- $statefulset-$pod"
         redis_at "$address" CLUSTER NODES || true
-        kube logs --request-timeout 3s --tail 40 "cache-$pod" || true
+        kube logs --request-timeout 3s --tail 40 "$statefulset-$pod" || true
     done
 }
 
@@ -46,4 +48,4 @@ trap 'on_exit $?' EXIT
 
 # shellcheck source=/dev/null
 . "$tests/cases/$1.sh"
-check "the password is in no file" not grep -rqF "${password##* }" .
+[ -z "$password" ] || check "the password is in no file" not grep -rqF "${password##* }" .

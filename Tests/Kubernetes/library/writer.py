@@ -1,14 +1,16 @@
 """The application of the Kubernetes test.
 
-  writer.py write LOG               writes to each shard 20 times a second, and logs every acknowledged write
+  writer.py write LOG SELECTOR TLS  writes to each shard 20 times a second, and logs every acknowledged write
   writer.py downtime LOG FROM TO    prints the seconds in which some shard took no writes
 
-The password is in REDISCLI_AUTH. A line of the log is "TIME KEY NUMBER": NUMBER was added to the set KEY.
+SELECTOR selects the pods. TLS is a folder with tls.crt and tls.key, or empty. Any password is in REDISCLI_AUTH.
+A line of the log is "TIME KEY NUMBER": NUMBER was added to the set KEY.
 """
 import itertools
 import os
 import random
 import socket
+import ssl
 import subprocess
 import sys
 import threading
@@ -21,10 +23,14 @@ SHORTEST_OUTAGE = 0.25
 
 
 class Connection:
-    def __init__(self, address):
+    def __init__(self, address, tls):
         self.socket = socket.create_connection((address, 6379), TIMEOUT)
+        if tls:
+            self.socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+            self.socket = tls.wrap_socket(self.socket, server_hostname="cache")
         self.replies = self.socket.makefile("rb")
-        self.call("AUTH", os.environ["REDISCLI_AUTH"])
+        if os.environ["REDISCLI_AUTH"]:
+            self.call("AUTH", os.environ["REDISCLI_AUTH"])
 
     def call(self, *words):
         """Returns the reply, which must be a single line."""
@@ -33,11 +39,11 @@ class Connection:
         return self.replies.readline().decode().strip()
 
 
-def write_forever(key, addresses, log):
+def write_forever(key, addresses, tls, log):
     connection = redirect = None
     for number in itertools.count():
         try:
-            connection = connection or Connection(redirect or random.choice(list(addresses.values())))
+            connection = connection or Connection(redirect or random.choice(list(addresses.values())), tls)
             reply = connection.call("SADD", key, str(number))
         except OSError:
             reply = ""
@@ -51,12 +57,16 @@ def write_forever(key, addresses, log):
             time.sleep(INTERVAL)
 
 
-def write(path):
+def write(path, selector, certificates):
+    tls = None
+    if certificates:
+        tls = ssl.create_default_context(cafile=f"{certificates}/tls.crt")
+        tls.load_cert_chain(f"{certificates}/tls.crt", f"{certificates}/tls.key")
     log = os.open(path, os.O_WRONLY | os.O_CREAT | os.O_APPEND)
     template = '{.metadata.name} {.status.podIP}{"\\n"}'
-    command = ["kubectl", "get", "pods", "-n", "shop", "-l", "app=cache", "--watch", "-o", f"jsonpath={template}"]
+    command = ["kubectl", "get", "pods", "-n", "shop", "-l", selector, "--watch", "-o", f"jsonpath={template}"]
     addresses = {}
-    writers = [threading.Thread(target=write_forever, args=(key, addresses, log), daemon=True) for key in KEYS]
+    writers = [threading.Thread(target=write_forever, args=(key, addresses, tls, log), daemon=True) for key in KEYS]
     for line in subprocess.Popen(command, stdout=subprocess.PIPE, text=True).stdout:
         pod, *address = line.split()
         if address:
@@ -81,6 +91,6 @@ def downtime(path, start, end):
 
 
 if sys.argv[1] == "write":
-    write(sys.argv[2])
+    write(*sys.argv[2:])
 else:
     print(f"{downtime(sys.argv[2], float(sys.argv[3]), float(sys.argv[4])):.1f}")
