@@ -10,13 +10,13 @@ let layers: [String: [String]] = [
         "Randomness", "Indirection", "Parallelism", "DiscreteEvent", "Statistics", "Quantities", "JSON", "YAML",
         "Wording",
     ],
-    "Domain": ["RedisCluster", "Kubernetes", "SystemModel", "Survival", "Runbook"],
+    "Domain": ["RedisCluster", "Kubernetes", "SystemModel", "Survival", "Rollouts", "Runbook"],
     "Input": ["SavedText", "ContainerScripts", "ModelFile", "Scenarios", "Patching", "Dataset"],
-    "Simulation": ["ClusterModel", "Clients", "Experiments"],
+    "Simulation": ["ClusterModel", "Clients", "Experiments", "RolloutSimulation"],
     "Analysis": ["Assessment", "Availability", "Advice", "Findings", "Capacity", "Design", "Replay"],
     "Live": [
         "RESP", "RedisClient", "LiveCluster", "LiveModel", "LiveCapacity", "Recording", "FlightRecorder",
-        "StatusServer", "RequestTap", "Lab", "Watch",
+        "StatusServer", "RequestTap", "Lab", "Watch", "Apply",
     ],
     "Output": ["Answers", "Reports"],
     "CLI": ["Commands", "rehearse"],
@@ -130,10 +130,12 @@ let package = Package(
             "SystemModel", ["Indirection", "Parallelism", "Quantities", "DiscreteEvent", "Kubernetes", "RedisCluster"]),
         // Whether a cluster survives a fault, given what is known about it.
         busy("Survival", ["SystemModel", "Kubernetes", "RedisCluster"]),
-        // The commands that carry out a fix, for screens and for scripts.
+        // A plan as typed steps, and the controller that carries it out. No I/O.
+        hot("Rollouts", ["SystemModel", "Kubernetes", "RedisCluster", "Wording"]),
+        // The steps of a fix, as commands to paste and as steps of a plan.
         seldom(
-            "Runbook", ["SystemModel", "Kubernetes", "RedisCluster", "Wording"],
-            resources: [.embedInCode("Scripts/steps.sh"), .embedInCode("Scripts/helm.sh")]),
+            "Runbook", ["Rollouts", "SystemModel", "Kubernetes", "RedisCluster", "Wording"],
+            resources: [.embedInCode("Scripts/helm.sh")]),
         // Required and available capacity: memory, files, traffic, threads, and simulated load.
         hot(
             "Capacity",
@@ -146,7 +148,8 @@ let package = Package(
         seldom(
             "ModelFile",
             [
-                "Indirection", "Runbook", "Parallelism", "ContainerScripts", "SavedText", "YAML", "SystemModel",
+                "Indirection", "Rollouts", "Runbook", "Parallelism", "ContainerScripts", "SavedText", "YAML",
+                "SystemModel",
                 "Kubernetes", "DiscreteEvent", "RedisCluster",
             ]),
         // Reads scenarios, expectations and experiments, and validates them against a model.
@@ -154,7 +157,9 @@ let package = Package(
             "Scenarios",
             ["ModelFile", "DiscreteEvent", "Kubernetes", "Quantities", "RedisCluster", "SavedText", "SystemModel"]),
         // Writes changes into a model's files, and compares two models.
-        seldom("Patching", ["Indirection", "ModelFile", "Kubernetes", "RedisCluster", "SavedText", "SystemModel"]),
+        seldom(
+            "Patching",
+            ["Indirection", "Rollouts", "ModelFile", "Kubernetes", "RedisCluster", "SavedText", "SystemModel"]),
         // Static checks of a model: one small file per finding, and one list of them all.
         seldom(
             "Findings",
@@ -178,6 +183,8 @@ let package = Package(
                 "ClusterModel", "SystemModel", "Quantities", "Statistics", "DiscreteEvent", "RedisCluster",
                 "Kubernetes", "Parallelism", "Randomness",
             ]),
+        // Runs a plan's rollout in the simulator.
+        hot("RolloutSimulation", ["Rollouts", "ClusterModel", "SystemModel", "Kubernetes", "RedisCluster"]),
         // How an application's client library experiences a simulated failover.
         hot("Clients", ["ClusterModel", "SystemModel", "RedisCluster", "Randomness"]),
         // The verdict and the durations of each fault, from runs that are simulated once and on demand.
@@ -206,7 +213,7 @@ let package = Package(
         // The search for a new cluster that meets a goal, and its files.
         seldom(
             "Design",
-            ["Advice", "Capacity", "ModelFile", "Runbook", "Survival", "SystemModel", "RedisCluster", "Wording"]),
+            ["Advice", "Capacity", "ModelFile", "Rollouts", "Survival", "SystemModel", "RedisCluster", "Wording"]),
         // Bytes in, values out: RESP2 and RESP3. No I/O.
         busy("RESP"),
         // One connection to one server: sockets by Dispatch, TLS, AUTH, timeouts.
@@ -265,6 +272,7 @@ let package = Package(
                 "Design", "DiscreteEvent", "Experiments", "Findings", "JSON", "Kubernetes", "ModelFile", "Patching",
                 "Scenarios", "Quantities", "Randomness", "Recording", "RedisClient", "RedisCluster", "Replay",
                 "Runbook", "SavedText", "Statistics", "Survival", "SystemModel", "Wording", "YAML", "Parallelism",
+                "Rollouts", "RolloutSimulation",
             ]),
         // Renders results as pages, terminal text and data. It imports no simulation module.
         seldom("Reports", ["Answers", "SystemModel", "CCrypto", "Quantities", "Wording", "JSON"]),
@@ -275,13 +283,22 @@ let package = Package(
                 "Answers", "FlightRecorder", "JSON", "Kubernetes", "LiveCluster", "ModelFile", "Recording",
                 "RedisClient", "RedisCluster", "Reports", "SavedText", "StatusServer", "SystemModel", "Wording", "YAML",
             ]),
+        // Runs a plan's rollout on a real cluster. It has every call that changes a user's cluster, and only the command
+        // `apply` imports it.
+        seldom(
+            "Apply",
+            [
+                "Rollouts", "Runbook", "Patching", "ModelFile", "SavedText", "SystemModel", "Kubernetes", "LiveCluster",
+                "RedisClient", "RESP", "RedisCluster", "JSON", "Wording", "CLaunch",
+            ], resources: [.embedInCode("kubectl-rehearse")]),
         // Name resolution for builds that link glibc statically.
         c("CNameLookup"),
         // The command line: options, subcommands and exit statuses.
         seldom(
             "Commands",
             [
-                "Advice", "Answers", "Assessment", "Clients", "Dataset", "Experiments", "FlightRecorder", "JSON",
+                "Advice", "Answers", "Apply", "Assessment", "Clients", "Dataset", "Experiments", "FlightRecorder",
+                "JSON",
                 "Kubernetes", "Lab", "LiveCapacity", "LiveCluster", "LiveModel", "ModelFile", "Quantities", "Recording",
                 "RedisClient", "RedisCluster", "Replay", "Reports", "Runbook", "SavedText", "Scenarios", "Statistics",
                 "StatusServer", "SystemModel", "Watch", "Wording",
@@ -365,7 +382,8 @@ let package = Package(
         tests(
             "AvailabilityTests",
             [
-                "Availability", "Advice", "Answers", "Assessment", "Survival", "ModelFile", "Patching", "SavedText",
+                "Availability", "Advice", "Answers", "Assessment", "Rollouts", "Survival", "ModelFile", "Patching",
+                "SavedText",
                 "ScratchModels", "Findings", "SystemModel", "Kubernetes", "ClusterModel", "Statistics", "DiscreteEvent",
                 "Randomness",
             ]),
@@ -397,8 +415,12 @@ let package = Package(
         tests(
             "PlannerTests",
             [
-                "Advice", "Assessment", "Survival", "Answers", "Randomness",
+                "Advice", "Assessment", "Survival", "Answers", "Randomness", "Rollouts", "RolloutSimulation",
+                "ClusterModel", "SystemModel", "Kubernetes", "RedisCluster", "ModelFile", "Dataset",
             ]),
+        tests(
+            "ApplyTests",
+            ["Apply", "Rollouts", "Patching", "ModelFile", "SavedText", "SystemModel", "RedisCluster"]),
         tests(
             "AccountingTests",
             [
@@ -409,6 +431,9 @@ let package = Package(
         tests("IncidentTests", ["Experiments", "ModelFile", "Scenarios", "SystemModel", "Quantities", "Statistics"]),
         tests("ReportTests", ["Reports", "Answers", "JSON"], resources: [.copy("OldResults")]),
         tests("DesignTests", ["Design", "Capacity", "ModelFile", "SystemModel", "Survival", "RedisCluster"]),
-        tests("CommandTests", ["Commands", "Reports", "Answers", "JSON", "Wording"], resources: [.copy("Answers")]),
+        tests(
+            "CommandTests",
+            ["Commands", "Reports", "Answers", "JSON", "Wording", "Rollouts", "SystemModel", "Randomness"],
+            resources: [.copy("Answers")]),
     ]
 )

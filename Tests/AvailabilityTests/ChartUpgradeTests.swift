@@ -9,6 +9,7 @@ import ScratchModels
 import Statistics
 import Survival
 import SystemModel
+import Rollouts
 import Testing
 
 @testable import Advice
@@ -95,7 +96,7 @@ struct ChartUpgradeTests {
     @Test func aChangeWithoutAKeyGoesThroughHelm() throws {
         let fixes = try WrittenFixes(
             .dataBeforeNext, .failback, of: Ring(pod: Self.initContainer, metadata: Self.release).files())
-        #expect(fixes.script.contains("/kustomize helm upgrade cache") && !fixes.script.contains("--patch-file"))
+        #expect(fixes.plan.change?.release?.name == "cache" && fixes.plan.change?.patches == [])
         #expect(fixes.texts["kustomize/helm.sh"] != nil && fixes.objects.contains("CronJob"))
         #expect(fixes.texts["kustomize/kustomization.yaml"]?.contains("new-objects") == false)
     }

@@ -9,6 +9,7 @@ import ScratchModels
 import Statistics
 import Survival
 import SystemModel
+import Rollouts
 import Testing
 
 @Suite("Operators by released version")
@@ -79,7 +80,7 @@ struct OperatorReleaseTests {
         let probe = try #require(fixes.spec?["redisFollower"]?["readinessProbe"]).json
         #expect(probe.contains("--cacert /tls/own.crt") && probe.contains("$REDIS_PASSWORD"), "\(probe)")
         #expect(!probe.contains("PONG") && !probe.contains("ca.crt"), "\(probe)")
-        #expect(fixes.script.contains("--dry-run=server --warnings-as-errors"))
+        #expect(fixes.plan.change?.patches.map(\.isCustomResource) == [true])
     }
 
     @Test func aPatchHasOnlyTheFieldsOfItsRelease() throws {
@@ -97,7 +98,7 @@ struct OperatorReleaseTests {
         let containers = try #require(fixes.spec?["containers"]).json
         #expect(containers.contains("fluent-bit") && containers.contains("--user _operator"))
         #expect(ClusterState(fixes.after).kubernetes?.waitsForSync == true)
-        #expect(!fixes.script.contains("add claims"))
+        #expect(!"\(fixes.plan.steps)".contains("add claims"))
     }
 
     @Test func theFailbackJobSelectsTheReplicasOfTheSamePatch() throws {

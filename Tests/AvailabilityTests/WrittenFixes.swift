@@ -1,6 +1,7 @@
 import Patching
 import Assessment
 import ModelFile
+import Rollouts
 import ScratchModels
 import Survival
 import SystemModel
@@ -13,6 +14,7 @@ import Testing
 struct WrittenFixes {
     let kinds: Set<Proposal.Kind>
     let files: ChangedFiles
+    let plan: RolloutPlan
     /// The texts of the folder, by path.
     let texts: [String: String]
     /// The cluster as it is read back.
@@ -24,8 +26,8 @@ struct WrittenFixes {
         let sequence = FixBuilder(ClusterState(loaded.model), reader).sequence(Recipe(kinds: Set(wanted)))
         (kinds, files) = (sequence.kinds, reader.files(with: sequence.fixes))
         let layout = PatchLayout(files, loaded, outcome: reader.outcome(of: sequence.fixes))
-        let script = PatchScript(sequence.fixes, files, layout, model: loaded, chart: nil)
-        texts = Dictionary(uniqueKeysWithValues: (layout.files + script.files).map { ($0.path, $0.text) })
+        plan = PatchRollout(sequence.fixes, files, layout, model: loaded, input: try ClusterInput([scratch.path])).plan
+        texts = Dictionary(uniqueKeysWithValues: layout.files.map { ($0.path, $0.text) })
         after = try #require(reader.read(sequence.fixes)).model
     }
 
@@ -38,7 +40,6 @@ struct WrittenFixes {
         }
     }
 
-    var script: String { texts["commands.sh"] ?? "" }
     var objects: String { texts["patches/new-objects.yaml"] ?? "" }
     /// The changed fields of a custom resource.
     var spec: Fragment? { files.patches.first?["spec"] }

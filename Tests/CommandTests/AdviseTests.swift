@@ -1,4 +1,5 @@
 import Foundation
+import Rollouts
 import Testing
 
 @Suite("rehearse advise reports simulated results")
@@ -81,7 +82,7 @@ struct AdviseTests {
                 spec: {containers: [{name: redis, image: "redis:7.0", args: [--cluster-enabled, "yes"]}]}
             """
 
-    @Test("First replicas are advised only if they land apart from their masters, and the script finds them")
+    @Test("First replicas are advised only if they land apart from their masters, and the plan adds them")
     func firstReplicas() throws {
         let scratch = try Scratch()
         let file = try scratch.write("cluster.yaml", Self.alone)
@@ -89,12 +90,11 @@ struct AdviseTests {
         let text = try advise(file, "--replications", "4", "--patch", folder)
         #expect(text.contains("Add a replica for each master (add-replica)"))
         #expect(text.contains("This works only if the scheduler puts no new pod on its master's worker"))
-        let script = try String(contentsOfFile: "\(folder)/commands.sh", encoding: .utf8)
-        // A new pod may become Ready only after it has joined.
-        #expect(script.contains("await_start r-3\n  add_replica r-3 ") && !script.contains("rollout status"))
-        #expect(script.contains("keep_apart r-3=") && !script.contains("ADDRESS-OF-r"))
+        let plan = try RolloutPlan(inFolder: folder)
+        #expect(plan.servers.filter(\.isNew).map(\.name) == ["r-3", "r-4", "r-5"])
+        #expect(plan.steps.contains(.awaitStart(server: "r-3")) && plan.steps.contains(.separateReplicas))
         let patch = try String(contentsOfFile: "\(folder)/patches/statefulset-r.yaml", encoding: .utf8)
-        #expect(patch.contains("replicas: 6") && !script.contains("set the same replica count"))
+        #expect(patch.contains("replicas: 6") && plan.steps.contains(.scale(workload: "statefulset/r", replicas: 6)))
     }
 
     @Test("Pods that never joined the cluster don't count as replicas, and the advice is to add them")

@@ -117,7 +117,7 @@ struct CapacityCommandTests {
         let screen = try Tool.run(Self.command + workload + ["--patch", folder])
         let patched = try Tool.run(Self.command + [folder, "-o", "json"] + workload).object()
         let sizes = try #require(patched["sizes"] as? [[String: Any]])
-        let script = try String(contentsOfFile: folder + "/commands.sh", encoding: .utf8)
+        let script = try String(contentsOfFile: folder + "/README.md", encoding: .utf8)
         for resource in ["memory.request", "repl-backlog-size", "replica-buffer", "cpu.request", "volume"] {
             let size = try #require(sizes.first { $0["resource"] as? String == resource })
             let name = try #require(size["name"] as? String)

@@ -1,10 +1,12 @@
 import Foundation
+import Randomness
+import SystemModel
 import Testing
 
 @Suite("The failback script on real servers", .enabled(if: SingleServer.canRun, SingleServer.advice))
 struct FailbackScriptTests {
     /// Six servers with a password, of which the masters 1 and 2 share host a.
-    private static let cluster = #"""
+    static let cluster = #"""
         DIR=$(mktemp -d); NET=127.$((RANDOM % 254 + 1)).$((RANDOM % 254 + 1)); PIDS=()
         trap 'kill -9 "${PIDS[@]}"; rm -rf $DIR' EXIT
         export REDISCLI_AUTH=secret
@@ -56,5 +58,59 @@ struct FailbackScriptTests {
             "before 123", "after 135", "nothing to do", "waiting", "error: node",
         ]
         #expect(result.output.split(separator: "\n").map(String.init) == expected, "\(result.errors)")
+    }
+}
+
+@Suite("The failback script follows the rule in Swift")
+struct FailbackRuleTests {
+    @Test("It promotes the same replicas as FailbackPlan, in the same order")
+    func sameChoice() throws {
+        var promotions = 0
+        for seed in 1...60 {
+            var random = RandomStream(key: UInt64(seed))
+            let (count, size, workers, zones) = (
+                3 + random.below(4), 2 + random.below(2), 2 + random.below(6), random.below(4)
+            )
+            let shards = (0..<count).map { Array($0 * size..<($0 + 1) * size) }
+            let masters = shards.map { $0[random.below(size)] }
+            let placement = (0..<count * size).map { _ in random.below(workers) }
+            let zoneOfWorker = (0..<workers).map { zones == 0 ? -1 : $0 % zones }
+            let places = placement.enumerated().map { server, worker in
+                "s\(server) w\(worker) \(zones == 0 ? "-" : "z\(zoneOfWorker[worker])")\n"
+            }
+            let expected = FailbackPlan(
+                shards: shards, masters: masters, workerOfServer: placement, zoneOfWorker: zoneOfWorker)
+            let output = try dryRun(
+                masterOfServer: placement.indices.map { masters[$0 / size] }, places: places.joined())
+            let promoted = output.matches(of: /dry run: s(\d+)/).compactMap { Int($0.1) }
+            #expect(
+                promoted == expected.promotions && promoted.isEmpty == output.hasPrefix("nothing to do"), "seed \(seed)"
+            )
+            promotions += promoted.count
+        }
+        #expect(promotions > 40)
+    }
+
+    /// A stand-in for redis-cli prints the file with its host's name.
+    private func dryRun(masterOfServer masters: [Int], places: String) throws -> String {
+        let scratch = try Scratch()
+        func id(_ server: Int) -> String { String(repeating: "a", count: 38) + "\(server + 10)" }
+        for own in masters.indices {
+            let lines = masters.enumerated().map { server, master in
+                let role =
+                    server == master ? "master - 0 0 1 connected \(server)" : "slave \(id(master)) 0 0 1 connected"
+                return "\(id(server)) s\(server):6379@16379 \(server == own ? "myself," : "")\(role)\n"
+            }
+            let info = "cluster_state:ok\nuptime_in_seconds:9\nmaster_link_status:up\nmaster_repl_offset:1\n"
+            try scratch.write("s\(own)", lines.joined() + info)
+        }
+        try scratch.write("places", places)
+        try scratch.write("bin/redis-cli", "#!/bin/sh\nexec cat \"$2\"\n")
+        return try Tool.shell(
+            """
+            chmod +x bin/*; PATH=$PWD/bin:$PATH FAILBACK_PLACES=places FAILBACK_QUIET_SECONDS=0 \
+            sh "\(Tool.package.path)/Sources/Analysis/Advice/Scripts/failback.sh" --dry-run
+            """, in: scratch.url
+        ).output
     }
 }

@@ -1,4 +1,5 @@
 import Foundation
+import Rollouts
 import Testing
 
 @Suite("Advice holds when it is followed")
@@ -26,9 +27,9 @@ struct FollowedAdviceTests {
             .object()
         #expect(after[number: "probabilities.recovered.value"] == 1)
         #expect((after["roles"] as? [String: Any])?["source"] as? String == "observed")
-        let script = try String(contentsOfFile: folder + "/commands.sh", encoding: .utf8)
-        let deletion = try #require(script.firstRange(of: "replace_set statefulset/redis"))
-        #expect(script[deletion.upperBound...].contains("replace_server redis-0 "))
+        let plan = try RolloutPlan(inFolder: folder)
+        #expect(plan.change?.recreated == ["statefulset/redis"] && plan.irreversible != nil)
+        #expect(plan.steps.contains(.replacePods(newVolumes: true)) && plan.cost?.losesKeys == false)
         #expect(try Tool.shell("sh -n \(folder)/commands.sh").status == 0)
     }
 
@@ -54,12 +55,13 @@ struct FollowedAdviceTests {
         let result = try Tool.shell(
             """
             "$REHEARSE" run - delete-master --replications 12 --patch better <input >/dev/null
-            ls better; ls better/patches/stateful*
+            LC_ALL=C ls better; ls better/patches/stateful*
             "$REHEARSE" check - better -o json <input | grep -c '"source": "observed"'
             """, in: scratch.url)
         #expect(
             result.output
-                == "commands.sh\npatches\nrehearse.patch\nbetter/patches/statefulset-redis.yaml\n1\n",
+                == "README.md\ncommands.sh\npatches\nrehearse.patch\nrehearse.plan\n"
+                + "better/patches/statefulset-redis.yaml\n1\n",
             "\(result)")
     }
 

@@ -1,7 +1,7 @@
 import Foundation
+import Rollouts
 import Testing
 
-/// Stand-ins for kubectl and helm log their arguments to the file `calls`.
 @Suite("The folder of --patch")
 struct PatchFolderTests {
     /// The objects after the one Node.
@@ -21,90 +21,79 @@ struct PatchFolderTests {
     }
 
     private static let hook = "delete-master --replications 12 --patch fix >/dev/null"
-    /// Leaves out the queries and the control of the rollout, which Tests/Kubernetes runs on a real cluster.
-    private static let changes = "grep -Ev ' get | INFO |--field-manager rehearse --type merge'"
     private static let noFailover = "cluster-replica-no-failover yes"
 
     private func run(_ lines: String, files: [String: String]) throws -> Tool.Result {
         let scratch = try Scratch()
         for (name, text) in files { try scratch.write(name, text) }
-        for program in ["kubectl", "helm"] {
-            try scratch.write(
-                "bin/\(program)", "#!/bin/sh\necho \"\(program) $*\" | \(Self.changes) >>calls\necho OK\n")
-        }
-        return try Tool.shell(
-            "chmod +x bin/*; PATH=$PWD/bin:$PATH; rehearse() { \"$REHEARSE\" \"$@\"; }\n\(lines)", in: scratch.url)
+        return try Tool.shell("rehearse() { \"$REHEARSE\" \"$@\"; }\n\(lines)", in: scratch.url)
     }
 
-    // MARK: Applying a patch
+    private func plan(_ command: String, files: [String: String]) throws -> RolloutPlan {
+        let result = try run("\(command) \(Self.hook); cat fix/rehearse.plan", files: files)
+        return try JSONDecoder().decode(RolloutPlan.self, from: Data(result.output.utf8))
+    }
+
+    // MARK: The plan of a patch
 
     @Test("A file with a Secret is patched, and not applied whole")
     func secrets() throws {
         let secret = "---\nkind: Secret\nmetadata: {name: redis}\nstringData: {password: CHANGE-ME}\n"
-        let result = try run(
-            "rehearse run all.yaml \(Self.hook); sh fix/commands.sh >/dev/null; cat calls; grep -rl CHANGE-ME fix",
-            files: ["all.yaml": Self.manifests() + secret])
-        #expect(
-            result.output == """
-                kubectl patch statefulset/redis --type strategic --patch-file fix/patches/statefulset-redis.yaml
-                fix/all.yaml
-
-                """, "\(result)")
+        let files = ["all.yaml": Self.manifests() + secret]
+        let change = try #require(try plan("rehearse run all.yaml", files: files).change)
+        #expect(change.manifests == [] && change.patches.map(\.file) == ["patches/statefulset-redis.yaml"])
+        let copies = try run("rehearse run all.yaml \(Self.hook); grep -rl CHANGE-ME fix", files: files)
+        #expect(copies.output == "fix/all.yaml\n")
     }
 
-    @Test("For manifests that kustomize places, the script needs the namespace first")
+    @Test("For manifests that kustomize places, the plan needs the namespace, and applies no whole file")
     func kustomizedManifests() throws {
-        let result = try run(
-            """
-            rehearse run base \(Self.hook)
-            sh fix/commands.sh >/dev/null; echo "status $?"; NAMESPACE=shop sh fix/commands.sh >/dev/null; cat calls
-            """,
-            files: [
-                "base/all.yaml": Self.manifests(), "base/kustomization.yaml": "namespace: a\nresources: [all.yaml]",
-            ])
-        #expect(result.output.hasPrefix("status 1\nkubectl -n shop patch statefulset/redis "), "\(result)")
-        #expect(!result.output.contains("apply"))
+        let files = [
+            "base/all.yaml": Self.manifests(), "base/kustomization.yaml": "namespace: a\nresources: [all.yaml]",
+        ]
+        let plan = try plan("rehearse run base", files: files)
+        #expect(plan.kubernetes?.asksForNamespace == true && plan.change?.manifests == [])
     }
 
     @Test("A kustomize component finds its object whether or not the chart renders a namespace")
     func component() throws {
         let result = try run(
-            "rehearse run dump.yaml \(Self.hook); cat fix/kustomize/kustomization.yaml\n"
-                + "CHART=cache sh fix/commands.sh; cat calls",
+            "rehearse run dump.yaml \(Self.hook); cat fix/kustomize/kustomization.yaml fix/README.md",
             files: ["dump.yaml": Self.release(isKnown: false)])
         #expect(result.output.contains("target: {kind: StatefulSet, name: redis}\n"), "\(result)")
-        #expect(result.output.contains("--reuse-values --post-renderer ") && !result.output.contains("--patch-file"))
+        #expect(result.output.contains("kustomize/helm.sh upgrade carts") && !result.output.contains("--patch-file"))
     }
 
-    @Test("A chart that was rendered without a release name gets no command with a made-up name")
+    @Test("A chart that was rendered without a release name gets no step with a made-up name")
     func unknownRelease() throws {
         let rendered = Self.release(isKnown: true).replacing(
             ", annotations: {meta.helm.sh/release-name: carts}", with: ""
         )
         .replacing(/, uid: [ab]/, with: "").replacing(
             "{name: redis, namespace", with: "{name: release-name-redis, namespace")
-        let result = try run(
-            """
-            rehearse run all.yaml \(Self.hook)
-            echo | RELEASE=carts CHART=repo/cache sh fix/commands.sh | grep -c -- --release; cat calls
-            """, files: ["all.yaml": rendered])
-        #expect(
-            result.output.hasPrefix("1\nhelm upgrade carts ") && !result.output.contains("release-name"), "\(result)")
+        let plan = try plan("rehearse run all.yaml", files: ["all.yaml": rendered])
+        #expect(plan.unverifiable != nil && plan.change?.release != nil && !"\(plan)".contains("release-name"))
     }
 
-    @Test("helm gets the release, version, namespace and context that were read, and keeps the old values")
+    @Test("The plan has the release, version, namespace and context that were read")
     func helmArguments() throws {
-        let result = try run(
-            """
-            REHEARSE_KUBE_CONTEXT=prod rehearse run dump.yaml \(Self.hook)
-            CHART=repo/cache sh fix/commands.sh >/dev/null; cat calls
-            """, files: ["dump.yaml": Self.release(isKnown: true)])
+        let plan = try plan(
+            "REHEARSE_KUBE_CONTEXT=prod rehearse run dump.yaml", files: ["dump.yaml": Self.release(isKnown: true)])
         #expect(
-            result.output == """
-                helm upgrade carts repo/cache --version 1.2.3 -n shop --kube-context prod --reuse-values -f \
-                fix/values.yaml
+            plan.change?.release == .init(name: "carts", chart: nil, version: "1.2.3", valuesFiles: ["values.yaml"]))
+        #expect(plan.kubernetes?.namespace == "shop" && plan.kubernetes?.context == "prod")
+    }
 
-                """, "\(result)")
+    @Test("A probe that takes its password from a variable is patched, and not left to a person")
+    func probeWithVariable() throws {
+        let probe =
+            #"readinessProbe: {exec: {command: [sh, -c, 'redis-cli -a "$REDIS_PASSWORD" --no-auth-warning ping']}}"#
+        let dump = ClusterDump().text.replacing(
+            "          image: redis:7.2", with: "          image: redis:7.2\n          \(probe)")
+        let result = try run(
+            "rehearse dump.yaml nodes.txt --runs 2 --with probe --patch fix >/dev/null; cat fix/patches/stateful*",
+            files: ["dump.yaml": dump, "nodes.txt": ClusterDump.roles()])
+        #expect(result.output.contains("# rehearse-sync-probe v1") && result.output.contains("--no-auth-warning ping"))
     }
 
     @Test("A password in the chart's redis.conf reaches no file of the patch")
@@ -124,10 +113,10 @@ struct PatchFolderTests {
         let result = try run(
             """
             rehearse \(command) dump.yaml nodes.txt --replications 2 --patch fix | tr '\\n' ' '
-            sh fix/commands.sh; echo "status $?"
+            cat fix/rehearse.plan
             """, files: ["dump.yaml": ClusterDump(workers: 2).text, "nodes.txt": ClusterDump.roles()])
         #expect(result.output.contains("The files are in fix.") && !result.output.contains("To write the fixes"))
-        #expect(result.output.contains("MANUAL STEP: add worker") && result.output.hasSuffix("status 1\n"), "\(result)")
+        #expect(result.output.contains(#""text" : "add worker"#), "\(result)")
     }
 
     @Test("maintenance offers no hook that an operator would undo")
@@ -147,14 +136,14 @@ struct PatchFolderTests {
         let dump = Self.release(isKnown: false).replacing("command: [redis-server, /conf/redis.conf]", with: hidden)
         let result = try run(
             """
-            rehearse run dump.yaml freeze-master --replications 12 --patch fix >/dev/null 2>&1; ls fix
+            rehearse run dump.yaml freeze-master --replications 12 --patch fix >/dev/null 2>&1; LC_ALL=C ls fix
             for input in dump renamed moved; do rehearse check $input.yaml fix >/dev/null; echo $?; done
             """,
             files: [
                 "dump.yaml": dump, "renamed.yaml": dump.replacing("{name: redis, ", with: "{name: other, "),
                 "moved.yaml": dump.replacing("namespace: shop", with: "namespace: test"),
             ])
-        #expect(result.output == "commands.sh\nrehearse.patch\n0\n1\n1\n", "\(result)")
+        #expect(result.output == "README.md\ncommands.sh\nrehearse.patch\nrehearse.plan\n0\n1\n1\n", "\(result)")
         #expect(result.errors.contains("a patch for another cluster: the input has no server redis-0"))
         #expect(result.errors.contains("it was made for namespace shop, and the servers are in test"))
     }
@@ -198,5 +187,11 @@ struct PatchFolderTests {
     func damaged(change: String, words: String) throws {
         let result = try checkOldPatch(after: change)
         #expect(result.status == 1 && result.errors.contains(words), "\(result)")
+    }
+}
+
+extension RolloutPlan {
+    init(inFolder folder: String) throws {
+        self = try JSONDecoder().decode(Self.self, from: Data(contentsOf: URL(filePath: "\(folder)/\(Self.fileName)")))
     }
 }

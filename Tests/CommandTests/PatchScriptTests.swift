@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-@Suite("commands.sh works as it is written")
+@Suite("The plan of a patch matches its input")
 struct PatchScriptTests {
     private static let masters = [" 0-5460", " 5461-10922", " 10923-16383"]
 
@@ -13,7 +13,7 @@ struct PatchScriptTests {
         }.joined()
     }
 
-    @Test("For bare hosts the script names the hosts, looks up addresses, and does not use kubectl")
+    @Test("For bare hosts the plan names the hosts, and does not use kubectl")
     func bareHosts() throws {
         let scratch = try Scratch()
         try scratch.write("nodes.txt", Self.listing(of: 3))
@@ -22,30 +22,10 @@ struct PatchScriptTests {
             "$REHEARSE" run nodes.txt lose-host --replications 14 --patch fix >/dev/null 2>&1
             "$REHEARSE" check nodes.txt --fail-on problem >/dev/null 2>&1; echo "before $?"
             "$REHEARSE" check nodes.txt fix --fail-on problem >/dev/null 2>&1; echo "after $?"
-            sh fix/commands.sh </dev/null; echo "script $?"; grep -c kube fix/commands.sh
+            cat fix/rehearse.plan; cat fix/* | grep -c kube
             """, in: scratch.url)
-        #expect(result.output.hasPrefix("before 2\nafter 0\n") && result.output.hasSuffix("script 1\n0\n"), "\(result)")
-        #expect(result.output.contains("MANUAL STEP: start a new, empty server (process 3) on host 192.0.2.2"))
-    }
-
-    @Test("The script stops at NOAUTH and at ERR", .enabled(if: SingleServer.canRun))
-    func stops() throws {
-        let result = try SingleServer.shell(
-            """
-            {
-              echo "\(String(repeating: "a", count: 40)) $HOST:6379@16379 master - 0 1 1 connected 0-16383"
-              echo "\(String(repeating: "b", count: 40)) $HOST:1@2 master - 0 1 2 connected"
-            } >nodes.txt
-            "$REHEARSE" advise nodes.txt --replications 2 --patch fix >/dev/null 2>&1
-            sed '/^status=0/,$d' fix/commands.sh >functions.sh
-            redis-cli -h $HOST CONFIG SET requirepass secret >/dev/null
-            sh -c '. ./functions.sh; send "$0" CLUSTER SAVECONFIG; echo went on' $HOST:6379 2>&1
-            export REDISCLI_AUTH=secret
-            sh -c '. ./functions.sh; send "$0" CLUSTER SAVECONFIG; echo saved
-              send "$0" CLUSTER REPLICATE 0000; echo went on' $HOST:6379 2>&1
-            """)
-        #expect(result.output.contains("NOAUTH") && result.output.contains("saved\n"), "\(result)")
-        #expect(result.output.contains("ERR Unknown node") && !result.output.contains("went on"))
+        #expect(result.output.hasPrefix("before 2\nafter 0\n") && result.output.hasSuffix("}\n0\n"), "\(result)")
+        #expect(result.output.contains("start a new, empty server (process 3) on host 192.0.2.2"))
     }
 
     @Test("New workers and roles appear when the patch is applied to the input")
@@ -70,7 +50,7 @@ struct PatchScriptTests {
             """
             "$REHEARSE" run all.yaml delete-master --replications 12 --patch fix >/dev/null 2>&1
             diff all.yaml fix/all.yaml | grep -c '^<'; grep -c preStop: fix/all.yaml
-            grep -c 'apply -f' fix/commands.sh
+            grep -c 'apply -f' fix/README.md
             """, in: scratch.url)
         // The file has Nodes, so it is not applied whole.
         #expect(result.output == "0\n2\n0\n", "\(result)")

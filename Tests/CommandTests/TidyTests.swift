@@ -37,7 +37,7 @@ struct TidyTests {
     /// Targets whose results must depend on the model, the scenario and the seed alone.
     static let modelTargets: Set = [
         "Randomness", "DiscreteEvent", "RedisCluster", "Kubernetes", "SystemModel", "ClusterModel", "Statistics",
-        "Findings", "Dataset", "Clients",
+        "Findings", "Dataset", "Clients", "Rollouts", "RolloutSimulation",
     ]
 
     /// Targets that read or write files, or run threads, while they compute such results.

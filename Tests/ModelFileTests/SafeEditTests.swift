@@ -9,9 +9,12 @@ import Testing
 
 @Suite("A patch preserves existing content")
 struct SafeEditTests {
-    private static let hook = FileChange([.preStop(HookScript(definition: ["first() { true; }"], function: "first"))])
+    private static let hook = FileChange([
+        .preStop(HookScript(marker: "test v1", definition: ["first() { true; }"], function: "first"))
+    ])
     private static let probe = FileChange([
-        .readiness(HookScript(definition: ["synced() { grep master_link_status; }"], function: "synced"))
+        .readiness(
+            HookScript(marker: "test v1", definition: ["synced() { grep master_link_status; }"], function: "synced"))
     ])
     private static let timeout = FileChange([.directive(name: "cluster-node-timeout", value: "7000")])
     private static let options = "args: [--cluster-enabled, \"yes\"]"

@@ -1,7 +1,7 @@
 import Foundation
 import Randomness
 
-/// A cluster of three shards whose workers, zones, data and form of input follow from a seed.
+/// A cluster whose workers, zones, data and form of input follow from a seed.
 struct DrawnCluster: CustomStringConvertible {
     enum Form: CaseIterable {
         /// The objects with their pods, and CLUSTER NODES.
@@ -11,17 +11,21 @@ struct DrawnCluster: CustomStringConvertible {
         case chart
     }
 
-    let form: Form
+    var form: Form
     let workers: Int
     let zones: Int
     let hasData: Bool
+    var isOrdered: Bool = false
+    var hasClaims: Bool = true
+    private let shards: Int
     private let image: String
     private let hasPDB: Bool
     /// The worker of each pod of a dump.
     private let placement: [Int]
 
     /// Any three consecutive seeds have all forms.
-    init(seed: Int) {
+    init(seed: Int, shards: Int = 3, replicas: Int = 1) {
+        self.shards = shards
         var random = RandomStream(key: UInt64(seed))
         let workers = 2 + random.below(8)
         (form, self.workers) = (Form.allCases[seed % Form.allCases.count], workers)
@@ -29,11 +33,11 @@ struct DrawnCluster: CustomStringConvertible {
         hasData = random.chance(0.5)
         image = ["redis:7.2", "redis:8.2", "valkey/valkey:8.1", "valkey/valkey:9.0"][random.below(4)]
         hasPDB = random.chance(0.3)
-        placement = random.shuffled((0..<6).map { $0 % workers })
+        placement = random.shuffled((0..<shards * (1 + replicas)).map { $0 % workers })
     }
 
     var description: String {
-        "\(form) of \(image) on \(workers) workers in \(zones) zones\(hasData ? ", with data" : "")"
+        "\(form) of \(placement.count) x \(image) on \(workers) workers in \(zones) zones\(hasData ? ", with data" : "")"
     }
 
     /// - Returns: the paths of the files.
@@ -52,7 +56,7 @@ struct DrawnCluster: CustomStringConvertible {
     }
 
     /// Only CLUSTER NODES shows that half of the pods are replicas.
-    var overrides: [String] { form == .dump ? [] : ["cluster.replicas-per-master=1"] }
+    var overrides: [String] { form == .dump ? [] : ["cluster.replicas-per-master=\(placement.count / shards - 1)"] }
 
     private var metadata: String {
         let labels = ", labels: {app.kubernetes.io/managed-by: Helm, helm.sh/chart: cache-1.0.0}"
@@ -94,8 +98,8 @@ struct DrawnCluster: CustomStringConvertible {
         \(metadata)
         spec:
           serviceName: cache
-          replicas: 6
-          podManagementPolicy: Parallel
+          replicas: \(placement.count)
+          podManagementPolicy: \(isOrdered ? "OrderedReady" : "Parallel")
           selector: {matchLabels: {app: cache}}
           template:
             metadata: {labels: {app: cache}}
@@ -106,12 +110,13 @@ struct DrawnCluster: CustomStringConvertible {
                   command: [\(image.hasPrefix("valkey") ? "valkey" : "redis")-server, /conf/redis.conf]
                   resources: {requests: {cpu: 500m, memory: 4Gi}, limits: {memory: 4Gi}}
                   volumeMounts: [{name: conf, mountPath: /conf}, {name: data, mountPath: /data}]
-              volumes: [{name: conf, configMap: {name: cache}}]
-          volumeClaimTemplates:
-            - metadata: {name: data}
-              spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 20Gi}}}
+              volumes: [{name: conf, configMap: {name: cache}}\(hasClaims ? "" : ", {name: data, emptyDir: {}}")]
+          volumeClaimTemplates: [\(hasClaims ? Self.claim : "")]
         """
     }
+
+    private static let claim =
+        "{metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 20Gi}}}}"
 
     private var budget: String {
         """
@@ -135,11 +140,11 @@ struct DrawnCluster: CustomStringConvertible {
     }
 
     private var roles: String {
-        func id(_ pod: Int) -> String { String(repeating: "\(pod + 1)", count: 40) }
-        let slots = ["0-5460", "5461-10922", "10923-16383"]
-        return (0..<6).map { pod in
-            let role = pod < 3 ? "master -" : "slave \(id(pod % 3))"
-            let state = "0 0 \(pod % 3 + 1) connected\(pod < 3 ? " \(slots[pod])" : "")"
+        func id(_ pod: Int) -> String { String(repeating: String(pod + 1, radix: 16), count: 40) }
+        let slots = (0..<shards).map { "\((16384 * $0 + 1) / shards)-\((16384 * ($0 + 1) + 1) / shards - 1)" }
+        return placement.indices.map { pod in
+            let role = pod < shards ? "master -" : "slave \(id(pod % shards))"
+            let state = "0 0 \(pod % shards + 1) connected\(pod < shards ? " \(slots[pod])" : "")"
             return "\(id(pod)) 10.0.0.\(pod + 1):6379@16379 \(role) \(state)"
         }.joined(separator: "\n")
     }

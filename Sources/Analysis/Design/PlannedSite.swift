@@ -1,8 +1,7 @@
 package import Advice
 import ModelFile
-package import Runbook
+package import Rollouts
 package import SystemModel
-import Wording
 
 /// The workers and the roles of a design: as files for the gate to check, and as setup steps.
 package struct PlannedSite {
@@ -66,27 +65,23 @@ package struct PlannedSite {
             + "\(design.worker.gibibytes) GiB allocatable"
     }
 
-    package var workerCheck: Step {
-        let words = ["\(Self.poolKey)=\(name)", "\(layout.workers)", "\(layout.zones)", workerSummary]
-        return Step(script: ["require_pool " + words.map(Phrase.shellQuoted).joined(separator: " ")])
+    package var workerCheck: RolloutStep {
+        .requireWorkers(
+            label: Self.poolKey, value: name, count: layout.workers, zones: layout.zones, summary: workerSummary)
     }
 
-    /// The first argument of `assign_roles`: `zone:worker:master` for each server, all numbered from 1.
-    package var rolePlan: String {
+    package var seats: [RolloutStep.Seat] {
         let shards = layout.situation.shards
         return layout.seats.enumerated().map { seat, worker in
             let master = shards.first { $0.contains(seat) }?.first ?? seat
-            return "\(layout.zone(ofWorker: worker) + 1):\(worker + 1):\(master + 1)"
-        }.joined(separator: " ")
+            return RolloutStep.Seat(zone: layout.zone(ofWorker: worker), worker: worker, master: master)
+        }
     }
 
-    /// The steps that wait for the servers, create the cluster and assign the roles.
+    /// The steps that create the cluster and assign the roles.
     ///
     /// - Parameter createsCluster: false if the chart creates the cluster.
-    package func formation(of model: SystemModel, createsCluster: Bool) -> [Step] {
-        let (shell, servers) = (ServerShell(model), 0..<layout.servers)
-        let pods = servers.map { Phrase.shellQuoted(shell.target($0)) }.joined(separator: " ")
-        let creation = createsCluster ? ["create_cluster \(layout.replicas) \(pods)"] : []
-        return servers.map(shell.awaitStart) + [Step(script: creation + ["assign_roles '\(rolePlan)' \(pods)"])]
+    package func formation(createsCluster: Bool) -> [RolloutStep] {
+        (createsCluster ? [.createCluster(replicas: layout.replicas)] : []) + [.assignRoles(seats: seats)]
     }
 }

@@ -5,6 +5,7 @@
 #include <fcntl.h>
 #include <signal.h>
 #include <spawn.h>
+#include <sys/mman.h>
 #include <unistd.h>
 
 static int set_streams(posix_spawn_file_actions_t *actions, const char *directory, int input, const char *output) {
@@ -32,22 +33,42 @@ static int make_fresh(posix_spawnattr_t *attributes) {
     return failure;
 }
 
+static int spawn(
+    pid_t *pid, const char *program, char *const arguments[], char *const environment[],
+    const posix_spawn_file_actions_t *actions) {
+    posix_spawnattr_t attributes;
+    int failure = posix_spawnattr_init(&attributes);
+    if (failure) return failure;
+    failure = make_fresh(&attributes);
+    if (!failure) failure = posix_spawnp(pid, program, actions, &attributes, arguments, environment);
+    posix_spawnattr_destroy(&attributes);
+    return failure;
+}
+
 int rehearse_launch(
     pid_t *pid, const char *program, char *const arguments[], char *const environment[], const char *directory,
     int input, const char *output) {
     posix_spawn_file_actions_t actions;
-    posix_spawnattr_t attributes;
     int failure = posix_spawn_file_actions_init(&actions);
     if (failure) return failure;
-    failure = posix_spawnattr_init(&attributes);
-    if (!failure) {
-        failure = set_streams(&actions, directory, input, output);
-        if (!failure) failure = make_fresh(&attributes);
-        if (!failure) failure = posix_spawn(pid, program, &actions, &attributes, arguments, environment);
-        posix_spawnattr_destroy(&attributes);
-    }
+    failure = set_streams(&actions, directory, input, output);
+    if (!failure) failure = spawn(pid, program, arguments, environment, &actions);
     posix_spawn_file_actions_destroy(&actions);
     return failure;
 }
+
+int rehearse_launch_with_streams(pid_t *pid, char *const arguments[], char *const environment[], const int streams[3]) {
+    posix_spawn_file_actions_t actions;
+    int failure = posix_spawn_file_actions_init(&actions);
+    if (failure) return failure;
+    for (int stream = 0; stream < 3 && !failure; stream++)
+        failure = posix_spawn_file_actions_adddup2(&actions, streams[stream], stream);
+    if (!failure) failure = posix_spawn_file_actions_addclosefrom_np(&actions, STDERR_FILENO + 1);
+    if (!failure) failure = spawn(pid, arguments[0], arguments, environment, &actions);
+    posix_spawn_file_actions_destroy(&actions);
+    return failure;
+}
+
+int rehearse_memory_file(void) { return memfd_create("rehearse", MFD_CLOEXEC); }
 
 int rehearse_pipe(int ends[2]) { return pipe2(ends, O_CLOEXEC) == 0 ? 0 : errno; }

@@ -22,7 +22,7 @@ struct Rehearse: ParsableCommand {
         // Only the manual shows this text. `MainHelp` has that of --help.
         discussion: """
             Rehearse simulates a cluster from its manifests, a Helm chart, or a dump with
-            its roles. It never changes the cluster. Without a command, it shows the overview.
+            its roles. Only apply changes a cluster. Without a command, it shows the overview.
 
             YOUR OWN CLUSTER
             \(MainHelp.dump)
@@ -58,7 +58,8 @@ struct Rehearse: ParsableCommand {
             CommandGroup(
                 name: "Work with real clusters",
                 subcommands: [
-                    ImportCommand.self, WatchCommand.self, RecordCommand.self, CompareCommand.self, ReplayCommand.self,
+                    ApplyCommand.self, ImportCommand.self, WatchCommand.self, RecordCommand.self, CompareCommand.self,
+                    ReplayCommand.self,
                     LabCommand.self,
                 ]),
             CommandGroup(

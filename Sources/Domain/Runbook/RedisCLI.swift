@@ -97,6 +97,16 @@ package struct RedisCLI: Sendable {
         return "sh -c \(Phrase.shellQuoted(afterLogin(call("\"$@\"", for: purpose)))) sh"
     }
 
+    /// The arguments of a process in the server's container that reads commands from its standard input, unless more
+    /// arguments are appended.
+    package func arguments(for purpose: Purpose) -> [String] {
+        let words = [program] + options(for: purpose)
+        if loginLine == nil, !sendsAuth, words.allSatisfy({ Phrase.shellQuoted($0) == $0 }) { return words }
+        let client = words.joined(separator: " ")
+        let withAuth = "{ printf 'AUTH \"%s\"\\n' \"$REDISCLI_AUTH\"; cat; } | \(client) | sed 1d"
+        return ["sh", "-c", afterLogin(sendsAuth ? withAuth : "exec \(client) \"$@\""), "sh"]
+    }
+
     package func afterLogin(_ script: String) -> String { loginLine.map { "\($0); \(script)" } ?? script }
 
     /// The words for a server at an address, to which the command is appended.

@@ -6,6 +6,8 @@ package import SystemModel
 /// a start script that resolves names once, it outlasts a DNS cache. Unlike a DNS name in `cluster-announce-ip`, it
 /// keeps DNS out of the servers' event loop and out of the clients' redirections.
 package struct RejoinScript {
+    private static let marker: String = "rejoin v1"
+
     private let cli: RedisCLI
     private let service: String
 
@@ -20,13 +22,20 @@ package struct RejoinScript {
         ]
         let body = [cli.loginLine].compactMap(\.self) + connection + Self.loop
         return HookScript(
-            definition: ["keep_rejoining() ("] + body.map { "  \($0)" } + [")", Self.launcher], function: "rejoin")
+            marker: Self.marker, definition: ["keep_rejoining() ("] + body.map { "  \($0)" } + [")", Self.launcher],
+            function: "rejoin")
     }
 
-    /// The Service that a postStart command looks up; nil unless the command is this hook with its loop unchanged.
+    /// The Service that a postStart command looks up; nil unless the command is this version of the hook.
+    ///
+    /// Comments may differ, but the code may not: an edited loop is unknown, whatever its marker says. Hooks that were
+    /// written before there were markers have the code of version 1.
     package static func service(in command: [String]) -> String? {
-        let lines = command.flatMap { $0.split(separator: "\n") }.map { String($0.drop { $0 == " " }) }
-        let expected = loop.map { String($0.drop { $0 == " " }) } + [")", launcher]
+        let all = command.flatMap { $0.split(separator: "\n") }.map { String($0.drop { $0 == " " }) }
+        let markers = all.filter { $0.hasPrefix(HookScript.markerPrefix + "rejoin ") }
+        guard markers.allSatisfy({ $0 == HookScript.markerPrefix + marker }) else { return nil }
+        let lines = all.filter { !$0.hasPrefix("#") }
+        let expected = loop.map { String($0.drop { $0 == " " }) }.filter { !$0.hasPrefix("#") } + [")", launcher]
         guard let end = lines.firstRange(of: expected)?.upperBound, lines.indices.contains(end),
             lines[end] == "rejoin" || lines[end].hasPrefix("rejoin;")
         else { return nil }

@@ -1,6 +1,6 @@
-import Wording
+package import Rollouts
 
-/// One step of a fix, in two forms: lines to read and paste, and lines of commands.sh, which check each result.
+/// One step of a fix, in two forms: lines to read and paste, and steps for `rehearse apply`.
 package struct Step: Sendable, Equatable {
     package enum Role: Sendable, Equatable {
         case ordinary
@@ -8,49 +8,36 @@ package struct Step: Sendable, Equatable {
         case scaling
         /// The later steps need the changed files, so these are applied here.
         case applyingFiles
-        /// It assumes the places that a rollout gives the pods. The script chooses its commands by the real places.
+        /// It assumes the places that a rollout gives the pods. `apply` chooses the roles by the real places.
         case afterRollout
     }
 
-    /// A value that the script asks for before it first needs it.
-    package struct Question: Sendable, Equatable {
-        let variable: String
-        let prompt: String
-
-        package init(variable: String, prompt: String) { (self.variable, self.prompt) = (variable, prompt) }
-    }
-
     package var shown: [String]
-    /// Calls of the functions in Scripts/steps.sh, or other shell lines.
-    package var script: [String]
-    package var questions: [Question]
+    package var planned: [RolloutStep]
     package var role: Role
 
-    package init(shown: [String] = [], script: [String] = [], questions: [Question] = [], role: Role = .ordinary) {
-        (self.shown, self.script, self.questions, self.role) = (shown, script, questions, role)
+    package init(shown: [String] = [], planned: [RolloutStep] = [], role: Role = .ordinary) {
+        (self.shown, self.planned, self.role) = (shown, planned, role)
     }
+
+    init(_ step: RolloutStep, shown: String...) { self.init(shown: shown, planned: [step]) }
 
     package static let applyingFiles = Step(role: .applyingFiles)
 
-    /// Something that only a person can do. The script waits for it.
+    /// Something that only a person can do. `apply` waits for it.
     ///
     /// - Parameter details: lines to show with it, such as YAML.
     package static func manual(_ text: String, details: [String] = []) -> Step {
-        let words = ([oneLine(text)] + details.map(oneLine)).map(Phrase.shellQuoted)
-        return Step(shown: [comment(text)] + details, script: ["manual \(words.joined(separator: " \\\n    "))"])
+        Step(shown: [comment(text)] + details, planned: [.manual(text: oneLine(text), details: details.map(oneLine))])
     }
 
-    /// Information. The script prints it and goes on.
-    package static func note(_ text: String) -> Step {
-        Step(shown: [comment(text)], script: ["say \(Phrase.shellQuoted(oneLine(text)))"])
-    }
+    /// Information. `apply` prints it and goes on.
+    package static func note(_ text: String) -> Step { Step(.note(text: oneLine(text)), shown: comment(text)) }
 
-    /// A hint for people who paste the commands. The script does this itself.
+    /// A hint for people who paste the commands. `apply` does this itself.
     package static func hint(_ text: String) -> Step { Step(shown: [comment(text)]) }
 
-    package func `as`(_ role: Role) -> Step {
-        Step(shown: shown, script: script, questions: questions, role: role)
-    }
+    package func `as`(_ role: Role) -> Step { Step(shown: shown, planned: planned, role: role) }
 
     package static func comment(_ text: String) -> String { "# \(oneLine(text))" }
 

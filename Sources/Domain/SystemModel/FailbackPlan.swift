@@ -1,4 +1,5 @@
-/// The promotions with which the failback job spreads masters over workers and zones. Its script has the same rule.
+/// The only rule for spreading masters over workers and zones. The planner and rollouts use it through `Promotions`, and
+/// the script of the failback job is tested against it.
 ///
 /// The cost of a set of masters is, in this order: the masters that workers hold beyond what the quorum tolerates, the
 /// same for zones, and how unevenly zones and workers are loaded. The job takes the promotion that lowers the cost
@@ -11,7 +12,7 @@ package struct FailbackPlan {
     private let workerOfServer: [Int]
     private let zoneOfWorker: [Int]
     private let tolerated: Int
-    private var masters: [Int]
+    private(set) var masters: [Int]
     private var onWorker: [Int]
     private var inZone: [Int]
     private var cost = 0

@@ -72,46 +72,53 @@ extension Situation {
     }
 }
 
-/// The replicas to promote in order to minimise the number of workers and domains whose loss is fatal.
+/// The promotions of `FailbackPlan` that reduce the number of workers and domains whose loss is fatal. Those that only
+/// even out the load are left out.
 package struct Promotions: Sendable, Equatable {
     /// One replica for each shard that gets a new master.
     package let replicas: [Int]
     package let result: Situation
-    /// Workers and domains whose loss becomes fatal; empty unless every improvement causes some.
+    /// Workers and domains whose loss becomes fatal.
     package let newlyFatal: [String]
 
-    /// Tries every choice of masters if there are at most `limit`; nil if nothing improves.
-    package init?(
-        spreading situation: Situation, workers: [String], domains: [FaultDomain] = [], limit: Int = 4096
-    ) {
-        func fatal(_ situation: Situation) -> Set<String> {
-            Set(workers.filter { !situation.losing(worker: $0).recovers })
-                .union(domains.filter { !situation.losing($0).recovers }.map(\.displayName))
+    /// Nil if nothing improves.
+    package init?(spreading situation: Situation, workers: [String], domains: [FaultDomain] = []) {
+        func after(_ promoted: [Int]) -> Situation { promoted.reduce(situation) { $0.promoting($1) } }
+        func fatal(_ promoted: [Int]) -> Set<String> {
+            let reached = after(promoted)
+            return Set(workers.filter { !reached.losing(worker: $0).recovers })
+                .union(domains.filter { !reached.losing($0).recovers }.map(\.displayName))
         }
-        var choices = 1
-        for shard in situation.shards where choices <= limit { choices *= shard.count }
-        guard choices <= limit else { return nil }
-        let before = fatal(situation)
-        // Prefer a choice that makes no new location fatal, then the fewest fatal ones, then the fewest promotions.
-        var best: (rank: [Int], promoted: [Int], situation: Situation)?
-        func visit(_ shard: Int, _ promoted: [Int], _ reached: Situation) {
-            guard shard < situation.shards.count else {
-                let now = fatal(reached)
-                guard now.count < before.count else { return }
-                let new = now.subtracting(before).count
-                let rank = [min(1, new), now.count, new, promoted.count]
-                if best.map({ rank.lexicographicallyPrecedes($0.rank) }) ?? true { best = (rank, promoted, reached) }
-                return
+        let before = fatal([])
+        guard !before.isEmpty else { return nil }
+        // The rule knows one level above the workers, so zones and racks are tried in turn.
+        let topologies = Set(domains.map(\.key)).sorted().map { key in domains.filter { $0.key == key } }
+        let choices = (topologies + [[]]).map { zones in
+            var promoted = situation.spreadMasters(over: zones).filter { !situation.masters.contains($0) }
+            let left = fatal(promoted)
+            for replica in promoted.reversed() where fatal(promoted.filter { $0 != replica }).isSubset(of: left) {
+                promoted.removeAll { $0 == replica }
             }
-            visit(shard + 1, promoted, reached)
-            for replica in situation.shards[shard].dropFirst() where situation.workers[replica] != nil {
-                visit(shard + 1, promoted + [replica], reached.promoting(replica))
-            }
+            return (promoted: promoted, fatal: fatal(promoted))
         }
-        visit(0, [], situation)
+        let best = choices.filter { $0.fatal.count < before.count }.min { one, other in
+            (one.fatal.subtracting(before).count, one.fatal.count, one.promoted.count)
+                < (other.fatal.subtracting(before).count, other.fatal.count, other.promoted.count)
+        }
         guard let best else { return nil }
-        newlyFatal = fatal(best.situation).subtracting(before).sorted()
-        replicas = best.promoted
-        result = best.situation
+        (replicas, result, newlyFatal) = (best.promoted, after(best.promoted), best.fatal.subtracting(before).sorted())
+    }
+}
+
+extension Situation {
+    /// The masters that `FailbackPlan` chooses. A server without a worker is never chosen.
+    fileprivate func spreadMasters(over zones: [FaultDomain]) -> [Int] {
+        let names = Set(workers.compactMap(\.self)).sorted()
+        let running = shards.map { shard in shard.filter { workers[$0] != nil } }.filter { !$0.isEmpty }
+        return FailbackPlan(
+            shards: running, masters: running.map { $0[0] },
+            workerOfServer: workers.map { $0.flatMap(names.firstIndex) ?? -1 },
+            zoneOfWorker: names.map { name in zones.firstIndex { $0.workers.contains(name) } ?? -1 }
+        ).masters
     }
 }

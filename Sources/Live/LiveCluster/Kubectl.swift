@@ -73,7 +73,7 @@ package enum Kubectl {
 
     /// kubectl's own message, without the log lines and warnings before it. A log line has a time and a process ID,
     /// which would make a lasting problem look like a new one each second.
-    static func reason(in errors: String) -> String? {
+    package static func reason(in errors: String) -> String? {
         let lines = errors.split(whereSeparator: \.isNewline).filter { !$0.hasPrefix("Warning: ") }
         let logHeader = #/[IWEF]\d{4} [\d:.]+ +\d+ \S+\] /#
         if let message = lines.first(where: { $0.prefixMatch(of: logHeader) == nil }) { return String(message) }

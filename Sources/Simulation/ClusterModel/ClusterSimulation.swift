@@ -188,6 +188,7 @@ package final class ClusterSimulation {
         if event.isChange { noteChange() }
         switch event {
         case .arrive, .wake, .warmUpEnds: break
+        case .remoteCall: catchUpRetries()
         case .restCheck: checkForRest()
         case .connectDone(let connection, let generation, let succeeded):
             connectDone(connection, generation, succeeded: succeeded)

@@ -47,4 +47,6 @@ enum Event: BitwiseCopyable {
     case restCheck
     /// A bus that has slept through the warm-up wakes.
     case warmUpEnds
+    /// A call from outside the simulation arrives; see `RemoteControl`.
+    case remoteCall
 }

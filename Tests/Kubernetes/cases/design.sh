@@ -34,14 +34,14 @@ wait_until "cache-$promoted is a master" is_master "$promoted"
 wait_until "the cluster is healthy with the worst roles" is_healthy 6
 check "two masters share a worker" not masters_are_spread
 check "a replica is on its master's worker" not replicas_are_elsewhere
+# Without INSTALLED it refuses to touch a cluster that exists.
+commands_fail
 INSTALLED=yes run_commands
 check "commands.sh succeeds again" [ "$commands_status" = 0 ]
 wait_until "the cluster is healthy again" is_healthy 6
 check "no replica is on its master's worker" replicas_are_elsewhere
 check "the masters are on three workers" masters_are_spread
 start_writer
-# Without INSTALLED it refuses to touch a cluster that exists.
-commands_fail
 
 step "the running cluster passes the design's policy"
 kubectl rehearse -n shop --policy fix/rehearse.policy --no-advice --quiet

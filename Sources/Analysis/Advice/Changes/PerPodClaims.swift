@@ -130,14 +130,11 @@ struct PerPodClaims {
                 )
             ]
         }
-        let deletions = sets.map { Step(shown: shell.run("delete statefulset", [$0.name, "--cascade=orphan"]).shown) }
-        let servers = needs.flatMap { need in
-            (0..<roster.sets[need.set].replicas).map { roster.number(set: need.set, ordinal: $0) }
-        }
+        let deletions = sets.map { Step(shown: [shell.command("delete statefulset", [$0.name, "--cascade=orphan"])]) }
         let hasReplicas = (0..<model.shape.masters).allSatisfy(model.shape.hasReplicas)
-        let replacement =
+        let replacement: [Step] =
             hasReplicas
-            ? servers.map(shell.replace)
+            ? []
             : [.manual("a master without a replica loses its data with its pod: back it up, then replace the pods")]
         return [
             .hint("claims can't be added to an existing StatefulSet: delete it but keep its pods, then apply this")

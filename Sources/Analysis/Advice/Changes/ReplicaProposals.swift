@@ -39,7 +39,7 @@ extension Proposals {
             ? scaling(to: settled, pairs, first?.cordons ?? []) : starting(pairs, situation, in: settled)
         if first?.mayShareWithMasters == true {
             if pairs.allSatisfy({ situation.workers[$0.server] != situation.workers[$0.master] }) {
-                steps.append(ServerShell(settled).keepApart(pairs).as(.scaling))
+                steps.append(ServerShell(settled).separation.as(.scaling))
             }
             steps.append(
                 .note(
@@ -80,9 +80,7 @@ extension Proposals {
             }
         // The other changes restart pods, so they wait until the replicas can take over.
         let scaling: [Step] = [
-            shell.run(
-                "patch",
-                ["\(type)/\(resource.name)", "--type", "merge", "-p", Fragment.map([.init("spec", spec)]).json]),
+            shell.scale(resource: "\(type)/\(resource.name)", patch: ["spec": spec]),
             .manual("wait until the operator has added the replicas, and they are in sync"),
         ]
         var proposal = Proposal(
@@ -157,11 +155,8 @@ extension Proposals {
         let volumes =
             isByHand
             ? [Step.manual("create \(model.shape.masters) more PersistentVolumes, like the existing ones")] : []
-        func scale(_ set: StatefulSet) -> Step {
-            shell.run("scale", ["statefulset/\(set.name)", "--replicas=\(set.replicas)"])
-        }
         let steered = cordons.flatMap { cordon in
-            let scaled = cordon.masters.map { scale(grown.roster.set(of: $0)) }
+            let scaled = cordon.masters.map { shell.scale(grown.roster.set(of: $0)) }
             let started = cordon.masters.map { shell.awaitStart(model.shape.nodes + $0) }
             return shell.cordoning(
                 cordon.workers, because: "the cordon keeps the new pods away from their masters until they run",
@@ -169,9 +164,9 @@ extension Proposals {
         }
         // One at a time and in order: under OrderedReady a pod that is not Ready until it joins holds up the next.
         let joins = pairs.sorted { grown.roster.seats[$0.server].ordinal < grown.roster.seats[$1.server].ordinal }
-            .flatMap { [shell.awaitStart($0.server)] + shell.add($0.server, asReplicaOf: $0.master) }
+            .flatMap { shell.add($0.server, asReplicaOf: $0.master) }
         let steps =
-            (cordons.isEmpty ? grownSets(of: changed).map(scale) : steered)
+            (cordons.isEmpty ? grownSets(of: changed).map(shell.scale) : steered)
             + [.hint("add each new pod as soon as it is Running; it may not become Ready before that")] + joins
             + [.hint("set the same replica count in the manifest, or the next kubectl apply removes the new pods")]
         return volumes + steps.map { $0.as(.scaling) }

@@ -19,8 +19,9 @@ extension Proposals {
             return running(
                 broken, in: repaired, steps: [.manual("fix the errors logged by \(displayName(broken)); \(next)")])
         }
-        let queries = broken.map { shell.describe($0) }
-        return running(broken, in: repaired, steps: queries + [.manual("fix the errors in the pod events; \(next)")])
+        let queries = broken.map { shell.command("describe pod", [faults.name(of: $0)]) }
+        return running(
+            broken, in: repaired, steps: [.manual("fix the errors in the pod events; \(next)", details: queries)])
     }
 
     /// A master that was replaced comes back as a replica. If several could replace it, the worst one is assumed.
@@ -71,9 +72,8 @@ extension Proposals {
         if !servers(.noFailover).isEmpty { steps.append(.manual("set the same in redis.conf, or a restart undoes it")) }
         steps += unlisted.flatMap { shell.add($0, asReplicaOf: master($0)) }
         let moves = (apart?.moves ?? []).filter { !(unlisted + empty).contains($0.replica) }
-        steps += shell.replicate(
-            (empty + servers(.chained)).map { ($0, master($0)) } + moves.map { ($0.replica, $0.master) })
-        steps += shell.awaitSync(unlisted)
+        steps += (empty + servers(.chained)).map { shell.attach($0, to: master($0)) }
+        steps += shell.awaitSync(unlisted + empty + servers(.chained)) + shell.replicate(moves: moves)
         let role = impaired.count == 1 ? "an eligible replica" : "eligible replicas"
         return Proposal(
             kind: .connection, title: "Make \(displayName(impaired.keys.sorted())) \(role) for failover",

@@ -41,7 +41,7 @@ extension Proposals {
         var proposal = Proposal(
             kind: .appendOnly, title: "Set appendonly yes, so that a restarted master has its latest writes",
             files: FileChange([.directive(name: "appendonly", value: "yes")]),
-            steps: (0..<model.shape.nodes).map(shell.enableAOF),
+            steps: (0..<model.shape.nodes).map { shell.configure($0, "appendonly", "yes") },
             condition: "Run the commands before you change the files: a server that restarts without an AOF is empty. "
                 + "The volumes need room for the AOF (see rehearse capacity).")
         proposal.steps.insert(.hint("first on each running server, and only then in the files:"), at: 0)

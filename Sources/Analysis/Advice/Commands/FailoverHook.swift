@@ -16,7 +16,7 @@ package enum FailoverHook {
     }
 
     static func change(for model: SystemModel) -> FileChange {
-        FileChange([.preStop(HookScript(definition: script(for: model), function: "hand_over"))])
+        FileChange([.preStop(HookScript(marker: "handover v1", definition: script(for: model), function: "hand_over"))])
     }
 
     /// The hook ends before the grace period does, even if the replica hangs or never takes over.

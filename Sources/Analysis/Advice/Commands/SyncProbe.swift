@@ -10,7 +10,9 @@ enum SyncProbe {
     static let summary = "readiness probe that waits for a replica's sync"
 
     static func change(for model: SystemModel) -> FileChange {
-        FileChange([.readiness(HookScript(definition: script(for: model), function: "in_sync"))])
+        FileChange([
+            .readiness(HookScript(marker: "sync-probe v1", definition: script(for: model), function: "in_sync"))
+        ])
     }
 
     /// A replica that has been in sync stays Ready if its master dies, because it is about to be promoted. One whose

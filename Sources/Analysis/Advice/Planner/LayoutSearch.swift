@@ -146,7 +146,7 @@ extension ClusterState {
 
     private func withBestRoles(_ situation: Situation) -> Situation {
         let paired = model.separation(of: situation, domains: domains)?.result ?? situation
-        return Promotions(spreading: paired, workers: workers, domains: domains, limit: 64)?.result ?? paired
+        return Promotions(spreading: paired, workers: workers, domains: domains)?.result ?? paired
     }
 
     /// Exposure below this fraction of the year is not worth a change.

@@ -8,5 +8,11 @@ int rehearse_launch(
     pid_t *pid, const char *program, char *const arguments[], char *const environment[], const char *directory,
     int input, const char *output);
 
+/* The same for the program `arguments[0]`, with these files as its standard input, output and error. */
+int rehearse_launch_with_streams(pid_t *pid, char *const arguments[], char *const environment[], const int streams[3]);
+
+/* A file that exists only in memory, or -1. */
+int rehearse_memory_file(void);
+
 /* A pipe that no program started elsewhere in this process inherits. Returns 0 or an errno. */
 int rehearse_pipe(int ends[2]);

@@ -13,7 +13,7 @@ enum MainHelp {
 
     static let exitStatuses = """
           0    success
-          1    the input is wrong: a file, a scenario, a --set or an expression
+          1    the input is wrong: a file, a scenario or a --set; or apply has stopped
           2    a gate or expectation failed, a replay disagrees, or a size is too small
           3    the input or the number of runs is not enough to decide
           64   the command line is wrong
@@ -33,6 +33,7 @@ enum MainHelp {
         \(dump)
 
         Common commands:
+          apply          Carry out the plan that --patch has written, or undo it
           availability   Forecast a year of downtime, and compare it with an SLO
           capacity       Size memory, CPU, volumes and workers
           diff           Show whether a change makes the cluster worse

@@ -3,7 +3,7 @@ import Foundation
 /// The user guides under docs/, which are also pages of the manual.
 enum Guide: String, CaseIterable {
     case models, scenarios, verdicts, availability, results, recordings, watch, accuracy, fixes, operators
-    case clouds, capacity, load, design, tutorial, install, helm, validate, glossary, settings
+    case clouds, capacity, load, design, tutorial, install, helm, validate, glossary, settings, apply
     case liveCluster = "live-cluster"
     case nodeTimeout = "node-timeout"
     case pullRequests = "pull-requests"
@@ -17,7 +17,7 @@ enum Guide: String, CaseIterable {
     var section: Int {
         switch self {
         case .models, .results, .recordings, .settings: 5
-        case .scenarios, .availability, .watch, .capacity: 1
+        case .scenarios, .availability, .watch, .capacity, .apply: 1
         case .verdicts, .accuracy, .pullRequests, .fixes, .operators, .clouds, .design, .load: 7
         case .tutorial, .install, .helm, .validate, .glossary, .liveCluster, .nodeTimeout: 7
         }
@@ -30,7 +30,8 @@ enum Guide: String, CaseIterable {
         case .settings: "the keys of --set, with their defaults"
         case .scenarios: "faults, and how to write scenarios"
         case .verdicts: "how survival is decided, missing evidence, and gates"
-        case .fixes: "--patch: Helm values, patches, edited manifests and commands.sh"
+        case .fixes: "--patch: the plan as Helm values, patches or edited manifests"
+        case .apply: "carry out a plan, resume it, or undo it"
         case .design: "capacity --goal: the cheapest new cluster, or the smallest change, that meets a goal"
         case .capacity: "the sizes that a workload needs"
         case .load: "failures with data and load, and the breaking point"

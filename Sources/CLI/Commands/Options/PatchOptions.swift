@@ -8,8 +8,8 @@ struct PatchOptions: ParsableArguments {
     @Option(
         name: .customLong("patch"),
         help: ArgumentHelp(
-            "Write the plan to a new folder: Helm values, a patch, or your manifests edited, and commands.sh, which "
-                + "applies them.", valueName: "folder"), completion: .directory)
+            "Write the plan to a new folder: Helm values, a patch, or your manifests edited, and the steps for "
+                + "rehearse apply.", valueName: "folder"), completion: .directory)
     var folder: String?
 
     func validate() throws {

@@ -40,6 +40,9 @@ package struct StatefulSet: Sendable, Equatable {
     /// Each template yields one claim per pod, named after the template and the pod. `name` is the template's name.
     package var volumeClaimTemplates: [PersistentVolumeClaim]
 
+    /// Its name for kubectl, such as `statefulset/redis`.
+    package var resource: String { "\(controller == .deployment ? "deployment" : "statefulset")/\(name)" }
+
     package init(
         namespace: String = "default", name: String, uid: String = "", replicas: Int = 1,
         selector: LabelSelector = LabelSelector(), serviceName: String = "",

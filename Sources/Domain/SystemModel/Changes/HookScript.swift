@@ -5,8 +5,12 @@ package struct HookScript: Sendable, Equatable {
     package var definition: [String]
     package var function: String
 
-    package init(definition: [String], function: String) {
-        (self.definition, self.function) = (definition, function)
+    /// The start of the comment that names a script and its version, such as `# rehearse-handover v1`.
+    package static let markerPrefix: String = "# rehearse-"
+
+    /// - Parameter marker: the script's name and version. Raise the version if its behaviour changes.
+    package init(marker: String, definition: [String], function: String) {
+        (self.definition, self.function) = ([Self.markerPrefix + marker] + definition, function)
     }
 
     /// The handler's `exec.command`.

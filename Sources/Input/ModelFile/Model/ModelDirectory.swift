@@ -111,7 +111,7 @@ package struct ModelDirectory {
             demands.add(file, file.path, .usual)
         }
         unread.removeAll {
-            files[$0.first.file ?? ""] != nil || Self.name(of: $0.first.file ?? "") == PatchIndex.fileName
+            files[$0.first.file ?? ""] != nil || PatchIndex.ownFiles.contains(Self.name(of: $0.first.file ?? ""))
         }
         listScenarios(log)
     }

@@ -1,4 +1,5 @@
 import Foundation
+import Rollouts
 import SavedText
 package import SystemModel
 
@@ -6,6 +7,13 @@ package import SystemModel
 /// so that `kubectl apply -f FOLDER` skips it.
 package struct PatchIndex {
     package static let fileName = "rehearse.patch"
+    package static let readmeName: String = "README.md"
+    package static let launcherName: String = "commands.sh"
+    package static let recoveryLauncherName: String = "recover.sh"
+    /// The files of a patch that describe no part of the cluster.
+    package static let ownFiles: [String] = [
+        fileName, readmeName, launcherName, recoveryLauncherName, RolloutPlan.fileName, RolloutPlan.recoveryFileName,
+    ]
     package static let valuesName = "values.yaml"
     /// The subfolder with the files for kubectl.
     package static let patchesName = "patches"
@@ -105,7 +113,7 @@ extension ModelDirectory {
         patchFolders.append(folder)
         notes.warn(
             at: .start(of: path), "this is a forecast for the cluster after the patch",
-            "it assumes that commands.sh ran to completion, and that pods landed where they were expected",
+            "it assumes that rehearse apply ran to completion, and that pods landed where they were expected",
             instead: "after you apply it, check the real cluster")
     }
 }

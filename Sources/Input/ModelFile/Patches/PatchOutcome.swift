@@ -131,7 +131,7 @@ package struct PatchOutcome: Sendable {
         }
         if case .kubernetes(var deployment) = model.deployment {
             addWorkers(to: &deployment)
-            // commands.sh asks for a volume for each new pod.
+            // The plan asks for a volume for each new pod.
             let newPods = original.servers.isEmpty ? 0 : model.shape.nodes - original.servers.count
             if newPods > 0 { deployment.addVolumes(newPods) }
             model.deployment = .kubernetes(deployment)

@@ -38,7 +38,10 @@ extension Fragment {
         }
         let callsClient = lowered.contains { $0.hasSuffix("-cli") }
         return zip(lowered, words.dropFirst()).contains { word, next in
-            passwordWords.contains { $0 == "-a" ? word == $0 && callsClient : word.hasSuffix($0) } && isLiteral(next)
+            // In `-a "$REDIS_PASSWORD" ping`, the variable is the value and not the name of a setting.
+            if word.hasPrefix("$"), !word.hasPrefix("${") { return false }
+            return passwordWords.contains { $0 == "-a" ? word == $0 && callsClient : word.hasSuffix($0) }
+                && isLiteral(next)
         }
     }
 }

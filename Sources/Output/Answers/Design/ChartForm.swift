@@ -4,6 +4,7 @@ import Dataset
 import Design
 import Foundation
 import ModelFile
+import Rollouts
 import SavedText
 import SystemModel
 import Wording
@@ -59,10 +60,10 @@ struct ChartForm: DesignForm {
         let changed = sized.files(with: FileChange(directives) + safeguards.change)
         release.add(changed.values ?? [:])
         var deployment = DesignDeployment(
-            files: [valuesFile(release)], installation: [installation], manualSteps: safeguards.manualSteps)
+            files: [valuesFile(release)], installation: installation, manualSteps: safeguards.manualSteps)
         if !changed.objects.isEmpty {
             deployment.files.append(.init(path: Self.objectsName, text: Fragment.file(of: changed.objects)))
-            deployment.installation.append("create_objects \(DesignDeployment.path(Self.objectsName))")
+            deployment.installation.manifests = [Self.objectsName]
         }
         // Patches of the chart's objects would not last, so the gate judges the design without them.
         if !changed.patches.isEmpty || !changed.omissions.isEmpty {
@@ -79,11 +80,13 @@ struct ChartForm: DesignForm {
         return .init(path: PatchIndex.valuesName, text: Fragment.file(of: [release.values], comments: [comment]))
     }
 
-    private var installation: String {
-        func absolute(_ path: String) -> String { Phrase.shellQuoted(URL(filePath: path).standardizedFileURL.path) }
-        let values = chart.valuesFiles.map(absolute) + [DesignDeployment.path(PatchIndex.valuesName)]
-        return "helm install \(settings.name) \(absolute(chart.chart)) -n \(settings.namespace)"
-            + values.map { " -f \($0)" }.joined()
+    private var installation: ObjectChange {
+        func absolute(_ path: String) -> String { URL(filePath: path).standardizedFileURL.path }
+        var change = ObjectChange()
+        change.release = .init(
+            name: settings.name, chart: absolute(chart.chart),
+            valuesFiles: chart.valuesFiles.map(absolute) + [PatchIndex.valuesName])
+        return change
     }
 
     func read(_ folder: String) throws -> LoadedModel {

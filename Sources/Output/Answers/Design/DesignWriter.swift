@@ -6,6 +6,7 @@ import Design
 import Kubernetes
 import ModelFile
 import RedisCluster
+import Rollouts
 import Runbook
 import SavedText
 import Survival
@@ -33,13 +34,9 @@ protocol DesignForm {
 
 struct DesignDeployment {
     var files: [PatchFolder.File]
-    /// Lines of commands.sh that create the objects.
-    var installation: [String]
+    var installation: ObjectChange
     var manualSteps: [Step]
     var notes: [String] = []
-
-    /// A shell word for a file beside commands.sh.
-    static func path(_ file: String) -> String { "\"$(dirname \"$0\")\"/\(file)" }
 }
 
 /// Writes all files of a design, and reads them back.
@@ -66,9 +63,11 @@ struct DesignWriter {
         return try PatchFolder.withTemporary(files) { folder in
             let loaded = try form.read(folder)
             try checkSizes(of: loaded, design)
-            let script = PatchFolder.File(path: "commands.sh", text: script(site, deployment, loaded.model))
+            let rollout = rollout(site, deployment, loaded.model)
+            let readme = PlanReadme(plan: rollout, model: loaded.model).file
             return Written(
-                files: files + [script], loaded: loaded, policy: try Gate(nil, file: "\(folder)/\(Gate.policyName)"),
+                files: files + [readme] + rollout.files(isRecovery: false), loaded: loaded,
+                policy: try Gate(nil, file: "\(folder)/\(Gate.policyName)"),
                 notes: deployment.notes, folder: folder)
         }
     }
@@ -76,7 +75,7 @@ struct DesignWriter {
     /// They are in a subfolder, where `kubectl apply -f FOLDER` does not see the Node objects.
     private func plan(_ site: PlannedSite) -> [PatchFolder.File] {
         let set = ClusterState(form.sample.model).kubernetes?.roster.sets.first?.name ?? settings.name
-        let comment = "The planned placement and roles. commands.sh assigns the roles wherever the pods land."
+        let comment = "The planned placement and roles. rehearse apply assigns the roles wherever the pods land."
         let environment = settings.inputs.environmentText(
             named: settings.name, spec: site.environment(statefulSet: set), comments: [comment])
         return [
@@ -104,18 +103,20 @@ struct DesignWriter {
         ])
     }
 
-    private func script(_ site: PlannedSite, _ deployment: DesignDeployment, _ model: SystemModel) -> String {
-        var script = StepScript(model)
-        (script.namespace, script.purpose) = (settings.namespace, "Creates the cluster")
-        let namespace = settings.namespace
-        let installation =
-            ["kubectl get namespace \(namespace) >/dev/null 2>&1 || kubectl create namespace \(namespace)"]
-            + ["if [ \"${INSTALLED:-}\" != yes ]; then"] + deployment.installation.map { "  \($0)" } + ["fi"]
-        return script.text(of: [
-            .init("Check the workers", [site.workerCheck]),
-            .init("Create the objects", [Step(script: installation)] + deployment.manualSteps),
-            .init("Form the cluster", site.formation(of: model, createsCluster: !form.createsCluster)),
-        ])
+    private func rollout(_ site: PlannedSite, _ deployment: DesignDeployment, _ model: SystemModel) -> RolloutPlan {
+        var plan = RolloutPlan(
+            from: model, to: model,
+            sections: [
+                .init("Check the workers", [site.workerCheck]),
+                .init("Create the objects", [.applyChange] + deployment.manualSteps.flatMap(\.planned)),
+                .init("Form the cluster", site.formation(createsCluster: !form.createsCluster)),
+                .init("Verify the result", [.verify]),
+            ])
+        (plan.precondition, plan.change) = (.none, deployment.installation)
+        plan.change?.isInstallation = true
+        plan.kubernetes?.namespace = settings.namespace
+        plan.irreversible = "it creates a cluster, and Rehearse never deletes one"
+        return plan
     }
 }
 
@@ -147,11 +148,12 @@ struct ManifestForm: DesignForm {
         let edited = plain.files(with: safeguards.change).texts.first?.value ?? text
         let release = settings.engine.release
         let caution = "The image is a release candidate, \(release). Choose a stable version with --set engine."
+        var installation = ObjectChange()
+        (installation.manifests, installation.passwordSecret) = ([Self.fileName], settings.name)
         return DesignDeployment(
             files: [.init(path: Self.fileName, text: edited)],
-            installation: [
-                "create_password \(settings.name)", "create_objects \(DesignDeployment.path(Self.fileName))",
-            ], manualSteps: safeguards.manualSteps, notes: release.contains("-rc") ? [caution] : [])
+            installation: installation, manualSteps: safeguards.manualSteps,
+            notes: release.contains("-rc") ? [caution] : [])
     }
 
     func read(_ folder: String) throws -> LoadedModel { try ClusterInput([folder]).read() }

@@ -104,14 +104,14 @@ struct NewCluster {
                     + DesignSettings.options(choosing: other.layout))
         }
         guard let folder = request.patchFolder else {
-            return answer.result.notes.append("--patch FOLDER writes the files, and a script that creates the cluster.")
+            return answer.result.notes.append("--patch FOLDER writes the files, and a plan that creates the cluster.")
         }
         let check = writer.form.words(reading: folder) + ["--policy", "\(folder)/\(Gate.policyName)", "--no-advice"]
         answer.files = best.written.files
         answer.instructions = [
             "\(folder): \(answer.files.map(\.path).joined(separator: ", "))",
             "To check the goal in CI: \(ResultEnvelope.command("overview", check, []))",
-            "To create the cluster: sh \(Phrase.shellQuoted(folder + "/commands.sh"))",
+            "To create the cluster: rehearse apply \(Phrase.shellQuoted(folder))",
         ]
     }
 

@@ -90,7 +90,7 @@ struct SmallestChange {
     private func prove(_ plan: PlanReport, _ gate: inout GoalGate, _ answer: inout GoalOutput) throws
         -> Shortfall?
     {
-        let patch = PlannedPatch(fixes: plan.plan.fixes, reader: plan.reader, input: input).contents(
+        let patch = plan.patch(for: input).contents(
             of: request.patchFolder ?? "")
         let files = patch.files + [gate.gate.policyFile]
         let changed = try PatchFolder.withTemporary(files) { folder in

@@ -36,6 +36,10 @@ package struct PlanSummary: Codable, Sendable {
     package var offers: [Offer] = []
     /// The restarts and the downtime that applying the plan causes.
     package var rollout: String?
+    /// The simulated duration of `rehearse apply`, without manual steps.
+    package var rolloutSeconds: Double?
+    /// The downtime in the worst of its simulated runs.
+    package var rolloutDowntimeSeconds: Double?
     /// Remarks on the plan.
     package var notes: [String] = []
 }

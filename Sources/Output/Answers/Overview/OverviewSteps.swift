@@ -102,9 +102,10 @@ extension OverviewSurvey {
         case .plan:
             let reader = options.input.replacing(overrides: overrides).patchReader(of: early.loaded, counts: counts)
             let plan = try Planner(today, goal: request.goal, year: outlook, reader: reader).plan()
-            return { [conditions = request.conditions] report in
+            let summary = PlanReport(plan: plan, today: today, reader: reader, conditions: request.conditions)
+            return { report in
                 report.study.add(plan)
-                report.plan = PlanReport(plan: plan, today: today, reader: reader, conditions: conditions)
+                report.plan = summary
             }
         case .breakingPoints:
             let known = early.study.breakingPoints.map(\.kind)

@@ -70,7 +70,7 @@ package struct OverviewSurvey: Sendable {
         let plan = reports.count == 1 ? reports[0].plan : nil
         return Answer(
             result: survey.result(of: reports),
-            patch: plan.map { PlannedPatch(fixes: $0.plan.fixes, reader: $0.reader, input: options.input) },
+            patch: plan?.patch(for: options.input),
             isComplete: reports.allSatisfy(\.isComplete))
     }
 

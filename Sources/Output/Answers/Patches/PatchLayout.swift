@@ -1,11 +1,12 @@
 import Patching
 import SavedText
+import Rollouts
 import Runbook
 import Foundation
 import ModelFile
 import SystemModel
 
-/// The files of a patch folder, except commands.sh.
+/// The files of a patch folder, except the plan, its launcher and its README.
 struct PatchLayout {
     /// A file for `kubectl patch`.
     struct Patch {
@@ -22,6 +23,7 @@ struct PatchLayout {
     private(set) var patches: [Patch] = []
     /// The folder has patches of objects that Helm owns. They are not among `patches`.
     private(set) var hasPostRenderer = false
+    private(set) var hasComponent = false
     /// The files for `kubectl apply`.
     private(set) var manifests: [String] = []
     /// The edited redis.conf, if the user must put it in place.
@@ -93,7 +95,7 @@ struct PatchLayout {
         if file == "<stdin>" { return loaded.isListing(file) ? "nodes.txt" : "cluster.yaml" }
         if let root = loaded.folder, file.hasPrefix(root + "/") { return String(file.dropFirst(root.count + 1)) }
         let name = file.split(separator: "/").last.map(String.init) ?? "cluster.yaml"
-        if [PatchScript.name, PatchScript.recoveryName, PatchIndex.fileName].contains(name) {
+        if PatchIndex.ownFiles.contains(name) {
             return "original-\(name)"
         }
         // In a folder, a listing is read only if it has such a name.
@@ -128,11 +130,30 @@ struct PatchLayout {
             manifests.append(objects)
             index.objectFiles.append(objects)
         }
+        if !isOfChart, changed.texts.isEmpty { addComponent(Array(zip(names, changed.patches)), changed) }
         guard isOfChart, !patches.isEmpty else { return }
         (patches, hasPostRenderer) = ([], true)
         let id = String(SHA256.digits(of: Array(Fragment.file(of: changed.patches).utf8)).prefix(12))
         let kustomization = PostRenderer.kustomization(of: Array(zip(names, changed.patches)), id: id)
         add(Fragment.file(of: [kustomization], comments: ["See helm.sh."]), at: "\(folder)/kustomization.yaml")
         add(PostRenderer.script, at: "\(folder)/helm.sh")
+    }
+
+    /// Makes the patches a kustomize component, so that the same change goes into a repository in one step.
+    private mutating func addComponent(_ patches: [(file: String, patch: Fragment)], _ changed: ChangedFiles) {
+        guard !patches.isEmpty || !changed.objects.isEmpty else { return }
+        let entries = patches.map { file, patch -> Fragment in
+            let (kind, name) = (patch["kind"] ?? "", patch["metadata"]?["name"]?.text ?? "")
+            // kustomize adds the hash to a generated name after the patches.
+            let generator = kind.text == "ConfigMap" ? ObjectChange.generatorName(ofConfigMap: name) : nil
+            return ["path": .string(file), "target": ["kind": kind, "name": .string(generator ?? name)]]
+        }
+        var component: Fragment = ["apiVersion": "kustomize.config.k8s.io/v1alpha1", "kind": "Component"]
+        if !changed.objects.isEmpty { component[at: ["resources"]] = ["new-objects.yaml"] }
+        if !entries.isEmpty { component[at: ["patches"]] = .list(entries) }
+        let comment = "List this folder under components. With a namePrefix, remove that prefix from the names here."
+        let text = Fragment.file(of: [component], comments: [comment])
+        files.append(.init(path: "\(PatchIndex.patchesName)/kustomization.yaml", text: text))
+        hasComponent = true
     }
 }

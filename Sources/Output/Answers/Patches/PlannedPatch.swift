@@ -3,6 +3,7 @@ import Patching
 import SystemModel
 import Advice
 import ModelFile
+import Rollouts
 import Wording
 
 /// The fixes of a plan, ready to be written as a folder.
@@ -17,6 +18,8 @@ package struct PlannedPatch {
     let reader: FilePatchReader
     let input: ClusterInput
     var preview = Preview()
+    /// The reason for each fix, if a planner has chosen them.
+    var benefits: [String] = []
 
     package var isEmpty: Bool { fixes.isEmpty }
 
@@ -31,11 +34,16 @@ package struct PlannedPatch {
     func contents(of folder: String) -> (files: [PatchFolder.File], summary: [String]) {
         let files = reader.files(with: fixes)
         let layout = PatchLayout(files, reader.loaded, outcome: reader.outcome(of: fixes))
-        let script = PatchScript(fixes, files, layout, model: reader.loaded, chart: input.chart)
-        return (layout.files + script.files, summary(of: folder, files, layout, script))
+        let rollout = PatchRollout(fixes, files, layout, model: reader.loaded, input: input)
+        var plan = rollout.plan
+        plan.cost = plan.servers.isEmpty ? nil : reader.cost(of: fixes)
+        var readme = PlanReadme(plan: plan, model: reader.loaded.model)
+        readme.describe(rollout, benefits: benefits)
+        let own = [readme.file] + plan.files(isRecovery: false) + (rollout.recovery?.files(isRecovery: true) ?? [])
+        return (layout.files + own, summary(of: folder, files, layout, rollout.steps))
     }
 
-    private func summary(of folder: String, _ files: ChangedFiles, _ layout: PatchLayout, _ script: PatchScript)
+    private func summary(of folder: String, _ files: ChangedFiles, _ layout: PatchLayout, _ steps: FixRollout)
         -> [String]
     {
         let changed = layout.changedPaths.joined(separator: ", ")
@@ -53,15 +61,15 @@ package struct PlannedPatch {
                     + (input.chart == nil ? " With --chart, Rehearse tries the usual keys." : ""))
         }
         lines += files.omissions.map { "Set by hand: \($0.what), because \($0.why)." }
-        lines += [script.method.sentence()].compactMap(\.self)
+        lines += [steps.sentence(cost: reader.cost(of: fixes))].compactMap(\.self)
         let forecast =
             input.arguments.contains(where: SourceFile.isPiped)
             ? "run the same command with \(Phrase.shellQuoted(folder)) after the input"
             : ResultEnvelope.command(
                 preview.command, input.paths + [folder] + input.demandOption + preview.options, input.overrides)
-        func run(_ name: String) -> String { "sh \(Phrase.shellQuoted("\(folder)/\(name)"))" }
-        let recovery =
-            script.endsOutage ? ["To end the outage, without a restart: \(run(PatchScript.recoveryName))"] : []
-        return lines + ["To preview the result: \(forecast)"] + recovery + ["To apply it: \(run(PatchScript.name))"]
+        let apply = "rehearse apply \(Phrase.shellQuoted(folder))"
+        let recovery = steps.recovery.isEmpty ? [] : ["To end the outage, without a restart: \(apply) --recover"]
+        return lines + ["To preview the result: \(forecast)"] + recovery
+            + ["To apply it: read \(folder)/\(PatchIndex.readmeName), and run \(apply)"]
     }
 }

@@ -1,7 +1,8 @@
 import Advice
 import Kubernetes
 import ModelFile
-import RedisCluster
+import Rollouts
+import SavedText
 import Survival
 import SystemModel
 import Wording
@@ -10,21 +11,22 @@ import Wording
 enum RolloutMethod: Equatable {
     /// No pod restarts.
     case none
-    /// The script replaces one pod at a time, after a handover.
-    case controlled(refusesWrites: Bool)
-    /// The script replaces each server with an empty one, because its volume is new.
+    /// `apply` replaces one pod at a time, after a handover.
+    case controlled
+    /// `apply` replaces each server with an empty one, because its volume is new.
     case replacingServers
+    /// The same, but a person must do it: the servers are in Deployments, or some master has no replica.
+    case byHand
     /// An operator replaces the pods, and would undo a hold on its workloads.
     case byOperator
-    /// The pods belong to Deployments, or to a StatefulSet whose partition is the user's, or the script can't log in.
+    /// The pods belong to Deployments, or to a StatefulSet whose partition is the user's, or `apply` can't log in.
     case uncontrolled
     /// The pods lose their files when they restart.
     case losingFiles(canAddClaims: Bool)
 
-    /// - Parameter changesValues: a chart may restart its pods for any change of its values.
-    init(_ fixes: [Proposal], of loaded: LoadedModel, changesValues: Bool = false) {
+    init(_ fixes: [Proposal], of loaded: LoadedModel) {
         guard case .kubernetes(let deployment) = loaded.model.deployment,
-            changesValues || fixes.contains(where: { loaded.model.restartsPods(for: $0.files) })
+            fixes.contains(where: { loaded.mayRestartPods(for: $0.files + $0.filesAfterSteps) })
         else {
             self = .none
             return
@@ -33,7 +35,8 @@ enum RolloutMethod: Equatable {
             set.controller != .deployment && (set.rollsOutByItself || set.updateStrategy == .onDelete)
         }
         if fixes.contains(where: { $0.kind == .ownClaims }) {
-            self = .replacingServers
+            let canReplace = isSteerable && (0..<loaded.model.shape.masters).allSatisfy(loaded.model.shape.hasReplicas)
+            self = canReplace ? .replacingServers : .byHand
         } else if deployment.clusterOperator?.rejoinsServers == true, loaded.model.shape.replicasPerMaster > 0 {
             self = .byOperator
         } else if deployment.files.contains(where: { $0.identity < .worker }) {
@@ -41,10 +44,7 @@ enum RolloutMethod: Equatable {
         } else if case .resource = loaded.owner {
             self = .byOperator
         } else if isSteerable, deployment.login.obstacle(toRunning: Proposal.Kind.handoverCommands) == nil {
-            let model = fixes.compactMap(\.layout).last ?? loaded.model
-            let setsMinimum = fixes.contains { $0.kind == .minReplicas }
-            let minimum = setsMinimum ? (model.conf.minReplicasToWrite == 0 ? 1 : 0) : model.conf.minReplicasToWrite
-            self = .controlled(refusesWrites: model.shape.replicasPerMaster <= minimum)
+            self = .controlled
         } else {
             self = .uncontrolled
         }
@@ -58,17 +58,29 @@ enum RolloutMethod: Equatable {
         }
         return switch self {
         case .none: nil
-        case .controlled(refusesWrites: false):
-            "commands.sh restarts each pod once, without downtime: each master hands over first."
-        case .controlled(refusesWrites: true):
-            "commands.sh restarts each pod once. A shard that has no replica to spare takes no writes meanwhile."
-        case .replacingServers: "commands.sh replaces each server with an empty one, which copies its shard's data."
+        case .controlled: "Each pod restarts once, and a master with a replica hands over first."
+        case .replacingServers: "Each server is replaced with an empty one, which copies its shard's data."
+        case .byHand: "You must replace each server with an empty one by hand."
         case .byOperator:
-            "The operator restarts every pod in its own way, which commands.sh can't hold back\(cost ?? "")."
-        case .uncontrolled: "Kubernetes restarts every pod once, which commands.sh can't hold back\(cost ?? "")."
+            "The operator restarts every pod in its own way, which Rehearse can't hold back\(cost ?? "")."
+        case .uncontrolled: "Kubernetes restarts every pod once, which Rehearse can't hold back\(cost ?? "")."
         case .losingFiles(let canAddClaims):
             "WARNING: applying this restarts every pod, and the pods lose their files on restart: "
                 + (canAddClaims ? "add claims first." : "move the data to a new cluster with volumes instead.")
         }
+    }
+}
+
+extension LoadedModel {
+    /// A new configuration changes the pod template too, if a chart has its checksum there, or kustomize its hash.
+    fileprivate func mayRestartPods(for change: FileChange) -> Bool {
+        if model.restartsPods(for: change) { return true }
+        if case .chart = owner {
+            // A chart may also list its pods in a variable, so only new objects are certain to restart nothing.
+            return change.edits.contains { if case .object = $0 { false } else { true } }
+        }
+        let names = editable.configMaps.compactMap { $0["metadata"]?["name"]?.text }
+        return names.contains { ObjectChange.generatorName(ofConfigMap: $0) != nil }
+            && change.edits.contains { if case .directive = $0 { true } else { false } }
     }
 }

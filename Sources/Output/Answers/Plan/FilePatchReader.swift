@@ -1,10 +1,14 @@
 import Parallelism
 import Patching
 import Advice
+import Assessment
 import Capacity
+import ClusterModel
 import Dataset
 import Findings
 import ModelFile
+import RolloutSimulation
+import Rollouts
 import SystemModel
 
 /// Applies fixes as the owner of the files would, and reads the cluster back.
@@ -14,6 +18,7 @@ final class FilePatchReader: PatchReader {
     /// The changes to the model that the command makes after reading it.
     private let adjust: @Sendable (LoadedModel) -> SystemModel
     private let findings = Memo<String, [Finding]>()
+    private let costs = Memo<[String], RolloutCost?>()
     private let obstacles = Memo<FileChange, String?>()
 
     init(
@@ -63,6 +68,25 @@ final class FilePatchReader: PatchReader {
             let isOfOperator = if case .resource = loaded.owner { true } else { false }
             let files = ChangedFiles(change, of: loaded, rereader: isOfOperator ? rereader : nil)
             return files.omissions.first { !$0.isPossible }.map { "\($0.what) can't be set: \($0.why)" }
+        }
+    }
+
+    /// - Parameter after: the cluster with the fixes, if it has been read already.
+    func rolloutForecast(of fixes: [Proposal], after: SystemModel? = nil) -> RolloutForecast? {
+        guard !fixes.isEmpty, let after = after ?? read(fixes)?.model else { return nil }
+        return RolloutForecast(FixRollout(fixes, of: loaded).plan(), from: loaded.model, to: after)
+    }
+
+    /// The simulated cost of applying fixes; nil if there is no forecast, or after an interruption. The screen and the
+    /// folder share it.
+    func cost(of fixes: [Proposal], after: Assessment? = nil) -> RolloutCost? {
+        costs.value(for: fixes.map(\.title)) {
+            guard let forecast = rolloutForecast(of: fixes, after: after?.model) else { return nil }
+            let effort = after?.effort ?? Effort(runCount: 1, seed: 1, threads: 1)
+            // Each run has a handover for every shard, so a large cluster needs only one.
+            let count = forecast.model.shape.nodes > 12 ? 1 : 3
+            let runs = effort.map(forecast.model, RemoteControl.scenario, count: count, forecast.cost)
+            return runs.flatMap(RolloutCost.init(ofRuns:))
         }
     }
 

@@ -3,6 +3,7 @@ import Assessment
 import Availability
 import ModelFile
 import RedisCluster
+import Rollouts
 import Statistics
 import Survival
 import SystemModel
@@ -14,9 +15,24 @@ struct PlanReport {
     let today: Assessment
     let reader: FilePatchReader
     /// The conditions of `--goal`.
-    var conditions: [String] = []
+    let conditions: [String]
     /// The year before and after, by the same method; nil if there is none.
     var years: (before: YearForecast, after: YearForecast)?
+
+    private let cost: RolloutCost?
+
+    /// Simulates the plan's rollout.
+    init(
+        plan: Plan, today: Assessment, reader: FilePatchReader, conditions: [String] = [],
+        years: (before: YearForecast, after: YearForecast)? = nil
+    ) {
+        (self.plan, self.today, self.reader, self.conditions, self.years) = (plan, today, reader, conditions, years)
+        cost = reader.cost(of: plan.fixes, after: plan.after)
+    }
+
+    func patch(for input: ClusterInput) -> PlannedPatch {
+        PlannedPatch(fixes: plan.fixes, reader: reader, input: input, benefits: plan.steps.map(benefit))
+    }
 
     private var state: ClusterState { today.state }
     private var text: DeficitText { DeficitText(state: state) }
@@ -71,7 +87,10 @@ struct PlanReport {
         summary.year = (years?.after ?? plan.year).map(YearSummary.init)
         summary.withoutNewWorkers = plan.withoutNewWorkers.map(reach)
         let restart = today.knownResults(of: .rollingRestart).worst?.downtime.p50.value
-        summary.rollout = RolloutMethod(plan.fixes, of: reader.loaded).sentence(restartDowntime: restart)
+        summary.rollout = FixRollout(plan.fixes, of: reader.loaded).sentence(cost: cost, restartDowntime: restart)
+        if let cost, cost.failure == nil {
+            (summary.rolloutSeconds, summary.rolloutDowntimeSeconds) = (cost.seconds, cost.downtime)
+        }
         return summary
     }
 

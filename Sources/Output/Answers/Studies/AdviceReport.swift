@@ -219,7 +219,7 @@ extension AdviseResult {
             return (AdviceStudy(Planner(today, goal: request.goal, reader: reader)), today)
         }
         let plan = study.plan.map { PlanReport(plan: $0, today: today, reader: reader, conditions: request.conditions) }
-        let patch = plan.map { PlannedPatch(fixes: $0.plan.fixes, reader: reader, input: options.input) }
+        let patch = plan?.patch(for: options.input)
         let report = AdviceReport(
             model: loaded.model, study: study, plan: plan, options: options, arguments: arguments,
             loaded: loaded)

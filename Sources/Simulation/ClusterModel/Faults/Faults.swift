@@ -109,7 +109,10 @@ extension ClusterSimulation {
             availability.shardHistory.begin(at: faultTime)
             countShards(at: events.now)
         }
-        let action = scenario.timeline[index].action
+        inject(scenario.timeline[index].action, as: index)
+    }
+
+    func inject(_ action: Action, as index: Int) {
         let groups = targetGroups(of: action)
         let targets = ClusterSimulation.distinct(groups)
         let partners = action.partner.map { resolve($0) } ?? []

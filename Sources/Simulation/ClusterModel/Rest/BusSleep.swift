@@ -132,7 +132,7 @@ extension Event {
                 true
             }
         case .replication, .fault, .cutEnds, .start, .loaded, .resume, .exit, .starved, .portClosed, .thaw, .creation,
-            .order, .asked, .handOver, .warmUpEnds:
+            .order, .asked, .handOver, .warmUpEnds, .remoteCall:
             true
         }
     }

@@ -1,0 +1,135 @@
+import Apply
+import ArgumentParser
+import Foundation
+import SavedText
+
+struct ApplyCommand: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "apply",
+        abstract: "Carry out the plan that --patch has written, or undo it.",
+        discussion: """
+            EXAMPLES
+              rehearse apply fix --dry-run
+              rehearse apply fix
+              rehearse apply fix --undo
+
+            This is the only command that changes your cluster. It checks the cluster, shows the steps, and asks. \
+            If it is interrupted, run it again.
+
+            The exit status is 0 if the result is verified, 1 if it refused or stopped, and 3 if all steps ran but \
+            the plan's forecast may not hold. Each wait ends after WAIT_SECONDS (600). See rehearse man apply.
+            """)
+
+    @Argument(help: ArgumentHelp("The folder that --patch has written.", valueName: "folder"), completion: .directory)
+    var folder: String
+
+    @Flag(name: [.short, .long], help: "Don't ask before the first change. Required without a terminal.")
+    var yes = false
+
+    @Flag(help: "Run the checks, have the API server validate each change, and change nothing.")
+    var dryRun = false
+
+    @Flag(help: "Restore the objects, settings and roles from before the plan.")
+    var undo = false
+
+    @Flag(help: "End the outage that the cluster had when the plan was made.")
+    var recover = false
+
+    @Flag(help: "Leave out the closing forecast.")
+    var noForecast = false
+
+    @OptionGroup(title: "Kubernetes") var kubectl: KubectlArguments
+    @OptionGroup(title: "Servers without Kubernetes") var connection: ConnectionArguments
+
+    func run() throws {
+        let session = try ApplySession(request(), terminal: StandardTerminal())
+        guard yes || dryRun || isatty(STDIN_FILENO) == 1 else {
+            throw ValidationError("there is no terminal to ask on: add --yes, or --dry-run to see the steps")
+        }
+        // A signal that nohup ignores stays ignored.
+        let ignoresHangUp = unsafeBitCast(signal(SIGHUP, SIG_IGN), to: Int.self) == unsafeBitCast(SIG_IGN, to: Int.self)
+        Interruption.install(signals: [SIGINT, SIGTERM] + (ignoresHangUp ? [] : [SIGHUP]))
+        switch session.run() {
+        case .succeeded: break
+        case .unverified: throw ExitCode(3)
+        case .failed(let message):
+            Console.error(message)
+            throw ExitCode(Interruption.isRequested ? Interruption.exitStatus : Rehearse.invalidInput)
+        }
+    }
+
+    private func request() throws -> ApplyRequest {
+        var request = ApplyRequest(folder: folder)
+        (request.isApproved, request.isDryRun, request.isUndo, request.isRecovery) = (yes, dryRun, undo, recover)
+        (request.forecasts, request.kubectl) = (!noForecast, kubectl.options)
+        request.variables = ProcessInfo.processInfo.environment.filter { !$0.value.isEmpty }
+        if let text = request.variables["WAIT_SECONDS"] {
+            guard let seconds = UInt32(text) else { throw ValidationError("WAIT_SECONDS must be a whole number") }
+            request.patience = Double(seconds)
+        }
+        var access = connection
+        if let text = request.variables["CLI_OPTIONS"] {
+            let words = text.split(whereSeparator: \.isWhitespace).map(String.init).filter { $0 != "--no-auth-warning" }
+            // The parser's own message could repeat a password.
+            guard let parsed = try? ConnectionArguments.parse(words + connection.words) else {
+                throw ValidationError(
+                    "CLI_OPTIONS may have --user, --tls, --cacert, --cert, --key, --sni and --insecure; put the "
+                        + "password in REDISCLI_AUTH")
+            }
+            access = parsed
+            access.askPassword = connection.askPassword
+        }
+        request.connection = try access.options()
+        access.passwordFile = nil
+        request.clientOptions = access.words
+        return request
+    }
+}
+
+struct KubectlArguments: ParsableArguments {
+    @Option(name: [.short, .long], help: ArgumentHelp("The namespace, if the plan has none.", valueName: "name"))
+    var namespace: String?
+
+    @Option(help: ArgumentHelp("The context. (default: the plan's, or else the current one)", valueName: "name"))
+    var context: String?
+
+    @Option(help: ArgumentHelp("The kubeconfig file.", valueName: "file"))
+    var kubeconfig: String?
+
+    @Option(help: ArgumentHelp("The kubeconfig cluster.", valueName: "name"))
+    var cluster: String?
+
+    @Option(name: .customLong("as"), help: ArgumentHelp("The user to impersonate.", valueName: "name"))
+    var asUser: String?
+
+    @Option(help: ArgumentHelp("A group to impersonate. Repeatable.", valueName: "name"))
+    var asGroup: [String] = []
+
+    var options: KubectlOptions {
+        var options = KubectlOptions()
+        (options.namespace, options.context, options.kubeconfig) = (namespace, context, kubeconfig)
+        (options.cluster, options.user, options.groups) = (cluster, asUser, asGroup)
+        return options
+    }
+}
+
+private struct StandardTerminal: ApplyTerminal {
+    var isInterrupted: Bool { Interruption.isRequested }
+
+    /// A rollout goes on if nobody reads its output any more.
+    func show(_ line: String) {
+        _ = StandardStream.output.write(ArraySlice((PrintableText.line(of: line) + "\n").utf8))
+    }
+
+    func readLine() -> String? {
+        var (line, byte): ([UInt8], UInt8) = ([], 0)
+        var input = pollfd(fd: STDIN_FILENO, events: Int16(POLLIN), revents: 0)
+        while !isInterrupted, line.count < 4096 {
+            guard poll(&input, 1, 100) > 0 else { continue }
+            guard read(STDIN_FILENO, &byte, 1) == 1 else { return nil }
+            if byte == UInt8(ascii: "\n") { return String(decoding: line, as: UTF8.self) }
+            line.append(byte)
+        }
+        return nil
+    }
+}

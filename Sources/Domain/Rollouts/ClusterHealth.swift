@@ -1,0 +1,112 @@
+import RedisCluster
+
+/// The place of a server in the cluster. A shard is named by its first slot, which a failover does not change.
+package struct ShardRole: Sendable, Equatable, Codable {
+    package var shard: Int
+    package var isMaster: Bool
+}
+
+extension ObservedCluster {
+    /// The roles of the servers that answer, and that own slots or follow a master that does.
+    package var roles: [String: ShardRole] {
+        var shards: [NodeName: Int] = [:]
+        for case let status? in servers.lazy.map(\.status) { shards[status.id] = status.slots.map(\.lowerBound).min() }
+        var roles: [String: ShardRole] = [:]
+        for server in servers {
+            guard let status = server.status, let shard = shards[status.master ?? status.id] else { continue }
+            roles[server.name] = ShardRole(shard: shard, isMaster: status.master == nil)
+        }
+        return roles
+    }
+
+    /// The first reason why it is not safe to take one of these servers away; nil if all run, are in sync, and agree on
+    /// each other's roles.
+    static func problem(among servers: [Server]) -> String? {
+        var members: [NodeName: (name: String, master: NodeName?)] = [:]
+        for server in servers {
+            if let problem = server.problem { return problem }
+            if let status = server.status { members[status.id] = (server.name, status.master) }
+        }
+        for server in servers {
+            guard let status = server.status else { continue }
+            if let master = status.master, members[master] == nil || members[master]?.master != nil {
+                return "\(server.name) follows no master of the cluster"
+            }
+            var known = 1
+            for peer in status.peers {
+                guard let member = members[peer.id] else { continue }
+                known += 1
+                if !peer.isReachable { return "\(server.name) does not reach \(member.name)" }
+                if peer.master != member.master { return "\(server.name) has not learnt the role of \(member.name)" }
+            }
+            if known < servers.count { return "\(server.name) knows only \(known) of \(servers.count) servers" }
+        }
+        return nil
+    }
+
+    /// The masters that answer own all slots, and accept writes.
+    var isWritable: Bool {
+        let masters = servers.compactMap(\.status).filter { $0.ownsSlots && $0.isClusterOK }
+        return masters.flatMap(\.slots).reduce(0) { $0 + $1.count } == 16384
+    }
+}
+
+extension ObservedCluster.Server {
+    /// Why it gave no answer; nil if it did.
+    var silence: String? {
+        if case .failure(let failure) = reply { "\(name) does not answer: \(failure)" } else { nil }
+    }
+
+    var problem: String? {
+        if pod?.isTerminating == true { return "\(name) is terminating" }
+        guard let status else { return silence }
+        if !status.isClusterOK { return "cluster_state is not ok on \(name)" }
+        if status.master != nil, !status.isInSync { return "\(name) is not in sync with its master" }
+        if status.isMigrating { return "\(name) has an open slot migration" }
+        return pod?.isReady == false ? "\(name) is not Ready" : nil
+    }
+}
+
+extension RolloutPlan {
+    /// Why this is not the cluster with these node IDs; nil if it is, as far as its servers answer.
+    package func mismatch(with cluster: ObservedCluster, nodeIDs: [String: String]) -> String? {
+        for server in cluster.servers {
+            guard let planned = nodeIDs[server.name], let id = server.status?.id.text, id != planned else { continue }
+            return "this is not the planned cluster: \(server.name) has node ID \(id), and the plan is for \(planned)"
+        }
+        return nil
+    }
+
+    /// Why the plan must not begin on this cluster; nil if it may.
+    package func objection(to cluster: ObservedCluster) -> String? {
+        if let refusal { return refusal }
+        guard change?.isInstallation != true else { return nil }
+        let planned = servers.filter { !$0.isNew }
+        for name in workloads {
+            let count = planned.count { $0.workload == name }
+            let found = cluster.workloads.first { $0.name == name }
+            guard count > 0, found?.replicas != count else { continue }
+            return found.map { "\(name) has \($0.replicas) replicas, and the plan is for \(count)" }
+                ?? "\(name) does not exist in this namespace"
+        }
+        guard unverifiable == nil else { return nil }
+        let ids = Dictionary(planned.map { ($0.name, $0.nodeID) }) { $1 }.compactMapValues(\.self)
+        if let mismatch = mismatch(with: cluster, nodeIDs: ids) { return mismatch }
+        let found = planned.compactMap { cluster[$0.name] }
+        switch precondition {
+        case .none: return nil
+        case .writable: return cluster.isWritable ? nil : "the cluster is down: run this with --recover first"
+        case .healthy:
+            if let problem = ObservedCluster.problem(among: found) { return "the cluster is not healthy: \(problem)" }
+        }
+        if let count = found.first?.status?.peers.count(where: \.isReachable), count + 1 != planned.count {
+            return "the cluster has \(count + 1) servers, and the plan is for \(planned.count)"
+        }
+        let changed = planned.first { server in
+            guard let master = server.master, let status = cluster[server.name]?.status else { return false }
+            return cluster[master]?.status?.id != status.master ?? status.id
+        }
+        guard let changed, steps.contains(where: \.assumesRoles) else { return nil }
+        return "the role of \(changed.name) has changed since the plan was made"
+    }
+}

@@ -1,0 +1,62 @@
+/// The Kubernetes objects that a plan changes or creates. Paths are relative to the plan's folder.
+package struct ObjectChange: Sendable, Equatable, Codable {
+    package struct Patch: Sendable, Equatable, Codable {
+        /// Such as `statefulset/redis`.
+        package var resource: String
+        package var file: String
+
+        package init(resource: String, file: String) { (self.resource, self.file) = (resource, file) }
+
+        package var isCustomResource: Bool { resource.prefix { $0 != "/" }.count { $0 == "." } > 1 }
+
+        /// The value of `kubectl patch --type`.
+        package var type: String {
+            resource.hasPrefix("statefulset/") || resource.hasPrefix("deployment/") ? "strategic" : "merge"
+        }
+    }
+
+    package struct Release: Sendable, Equatable, Codable {
+        /// The user is asked for a name or a chart that is nil.
+        package var name: String?
+        package var chart: String?
+        package var version: String?
+        package var valuesFiles: [String]
+
+        package init(name: String?, chart: String?, version: String? = nil, valuesFiles: [String]) {
+            (self.name, self.chart, self.version, self.valuesFiles) = (name, chart, version, valuesFiles)
+        }
+    }
+
+    /// A field of an object as it was in the input. Only a short digest is kept, because it may hold a password.
+    package struct Fingerprint: Sendable, Equatable, Codable {
+        package var resource: String
+        package var field: String
+        package var digest: String
+
+        package init(resource: String, field: String, digest: String) {
+            (self.resource, self.field, self.digest) = (resource, field, digest)
+        }
+    }
+
+    /// Files for `kubectl apply`.
+    package var manifests: [String] = []
+    package var patches: [Patch] = []
+    package var release: Release?
+    /// StatefulSets that are deleted and created again while their pods keep running, because they get claims.
+    package var recreated: [String] = []
+    package var fingerprints: [Fingerprint] = []
+    /// The version markers of hooks and probes that the user adds by hand. The workloads must have them afterwards.
+    package var manualMarkers: [String] = []
+    /// It installs a new cluster, so none of its objects may exist.
+    package var isInstallation: Bool = false
+    /// A Secret to create with a random password, unless it exists.
+    package var passwordSecret: String?
+
+    package init() {}
+
+    /// The name of a ConfigMap without the hash that kustomize's configMapGenerator appends; nil if it has none.
+    package static func generatorName(ofConfigMap name: String) -> String? {
+        let hasHash = name.dropLast(10).hasSuffix("-") && name.suffix(10).allSatisfy("bcdfghkmt2456789".contains)
+        return hasHash ? String(name.dropLast(11)) : nil
+    }
+}

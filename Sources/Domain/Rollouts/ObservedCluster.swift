@@ -1,0 +1,123 @@
+package import RedisCluster
+
+/// A call to a cluster that failed. It may still have taken effect.
+package struct CallFailure: Error, Sendable, Equatable, CustomStringConvertible {
+    package var description: String
+    /// Another attempt would fail in the same way.
+    package var isFinal: Bool
+
+    package init(_ description: String, isFinal: Bool = false) {
+        (self.description, self.isFinal) = (description, isFinal)
+    }
+}
+
+/// A cluster as a driver has just read it. If Kubernetes can't be read, there is no such value.
+package struct ObservedCluster: Sendable {
+    package struct Server: Sendable {
+        package var name: String
+        /// Nil if it does not exist, or without Kubernetes.
+        package var pod: Pod?
+        package var reply: Result<ServerStatus, CallFailure>
+
+        package init(name: String, pod: Pod?, reply: Result<ServerStatus, CallFailure>) {
+            (self.name, self.pod, self.reply) = (name, pod, reply)
+        }
+
+        package var status: ServerStatus? { if case .success(let status) = reply { status } else { nil } }
+    }
+
+    package struct Pod: Sendable {
+        package var worker: String?
+        /// The server's container is running.
+        package var isRunning: Bool = false
+        package var isReady: Bool = false
+        package var isTerminating: Bool = false
+        /// It was not created from its workload's current template.
+        package var isOutdated: Bool = false
+        /// The memory limit in its spec, and that of its running container; bytes.
+        package var memoryLimit: (wanted: Int64?, actual: Int64?)
+        /// Its memory can be raised without a restart.
+        package var canResize: Bool = false
+
+        package init(worker: String?) { self.worker = worker }
+    }
+
+    package struct Workload: Sendable {
+        package var name: String
+        package var replicas: Int
+        /// Its update strategy, in the driver's own form. Nil for OnDelete, with which it replaces no pod by itself.
+        package var strategy: String?
+        /// Its controller has seen its latest change, so `Pod.isOutdated` can be trusted.
+        package var isCurrent: Bool
+
+        package init(name: String, replicas: Int, strategy: String?, isCurrent: Bool) {
+            (self.name, self.replicas, self.strategy, self.isCurrent) = (name, replicas, strategy, isCurrent)
+        }
+    }
+
+    package struct Worker: Sendable {
+        package var name: String
+        package var zone: String?
+        package var isCordoned: Bool
+        package var isReady: Bool
+        package var labels: [String: String] = [:]
+
+        package init(name: String, zone: String?, isCordoned: Bool, isReady: Bool) {
+            (self.name, self.zone, self.isCordoned, self.isReady) = (name, zone, isCordoned, isReady)
+        }
+    }
+
+    package var servers: [Server]
+    /// The plan's workloads that exist.
+    package var workloads: [Workload]
+    /// Empty unless the controller needs them.
+    package var workers: [Worker]
+
+    package init(servers: [Server], workloads: [Workload] = [], workers: [Worker] = []) {
+        (self.servers, self.workloads, self.workers) = (servers, workloads, workers)
+    }
+
+    package subscript(name: String) -> Server? { servers.first { $0.name == name } }
+}
+
+/// One server's answers to CLUSTER NODES, CLUSTER INFO, INFO and CONFIG GET.
+package struct ServerStatus: Sendable {
+    /// Its view of another server.
+    package struct Peer: Sendable {
+        package var id: NodeName
+        package var master: NodeName?
+        /// It is connected, and flagged neither PFAIL nor FAIL.
+        package var isReachable: Bool
+
+        package init(id: NodeName, master: NodeName?, isReachable: Bool) {
+            (self.id, self.master, self.isReachable) = (id, master, isReachable)
+        }
+    }
+
+    package var id: NodeName
+    /// Nil for a master.
+    package var master: NodeName?
+    package var slots: [ClosedRange<Int>]
+    package var peers: [Peer]
+    package var isClusterOK: Bool = false
+    /// It is a replica whose link to its master is up.
+    package var isInSync: Bool = false
+    /// It is in a full resync.
+    package var isSyncing: Bool = false
+    package var offset: Int64 = 0
+    package var isMigrating: Bool = false
+    package var hasKeys: Bool = false
+    /// The AOF is on, and its first rewrite has succeeded.
+    package var hasAOF: Bool = false
+    package var usedMemory: Int64 = 0
+    /// It lacks the directives that the server refuses to show.
+    package var settings: [String: String] = [:]
+
+    package init(id: NodeName, master: NodeName?, slots: [ClosedRange<Int>], peers: [Peer]) {
+        (self.id, self.master, self.slots, self.peers) = (id, master, slots, peers)
+    }
+
+    package var ownsSlots: Bool { !slots.isEmpty }
+
+    func peer(_ id: NodeName) -> Peer? { peers.first { $0.id == id } }
+}

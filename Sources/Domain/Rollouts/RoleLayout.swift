@@ -1,0 +1,61 @@
+import SystemModel
+
+/// The roles of an observed cluster on its workers, for the same rules that the planner uses.
+struct RoleLayout {
+    private let names: [String]
+    /// The first slot of each shard of `situation`.
+    private let shards: [Int]
+    private let workers: [String]
+    private let zones: [FaultDomain]
+    private var situation: Situation
+
+    init(_ cluster: ObservedCluster, coversZones: Bool) {
+        let roles = cluster.roles
+        let servers = cluster.servers.filter { roles[$0.name] != nil }
+        names = servers.map(\.name)
+        shards = Set(roles.values.map(\.shard)).sorted()
+        let members = shards.map { shard in
+            [true, false].flatMap { isMaster in
+                servers.indices.filter { roles[servers[$0].name] == ShardRole(shard: shard, isMaster: isMaster) }
+            }
+        }
+        situation = Situation(workers: servers.map { $0.pod?.worker }, shards: members)
+        workers = Set(servers.compactMap { $0.pod?.worker }).sorted()
+        zones = Set(coversZones ? cluster.workers.compactMap(\.zone) : []).sorted().map { zone in
+            FaultDomain(key: "zone", name: zone, workers: cluster.workers.filter { $0.zone == zone }.map(\.name))
+        }
+    }
+
+    var roles: [String: ShardRole] {
+        var roles: [String: ShardRole] = [:]
+        for (shard, servers) in zip(shards, situation.shards) {
+            for server in servers { roles[names[server]] = ShardRole(shard: shard, isMaster: server == servers[0]) }
+        }
+        return roles
+    }
+
+    private var fatalLosses: Int {
+        workers.count { !situation.losing(worker: $0).recovers } + zones.count { !situation.losing($0).recovers }
+    }
+
+    var isSafe: Bool { fatalLosses == 0 }
+
+    private func replacing(_ new: Situation?) -> RoleLayout {
+        var layout = self
+        layout.situation = new ?? situation
+        return layout
+    }
+
+    var withSeparateReplicas: RoleLayout { replacing(Rearrangement(separating: situation, domains: zones)?.result) }
+
+    private var withSpreadMasters: RoleLayout {
+        replacing(Promotions(spreading: situation, workers: workers, domains: zones)?.result)
+    }
+
+    /// Handovers are preferred, because a reassignment costs a full resync.
+    func secured(keepsShards: Bool) -> RoleLayout {
+        guard !isSafe else { return self }
+        let options = [withSpreadMasters] + (keepsShards ? [] : [withSeparateReplicas.withSpreadMasters])
+        return options.min { $0.fatalLosses < $1.fatalLosses } ?? self
+    }
+}

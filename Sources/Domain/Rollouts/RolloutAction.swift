@@ -1,0 +1,59 @@
+package import RedisCluster
+
+/// The controller's answer to an observation.
+package enum RolloutDecision: Sendable, Equatable {
+    case perform(RolloutAction)
+    /// With the condition that does not hold yet.
+    case wait(String)
+    case stop(String)
+    case done
+}
+
+/// One call that a driver makes.
+package enum RolloutAction: Sendable, Hashable {
+    case tell(String)
+    /// Waits until a person confirms a manual step.
+    case ask(String, details: [String])
+
+    case handOver(from: String, to: String)
+    case replicate(String, master: String)
+    case meet([String], other: String)
+    case forget(NodeName, on: [String])
+    case configure([String], directive: String, value: String)
+    case fixSlots(from: String)
+    case createCluster(replicas: Int)
+
+    /// `mayOwnSlots` is for a master without a replica, and for a pod whose server does not run.
+    case deletePod(String, mayOwnSlots: Bool)
+    case resize(String, request: String, limit: String)
+    case cordon([String], Bool)
+    case scale(String, replicas: Int)
+    case scaleResource(String, patch: String)
+    /// Nil is OnDelete.
+    case setStrategy(String, String?)
+
+    /// The driver compares the objects itself, and writes only those that differ.
+    case applyChange, finishChange, revertChange, finishRevert
+}
+
+extension RolloutAction {
+    /// The most that a replica may be behind when it takes over, bytes. The failback job has the same limit.
+    static let maxLag: Int64 = 1 << 20
+
+    /// An observation of all servers takes seconds, so the servers that an action could harm are read again just before
+    /// it. Returns the reason to hold it back.
+    func obstacle(reading status: (String) throws(CallFailure) -> ServerStatus) throws(CallFailure) -> String? {
+        switch self {
+        case .handOver(let from, let to):
+            // In this order, the writes between the two reads don't count as lag.
+            let (master, replica) = (try status(from), try status(to))
+            guard master.ownsSlots, replica.master == master.id, replica.isInSync else {
+                return "\(to) is not in sync with \(from)"
+            }
+            return master.offset - replica.offset > Self.maxLag ? "\(to) is more than 1 MiB behind \(from)" : nil
+        case .deletePod(let server, mayOwnSlots: false):
+            return try status(server).ownsSlots ? "\(server) has become a master" : nil
+        default: return nil
+        }
+    }
+}

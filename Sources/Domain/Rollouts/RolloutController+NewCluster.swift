@@ -1,0 +1,65 @@
+/// The steps that create a cluster from a design.
+extension RolloutController {
+    func requireWorkers(labelled label: (key: String, value: String), count: Int, zones: Int, summary: String)
+        -> RolloutDecision?
+    {
+        let pool = cluster.workers.filter { $0.labels[label.key] == label.value }
+        let byZone = Dictionary(grouping: pool, by: \.zone).mapValues(\.count)
+        let spread = (byZone.values.max() ?? 0) - (byZone.values.min() ?? 0)
+        let isEven = byZone[nil] == nil && byZone.count == zones && spread <= 1
+        if pool.count == count, zones == 1 || isEven { return nil }
+        let text = "\(label.key)=\(label.value)"
+        return once(.ask("label \(summary)", details: ["kubectl label node NAME... \(text)"]))
+            ?? .stop("the label \(text) must be on \(summary), and on no other")
+    }
+
+    func createCluster(replicas: Int) -> RolloutDecision? {
+        let exists = members.contains { $0.status?.ownsSlots == true }
+        return awaitAnswers() ?? (exists ? nil : .perform(.createCluster(replicas: replicas)))
+    }
+
+    /// - Parameter seats: the fullest zones first, and in each the fullest workers first.
+    mutating func assignRoles(_ seats: [RolloutStep.Seat]) -> RolloutDecision? {
+        guard progress.roles.isEmpty else { return reachRoles() }
+        if let decision = awaitHealth() { return decision }
+        if let used = members.first(where: { $0.status?.hasKeys == true }) {
+            return .stop("\(used.name) has keys, so this is not a new cluster: run rehearse on it")
+        }
+        guard let pods = pods(on: seats) else {
+            return .stop("the pods are not spread as planned: see kubectl get pods -o wide")
+        }
+        let actual = cluster.roles
+        var free = Set(actual.values.map(\.shard))
+        let masters = seats.indices.filter { seats[$0].master == $0 }
+        guard masters.count == free.count else { return .stop("the cluster does not have \(masters.count) shards") }
+        var shards: [Int: Int] = [:]
+        for seat in masters { shards[seat] = actual[pods[seat]].flatMap { free.remove($0.shard) } }
+        for seat in masters where shards[seat] == nil { shards[seat] = free.min().flatMap { free.remove($0) } }
+        for (index, seat) in seats.enumerated() {
+            progress.roles[pods[index]] = shards[seat.master].map {
+                ShardRole(shard: $0, isMaster: seat.master == index)
+            }
+        }
+        return reachRoles()
+    }
+
+    /// The pod for each seat; nil if two pods share a worker or a zone that the seats keep separate.
+    private func pods(on seats: [RolloutStep.Seat]) -> [String]? {
+        typealias Location = (pod: String, worker: String, zone: String)
+        let locations = members.map { server -> Location in
+            let worker = cluster.workers.first { $0.name == server.pod?.worker }
+            return (server.name, worker?.name ?? "", worker?.zone ?? "")
+        }
+        func rank(_ own: Location) -> (Int, String, Int, String, String) {
+            let inZone = locations.count { $0.zone == own.zone }
+            let onWorker = locations.count { $0.worker == own.worker }
+            return (-inZone, own.zone, -onWorker, own.worker, own.pod)
+        }
+        let seated = Array(zip(locations.sorted { rank($0) < rank($1) }, seats))
+        let isCrowded = zip(seated, seated.dropFirst()).contains { one, next in
+            one.0.zone == next.0.zone && one.1.zone != next.1.zone
+                || one.0.worker == next.0.worker && one.1.worker != next.1.worker
+        }
+        return isCrowded || locations.count != seats.count ? nil : seated.map(\.0.pod)
+    }
+}

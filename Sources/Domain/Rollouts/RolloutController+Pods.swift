@@ -1,0 +1,159 @@
+import Kubernetes
+import RedisCluster
+
+/// The steps that concern pods, workloads and workers.
+extension RolloutController {
+    /// Clients learn of a new master from the old one, so the old one keeps running for this long.
+    private static let redirectionSeconds: Double = 2
+
+    // MARK: Replacing pods
+
+    func awaitWorkloads() -> RolloutDecision? {
+        for name in Set(plan.servers.filter { !$0.isNew }.compactMap(\.workload)).sorted() {
+            guard let workload = cluster.workloads.first(where: { $0.name == name }) else {
+                return .wait("\(name) does not exist")
+            }
+            if !workload.isCurrent { return .wait("Kubernetes has not processed the change of \(name)") }
+        }
+        return nil
+    }
+
+    mutating func hold() -> RolloutDecision? {
+        guard let workload = cluster.workloads.first(where: { $0.strategy != nil }) else { return nil }
+        progress.original.strategies[workload.name] = workload.strategy
+        return .perform(.setStrategy(workload.name, nil))
+    }
+
+    private func release() -> RolloutDecision? {
+        let held = cluster.workloads.first { $0.strategy == nil && progress.original.strategies[$0.name] != nil }
+        return held.map { .perform(.setStrategy($0.name, progress.original.strategies[$0.name])) }
+    }
+
+    /// The order is that of a rolling update, which the forecast of the placement assumes. With new claims it is the
+    /// reverse: a StatefulSet's controller does not get past a running pod that lacks its claim.
+    mutating func replacePods(newVolumes: Bool) -> RolloutDecision? {
+        if let decision = awaitWorkloads() ?? (newVolumes ? rejoinEmptyServer() : nil) { return decision }
+        let names = Set(members.filter { $0.pod?.isOutdated == true }.map(\.name))
+        let outdated = plan.servers.filter { names.contains($0.name) }
+            .sorted { ($0.ordinal ?? 0, $0.name) < ($1.ordinal ?? 0, $1.name) }.map(\.name)
+        guard let next = newVolumes ? outdated.first : outdated.last else { return reachRoles() ?? release() }
+        return hold() ?? replaceBrokenPod(among: outdated) ?? restart(next, mayLoseData: newVolumes)
+    }
+
+    /// Deletes a pod once the cluster is healthy, and its server is no master.
+    private mutating func restart(_ server: String, mayLoseData: Bool = false) -> RolloutDecision {
+        if let decision = reachRoles(exceptMasterOf: progress.roles[server]?.shard) { return decision }
+        if status(of: server)?.ownsSlots == true {
+            if successor(of: server) != nil || mayLoseData { return stepDown(server) }
+            return .perform(.deletePod(server, mayOwnSlots: true))
+        }
+        guard hasPassed(Self.redirectionSeconds, since: progress.demotions[server]) else {
+            return .wait("\(server) still redirects clients to its successor")
+        }
+        return .perform(.deletePod(server, mayOwnSlots: false))
+    }
+
+    /// A pod whose template is at fault never gets healthy, so it is replaced first, if the cluster can do without it.
+    private func replaceBrokenPod(among outdated: [String]) -> RolloutDecision? {
+        guard mayBeUnhealthy, members.allSatisfy({ $0.pod?.isTerminating != true }) else { return nil }
+        let servers = outdated.compactMap { cluster[$0] }
+        if let stopped = servers.first(where: { $0.pod?.isRunning == false }) {
+            return .perform(.deletePod(stopped.name, mayOwnSlots: true))
+        }
+        guard cluster.isWritable, members.allSatisfy({ outdated.contains($0.name) || $0.problem == nil }),
+            let broken = servers.first(where: { $0.problem != nil && $0.status?.ownsSlots != true })
+        else { return nil }
+        // The other masters own all slots, so a server that does not answer owns none.
+        return .perform(.deletePod(broken.name, mayOwnSlots: broken.status == nil))
+    }
+
+    /// A server with a new volume has a new node ID, and knows no other server.
+    private mutating func rejoinEmptyServer() -> RolloutDecision? {
+        for server in members {
+            guard let id = server.status?.id, let old = progress.nodeIDs[server.name].flatMap(NodeName.init), old != id
+            else { continue }
+            guard let master = progress.roles[server.name].flatMap({ Self.master(of: $0.shard, cluster.roles) }) else {
+                return .wait("the shard of \(server.name) has no master")
+            }
+            if let decision = awaitAnswers() ?? forget(old) ?? attach(server.name, toShardOf: master) {
+                return decision
+            }
+            progress.nodeIDs[server.name] = id.text
+        }
+        return nil
+    }
+
+    mutating func awaitRollout() -> RolloutDecision? {
+        progress.roles = [:]
+        let outdated = members.first { $0.pod?.isOutdated != false }
+        return awaitWorkloads() ?? outdated.map { .wait("\($0.name) has not been replaced") } ?? awaitHealth()
+    }
+
+    // MARK: Workers
+
+    mutating func avoid(_ workers: [String]) -> RolloutDecision? {
+        let hasRoom = cluster.workers.contains { $0.isReady && !$0.isCordoned && !workers.contains($0.name) }
+        guard workers.isEmpty || hasRoom else { return .wait("no other worker is Ready to take the pods") }
+        progress.avoidedWorkers = workers
+        return adjustCordons()
+    }
+
+    /// Runs before every step, because a run that stops takes its cordons back.
+    mutating func adjustCordons() -> RolloutDecision? {
+        let (avoided, cordoned) = (progress.avoidedWorkers, cluster.workers.filter(\.isCordoned).map(\.name))
+        progress.cordoned.removeAll { !avoided.contains($0) && !cordoned.contains($0) }
+        let needless = progress.cordoned.filter { !avoided.contains($0) }
+        guard needless.isEmpty else { return .perform(.cordon(needless, false)) }
+        let open = cluster.workers.map(\.name).filter { avoided.contains($0) && !cordoned.contains($0) }
+        guard !open.isEmpty else { return nil }
+        progress.cordoned = Set(progress.cordoned + open).sorted()
+        return .perform(.cordon(open, true))
+    }
+
+    mutating func uncordon(_ name: String) -> RolloutDecision? {
+        guard let worker = cluster.workers.first(where: { $0.name == name }) else {
+            return .stop("worker \(name) does not exist")
+        }
+        guard worker.isCordoned else { return nil }
+        progress.original.cordoned = Set(progress.original.cordoned + [name]).sorted()
+        return .perform(.cordon([name], false))
+    }
+
+    mutating func move(_ server: String) -> RolloutDecision? {
+        let hasMoved = cluster[server]?.pod?.worker.map { !progress.avoidedWorkers.contains($0) } == true
+        return hasMoved ? reachRoles() : restart(server)
+    }
+
+    // MARK: Sizes
+
+    mutating func scale(_ name: String, to replicas: Int) -> RolloutDecision? {
+        guard let workload = cluster.workloads.first(where: { $0.name == name }) else {
+            return .wait("\(name) does not exist")
+        }
+        guard workload.replicas < replicas else { return nil }
+        progress.original.replicas[name] = progress.original.replicas[name] ?? workload.replicas
+        return .perform(.scale(name, replicas: replicas))
+    }
+
+    /// A master needs the memory before its replica restarts and resyncs.
+    mutating func resize(_ server: String, request: String, limit: String) -> RolloutDecision? {
+        guard !progress.cannotResize else { return nil }
+        guard let pod = cluster[server]?.pod else { return .wait("\(server) does not exist") }
+        guard let bytes = (try? ResourceQuantity(parsing: limit)).map({ Int64($0.units) }) else {
+            return .stop("\(limit) is no amount of memory")
+        }
+        guard pod.memoryLimit.actual ?? 0 < bytes else { return nil }
+        if pod.canResize {
+            return pod.memoryLimit.wanted == bytes
+                ? .wait("\(server) does not have its new memory limit yet")
+                : .perform(.resize(server, request: request, limit: limit))
+        }
+        let warning =
+            "\(server) can't be resized in place: that needs Kubernetes 1.33, room on its worker, and no resizePolicy "
+            + "that restarts it. If a full resync fails with today's sizes, reduce the writes until the rollout has "
+            + "ended, or a master may be OOM-killed"
+        if let decision = once(.ask(warning, details: [])) { return decision }
+        progress.cannotResize = true
+        return nil
+    }
+}

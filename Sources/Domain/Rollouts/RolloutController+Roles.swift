@@ -1,0 +1,176 @@
+import RedisCluster
+
+/// Handovers and reassignments. Each step changes `progress.roles`, and `reachRoles` gets the cluster there.
+extension RolloutController {
+    package static let migrationBarrier: String = "cluster-migration-barrier"
+    /// No master has this many replicas, so none migrates.
+    private static let highBarrier = "9999"
+    /// A server abandons a manual failover after 5 s.
+    private static let handoverSeconds: Double = 7
+
+    mutating func promote(_ server: String) -> RolloutDecision? {
+        if let decision = adoptRoles() { return decision }
+        guard let shard = progress.roles[server]?.shard else { return .stop("\(server) belongs to no shard") }
+        for (name, role) in progress.roles where role.shard == shard { progress.roles[name]?.isMaster = name == server }
+        return reachRoles()
+    }
+
+    mutating func reassign(_ pairs: [RolloutStep.Pair]) -> RolloutDecision? {
+        if let decision = adoptRoles() { return decision }
+        for pair in pairs {
+            guard let shard = progress.roles[pair.master]?.shard, progress.roles[pair.replica]?.isMaster == false else {
+                return .stop("the roles of \(pair.replica) and \(pair.master) are not as planned")
+            }
+            progress.roles[pair.replica]?.shard = shard
+        }
+        return reachRoles()
+    }
+
+    mutating func separateReplicas() -> RolloutDecision? {
+        if let decision = reachRoles() { return decision }
+        progress.roles = RoleLayout(cluster, coversZones: false).withSeparateReplicas.roles
+        return reachRoles()
+    }
+
+    mutating func secureLayout(coversZones: Bool, keepsShards: Bool) -> RolloutDecision? {
+        if let decision = reachRoles() { return decision }
+        let layout = RoleLayout(cluster, coversZones: coversZones).secured(keepsShards: keepsShards)
+        (progress.roles, progress.isLayoutUnsafe) = (layout.roles, !layout.isSafe)
+        return reachRoles()
+    }
+
+    /// Waits for a healthy cluster. Servers for which no role is intended yet then keep the one they have.
+    mutating func adoptRoles() -> RolloutDecision? {
+        if let decision = awaitHealth() { return decision }
+        let (actual, keepsMasters) = (cluster.roles, progress.roles.isEmpty)
+        guard keepsMasters || Set(actual.values.map(\.shard)) == Set(progress.roles.values.map(\.shard)) else {
+            return .stop("slots have moved to other shards since the rollout began")
+        }
+        for (name, role) in actual where progress.roles[name] == nil {
+            progress.roles[name] = ShardRole(shard: role.shard, isMaster: role.isMaster && keepsMasters)
+        }
+        return nil
+    }
+
+    /// - Parameter exempt: a shard that may have any master for now.
+    mutating func reachRoles(exceptMasterOf exempt: Int? = nil) -> RolloutDecision? {
+        if let decision = refillShardAtOnce() ?? adoptRoles() { return decision }
+        let actual = cluster.roles
+        if let mover = nextMover(actual) {
+            if let decision = suspendMigration() { return decision }
+            return actual[mover]?.isMaster == true ? stepDown(mover) : send(mover, actual)
+        }
+        if let decision = resumeMigration() { return decision }
+        for server in members {
+            guard let role = progress.roles[server.name], role.isMaster, role.shard != exempt,
+                let master = Self.master(of: role.shard, actual), master != server.name
+            else { continue }
+            return handOver(from: master, to: server.name)
+        }
+        return nil
+    }
+
+    static func master(of shard: Int, _ roles: [String: ShardRole]) -> String? {
+        roles.filter { $0.value == ShardRole(shard: shard, isMaster: true) }.keys.min()
+    }
+
+    // MARK: Reassignments
+
+    private static func size(of shard: Int?, _ roles: [String: ShardRole]) -> Int {
+        roles.values.count { $0.shard == shard }
+    }
+
+    /// Of the servers that are in the wrong shard, one from the largest shard. In a chain of moves that is the shard
+    /// that has just gained a replica, so only the first shard of the chain is ever short of one.
+    private func nextMover(_ actual: [String: ShardRole]) -> String? {
+        let movers = members.map(\.name).filter { name in
+            actual[name] != nil && progress.roles[name] != nil && actual[name]?.shard != progress.roles[name]?.shard
+        }
+        return movers.max { Self.size(of: actual[$0]?.shard, actual) < Self.size(of: actual[$1]?.shard, actual) }
+    }
+
+    private func send(_ replica: String, _ actual: [String: ShardRole]) -> RolloutDecision {
+        guard let master = progress.roles[replica].flatMap({ Self.master(of: $0.shard, actual) }) else {
+            return .wait("the new master of \(replica) does not answer")
+        }
+        return .perform(.replicate(replica, master: master))
+    }
+
+    /// If a master has no replica for 5 s, a spare replica migrates to it, which may be the one that has just left.
+    private mutating func suspendMigration() -> RolloutDecision? {
+        var open: [String] = []
+        for server in members {
+            guard let value = server.status?.settings[Self.migrationBarrier], value != Self.highBarrier else {
+                continue
+            }
+            progress.original.migrationBarriers[server.name] = value
+            open.append(server.name)
+        }
+        return open.isEmpty
+            ? nil : .perform(.configure(open, directive: Self.migrationBarrier, value: Self.highBarrier))
+    }
+
+    private mutating func resumeMigration() -> RolloutDecision? {
+        let raised = progress.original.migrationBarriers.filter {
+            status(of: $0.key)?.settings[Self.migrationBarrier] != $0.value
+        }
+        progress.original.migrationBarriers = raised
+        guard let value = raised.values.min() else { return nil }
+        let servers = raised.filter { $0.value == value }.keys.sorted()
+        return .perform(.configure(servers, directive: Self.migrationBarrier, value: value))
+    }
+
+    /// If the servers refuse CONFIG, migration can't be suspended. A chain of moves then can't wait for each sync.
+    private func refillShardAtOnce() -> RolloutDecision? {
+        guard members.allSatisfy({ $0.status != nil && $0.status?.settings[Self.migrationBarrier] == nil }) else {
+            return nil
+        }
+        let actual = cluster.roles
+        guard let mover = nextMover(actual), let role = actual[mover], !role.isMaster,
+            Self.size(of: role.shard, actual) > Self.size(of: role.shard, progress.roles)
+        else { return nil }
+        return send(mover, actual)
+    }
+
+    // MARK: Handovers
+
+    /// The replica that should take over: the intended master, or else one that stays in the shard, on the worker with
+    /// the fewest masters.
+    func successor(of master: String) -> String? {
+        guard let id = status(of: master)?.id else { return nil }
+        let shard = cluster.roles[master]?.shard
+        func rank(_ server: ObservedCluster.Server) -> (Int, Int, Int) {
+            let role = progress.roles[server.name]
+            let neighbours = members.count { $0.status?.ownsSlots == true && $0.pod?.worker == server.pod?.worker }
+            return (role?.shard == shard ? 0 : 1, role?.isMaster == true ? 0 : 1, neighbours)
+        }
+        return members.filter { $0.status?.master == id }.min { rank($0) < rank($1) }?.name
+    }
+
+    mutating func stepDown(_ master: String) -> RolloutDecision {
+        guard let replica = successor(of: master) else { return .wait("\(master) has no replica to hand over to") }
+        return handOver(from: master, to: replica)
+    }
+
+    /// A handover that can't win its election pauses writes for seconds. A replica runs for election at most once in
+    /// four node timeouts, and masters vote once in two node timeouts for the replicas of any one server.
+    private mutating func handOver(from master: String, to replica: String) -> RolloutDecision {
+        let timeout = max(plan.nodeTimeout, 1)
+        guard hasPassed(4 * timeout + 1, since: progress.elections[replica]),
+            hasPassed(2 * timeout + 1, since: progress.demotions[master])
+        else { return .wait("the last election in the shard of \(master) is too recent for another") }
+        progress.elections[replica] = now
+        return .perform(.handOver(from: master, to: replica))
+    }
+
+    /// Nothing else happens while a handover may be under way.
+    func awaitHandover() -> RolloutDecision? {
+        let pending = progress.elections.filter { server, time in
+            !hasPassed(Self.handoverSeconds, since: time) && !progress.masters.contains(server)
+                && progress.demotions[server] ?? -.infinity < time
+        }
+        return pending.keys.min().map { .wait("\($0) has not taken over yet") }
+    }
+
+    func hasPassed(_ seconds: Double, since time: Double?) -> Bool { time.map { now >= $0 + seconds } ?? true }
+}

@@ -1,0 +1,99 @@
+import RedisCluster
+
+/// Settings, membership and repairs. These steps take no server away, so they don't need a healthy cluster.
+extension RolloutController {
+    // MARK: Settings
+
+    mutating func configure(_ step: RolloutStep) -> RolloutDecision? {
+        guard case .configure(let server, let directive, let value, let needsResize) = step,
+            !(needsResize && progress.cannotResize)
+        else { return nil }
+        if let old = status(of: server)?.settings[directive], progress.original.settings[server]?[directive] == nil {
+            progress.original.settings[server, default: [:]][directive] = old
+        }
+        if let decision = set(directive, to: value, on: server) { return decision }
+        let awaitsAOF = directive == "appendonly" && value == "yes" && status(of: server)?.hasAOF != true
+        return awaitsAOF ? .wait("\(server) has not written its AOF yet") : nil
+    }
+
+    /// A server that restarts before its files have changed loses the settings of the earlier steps.
+    mutating func keepSettings() -> RolloutDecision? {
+        for step in steps.prefix(progress.step) {
+            if let decision = configure(step) { return decision }
+        }
+        return nil
+    }
+
+    func set(_ directive: String, to value: String, on server: String) -> RolloutDecision? {
+        guard let status = status(of: server) else { return awaitAnswer(of: server) }
+        guard let actual = status.settings[directive] else { return .stop("\(server) refuses CONFIG GET \(directive)") }
+        // A value of client-output-buffer-limit may name only one of its classes.
+        let isSet = actual == value || Self.normalized(actual).firstRange(of: Self.normalized(value)) != nil
+        return isSet ? nil : .perform(.configure([server], directive: directive, value: value))
+    }
+
+    /// The words of a value as CONFIG GET shows them.
+    private static func normalized(_ value: String) -> [String] {
+        let units: [Substring: Int64] = ["kb": 1 << 10, "mb": 1 << 20, "gb": 1 << 30]
+        return value.lowercased().split(separator: " ").map { word in
+            if let unit = units[word.suffix(2)], let number = Int32(word.dropLast(2)) {
+                return "\(Int64(number) * unit)"
+            }
+            return word == "replica" ? "slave" : String(word)
+        }
+    }
+
+    mutating func raiseMaxmemory(of server: String) -> RolloutDecision? {
+        guard let used = status(of: server)?.usedMemory else { return awaitAnswer(of: server) }
+        let bytes = progress.raisedMaxmemory[server] ?? used + used / 4
+        progress.raisedMaxmemory[server] = bytes
+        return set("maxmemory", to: "\(bytes)", on: server)
+    }
+
+    // MARK: Membership
+
+    /// - Parameter member: the planned master. If it has become a replica, the server follows its successor.
+    mutating func attach(_ server: String, toShardOf member: String) -> RolloutDecision? {
+        guard let own = status(of: server) else { return awaitAnswer(of: server) }
+        let roles = cluster.roles
+        guard let shard = roles[member]?.shard, let name = Self.master(of: shard, roles), let master = status(of: name)
+        else { return awaitAnswer(of: member) ?? .wait("the shard of \(member) has no master") }
+        guard name != server else { return nil }
+        guard own.master != nil || !own.ownsSlots && !own.hasKeys else {
+            return .stop("\(server) has slots or keys of its own, so it can't become a replica")
+        }
+        // A server that was removed still knows the cluster, which has forgotten it.
+        guard let peer = own.peer(master.id), peer.isReachable, master.peer(own.id) != nil else {
+            return .perform(.meet([server], other: name))
+        }
+        guard peer.master == nil else { return .wait("\(server) has not learnt the role of \(name)") }
+        return own.master == master.id ? nil : .perform(.replicate(server, master: name))
+    }
+
+    func forget(_ id: NodeName) -> RolloutDecision? {
+        let aware = members.filter { $0.status?.peer(id) != nil }.map(\.name)
+        return aware.isEmpty ? nil : .perform(.forget(id, on: aware))
+    }
+
+    // MARK: Repairs
+
+    func finishMigrations(from server: String) -> RolloutDecision? {
+        let isOpen = members.contains { $0.status?.isMigrating == true }
+        return isOpen ? .perform(.fixSlots(from: server)) : awaitAnswers()
+    }
+
+    /// After CLUSTER MEET, a replica may still try its master's old address. CLUSTER REPLICATE resets it.
+    func reconnect() -> RolloutDecision? {
+        if let decision = awaitAnswers() { return decision }
+        guard let first = members.first, let id = first.status?.id else { return nil }
+        let apart = members.dropFirst().filter { $0.status?.peer(id)?.isReachable != true }.map(\.name)
+        guard apart.isEmpty else { return .perform(.meet(apart, other: first.name)) }
+        for server in members {
+            guard let own = server.status, let id = own.master, !own.isInSync, !own.isSyncing,
+                own.peer(id)?.isReachable == true, let master = members.first(where: { $0.status?.id == id })
+            else { continue }
+            return .perform(.replicate(server.name, master: master.name))
+        }
+        return awaitHealth()
+    }
+}

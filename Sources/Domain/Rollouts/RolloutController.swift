@@ -1,0 +1,180 @@
+import RedisCluster
+
+/// Carries out a plan, as a value without I/O: it takes an observation, and returns the next action.
+///
+/// The simulator and `rehearse apply` both run it through `RolloutRunner`. It never assumes that an action worked or
+/// failed, but looks again. So it can resume from its saved progress after any interruption.
+///
+/// The function for each step returns nil once the step's state holds.
+package struct RolloutController: Sendable {
+    package let plan: RolloutPlan
+    /// The plan's sections, or those of its way back.
+    package let sections: [RolloutPlan.Section]
+    let steps: [RolloutStep]
+    package internal(set) var progress: RolloutProgress
+
+    /// The current observation, and its time.
+    private(set) var cluster = ObservedCluster(servers: [])
+    private(set) var now: Double = 0
+    /// The last action of this step that has succeeded.
+    private var lastSuccess: RolloutAction?
+
+    package init(_ plan: RolloutPlan, progress: RolloutProgress) {
+        (self.plan, self.progress) = (plan, progress)
+        sections = progress.isUndoing ? plan.wayBack(after: progress) : plan.sections
+        steps = sections.flatMap(\.steps)
+    }
+
+    /// The index of the section that has the current step.
+    package var section: Int {
+        var end = 0
+        return sections.firstIndex { section in
+            end += section.steps.count
+            return progress.step < end
+        } ?? sections.count - 1
+    }
+
+    /// The servers to observe. Without Kubernetes, a new server has no address before the user has started it.
+    package var serversToObserve: [String] {
+        plan.servers.filter { server in
+            !server.isNew || plan.kubernetes != nil || progress.joined.contains(server.name)
+                || steps.prefix(progress.step + 1).contains(.awaitStart(server: server.name))
+        }.map(\.name)
+    }
+
+    /// A Kubernetes cluster may have thousands of workers, so they are read only for the steps that concern them.
+    package var needsWorkers: Bool {
+        !(progress.avoidedWorkers + progress.cordoned).isEmpty
+            || steps.dropFirst(progress.step).first?.readsWorkers == true
+    }
+
+    package mutating func next(after observed: ObservedCluster, at time: Double) -> RolloutDecision {
+        (cluster, now) = (observed, time)
+        noteChangedRoles()
+        while progress.step < steps.count {
+            if needsWorkers, cluster.workers.isEmpty { return .wait("no worker is listed") }
+            if let decision = awaitHandover() ?? adjustCordons() ?? decide(steps[progress.step]) { return decision }
+            (progress.step, lastSuccess) = (progress.step + 1, nil)
+        }
+        progress.isFinished = true
+        return .done
+    }
+
+    package mutating func succeeded(_ action: RolloutAction) { lastSuccess = action }
+
+    /// Whether a cluster still is as the finished rollout left it.
+    package func confirms(_ observed: ObservedCluster, at time: Double) -> Bool {
+        var check = self
+        check.progress.step = steps.count - 1
+        return check.next(after: observed, at: time) == .done
+    }
+
+    private mutating func decide(_ step: RolloutStep) -> RolloutDecision? {
+        switch step {
+        case .note(let text): once(.tell(text))
+        case .manual(let text, let details): once(.ask(text, details: details))
+        case .promote(let server): promote(server)
+        case .reassign(let pairs): reassign(pairs)
+        case .attach(let server, let master): attach(server, toShardOf: master)
+        case .separateReplicas: separateReplicas()
+        case .secureLayout(let coversZones, let keepsShards):
+            secureLayout(coversZones: coversZones, keepsShards: keepsShards)
+        case .configure: configure(step)
+        case .raiseMaxmemory(let server): raiseMaxmemory(of: server)
+        case .finishMigrations(let server): finishMigrations(from: server)
+        case .reconnect: reconnect()
+        case .awaitStart(let server): awaitAnswer(of: server)
+        case .awaitSync(let servers):
+            servers.first { status(of: $0).map { $0.isInSync || $0.ownsSlots } != true }.map {
+                .wait("\($0) is not in sync with its master")
+            }
+        case .cordon(let workers): avoid(workers)
+        case .uncordon(let worker): uncordon(worker)
+        case .move(let server): move(server)
+        case .resize(let server, let request, let limit): resize(server, request: request, limit: limit)
+        case .scale(let workload, let replicas): scale(workload, to: replicas)
+        case .scaleResource(let resource, let patch): once(.scaleResource(resource, patch: patch))
+        case .hold: (mayBeUnhealthy ? nil : awaitHealth()) ?? awaitWorkloads() ?? hold()
+        case .applyChange: keepSettings() ?? change(.applyChange)
+        case .replacePods(let newVolumes): replacePods(newVolumes: newVolumes)
+        case .awaitRollout: awaitRollout()
+        case .finishChange: once(.finishChange)
+        case .requireWorkers(let label, let value, let count, let zones, let summary):
+            requireWorkers(labelled: (label, value), count: count, zones: zones, summary: summary)
+        case .createCluster(let replicas): createCluster(replicas: replicas)
+        case .assignRoles(let seats): assignRoles(seats)
+        case .revertChange: change(.revertChange)
+        case .restoreSettings: restoreSettings()
+        case .restoreRoles: restoreRoles()
+        case .removeNewServers: removeNewServers()
+        case .restoreCordons: restoreCordons()
+        case .finishRevert: once(.finishRevert)
+        case .verify: verify()
+        case .verifyWritable: cluster.isWritable ? nil : .wait("some slots take no writes")
+        }
+    }
+
+    /// For an action whose effect an observation does not show. It is repeated until its success has been saved.
+    func once(_ action: RolloutAction) -> RolloutDecision? { lastSuccess == action ? nil : .perform(action) }
+
+    private mutating func change(_ action: RolloutAction) -> RolloutDecision? {
+        progress.hasBegunChange = true
+        // A deployment may have ended the hold since its own step.
+        return (steps.contains(.hold) ? hold() : nil) ?? once(action)
+    }
+
+    private mutating func verify() -> RolloutDecision? {
+        if let decision = awaitWorkloads() ?? awaitHealth() { return decision }
+        if steps.contains(.hold), let server = members.first(where: { $0.pod?.isOutdated == true }) {
+            return .wait("\(server.name) is outdated again, because something else has changed its StatefulSet")
+        }
+        return keepSettings() ?? (progress.roles.isEmpty ? nil : reachRoles())
+    }
+
+    // MARK: The observation
+
+    /// The servers that belong to the cluster by now.
+    var members: [ObservedCluster.Server] {
+        let absent = plan.servers.filter { $0.isNew && !progress.joined.contains($0.name) }.map(\.name)
+        return absent.isEmpty ? cluster.servers : cluster.servers.filter { !absent.contains($0.name) }
+    }
+
+    /// The change itself may be the cure for a pod that does not start.
+    var mayBeUnhealthy: Bool { progress.isUndoing || plan.precondition != .healthy }
+
+    func status(of server: String) -> ServerStatus? { cluster[server]?.status }
+
+    func awaitAnswer(of server: String) -> RolloutDecision? {
+        status(of: server) == nil ? .wait(cluster[server]?.silence ?? "\(server) has not been asked yet") : nil
+    }
+
+    func awaitAnswers() -> RolloutDecision? { members.lazy.compactMap(\.silence).first.map(RolloutDecision.wait) }
+
+    func awaitHealth() -> RolloutDecision? {
+        guard plan.unverifiable == nil else {
+            return members.first { $0.pod?.isReady != true }.map { .wait("\($0.name) is not Ready") }
+        }
+        return ObservedCluster.problem(among: members).map(RolloutDecision.wait)
+    }
+
+    private mutating func noteChangedRoles() {
+        for server in cluster.servers {
+            guard let status = server.status, status.ownsSlots != progress.masters.contains(server.name) else {
+                continue
+            }
+            if status.ownsSlots {
+                progress.masters.append(server.name)
+                progress.elections[server.name] = now
+            } else {
+                progress.masters.removeAll { $0 == server.name }
+                progress.demotions[server.name] = now
+            }
+        }
+        for server in plan.servers where server.isNew {
+            guard let status = status(of: server.name) else { continue }
+            progress.nodeIDs[server.name] = status.id.text
+            let hasRole = status.master != nil || status.ownsSlots
+            if hasRole, !progress.joined.contains(server.name) { progress.joined.append(server.name) }
+        }
+    }
+}

@@ -1,0 +1,121 @@
+/// The steps that change a cluster, and the cluster that they were planned for. It is saved as JSON in a patch folder.
+package struct RolloutPlan: Sendable, Equatable, Codable {
+    package static let currentFormat: String = "rehearse.plan/v1"
+    package static let fileName: String = "rehearse.plan"
+    /// The plan that ends a current outage.
+    package static let recoveryFileName: String = "recovery.plan"
+
+    package struct Server: Sendable, Equatable, Codable {
+        /// A pod, a Deployment with one pod, HOST:PORT, or a description if the address is unknown.
+        package var name: String
+        /// Such as `statefulset/redis`; nil without Kubernetes.
+        package var workload: String?
+        package var ordinal: Int?
+        package var container: String?
+        /// Nil if the input did not show it.
+        package var nodeID: String?
+        /// Its master's name, or its own if it is a master. Nil if the input did not show the roles.
+        package var master: String?
+        /// The plan adds it.
+        package var isNew: Bool = false
+
+        package init(name: String) { self.name = name }
+    }
+
+    package struct Section: Sendable, Equatable, Codable {
+        package var title: String
+        package var steps: [RolloutStep]
+
+        package init(_ title: String, _ steps: [RolloutStep]) { (self.title, self.steps) = (title, steps) }
+    }
+
+    /// The state that the cluster must be in before the first change.
+    package enum Precondition: String, Sendable, Codable {
+        case healthy
+        /// The plan repairs servers, after a recovery has ended the outage.
+        case writable
+        /// The plan repairs or creates the cluster.
+        case none
+    }
+
+    package var format: String = Self.currentFormat
+    /// Nil for servers without Kubernetes.
+    package var kubernetes: KubernetesTarget?
+    package var servers: [Server]
+    /// The longest `cluster-node-timeout` before or after the plan, s.
+    package var nodeTimeout: Double
+    package var precondition: Precondition = .healthy
+    /// Why the plan can't be applied at all.
+    package var refusal: String?
+    /// Why the servers can't be asked, so that only their pods are checked.
+    package var unverifiable: String?
+    /// Why there is no way back.
+    package var irreversible: String?
+    package var sections: [Section]
+    package var change: ObjectChange?
+    /// What the user must do afterwards, so that the next deployment keeps the change.
+    package var reminder: String?
+    /// Nil if the rollout was not simulated.
+    package var cost: RolloutCost?
+    /// The options of the closing forecast, which describe the workload.
+    package var forecastOptions: [String] = []
+
+    package init(servers: [Server], nodeTimeout: Double, sections: [Section]) {
+        (self.servers, self.nodeTimeout) = (servers, nodeTimeout)
+        self.sections = sections.filter { !$0.steps.isEmpty }
+    }
+
+    package var steps: [RolloutStep] { sections.flatMap(\.steps) }
+
+    package var workloads: [String] { Set(servers.compactMap(\.workload)).sorted() }
+
+    /// The directives that a driver must read from each server.
+    package var directives: [String] {
+        let names = steps.compactMap { step -> String? in
+            switch step {
+            case .configure(_, let directive, _, _): directive
+            case .raiseMaxmemory: "maxmemory"
+            default: step.mayChangeRoles ? RolloutController.migrationBarrier : nil
+            }
+        }
+        return Set(names).sorted()
+    }
+
+    /// Some step restarts the pods for the changed objects, or waits for that.
+    package var restartsPods: Bool { steps.contains(.hold) || steps.contains(.awaitRollout) }
+}
+
+/// The simulated cost of a plan, without the time that manual steps take.
+package struct RolloutCost: Sendable, Equatable, Codable {
+    /// The median duration.
+    package var seconds: Double
+    /// The longest total time in any run in which some slot took no writes, s.
+    package var downtime: Double
+    package var losesKeys: Bool
+    /// Why some run did not end in the planned state.
+    package var failure: String?
+
+    package init(seconds: Double, downtime: Double, losesKeys: Bool, failure: String?) {
+        (self.seconds, self.downtime, self.losesKeys, self.failure) = (seconds, downtime, losesKeys, failure)
+    }
+}
+
+/// How to reach the servers of a plan through kubectl.
+package struct KubernetesTarget: Sendable, Equatable, Codable {
+    package var kubeconfig: String?
+    package var context: String?
+    /// Nil leaves it to the context, unless `asksForNamespace`.
+    package var namespace: String?
+    package var asksForNamespace: Bool = false
+    /// The command in a server's container that reads Redis commands from its standard input. It finds the password
+    /// there.
+    package var client: [String]
+    /// The same for `--cluster`, which is appended.
+    package var clusterManager: [String]
+    /// The port for CLUSTER MEET.
+    package var port: Int
+
+    package init(client: [String], clusterManager: [String], port: Int) {
+        (self.client, self.clusterManager, self.port) = (client, clusterManager, port)
+    }
+}

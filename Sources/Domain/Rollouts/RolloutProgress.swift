@@ -1,0 +1,69 @@
+import RedisCluster
+
+/// The facts about a rollout that the cluster does not show: how it was before, and what the steps so far intend.
+///
+/// It is saved before each action, so after a crash it covers everything that may have happened. Times are s since
+/// 1970.
+package struct RolloutProgress: Sendable, Equatable, Codable {
+    /// The cluster before the plan changed it. The keys are names of servers, workloads or workers.
+    package struct Original: Sendable, Equatable, Codable {
+        package var roles: [String: ShardRole] = [:]
+        var survivesEachWorker: Bool = false
+        package var strategies: [String: String] = [:]
+        var replicas: [String: Int] = [:]
+        /// By server, and then by directive.
+        package var settings: [String: [String: String]] = [:]
+        package var migrationBarriers: [String: String] = [:]
+        /// Workers that somebody else had cordoned.
+        var cordoned: [String] = []
+    }
+
+    /// The index of the current step, in the plan or in its way back.
+    package internal(set) var step: Int = 0
+    package internal(set) var isUndoing: Bool = false
+    package internal(set) var isFinished: Bool = false
+    /// No choice of roles made the planned losses safe.
+    package internal(set) var isLayoutUnsafe: Bool = false
+    package internal(set) var original = Original()
+
+    /// The roles to reach and to keep. Empty while the plan leaves the roles alone.
+    package internal(set) var roles: [String: ShardRole] = [:]
+    package internal(set) var nodeIDs: [String: String] = [:]
+    /// The new servers that have joined the cluster.
+    var joined: [String] = []
+    /// The workers that must be cordoned now, and those that this rollout has cordoned.
+    var avoidedWorkers: [String] = []
+    package internal(set) var cordoned: [String] = []
+    var raisedMaxmemory: [String: Int64] = [:]
+    var cannotResize: Bool = false
+    /// The plan has reached its change of objects.
+    package internal(set) var hasBegunChange: Bool = false
+
+    /// The masters at the last observation.
+    var masters: [String] = []
+    /// When each server last ran for election, and when it last lost its slots.
+    var elections: [String: Double] = [:]
+    var demotions: [String: Double] = [:]
+
+    /// The progress before the first step.
+    package init(_ plan: RolloutPlan, on cluster: ObservedCluster) {
+        for server in cluster.servers { nodeIDs[server.name] = server.status?.id.text }
+        masters = cluster.roles.filter(\.value.isMaster).keys.sorted()
+        guard plan.precondition == .healthy, plan.steps.contains(where: \.mayChangeRoles) else { return }
+        (roles, original.roles) = (cluster.roles, cluster.roles)
+        original.survivesEachWorker = plan.kubernetes != nil && RoleLayout(cluster, coversZones: false).isSafe
+    }
+
+    /// The rollout has left a state that only finishing or undoing it ends, so no other plan may begin.
+    package var needsEnding: Bool {
+        !isFinished && !(original.strategies.isEmpty && original.migrationBarriers.isEmpty && cordoned.isEmpty)
+    }
+
+    /// Turns back, from any step.
+    package mutating func beginUndo() {
+        guard !isUndoing else { return }
+        (step, isUndoing, isFinished, isLayoutUnsafe, avoidedWorkers) = (0, true, false, false, [])
+        // Until the pods are healthy again, any roles will do.
+        roles = [:]
+    }
+}

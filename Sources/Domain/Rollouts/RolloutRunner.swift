@@ -1,0 +1,140 @@
+/// A real or a simulated cluster, as a rollout uses it. Every call may fail, before or after it has taken effect.
+package protocol RolloutDriver: AnyObject {
+    /// In seconds.
+    var now: Double { get }
+    var isInterrupted: Bool { get }
+
+    func observe(_ servers: [String], withWorkers: Bool) throws(CallFailure) -> ObservedCluster
+    func status(of server: String) throws(CallFailure) -> ServerStatus
+    func save(_ progress: RolloutProgress) throws(CallFailure)
+    func perform(_ action: RolloutAction) throws(CallFailure)
+    /// Lets about a second pass.
+    func pause()
+    func report(_ event: RolloutRunner.Event)
+}
+
+/// The loop of a rollout: observe, decide, save the progress, act.
+package struct RolloutRunner {
+    package enum Event: Sendable, Equatable {
+        case section(number: Int, of: Int, title: String)
+        case action(RolloutAction)
+        case waiting(String)
+        case retrying(String)
+    }
+
+    package enum Ending: Sendable, Equatable {
+        case finished
+        case stopped(String)
+        case interrupted
+    }
+
+    private struct Attempts {
+        var successes = 0
+        var failures = 0
+        var lastSuccess = -Double.infinity
+    }
+
+    package static let defaultPatience: Double = 600
+    /// An action that has succeeded gets this long to show its effect, before it is tried again; s.
+    private static let effectSeconds: Double = 15
+    private static let maxAttempts = 4
+
+    package private(set) var controller: RolloutController
+    private let driver: any RolloutDriver
+    private let patience: Double
+    private var saved: RolloutProgress?
+    private var reportedSection: Int
+    private var lastAdvance: Double
+    /// The actions of the current step.
+    private var attempts: [RolloutAction: Attempts] = [:]
+
+    /// - Parameter patience: the longest wait for any one condition, s.
+    package init(_ controller: RolloutController, driver: any RolloutDriver, patience: Double = defaultPatience) {
+        (self.controller, self.driver, self.patience, lastAdvance) = (controller, driver, patience, driver.now)
+        reportedSection = controller.section - 1
+    }
+
+    package mutating func run() -> Ending {
+        let ending = loop()
+        if ending != .finished { takeCordonsBack() }
+        return ending
+    }
+
+    private mutating func loop() -> Ending {
+        while !driver.isInterrupted {
+            let reason: String
+            do {
+                switch try turn() {
+                case .done: return .finished
+                case .stop(let cause): return .stopped(cause)
+                case .perform: continue
+                case .wait(let condition): reason = condition
+                }
+                driver.report(.waiting(reason))
+            } catch {
+                if driver.isInterrupted { break }
+                if error.isFinal { return .stopped(error.description) }
+                reason = error.description
+                driver.report(.retrying(reason))
+            }
+            if driver.now - lastAdvance > patience { return .stopped("gave up after \(Int(patience)) s: \(reason)") }
+            driver.pause()
+        }
+        return .interrupted
+    }
+
+    private mutating func turn() throws(CallFailure) -> RolloutDecision {
+        let observed = try driver.observe(controller.serversToObserve, withWorkers: controller.needsWorkers)
+        var advanced = controller
+        let decision = advanced.next(after: observed, at: driver.now)
+        let isNewStep = advanced.progress.step != controller.progress.step
+        if isNewStep { attempts = [:] }
+        if case .perform(let action) = decision, let instead = try holdBack(action) { return instead }
+        if advanced.progress != saved { try driver.save(advanced.progress) }
+        (controller, saved) = (advanced, advanced.progress)
+        if isNewStep { lastAdvance = driver.now }
+        while reportedSection < controller.section {
+            reportedSection += 1
+            let sections = controller.sections
+            driver.report(
+                .section(number: reportedSection + 1, of: sections.count, title: sections[reportedSection].title))
+        }
+        if case .perform(let action) = decision, !driver.isInterrupted { try perform(action) }
+        return decision
+    }
+
+    private func holdBack(_ action: RolloutAction) throws(CallFailure) -> RolloutDecision? {
+        let earlier = attempts[action] ?? Attempts()
+        if driver.now < earlier.lastSuccess + Self.effectSeconds {
+            return .wait("no effect yet of: \(action.summary)")
+        }
+        if earlier.successes >= Self.maxAttempts {
+            return .stop("this had no lasting effect in \(Self.maxAttempts) attempts: \(action.summary)")
+        }
+        return try action.obstacle(reading: driver.status).map(RolloutDecision.wait)
+    }
+
+    private mutating func perform(_ action: RolloutAction) throws(CallFailure) {
+        var count = attempts[action] ?? Attempts()
+        defer { attempts[action] = count }
+        driver.report(.action(action))
+        do {
+            try driver.perform(action)
+        } catch {
+            count.failures += 1
+            throw CallFailure(error.description, isFinal: error.isFinal || count.failures >= Self.maxAttempts)
+        }
+        controller.succeeded(action)
+        (count.successes, count.lastSuccess, lastAdvance) = (count.successes + 1, driver.now, driver.now)
+    }
+
+    /// Cordons affect other people's pods, so they don't outlast a run. The next run sets them again.
+    private mutating func takeCordonsBack() {
+        let action = RolloutAction.cordon(controller.progress.cordoned, false)
+        guard !controller.progress.cordoned.isEmpty else { return }
+        driver.report(.action(action))
+        guard (try? driver.perform(action)) != nil else { return }
+        controller.progress.cordoned = []
+        try? driver.save(controller.progress)
+    }
+}

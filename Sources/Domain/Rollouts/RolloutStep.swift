@@ -1,0 +1,121 @@
+/// One step of a plan. Most steps name a state to reach, so that doing one again changes nothing.
+///
+/// The names of the cases and of their values are the format of saved plans.
+package enum RolloutStep: Sendable, Hashable, Codable {
+    package struct Pair: Sendable, Hashable, Codable {
+        package var replica: String
+        package var master: String
+
+        package init(replica: String, master: String) { (self.replica, self.master) = (replica, master) }
+    }
+
+    /// The planned location and role of a server in a new cluster. `master` is the index of a seat.
+    package struct Seat: Sendable, Hashable, Codable {
+        package var zone: Int
+        package var worker: Int
+        package var master: Int
+
+        package init(zone: Int, worker: Int, master: Int) {
+            (self.zone, self.worker, self.master) = (zone, worker, master)
+        }
+    }
+
+    // People
+    case note(text: String)
+    case manual(text: String, details: [String])
+
+    // Roles
+    case promote(server: String)
+    case reassign(pairs: [Pair])
+    /// Makes a replica of a server that is new, empty, or follows another replica.
+    case attach(server: String, master: String)
+    /// Reassigns replicas if the scheduler has put all servers of a shard on one worker.
+    case separateReplicas
+    /// Chooses roles for the workers that the pods are on, so that the cluster survives the loss of any one.
+    case secureLayout(coversZones: Bool, keepsShards: Bool)
+
+    // Servers
+    /// With `needsResize`, it is skipped until the restart if the pods could not get more memory in place.
+    case configure(server: String, directive: String, value: String, needsResize: Bool)
+    /// Sets `maxmemory` to 25 % more than the server uses.
+    case raiseMaxmemory(server: String)
+    case finishMigrations(server: String)
+    /// Reconnects servers that all have new addresses.
+    case reconnect
+    case awaitStart(server: String)
+    case awaitSync(servers: [String])
+
+    // Pods and workers
+    /// Keeps exactly these workers cordoned, besides those that were cordoned already.
+    case cordon(workers: [String])
+    /// Uncordons a worker that somebody else has cordoned.
+    case uncordon(worker: String)
+    /// Moves a pod away from the workers of the last `cordon`.
+    case move(server: String)
+    case resize(server: String, request: String, limit: String)
+    case scale(workload: String, replicas: Int)
+    /// Adds replicas through an operator's resource, with a merge patch.
+    case scaleResource(resource: String, patch: String)
+
+    // Objects
+    /// Keeps the StatefulSets from replacing pods by themselves.
+    case hold
+    case applyChange
+    /// Replaces the outdated pods one at a time, and ends the hold. With `newVolumes`, each comes back empty.
+    case replacePods(newVolumes: Bool)
+    /// Waits for a rollout that Kubernetes or an operator controls.
+    case awaitRollout
+    /// Gives the objects back to the tool that deploys them, and checks that they have the change.
+    case finishChange
+
+    // A new cluster
+    case requireWorkers(label: String, value: String, count: Int, zones: Int, summary: String)
+    case createCluster(replicas: Int)
+    case assignRoles(seats: [Seat])
+
+    // The way back
+    case revertChange, restoreSettings, restoreRoles, removeNewServers, restoreCordons, finishRevert
+
+    /// The last step of a plan, or of the way back.
+    case verify
+    /// The last step of a recovery, after which replicas may still be missing.
+    case verifyWritable
+}
+
+extension RolloutStep {
+    /// The servers that it names.
+    package var servers: [String] {
+        switch self {
+        case .promote(let server), .configure(let server, _, _, _), .raiseMaxmemory(let server), .move(let server),
+            .resize(let server, _, _), .finishMigrations(let server), .awaitStart(let server):
+            [server]
+        case .attach(let server, let master): [server, master]
+        case .reassign(let pairs): pairs.flatMap { [$0.replica, $0.master] }
+        case .awaitSync(let servers): servers
+        default: []
+        }
+    }
+
+    /// It was chosen for the roles that the servers had when the plan was made.
+    var assumesRoles: Bool {
+        switch self {
+        case .promote, .reassign, .move: true
+        default: false
+        }
+    }
+
+    package var mayChangeRoles: Bool {
+        switch self {
+        case .replacePods, .separateReplicas, .secureLayout, .assignRoles, .scale: true
+        default: assumesRoles
+        }
+    }
+
+    package var readsWorkers: Bool {
+        switch self {
+        case .cordon, .uncordon, .move, .requireWorkers, .assignRoles, .restoreCordons: true
+        case .secureLayout(let coversZones, _): coversZones
+        default: false
+        }
+    }
+}

@@ -1,0 +1,113 @@
+import RedisCluster
+import Wording
+
+private func names(_ names: [String], _ noun: String) -> String {
+    names.count > 3 ? "\(names.count) \(noun)s" : Phrase.list(names)
+}
+
+extension RolloutAction {
+    /// A line for the log of a rollout.
+    package var summary: String {
+        switch self {
+        case .tell(let text), .ask(let text, _): text
+        case .handOver(let master, let replica): "hand over from \(master) to \(replica) (CLUSTER FAILOVER)"
+        case .replicate(let server, let master): "make \(server) a replica of \(master) (CLUSTER REPLICATE)"
+        case .meet(let servers, let other): "connect \(names(servers, "server")) to \(other) (CLUSTER MEET)"
+        case .forget(let id, _): "remove the old node ID \(id.text.prefix(8)) (CLUSTER FORGET)"
+        case .configure(let servers, let directive, let value):
+            "CONFIG SET \(directive) \(value) on \(names(servers, "server"))"
+        case .fixSlots: "finish the open slot migrations (--cluster fix)"
+        case .createCluster: "create the cluster (--cluster create)"
+        case .deletePod(let server, _): "replace pod \(server)"
+        case .resize(let server, _, let limit): "raise the memory limit of \(server) to \(limit), in place"
+        case .cordon(let workers, let isOn): "\(isOn ? "cordon" : "uncordon") \(names(workers, "worker"))"
+        case .scale(let workload, let replicas): "scale \(workload) to \(replicas) replicas"
+        case .scaleResource(let resource, let patch): "patch \(resource) with \(patch)"
+        case .setStrategy(let workload, nil): "pause automatic updates of \(workload) (updateStrategy: OnDelete)"
+        case .setStrategy(let workload, _): "restore the updateStrategy of \(workload)"
+        case .applyChange: "apply the changed objects"
+        case .revertChange: "restore the changed objects"
+        case .finishChange: "check that the objects have the change"
+        case .finishRevert: "delete the objects that were added, and check the others"
+        }
+    }
+}
+
+extension RolloutPlan.Section {
+    /// The steps for a person to approve. A step that is the same for several servers gets one line.
+    package var summaries: [String] {
+        var lines: [(text: String, servers: [String])] = []
+        for step in steps {
+            guard let text = step.summary else { continue }
+            if !step.subjects.isEmpty, let index = lines.firstIndex(where: { $0.text == text }) {
+                lines[index].servers += step.subjects
+            } else {
+                lines.append((text, step.subjects))
+            }
+        }
+        return lines.map { $0.servers.isEmpty ? $0.text : "\($0.text) \(names($0.servers, "server"))" }
+    }
+}
+
+extension RolloutStep {
+    /// The servers whose names complete `summary`.
+    fileprivate var subjects: [String] {
+        switch self {
+        case .promote, .configure, .raiseMaxmemory, .move, .resize: servers
+        default: []
+        }
+    }
+
+    /// Nil for a step that changes nothing, or that its section's title describes.
+    fileprivate var summary: String? {
+        switch self {
+        case .note, .awaitStart, .awaitSync, .finishChange, .verify, .verifyWritable, .restoreSettings, .restoreRoles,
+            .restoreCordons:
+            nil
+        case .manual(let text, _): "you: \(text)"
+        case .promote: "check the lag, and run CLUSTER FAILOVER on"
+        case .reassign(let pairs):
+            "one at a time, with replica migration suspended, reassign "
+                + names(pairs.map { "\($0.replica) to \($0.master)" }, "replica")
+        case .attach(let server, let master): RolloutAction.replicate(server, master: master).summary
+        case .separateReplicas: "if a whole shard is on one worker, reassign replicas"
+        case .secureLayout(let coversZones, let keepsShards):
+            "if the loss of a worker\(coversZones ? " or a zone" : "") would now be fatal, move master roles"
+                + (keepsShards ? "" : " and reassign replicas")
+        case .configure(_, let directive, let value, _): "CONFIG SET \(directive) \(value) on"
+        case .raiseMaxmemory: "set maxmemory to 25 % more than used_memory on"
+        case .finishMigrations(let server): RolloutAction.fixSlots(from: server).summary
+        case .reconnect: "run CLUSTER MEET, and reconnect the replicas to their masters"
+        case .cordon([]): "uncordon those workers"
+        case .cordon(let workers): RolloutAction.cordon(workers, true).summary
+        case .uncordon(let worker): "uncordon \(worker)"
+        case .move: "one at a time, delete the pods of"
+        case .resize(_, _, let limit): "if that needs no restart, raise the memory limit to \(limit) on"
+        case .scale(let workload, let replicas): RolloutAction.scale(workload, replicas: replicas).summary
+        case .scaleResource(let resource, let patch): RolloutAction.scaleResource(resource, patch: patch).summary
+        case .hold: "set updateStrategy to OnDelete until all pods are replaced"
+        case .applyChange: RolloutAction.applyChange.summary
+        case .replacePods(newVolumes: false):
+            "replace one pod at a time; a master with a replica hands over first, and gets its role back"
+        case .replacePods: "replace one server at a time with an empty one, which copies its shard's data"
+        case .awaitRollout: "wait until every pod has been replaced"
+        case .requireWorkers(let label, let value, _, _, let summary): "check that \(label)=\(value) is on \(summary)"
+        case .createCluster(let replicas): RolloutAction.createCluster(replicas: replicas).summary
+        case .assignRoles: "assign the roles for the workers that the pods are on"
+        case .revertChange: RolloutAction.revertChange.summary
+        case .removeNewServers: "remove the added replicas"
+        case .finishRevert: RolloutAction.finishRevert.summary
+        }
+    }
+}
+
+extension RolloutCost {
+    package var sentence: String {
+        if let failure { return "WARNING: in the simulation, applying this did not succeed (\(failure))." }
+        let minutes = Int((seconds / 60).rounded())
+        let time = seconds < 45 ? "less than a minute" : "about \(Phrase.count(minutes, "minute"))"
+        let outage = downtime < 1 ? "less than 1 s" : "about \(Phrase.workingTime(downtime * 1e9))"
+        return "Applying this takes \(time), with \(outage) of downtime."
+            + (losesKeys ? " WARNING: a shard loses its keys." : "")
+    }
+}

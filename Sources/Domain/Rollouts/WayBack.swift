@@ -1,0 +1,97 @@
+import RedisCluster
+
+extension RolloutPlan {
+    /// The steps of `--undo`. They depend only on facts that undoing does not change, so it can be resumed too.
+    func wayBack(after progress: RolloutProgress) -> [Section] {
+        let original = progress.original
+        var objects: [RolloutStep] = progress.hasBegunChange ? [.revertChange] : []
+        if steps.contains(.hold), progress.hasBegunChange || !original.strategies.isEmpty {
+            objects = [.hold] + objects + [.replacePods(newVolumes: false)]
+        } else if progress.hasBegunChange, let end = steps.firstIndex(of: .awaitRollout) {
+            objects += steps[...end].drop { $0 != .applyChange }.dropFirst()
+        }
+        var roles: [RolloutStep] = steps.contains(where: \.mayChangeRoles) ? [.restoreRoles] : []
+        if !original.replicas.isEmpty { roles.append(.removeNewServers) }
+        if original.survivesEachWorker {
+            let keepsShards = steps.contains { if case .secureLayout(_, true) = $0 { true } else { false } }
+            roles.append(.secureLayout(coversZones: false, keepsShards: keepsShards))
+        }
+        return [
+            Section("Restore the objects", objects),
+            Section("Restore the settings", original.settings.isEmpty ? [] : [.restoreSettings]),
+            Section("Restore the roles", roles),
+            Section("Restore the cordons", original.cordoned.isEmpty ? [] : [.restoreCordons]),
+            Section("Verify the result", (change == nil ? [] : [.finishRevert]) + [.verify]),
+        ].filter { !$0.steps.isEmpty }
+    }
+
+    /// The effects that `--undo` leaves in place, as sentences.
+    package var lastingEffects: [String] {
+        let scales = steps.contains { if case .scale = $0 { true } else { false } }
+        let effects = steps.compactMap { step -> String? in
+            switch step {
+            case .manual: "Manual steps, such as new workers, are yours to undo."
+            case .move, .replacePods, .awaitRollout: "Pods may stay on other workers than before."
+            case .resize: "A pod that was resized in place keeps its memory until it is replaced."
+            case .scale: "The claims of the added pods stay."
+            case .attach where !scales, .scaleResource: "Added replicas stay in the cluster."
+            case .raiseMaxmemory, .finishMigrations, .reconnect: "Repairs stay."
+            default: nil
+            }
+        }
+        return Set(effects).sorted()
+    }
+}
+
+extension RolloutProgress {
+    /// Why the way back would harm this cluster; nil if it would not.
+    package func objectionToUndo(on cluster: ObservedCluster) -> String? {
+        for server in cluster.servers {
+            guard let old = original.settings[server.name]?["maxmemory"].flatMap({ Int64($0) }), old > 0,
+                let used = server.status?.usedMemory, used > old
+            else { continue }
+            return "\(server.name) now uses more than its old maxmemory, so it would evict keys or refuse writes"
+        }
+        return nil
+    }
+}
+
+extension RolloutController {
+    func restoreSettings() -> RolloutDecision? {
+        for server in members {
+            for (directive, value) in (progress.original.settings[server.name] ?? [:]).sorted(by: <) {
+                if let decision = set(directive, to: value, on: server.name) { return decision }
+            }
+        }
+        return nil
+    }
+
+    mutating func restoreRoles() -> RolloutDecision? {
+        if !progress.original.roles.isEmpty { progress.roles = progress.original.roles }
+        return reachRoles()
+    }
+
+    mutating func removeNewServers() -> RolloutDecision? {
+        let added = plan.servers.filter(\.isNew).map(\.name)
+        for workload in cluster.workloads {
+            guard let replicas = progress.original.replicas[workload.name], workload.replicas > replicas else {
+                continue
+            }
+            let leaving = plan.servers.filter { $0.isNew && $0.workload == workload.name }.map(\.name)
+            let staying = members.filter { !added.contains($0.name) || leaving.contains($0.name) }
+            if let problem = ObservedCluster.problem(among: staying) { return .wait(problem) }
+            if let master = leaving.first(where: { status(of: $0)?.ownsSlots == true }) { return stepDown(master) }
+            return .perform(.scale(workload.name, replicas: replicas))
+        }
+        if let left = added.first(where: { cluster[$0]?.pod != nil }) { return .wait("\(left) still exists") }
+        progress.joined = []
+        for server in added { progress.roles[server] = nil }
+        let ids = added.compactMap { progress.nodeIDs[$0].flatMap(NodeName.init) }
+        return awaitAnswers() ?? ids.compactMap(forget).first
+    }
+
+    func restoreCordons() -> RolloutDecision? {
+        let open = cluster.workers.filter { !$0.isCordoned && progress.original.cordoned.contains($0.name) }
+        return open.isEmpty ? nil : .perform(.cordon(open.map(\.name), true))
+    }
+}

@@ -1,0 +1,179 @@
+import Foundation
+import RedisClient
+import Rollouts
+import SavedText
+import Wording
+
+/// One run of `rehearse apply`: check, show, ask, lock, carry out, and forecast.
+package struct ApplySession {
+    package enum Ending {
+        /// The result is verified, or a dry run has found nothing wrong.
+        case succeeded
+        /// All steps ran, but the forecast of the plan may not hold.
+        case unverified
+        case failed(String)
+    }
+
+    private let request: ApplyRequest
+    private let folder: PlanFolder
+    private let prompts: Prompts
+    private var plan: RolloutPlan { folder.plan }
+
+    package init(_ request: ApplyRequest, terminal: any ApplyTerminal) throws {
+        do { folder = try PlanFolder(request.folder, isRecovery: request.isRecovery) } catch {
+            throw ModelError([error])
+        }
+        (self.request, prompts) = (request, Prompts(terminal, variables: request.variables))
+    }
+
+    private func show(_ lines: [String]) { for line in lines { prompts.terminal.show(line) } }
+
+    package func run() -> Ending {
+        do {
+            if let refusal = plan.refusal { throw CallFailure(refusal) }
+            if request.isUndo, let reason = plan.irreversible {
+                throw CallFailure("this plan can't be undone: \(reason)")
+            }
+            let driver = try LiveDriver(folder, request, prompts)
+            show(target(of: driver))
+            let check = Preflight(request: request, folder: folder, driver: driver, prompts: prompts)
+            guard let start = try retrying(check.start) else {
+                show(["", request.isUndo ? "There is nothing to undo." : "This plan is applied already, and verified."])
+                return .succeeded
+            }
+            show(description(of: start))
+            guard !request.isDryRun else {
+                show(["", "The dry run found nothing wrong, and changed nothing."])
+                return .succeeded
+            }
+            try approve(start, driver)
+            // The question may have been open for long.
+            let record =
+                start.isResumed ? start.record : try retrying { () throws(CallFailure) in try check.repeated(start) }
+            if plan.change?.isInstallation == true { try driver.kubernetes?.client.createNamespace() }
+            try driver.journal.lock()
+            return carryOut(record, driver)
+        } catch {
+            return .failed("error: \(error)\nThis run has changed nothing.")
+        }
+    }
+
+    // MARK: Before
+
+    private func target(of driver: LiveDriver) -> [String] {
+        guard let client = driver.kubernetes?.client else {
+            let names = plan.servers.filter { !$0.isNew }.map(\.name)
+            return ["Servers:     \(names.prefix(6).joined(separator: ", "))\(names.count > 6 ? ", ..." : "")"]
+        }
+        return [
+            "Context:     \(client.options.context ?? "none")", "API server:  \(client.server)",
+            "Namespace:   \(client.namespace)",
+        ]
+    }
+
+    private func description(of start: Preflight.Start) -> [String] {
+        let controller = RolloutController(plan, progress: start.record.progress)
+        var lines = ["Checked:     \(Phrase.list(start.checks))", ""]
+        if request.isUndo, !plan.lastingEffects.isEmpty {
+            lines += ["Not undone:"] + plan.lastingEffects.map { "  \($0)" } + [""]
+        }
+        for (index, section) in controller.sections.enumerated() {
+            let isDone = index < controller.section
+            lines.append("\(index + 1). \(section.title)\(isDone ? " (done)" : "")")
+            if !isDone { lines += section.summaries.map { "   - \($0)" } }
+        }
+        if !start.objects.isEmpty { lines += ["", "Objects:"] + start.objects.map { "   - \($0)" } }
+        guard !request.isUndo else { return lines }
+        let notes = [
+            start.isResumed ? "This continues an earlier run." : plan.cost?.sentence,
+            plan.irreversible.map { "There is no way back: \($0)." },
+            plan.unverifiable.map { "The servers can't be checked, because \($0)." },
+        ].compactMap(\.self)
+        return lines + (notes.isEmpty ? [] : [""] + notes)
+    }
+
+    private func approve(_ start: Preflight.Start, _ driver: LiveDriver) throws(CallFailure) {
+        show([""])
+        if !request.isApproved {
+            show(["\(request.isUndo ? "Undo the plan" : "Apply this plan")? Only \"yes\" goes on."])
+            guard prompts.terminal.readLine()?.trimmingCharacters(in: .whitespacesAndNewlines) == "yes" else {
+                throw CallFailure("the answer was not \"yes\"")
+            }
+        }
+        if plan.change != nil, !start.isResumed, request.variables["SYNC_SUSPENDED"] != "yes",
+            let name = driver.kubernetes?.syncingController
+        {
+            try prompts.manualStep(
+                "suspend the sync of these objects in \(name) until your repository has the same state, or it will "
+                    + "restart the pods without handovers (SYNC_SUSPENDED=yes skips this step)")
+        }
+        if driver.isInterrupted { throw CallFailure("interrupted") }
+    }
+
+    // MARK: The rollout, and afterwards
+
+    private func carryOut(_ record: ApplyRecord, _ driver: LiveDriver) -> Ending {
+        driver.record = record
+        var runner = RolloutRunner(
+            RolloutController(plan, progress: record.progress), driver: driver, patience: request.patience)
+        let ending = runner.run()
+        if ending == .finished, request.isUndo || request.isRecovery { try? driver.journal.write(nil) }
+        driver.journal.unlock()
+        let progress = runner.controller.progress
+        switch ending {
+        case .stopped(let reason): return .failed("error: \(reason)\n\(nextSteps(progress, driver))")
+        case .interrupted: return .failed("Interrupted.\n\(nextSteps(progress, driver))")
+        case .finished: break
+        }
+        var doubt = plan.unverifiable.map { "The steps are done, but the servers were not checked, because \($0)." }
+        if progress.isLayoutUnsafe {
+            doubt =
+                "SKIPPED: with the pods where they are now, no change of roles was found that makes the loss of each "
+                + "worker or zone safe. The forecast does not hold: run rehearse on the cluster again."
+        }
+        show(["", doubt ?? "The plan is \(request.isUndo ? "undone" : "applied"), and the result is verified."])
+        if !request.isUndo, let reminder = plan.reminder { show([reminder]) }
+        if request.forecasts { showForecast(driver) }
+        return doubt == nil ? .succeeded : .unverified
+    }
+
+    private func nextSteps(_ progress: RolloutProgress, _ driver: LiveDriver) -> String {
+        let held = (try? driver.kubernetes?.read())?.workloads.filter { $0.strategy == nil }.map(\.name)
+        let paused = progress.original.strategies.keys.sorted().filter { held?.contains($0) ?? true }
+        var lines = paused.map { "Until then, \($0) keeps updateStrategy OnDelete." }
+        if !progress.original.migrationBarriers.isEmpty { lines.append("Until then, replica migration is suspended.") }
+        if !progress.cordoned.isEmpty { lines.append("Still cordoned: \(progress.cordoned.joined(separator: " "))") }
+        let undo = request.isUndo || plan.irreversible != nil ? "" : ", or add --undo to go back"
+        return (["Run the same command again to go on\(undo)."] + lines).joined(separator: "\n")
+    }
+
+    /// It reads the cluster as `kubectl rehearse` or `rehearse import` do, in processes of their own.
+    private func showForecast(_ driver: LiveDriver) {
+        show(["", "The cluster as it is now (Ctrl-C skips this forecast):"])
+        let options = ["--no-advice", "--quiet"] + plan.forecastOptions
+        let program = Bundle.main.executableURL?.path ?? "rehearse"
+        let scratch = FileManager.default.temporaryDirectory.appending(path: "rehearse-\(UUID().uuidString)").path
+        // The plug-in's own files go there too, so none is left if it is cancelled.
+        mkdir(scratch, 0o700)
+        defer { try? FileManager.default.removeItem(atPath: scratch) }
+        let variables = request.passwordVariables.merging(["REHEARSE_PROGRAM": program, "TMPDIR": scratch]) { $1 }
+        func run(_ words: [String]) throws(CallFailure) -> String {
+            try Subprocess(words, variables: variables, timeout: RolloutRunner.defaultPatience).output {
+                driver.isInterrupted
+            }
+        }
+        do {
+            var command = [program, "overview", "\(scratch)/cluster"]
+            if let client = driver.kubernetes?.client {
+                let script = String(decoding: PackageResources.kubectl_rehearse, as: UTF8.self)
+                command = ["sh", "-c", script, "sh", "--namespace", client.namespace] + client.options.forKubectl
+            } else if let server = plan.servers.first(where: { !$0.isNew }) {
+                let seed = try driver.servers.address(of: server.name).description
+                _ = try run([program, "import", seed, "-o", "\(scratch)/cluster"] + request.clientOptions)
+            }
+            show(try run(command + options).components(separatedBy: "\n").dropLast())
+        } catch {
+            show(["There is no forecast: \(error)"])
+        }
+    }
+}

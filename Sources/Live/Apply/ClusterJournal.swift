@@ -1,0 +1,128 @@
+import Foundation
+import ModelFile
+import Rollouts
+import Synchronization
+import SystemModel
+
+/// A ConfigMap beside the servers, so that a rollout can be resumed from any machine. The lock is a lease in it.
+final class ClusterJournal: Journal {
+    var location: String { name.resource }
+
+    private let client: KubernetesClient
+    private let name: ObjectName
+    /// A plan and its recovery share the lock, but not the record.
+    private let key: String
+    private let lease: Lease
+    private var object: Fragment?
+
+    init(_ client: KubernetesClient, cluster: String, isRecovery: Bool) {
+        (self.client, name) = (client, ObjectName(resource: "configmap/rehearse-apply-\(cluster)"))
+        (key, lease) = (isRecovery ? "recovery" : "rollout", Lease(client: client, name: name))
+    }
+
+    func read() throws(CallFailure) -> ApplyRecord? {
+        object = try client.get(name)
+        if let holder = object?.text("data", "holder"), Lease.isValid(holder, renewed: object?.text("data", "renewed"))
+        {
+            throw CallFailure(
+                "another rehearse apply is running on this cluster (\(holder.prefix { $0 != "," })); if it has died, "
+                    + "its lock ends within \(Int(Lease.seconds)) s", isFinal: true)
+        }
+        guard let json = object?.text("data", key), !json.isEmpty else { return nil }
+        return try .parse(json, at: location)
+    }
+
+    func lock() throws(CallFailure) {
+        let metadata: Fragment = [
+            "name": .string(String(name.resource.trimmingPrefix("configmap/"))),
+            "labels": ["app.kubernetes.io/managed-by": "rehearse"],
+        ]
+        var locked = object ?? ["apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata]
+        locked[at: ["data", "holder"]] = .string(Lease.holder)
+        locked[at: ["data", "renewed"]] = .string("\(Lease.now)")
+        // With the resourceVersion that was read, only one of two runs succeeds.
+        do { try client.run([object == nil ? "create" : "replace", "-f", "-"], input: locked.json) } catch {
+            guard error.description.contains(/Conflict|AlreadyExists/) else { throw error }
+            throw CallFailure("another rehearse apply has used this cluster in the meantime; run this again")
+        }
+        object = locked
+        lease.keepRenewing()
+    }
+
+    func confirmLock() throws(CallFailure) { if !lease.isFresh { try lease.renew() } }
+
+    func write(_ record: ApplyRecord?) throws(CallFailure) {
+        let json = try record?.json ?? ""
+        // Even a failed call may have saved it.
+        object?[at: ["data", key]] = .string(json)
+        try lease.renew(setting: [key: json])
+    }
+
+    func unlock() {
+        lease.stopRenewing()
+        let isEmpty = ["rollout", "recovery"].allSatisfy { object?.text("data", $0)?.isEmpty ?? true }
+        if isEmpty, (try? lease.renew()) != nil, (try? client.run(["delete", name.resource])) != nil { return }
+        try? lease.renew(setting: ["holder": ""])
+    }
+}
+
+/// The right to write a `ClusterJournal`. Every write is conditional on it.
+private final class Lease: Sendable {
+    static let seconds: Double = 60
+    static var now: Int { Int(Date().timeIntervalSince1970) }
+
+    /// Process IDs are comparable between runs that have the same value.
+    private static let machine: String = {
+        let boot = try? FileHandle(forReadingAtPath: "/proc/sys/kernel/random/boot_id")?.read(upToCount: 36)
+        let namespace = try? FileManager.default.destinationOfSymbolicLink(atPath: "/proc/self/ns/pid")
+        return (boot.map { String(decoding: $0, as: UTF8.self) } ?? UUID().uuidString) + (namespace ?? "")
+    }()
+    static let holder: String = {
+        var name = [CChar](repeating: 0, count: 256)
+        gethostname(&name, name.count - 1)
+        let host = String(decoding: name.prefix { $0 != 0 }.map { UInt8(truncatingIfNeeded: $0) }, as: UTF8.self)
+        return "process \(getpid()) on \(host), \(machine)"
+    }()
+
+    /// The lease of a process that has died on this machine ends at once.
+    static func isValid(_ holder: String, renewed: String?) -> Bool {
+        guard !holder.isEmpty, let time = renewed.flatMap(Double.init), Double(now) < time + seconds else {
+            return false
+        }
+        guard holder.hasSuffix(machine), let pid = holder.split(separator: " ").compactMap({ pid_t($0) }).first else {
+            return true
+        }
+        return kill(pid, 0) == 0 || errno != ESRCH
+    }
+
+    private let client: KubernetesClient
+    private let name: ObjectName
+    private let lastRenewal = Atomic<Int>(0)
+    private let stop = DispatchSemaphore(value: 0)
+
+    init(client: KubernetesClient, name: ObjectName) { (self.client, self.name) = (client, name) }
+
+    var isFresh: Bool { Double(Self.now - lastRenewal.load(ordering: .relaxed)) < Self.seconds / 2 }
+
+    func renew(setting data: [String: String] = [:]) throws(CallFailure) {
+        let time = Self.now
+        let test: Fragment = ["op": "test", "path": "/data/holder", "value": .string(Self.holder)]
+        let writes = (Array(data) + [("renewed", "\(time)")]).map { key, value -> Fragment in
+            ["op": "add", "path": .string("/data/\(key)"), "value": .string(value)]
+        }
+        do { try client.patch(name, type: "json", Fragment.list([test] + writes).json) } catch {
+            guard try client.get(name)?.text("data", "holder") != Self.holder else { throw error }
+            throw CallFailure("another rehearse apply has taken the lock, or \(name.resource) is gone", isFinal: true)
+        }
+        lastRenewal.store(time, ordering: .relaxed)
+    }
+
+    /// A manual step or a Helm upgrade may take longer than the lease.
+    func keepRenewing() {
+        Thread.detachNewThread { [self] in
+            while stop.wait(timeout: .now() + Self.seconds / 4) == .timedOut { try? renew() }
+        }
+    }
+
+    func stopRenewing() { stop.signal() }
+}

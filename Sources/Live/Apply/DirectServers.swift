@@ -1,0 +1,86 @@
+import Dispatch
+import RESP
+import RedisClient
+import Rollouts
+import Synchronization
+
+/// Servers without Kubernetes, reached with our own client.
+final class DirectServers: ServerConnection {
+    private let request: ApplyRequest
+    private let prompts: Prompts
+    private var connections: [String: RedisConnection] = [:]
+    private var holdsLock: Bool = false
+
+    private static let clientName = "rehearse-apply"
+
+    init(_ request: ApplyRequest, _ prompts: Prompts) { (self.request, self.prompts) = (request, prompts) }
+
+    func address(of server: String) throws(CallFailure) -> ServerAddress {
+        if server.contains(":"), let address = ServerAddress(server) { return address }
+        let letters = server.uppercased().map { $0.isASCII && ($0.isLetter || $0.isNumber) ? $0 : "_" }
+        let answer = try prompts.value(of: "ADDRESS_OF_\(String(letters))", "the address of \(server), as IP:PORT")
+        guard let address = ServerAddress(answer) else {
+            throw CallFailure("the address of \(server) must be IP:PORT", isFinal: true)
+        }
+        return address
+    }
+
+    func send(_ commands: [[String]], to servers: [String]) -> [Result<[String], CallFailure>] {
+        servers.map { server in Result { () throws(CallFailure) in try send(commands, to: server) } }
+    }
+
+    private func send(_ commands: [[String]], to server: String) throws(CallFailure) -> [String] {
+        let (address, options, known) = (try address(of: server), request.connection, connections[server])
+        let naming = holdsLock ? [["CLIENT", "SETNAME", Self.clientName]] : []
+        connections[server] = nil
+        let connection = try Self.wait {
+            if let known { known } else { try await RedisConnection.connect(to: address, options: options) }
+        }
+        let replies = try Self.wait { try await connection.pipeline(naming + commands) }
+        connections[server] = connection
+        return replies.dropFirst(naming.count).map(Self.text)
+    }
+
+    private static func text(of reply: RESPValue) -> String {
+        if let failure = reply.failure { return "\(failure.code) \(failure.message)" }
+        return reply.text ?? (reply.pairs ?? []).flatMap { [$0.key, $0.value] }.map(text).joined(separator: "\n")
+    }
+
+    /// The client's own timeouts end the wait.
+    private static func wait<Value: Sendable>(for work: @escaping @Sendable () async throws -> Value)
+        throws(CallFailure) -> Value
+    {
+        let result = Mutex<Result<Value, CallFailure>>(.failure(CallFailure("no answer")))
+        let done = DispatchSemaphore(value: 0)
+        Task {
+            do {
+                let value = try await work()
+                result.withLock { $0 = .success(value) }
+            } catch {
+                result.withLock { $0 = .failure(CallFailure("\(error)")) }
+            }
+            done.signal()
+        }
+        done.wait()
+        return try result.withLock { $0 }.get()
+    }
+
+    func manage(_ words: [String], from server: String) throws(CallFailure) {
+        let script = #"exec "$(command -v redis-cli || command -v valkey-cli || echo redis-cli)" "$@""#
+        let command = ["sh", "-c", script, "sh"] + request.clientOptions + ["--cluster"] + words
+        try Subprocess(command, variables: request.passwordVariables, timeout: request.patience).output()
+    }
+
+    /// The lock is the name of this run's connections, so it ends with the run, however that ends.
+    func lock() throws(CallFailure) {
+        holdsLock = true
+        for server in connections.keys.sorted() {
+            let clients = try send([["CLIENT", "LIST"]], to: server)[0]
+            switch clients.ranges(of: " name=\(Self.clientName) ").count {
+            case 0: throw CallFailure("\(server) refuses CLIENT SETNAME or CLIENT LIST, which the lock needs")
+            case 1: continue
+            default: throw CallFailure("another rehearse apply is connected to \(server); wait until it has ended")
+            }
+        }
+    }
+}

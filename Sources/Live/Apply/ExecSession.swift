@@ -1,0 +1,52 @@
+import Foundation
+import Rollouts
+import SystemModel
+
+/// redis-cli in a server's container. It stays open, because a new `kubectl exec` for each reading would cost the
+/// user's machine, the API server and its audit log far more than the commands.
+final class ExecSession {
+    /// The ID of the container that it runs in.
+    let container: String?
+    private(set) var isReusable: Bool = true
+
+    private let process: Subprocess
+    private var expected: Int = 0
+    private var sentAt = ContinuousClock.now
+
+    /// A PING with this text follows each command.
+    private static let separator = "rehearse-end-of-reply"
+
+    init(_ process: Subprocess, container: String?) { (self.process, self.container) = (process, container) }
+
+    /// False if the session has ended.
+    @discardableResult
+    func send(_ commands: [[String]]) -> Bool {
+        (expected, sentAt) = (commands.count, .now)
+        let lines = commands.map { $0.map(Fragment.json).joined(separator: " ") + "\nPING \(Self.separator)\n" }
+        return process.send(lines.joined())
+    }
+
+    /// An old redis-cli prints nothing before it exits, and a server that refuses PING never sends the separator. So
+    /// if the replies don't come soon, the session is ended, and its whole output decides.
+    func replies() throws(CallFailure) -> [String] {
+        repeat {
+            let text = process.outputSoFar
+            if let replies = split(text) {
+                isReusable = process.earlierOutput < 4 << 20
+                return replies
+            }
+            usleep(20_000)
+        } while .now < sentAt + .seconds(3) && process.complaint == nil
+        isReusable = false
+        let text = try process.output()
+        if let replies = split(text) { return replies }
+        let last = text.split(whereSeparator: \.isNewline).last.map { String($0.prefix(200)) }
+        throw CallFailure(process.complaint ?? last ?? "no reply")
+    }
+
+    private func split(_ text: String) -> [String]? {
+        guard text.hasSuffix("\(Self.separator)\n") else { return nil }
+        let parts = text.components(separatedBy: "\(Self.separator)\n")
+        return parts.count == expected + 1 ? parts.dropLast() : nil
+    }
+}

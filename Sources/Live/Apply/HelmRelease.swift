@@ -1,0 +1,205 @@
+import Foundation
+import ModelFile
+import Rollouts
+import Runbook
+import SavedText
+import SystemModel
+
+/// The Helm release of a plan. The description of a revision shows whether it is this plan's.
+final class HelmRelease {
+    struct Revision {
+        let number: Int
+        let status: String
+        let description: String
+    }
+
+    private let spec: ObjectChange.Release
+    private let folder: PlanFolder
+    private let client: KubernetesClient
+    private let prompts: Prompts
+    private let patience: Double
+    private let name: String
+    private let mark: String
+    private var plan: RolloutPlan { folder.plan }
+    private var isInstallation: Bool { plan.change?.isInstallation == true }
+
+    private static let heldSuffix = ", with updateStrategy OnDelete"
+
+    init(
+        _ spec: ObjectChange.Release, in folder: PlanFolder, client: KubernetesClient, prompts: Prompts,
+        patience: Double
+    ) throws(CallFailure) {
+        guard client.options.cluster == nil else {
+            throw CallFailure("Helm has no option --cluster; use --context", isFinal: true)
+        }
+        (self.spec, self.folder, self.client, self.prompts, self.patience) = (spec, folder, client, prompts, patience)
+        name =
+            if let known = spec.name { known } else { try prompts.value(of: "RELEASE", "the name of the Helm release") }
+        let patches = try? folder.text(of: "\(PostRenderer.folder)/kustomization.yaml")
+        let contents = try spec.valuesFiles.map(folder.text) + [folder.id, patches ?? ""]
+        mark = "rehearse apply \(SHA256.digits(of: Array(contents.joined().utf8)).prefix(8))"
+    }
+
+    @discardableResult
+    private func helm(_ words: [String], program: [String] = ["helm"], isSlow: Bool = false) throws(CallFailure)
+        -> String
+    {
+        let command = program + words + ["--namespace=\(client.namespace)"] + client.options.forHelm
+        // Helm's own timeout comes first, so that it can record a failure.
+        let limit = isSlow ? ["--timeout=\(Int(max(patience, 1)))s"] : []
+        return try Subprocess(command + limit, timeout: client.timeout + (isSlow ? 2 * patience : 0)).output()
+    }
+
+    // MARK: Reading
+
+    /// Nil if there is no such release. An upgrade that an earlier run has started gets time to end.
+    func latest() throws(CallFailure) -> Revision? {
+        let deadline = ContinuousClock.now + .seconds(patience)
+        while true {
+            let text: String
+            do { text = try helm(["history", name, "--max", "1", "-o", "json"]) } catch {
+                if error.description.contains("release: not found") { return nil }
+                throw error
+            }
+            guard let entry = try Fragment(json: text).items?.last, let status = entry.text("status"),
+                let number = entry.text("revision").flatMap({ Int($0) })
+            else { throw CallFailure("helm history shows no revision of \(name)") }
+            guard status.hasPrefix("pending") else {
+                return Revision(number: number, status: status, description: entry.text("description") ?? "")
+            }
+            guard .now < deadline, !prompts.terminal.isInterrupted else {
+                throw CallFailure("release \(name) stays \(status); see helm history", isFinal: true)
+            }
+            sleep(1)
+        }
+    }
+
+    func hasChange() throws(CallFailure) -> Bool {
+        try latest().map { $0.status == "deployed" && $0.description.hasPrefix(mark) } == true
+    }
+
+    private func manifest(of revision: Int? = nil) throws(CallFailure) -> String {
+        try helm(["get", "manifest", name] + (revision.map { ["--revision=\($0)"] } ?? []))
+    }
+
+    /// Secrets and hooks are left to Helm.
+    private func objects(in manifest: String) throws(CallFailure) -> [Fragment] {
+        try client.parse(manifest).filter { object in
+            object.text("kind") != "Secret" && object[at: ["metadata", "annotations", "helm.sh/hook"]] == nil
+        }
+    }
+
+    /// Argo CD and `helm template` deploy a chart without a release.
+    func renderedByUser() throws(CallFailure) -> [Fragment] {
+        let prompt =
+            "a file with the chart as you would now render it, with this folder's values and patches (helm template); "
+            + "Helm has no release \(name), so Rehearse applies its objects, without Secrets and hooks"
+        return try objects(in: folder.text(of: URL(filePath: prompts.value(of: "RENDERED", prompt)).path))
+    }
+
+    /// The effect on the live objects of going from one manifest to another, validated by the API server.
+    private func edits(from old: String?, to new: String) throws(CallFailure) -> [ObjectEdit] {
+        let before = try old.map(objects) ?? []
+        var edits: [ObjectEdit] = []
+        for object in try objects(in: new) {
+            let edit = ObjectEdit(from: before.first { $0.objectName == object.objectName }, to: object)
+            guard !edit.isEmpty else { continue }
+            guard edit.old?.claimCount == object.claimCount, let live = try client.get(edit.name),
+                let result = try client.patch(edit.name, edit.mergePatch.json, options: ["--dry-run=server"])
+            else {
+                edits.append(edit)
+                continue
+            }
+            edits.append(ObjectEdit(from: live, to: result))
+        }
+        return edits.filter { !$0.isEmpty }
+    }
+
+    func preview() throws(CallFailure) -> [ObjectEdit] {
+        guard try !hasChange() else { return [] }
+        return try edits(from: isInstallation ? nil : manifest(), to: rendering())
+    }
+
+    private func rendering() throws(CallFailure) -> String {
+        let answer = try runUpgrade(["--dry-run=server", "-o", "json"], holding: false)
+        // Helm prints its progress first if it pulls the chart from a registry.
+        guard let manifest = try Fragment(json: String(answer.drop { $0 != "{" })).text("manifest") else {
+            throw CallFailure("the dry run of helm upgrade shows no manifest")
+        }
+        return manifest
+    }
+
+    // MARK: Upgrading
+
+    /// A chart that states its updateStrategy would end the hold, so a post-renderer sets OnDelete there too.
+    func upgrade() throws(CallFailure) {
+        guard try !hasChange() else { return }
+        let rendered = try objects(in: rendering()).filter { plan.workloads.contains($0.objectName.resource) }
+        let recreated = plan.change?.recreated ?? []
+        let endsHold = !recreated.isEmpty || rendered.contains { $0[at: ["spec", "updateStrategy"]] != nil }
+        let holding = plan.steps.contains(.hold) && endsHold
+        if !isInstallation { try postRenderers().keepEarlier() }
+        for set in rendered where recreated.contains(set.objectName.resource) {
+            guard let live = try client.get(set.objectName), live.claimCount != set.claimCount else { continue }
+            try client.run(["delete", set.objectName.resource, "--cascade=orphan"])
+        }
+        try runUpgrade(["--description", mark + (holding ? Self.heldSuffix : "")], holding: holding)
+    }
+
+    /// Records the chart's own strategy in a second revision, so that a later rollback does not bring OnDelete back. It
+    /// is left out if the chart renders another pod template each time, because that would restart the pods.
+    func endHold() throws(CallFailure) {
+        guard try latest()?.description == mark + Self.heldSuffix,
+            try !edits(from: manifest(), to: rendering()).contains(where: \.changesTemplate)
+        else { return }
+        try runUpgrade(["--no-hooks", "--description", mark], holding: false)
+    }
+
+    private func postRenderers() throws(CallFailure) -> PostRenderers {
+        try PostRenderers(of: folder, manifest: isInstallation ? "" : manifest(), prompts: prompts)
+    }
+
+    /// `--reuse-values` keeps the release's values. The user's files would override what was given with `--set`.
+    @discardableResult
+    private func runUpgrade(_ options: [String], holding: Bool) throws(CallFailure) -> String {
+        let prompt = "the chart as you install it: a folder, REPOSITORY/NAME, or an oci:// reference"
+        let known = spec.chart.flatMap { FileManager.default.fileExists(atPath: $0) ? $0 : nil }
+        let chart = if let known { known } else { try prompts.value(of: "CHART", prompt) }
+        var words = ["upgrade", name, chart, isInstallation ? "--install" : "--reuse-values"]
+        words += (spec.version.map { ["--version", $0] } ?? []) + spec.valuesFiles.flatMap { ["-f", folder.path($0)] }
+        return try postRenderers().withProgram(holding: holding ? plan.workloads : []) { program throws(CallFailure) in
+            try helm(words + options, program: program, isSlow: true)
+        }
+    }
+
+    // MARK: Going back
+
+    private func isRolledBack(to revision: Int) throws(CallFailure) -> Bool {
+        guard let latest = try latest(), latest.number != revision else { return true }
+        if latest.status == "deployed", latest.description == "Rollback to \(revision)" { return true }
+        if latest.description.hasPrefix("rehearse apply") { return false }
+        // A later upgrade with the same values, such as the first sync, has changed nothing.
+        let (own, now) = (try client.parse(manifest(of: revision + 1)), try client.parse(manifest()))
+        let isSame = own.allSatisfy { object in
+            now.contains {
+                ObjectEdit(from: object, to: $0).isEmpty
+                    && $0[at: ["spec", "replicas"]] == object[at: ["spec", "replicas"]]
+            }
+        }
+        guard isSame, own.count == now.count else {
+            throw CallFailure(
+                "release \(name) has been upgraded since the rollout, and undoing would overwrite that", isFinal: true)
+        }
+        return false
+    }
+
+    /// `helm rollback` would restart all pods without handovers. So these edits come first, while the pods are held.
+    func reversals(to revision: Int) throws(CallFailure) -> [ObjectEdit] {
+        try isRolledBack(to: revision)
+            ? [] : edits(from: manifest(), to: manifest(of: revision)).filter { $0.old != nil }
+    }
+
+    func rollBack(to revision: Int) throws(CallFailure) {
+        if try !isRolledBack(to: revision) { try helm(["rollback", name, "\(revision)", "--no-hooks"], isSlow: true) }
+    }
+}

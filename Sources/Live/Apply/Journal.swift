@@ -1,0 +1,79 @@
+import Foundation
+import Rollouts
+
+/// Everything that a later run needs in order to finish a rollout or to undo it.
+struct ApplyRecord: Codable {
+    static let currentFormat: String = "rehearse.apply/v1"
+
+    var format: String = Self.currentFormat
+    /// The digest of the plan's file, and the name of its folder.
+    var plan: String
+    var folder: String
+    var progress: RolloutProgress
+    var objects = ObjectBackup()
+
+    var json: String {
+        get throws(CallFailure) {
+            let encoder = JSONEncoder()
+            encoder.outputFormatting = [.sortedKeys, .withoutEscapingSlashes]
+            guard let data = try? encoder.encode(self) else { throw CallFailure("the progress can't be encoded") }
+            return String(decoding: data, as: UTF8.self)
+        }
+    }
+
+    static func parse(_ json: String, at location: String) throws(CallFailure) -> ApplyRecord {
+        guard let record = try? JSONDecoder().decode(Self.self, from: Data(json.utf8)), record.format == currentFormat,
+            record.progress.step >= 0
+        else { throw CallFailure("\(location) is damaged, or was written by a newer Rehearse", isFinal: true) }
+        return record
+    }
+}
+
+/// The place where a cluster's record is kept, and the lock that lets only one run write it.
+protocol Journal: AnyObject {
+    var location: String { get }
+    func read() throws(CallFailure) -> ApplyRecord?
+    /// Fails if another run is active, or has written since `read`.
+    func lock() throws(CallFailure)
+    /// Fails if another run may have taken the lock, as after a laptop's sleep.
+    func confirmLock() throws(CallFailure)
+    /// Nil removes the record.
+    func write(_ record: ApplyRecord?) throws(CallFailure)
+    func unlock()
+}
+
+/// For servers without Kubernetes: a file beside the plan.
+final class FileJournal: Journal {
+    let location: String
+    private let servers: DirectServers
+    private var contents: Data?
+
+    init(path: String, servers: DirectServers) { (location, self.servers) = (path, servers) }
+
+    func read() throws(CallFailure) -> ApplyRecord? {
+        guard FileManager.default.fileExists(atPath: location) else { return nil }
+        contents = FileManager.default.contents(atPath: location)
+        return try .parse(String(decoding: contents ?? Data(), as: UTF8.self), at: location)
+    }
+
+    func lock() throws(CallFailure) {
+        try servers.lock()
+        guard FileManager.default.contents(atPath: location) == contents else {
+            throw CallFailure("another rehearse apply has run in the meantime; run this again")
+        }
+    }
+
+    func confirmLock() throws(CallFailure) { try servers.lock() }
+
+    func write(_ record: ApplyRecord?) throws(CallFailure) {
+        let json = try record?.json
+        do {
+            guard let json else { return try FileManager.default.removeItem(atPath: location) }
+            try Data(json.utf8).write(to: URL(filePath: location), options: .atomic)
+        } catch {
+            throw CallFailure("\(location) can't be written: \(error.localizedDescription)", isFinal: true)
+        }
+    }
+
+    func unlock() {}
+}

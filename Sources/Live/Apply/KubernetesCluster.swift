@@ -1,0 +1,231 @@
+import Kubernetes
+import ModelFile
+import RedisClient
+import Rollouts
+import SystemModel
+
+/// The workloads, pods and workers of a plan. Commands run in the servers' containers, so the password stays there.
+final class KubernetesCluster: ServerConnection {
+    let client: KubernetesClient
+    private let plan: RolloutPlan
+    private let target: KubernetesTarget
+    private let patience: Double
+    private var supportsResize: Bool = false
+    /// From the last reading. The pods are keyed by server.
+    private(set) var workloads: [Fragment] = []
+    private var pods: [String: Fragment] = [:]
+    private var sessions: [String: ExecSession] = [:]
+
+    private static let parallelCalls = 8
+    /// Each open session is a kubectl process.
+    private static let maxSessions = 32
+
+    init(_ plan: RolloutPlan, _ target: KubernetesTarget, _ client: KubernetesClient, patience: Double) {
+        (self.plan, self.target, self.client, self.patience) = (plan, target, client, patience)
+    }
+
+    /// Checks the permissions for the steps. Those for the changed objects are checked by a dry run.
+    func checkAccess() throws(CallFailure) {
+        let steps = plan.steps
+        for verb in ["create", "update", "patch"] { try client.require(verb, "configmaps") }
+        if plan.unverifiable == nil { try client.require("create", "pods", subresource: "exec") }
+        var needs: Set<[String]> = []
+        for step in steps {
+            switch step {
+            case .replacePods, .move: needs.insert(["delete", "pods"])
+            case .cordon, .uncordon: needs.insert(["patch", "nodes"])
+            case .hold, .scale: needs.formUnion(plan.workloads.map { ["patch", $0] })
+            case .scaleResource(let resource, _): needs.insert(["patch", resource])
+            default: break
+            }
+        }
+        for set in plan.change?.recreated ?? [] { needs.formUnion([["delete", set], ["create", "statefulsets"]]) }
+        for need in needs.sorted(by: { $0.lexicographicallyPrecedes($1) }) { try client.require(need[0], need[1]) }
+        guard steps.contains(where: { if case .resize = $0 { true } else { false } }) else { return }
+        let resources = try Fragment(json: client.run(["get", "--raw", "/api/v1"]))["resources"]?.items ?? []
+        supportsResize = resources.contains { $0.text("name") == "pods/resize" }
+        if supportsResize { try client.require("patch", "pods", subresource: "resize") }
+    }
+
+    // MARK: Reading
+
+    /// Everything but the servers' replies.
+    func read(withWorkers: Bool = false) throws(CallFailure) -> ObservedCluster {
+        workloads = plan.workloads.isEmpty ? [] : try client.objects(["get", "--ignore-not-found"] + plan.workloads)
+        let selectors = workloads.map { Self.labels($0[at: ["spec", "selector", "matchLabels"]]) }
+        let common = (selectors.first ?? [:]).filter { label in selectors.allSatisfy { $0[label.key] == label.value } }
+        let selector = workloads.count < plan.workloads.count ? [] : common.map { "\($0)=\($1)" }.sorted()
+        let all = try client.objects(["get", "pods", "--selector=\(selector.joined(separator: ","))"])
+        let servers = plan.servers.map { server in
+            let workload = workloads.first { $0.objectName.resource == server.workload }
+            pods[server.name] = Self.pod(of: server, workload, among: all)
+            let pod = pods[server.name].map { state(of: $0, server, workload) }
+            return ObservedCluster.Server(name: server.name, pod: pod, reply: .failure(CallFailure("it was not asked")))
+        }
+        let nodes = withWorkers ? try client.objects(["get", "nodes"]) : []
+        return ObservedCluster(
+            servers: servers, workloads: workloads.map(Self.workload), workers: nodes.map(Self.worker))
+    }
+
+    private static func labels(_ map: Fragment?) -> [String: String] {
+        Dictionary((map?.entries ?? []).map { ($0.key, $0.value.text ?? "") }) { $1 }
+    }
+
+    private static func condition(_ type: String, of object: Fragment) -> Fragment? {
+        object[at: ["status", "conditions"]]?.items?.first { $0.text("type") == type }
+    }
+
+    private static func pod(of server: RolloutPlan.Server, _ workload: Fragment?, among pods: [Fragment]) -> Fragment? {
+        guard workload?.text("kind") == "Deployment" else {
+            return pods.first { $0.text("metadata", "name") == server.name }
+        }
+        let own = pods.filter { pod in
+            let hash = pod.text("metadata", "labels", "pod-template-hash") ?? ""
+            return pod.text("metadata", "generateName") == "\(server.name)-\(hash)-"
+        }
+        return own.max {
+            $0.text("metadata", "creationTimestamp") ?? "" < $1.text("metadata", "creationTimestamp") ?? ""
+        }
+    }
+
+    private static func container(_ name: String?, in list: Fragment?) -> Fragment? {
+        list?.items?.first { $0.text("name") == name }
+    }
+
+    private func state(of object: Fragment, _ server: RolloutPlan.Server, _ workload: Fragment?) -> ObservedCluster.Pod
+    {
+        let spec = Self.container(server.container, in: object[at: ["spec", "containers"]])
+        let status = Self.container(server.container, in: object[at: ["status", "containerStatuses"]])
+        func limit(_ container: Fragment?) -> Int64? {
+            container?.text("resources", "limits", "memory").flatMap { try? ResourceQuantity(parsing: $0) }
+                .map { Int64($0.units) }
+        }
+        var pod = ObservedCluster.Pod(worker: object.text("spec", "nodeName"))
+        pod.isRunning =
+            status.map { $0[at: ["state", "running"]] != nil } ?? (object.text("status", "phase") == "Running")
+        pod.isReady = Self.condition("Ready", of: object)?.text("status") == "True"
+        pod.isTerminating = object[at: ["metadata", "deletionTimestamp"]] != nil
+        pod.isOutdated =
+            workload?.text("kind") == "Deployment"
+            ? workload?.text("status", "updatedReplicas") != workload?.text("status", "replicas")
+            : object.text("metadata", "labels", "controller-revision-hash")
+                != workload?.text("status", "updateRevision")
+        pod.memoryLimit = (limit(spec), limit(status))
+        let policy = spec?["resizePolicy"]?.items?.first { $0.text("resourceName") == "memory" }
+        pod.canResize =
+            supportsResize && policy?.text("restartPolicy") != "RestartContainer"
+            && Self.condition("PodResizePending", of: object) == nil
+        return pod
+    }
+
+    private static func workload(_ object: Fragment) -> ObservedCluster.Workload {
+        let strategy = object[at: ["spec", "updateStrategy"]]
+        return ObservedCluster.Workload(
+            name: object.objectName.resource, replicas: object.text("spec", "replicas").flatMap { Int($0) } ?? 1,
+            strategy: strategy?.text("type") == "OnDelete" ? nil : (strategy ?? ["type": "RollingUpdate"]).json,
+            isCurrent: object.text("metadata", "generation") == object.text("status", "observedGeneration"))
+    }
+
+    private static func worker(_ object: Fragment) -> ObservedCluster.Worker {
+        let labels = labels(object[at: ["metadata", "labels"]])
+        var worker = ObservedCluster.Worker(
+            name: object.text("metadata", "name") ?? "", zone: KubernetesNode.zoneKeys.compactMap { labels[$0] }.first,
+            isCordoned: object.text("spec", "unschedulable") == "true",
+            isReady: condition("Ready", of: object)?.text("status") == "True")
+        worker.labels = labels
+        return worker
+    }
+
+    // MARK: Commands
+
+    private func containerName(of server: String) -> String {
+        plan.servers.first { $0.name == server }?.container ?? ""
+    }
+
+    /// The arguments of kubectl, up to the command in the container.
+    private func exec(in server: String) throws(CallFailure) -> [String] {
+        guard let pod = pods[server] else { throw CallFailure("its pod does not exist") }
+        let (name, container) = (pod.text("metadata", "name") ?? server, containerName(of: server))
+        let state = Self.container(container, in: pod[at: ["status", "containerStatuses"]])?["state"]
+        guard state?["running"] != nil else {
+            let cause = state?.entries?.first?.value.text("reason") ?? pod.text("status", "phase") ?? "not running"
+            throw CallFailure("its pod is \(cause) (see kubectl describe pod -n \(client.namespace) \(name))")
+        }
+        return ["exec", "--stdin", "pod/\(name)", "--container=\(container)", "--"]
+    }
+
+    func send(_ commands: [[String]], to servers: [String]) -> [Result<[String], CallFailure>] {
+        stride(from: 0, to: servers.count, by: Self.parallelCalls).flatMap { first in
+            let calls = servers[first...].prefix(Self.parallelCalls).map { server in
+                (server, Result { () throws(CallFailure) in try begin(commands, on: server) })
+            }
+            return calls.map { server, call in
+                Result { () throws(CallFailure) in
+                    let session = try call.get()
+                    let replies = try session.replies()
+                    if session.isReusable, sessions.count < Self.maxSessions { sessions[server] = session }
+                    return replies
+                }
+            }
+        }
+    }
+
+    private func begin(_ commands: [[String]], on server: String) throws(CallFailure) -> ExecSession {
+        let open = sessions.removeValue(forKey: server)
+        let words = try exec(in: server) + target.client
+        let statuses = pods[server]?[at: ["status", "containerStatuses"]]
+        let container = Self.container(containerName(of: server), in: statuses)?.text("containerID")
+        if let open, open.container == container, open.send(commands) { return open }
+        let session = ExecSession(client.start(words, input: nil), container: container)
+        session.send(commands)
+        return session
+    }
+
+    func address(of server: String) throws(CallFailure) -> ServerAddress {
+        guard let ip = pods[server]?.text("status", "podIP") else { throw CallFailure("\(server) has no address") }
+        return ServerAddress(host: ip, port: target.port)
+    }
+
+    func manage(_ words: [String], from server: String) throws(CallFailure) {
+        try client.start(exec(in: server) + target.clusterManager + ["--cluster"] + words, timeout: patience).output()
+    }
+
+    // MARK: Changes
+
+    /// Only the pod that was observed is deleted, never a successor with the same name.
+    func deletePod(of server: String) throws(CallFailure) {
+        guard let name = pods[server]?.text("metadata", "name"), let uid = pods[server]?[at: ["metadata", "uid"]] else {
+            throw CallFailure("the pod of \(server) does not exist")
+        }
+        let options: Fragment = ["apiVersion": "v1", "kind": "DeleteOptions", "preconditions": ["uid": uid]]
+        let path = "/api/v1/namespaces/\(client.namespace)/pods/\(name)"
+        try client.run(["delete", "--raw", path, "-f", "-"], input: options.json)
+    }
+
+    func resize(_ server: String, request: String, limit: String) throws(CallFailure) {
+        let resources: Fragment = ["requests": ["memory": .string(request)], "limits": ["memory": .string(limit)]]
+        let patch: Fragment = [
+            "spec": ["containers": [["name": .string(containerName(of: server)), "resources": resources]]]
+        ]
+        let pod = ObjectName(resource: "pod/\(pods[server]?.text("metadata", "name") ?? server)")
+        do { try client.patch(pod, type: "strategic", patch.json, options: ["--subresource", "resize"]) } catch {
+            // An old kubectl, a quota or the pod's QoS class rules it out. The controller then goes on without it.
+            if error.description.contains(/(?i)invalid|forbidden|unknown flag/) { supportsResize = false }
+            throw error
+        }
+    }
+
+    func setStrategy(of workload: String, to json: String?) throws(CallFailure) {
+        let strategy = json ?? #"{"type": "OnDelete", "rollingUpdate": null}"#
+        try client.patch(ObjectName(resource: workload), #"{"spec": {"updateStrategy": \#(strategy)}}"#)
+    }
+
+    /// The controller that would take a change back while the rollout runs.
+    var syncingController: String? {
+        let marks = workloads.flatMap { object in
+            ["labels", "annotations"].flatMap { Self.labels(object[at: ["metadata", $0]]).keys }
+        }
+        if marks.contains(where: { $0.hasSuffix(".toolkit.fluxcd.io/name") }) { return "Flux" }
+        return marks.contains { $0.hasPrefix("argocd.argoproj.io/") } ? "Argo CD" : nil
+    }
+}

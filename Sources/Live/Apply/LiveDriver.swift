@@ -1,0 +1,152 @@
+import Foundation
+import RedisClient
+import RedisCluster
+import Rollouts
+import SystemModel
+
+/// Runs a plan on a real cluster.
+final class LiveDriver: RolloutDriver {
+    let servers: any ServerConnection
+    let journal: any Journal
+    /// Nil without Kubernetes.
+    let kubernetes: KubernetesCluster?
+    var objects: ObjectWriter?
+    /// Nil until the rollout begins.
+    var record: ApplyRecord?
+
+    private let plan: RolloutPlan
+    private let prompts: Prompts
+    private var log = ProgressLog()
+
+    init(_ folder: PlanFolder, _ request: ApplyRequest, _ prompts: Prompts) throws(CallFailure) {
+        (plan, self.prompts) = (folder.plan, prompts)
+        guard let target = plan.kubernetes else {
+            let direct = DirectServers(request, prompts)
+            (servers, journal, kubernetes) = (
+                direct, FileJournal(path: folder.file + ".progress", servers: direct), nil
+            )
+            return
+        }
+        var options = request.kubectl
+        if let planned = target.namespace, let given = options.namespace, given != planned {
+            throw CallFailure("the plan is for namespace \(planned), not \(given)")
+        }
+        options.kubeconfig = options.kubeconfig ?? target.kubeconfig
+        options.context = options.context ?? target.context
+        options.namespace = options.namespace ?? target.namespace
+        if options.namespace == nil, target.asksForNamespace {
+            options.namespace = try prompts.value(of: "NAMESPACE", "the namespace of the servers")
+        }
+        let client = try KubernetesClient(options, timeout: request.callTimeout)
+        let cluster = KubernetesCluster(plan, target, client, patience: request.patience)
+        let name = plan.workloads.first?.split(separator: "/").last ?? "release"
+        (servers, kubernetes) = (cluster, cluster)
+        journal = ClusterJournal(client, cluster: String(name), isRecovery: request.isRecovery)
+    }
+
+    var now: Double { Date().timeIntervalSince1970 }
+    var isInterrupted: Bool { prompts.terminal.isInterrupted }
+
+    func pause() { for _ in 0..<10 where !isInterrupted { usleep(100_000) } }
+
+    func report(_ event: RolloutRunner.Event) { log.line(for: event, at: now).map(prompts.terminal.show) }
+
+    func observe(_ names: [String], withWorkers: Bool = false) throws(CallFailure) -> ObservedCluster {
+        if kubernetes == nil { for name in names { _ = try servers.address(of: name) } }
+        var cluster = try kubernetes?.read(withWorkers: withWorkers) ?? ObservedCluster(servers: [])
+        guard plan.unverifiable == nil else { return cluster }
+        cluster.servers = zip(names, servers.statuses(of: names, directives: plan.directives)).map { name, reply in
+            ObservedCluster.Server(name: name, pod: cluster[name]?.pod, reply: reply)
+        }
+        return cluster
+    }
+
+    func status(of server: String) throws(CallFailure) -> ServerStatus {
+        try servers.statuses(of: [server], directives: [])[0].get()
+    }
+
+    func save(_ progress: RolloutProgress) throws(CallFailure) {
+        record?.progress = progress
+        try journal.write(record)
+    }
+
+    private func remember(_ edit: (inout ObjectBackup) -> Void) throws(CallFailure) {
+        guard var changed = record else { throw CallFailure("the rollout has not begun", isFinal: true) }
+        edit(&changed.objects)
+        record = changed
+        try journal.write(changed)
+    }
+
+    private func required<Part>(_ part: Part?) throws(CallFailure) -> Part {
+        guard let part else {
+            throw CallFailure("the plan is damaged: a step lacks its Kubernetes objects", isFinal: true)
+        }
+        return part
+    }
+
+    func perform(_ action: RolloutAction) throws(CallFailure) {
+        try journal.confirmLock()
+        let backup = record?.objects ?? ObjectBackup()
+        func plain(_ address: ServerAddress) -> String { "\(address.host):\(address.port)" }
+        switch action {
+        case .tell: break
+        case .ask(let text, let details): try prompts.manualStep(text, details: details)
+        case .handOver(_, let replica): try servers.order(["CLUSTER", "FAILOVER"], on: [replica])
+        case .replicate(let server, let master):
+            try servers.order(["CLUSTER", "REPLICATE", status(of: master).id.text], on: [server])
+        case .meet(let names, let other):
+            let address = try servers.address(of: other)
+            try servers.order(["CLUSTER", "MEET", address.host, "\(address.port)"], on: names)
+        case .forget(let id, let names):
+            // Since Redis 7.2 CLUSTER FORGET is gossiped, so some no longer know the ID.
+            try servers.order(["CLUSTER", "FORGET", id.text], on: names, tolerating: "ERR Unknown node")
+        case .configure(let names, let directive, let value):
+            try servers.order(["CONFIG", "SET", directive, value], on: names)
+        case .fixSlots(let server):
+            try servers.manage(["fix", plain(servers.address(of: server)), "--cluster-yes"], from: server)
+        case .createCluster(let replicas):
+            let names = plan.servers.map(\.name)
+            let options = ["--cluster-replicas", "\(replicas)", "--cluster-yes"]
+            try servers.manage(
+                ["create"] + names.map(servers.address).map(plain) + options, from: required(names.first))
+        case .deletePod(let server, _): try required(kubernetes).deletePod(of: server)
+        case .resize(let server, let request, let limit):
+            try required(kubernetes).resize(server, request: request, limit: limit)
+        case .cordon(let workers, let isOn):
+            try required(kubernetes).client.run([isOn ? "cordon" : "uncordon", "--"] + workers)
+        case .scale(let workload, let replicas):
+            try required(kubernetes).client.patch(
+                ObjectName(resource: workload), #"{"spec": {"replicas": \#(replicas)}}"#)
+        case .scaleResource(let resource, let patch):
+            try required(kubernetes).client.patch(ObjectName(resource: resource), patch)
+        case .setStrategy(let workload, let strategy): try required(kubernetes).setStrategy(of: workload, to: strategy)
+        case .applyChange: try required(objects).apply(remember: remember)
+        case .finishChange: try required(objects).finish(backup)
+        case .revertChange: try required(objects).revert(backup)
+        case .finishRevert: try required(objects).finishRevert(backup)
+        }
+    }
+}
+
+/// Turns the events of a rollout into lines. Waits are frequent, so one is shown only after a silence.
+private struct ProgressLog {
+    private var start: Double?
+    private var last: (event: RolloutRunner.Event, time: Double)?
+
+    mutating func line(for event: RolloutRunner.Event, at now: Double) -> String? {
+        let seconds = max(0, Int(now - (start ?? now)))
+        let clock = String(format: "%3d:%02d", seconds / 60, seconds % 60)
+        let (text, silence): (String?, Double) =
+            switch event {
+            case .section(let number, let total, let title): ("[\(number)/\(total)] \(title)", 0)
+            case .action(.ask): (nil, 0)
+            case .action(let action): ("\(clock)  \(action.summary)", 0)
+            case .waiting(let reason): ("\(clock)  waiting: \(reason)", event == last?.event ? 60 : 10)
+            case .retrying(let reason): ("\(clock)  trying again: \(reason)", event == last?.event ? 60 : 0)
+            }
+        start = start ?? now
+        guard silence == 0 || now >= (last?.time ?? 0) + silence else { return nil }
+        last = (event, now)
+        return text
+    }
+}

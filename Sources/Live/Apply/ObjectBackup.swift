@@ -1,0 +1,116 @@
+import ModelFile
+import Patching
+import Rollouts
+import SystemModel
+
+/// The way back for the objects that a rollout has written. It is saved before each write.
+struct ObjectBackup: Codable {
+    struct Entry: Codable {
+        var name: ObjectName
+        /// Nil if the rollout has created the object.
+        var fields: [FieldBackup]?
+    }
+
+    var entries: [Entry] = []
+    /// The release's revision before the upgrade. Helm keeps its objects.
+    var helmRevision: Int?
+}
+
+/// The old value of a field, in terms of its new value.
+///
+/// A ConfigMap or a command may have a password in it. So words that the change keeps are saved as their positions in
+/// the new value, and only the words that it removes are saved as text.
+struct FieldBackup: Codable {
+    private enum Piece: Codable {
+        case kept(from: Int, count: Int)
+        case removed(text: String)
+    }
+
+    let path: [String]
+    private let oldDigest: String
+    private let newDigest: String
+    private var pieces: [Piece] = []
+
+    /// One for each field that differs. A list counts as one field.
+    static func all(from old: Fragment?, to new: Fragment?, at path: [String] = []) throws(CallFailure) -> [FieldBackup]
+    {
+        guard json(old) != json(new) else { return [] }
+        guard let before = old?.entries, let after = new?.entries else { return [try Self(path, json(old), json(new))] }
+        var fields: [FieldBackup] = []
+        for key in Set((before + after).map(\.key)).sorted() {
+            fields += try all(from: old?[key], to: new?[key], at: path + [key])
+        }
+        return fields
+    }
+
+    private init(_ path: [String], _ old: String, _ new: String) throws(CallFailure) {
+        (self.path, oldDigest, newDigest) = (path, Self.digest(old), Self.digest(new))
+        let (source, words) = (Self.words(new), Self.words(old))
+        let positions = Dictionary(grouping: source.indices) { source[$0] }
+        var index = 0
+        while index < words.count {
+            let runs = (positions[words[index]] ?? []).prefix(64).map { start in
+                (start: start, count: zip(source[start...], words[index...]).prefix(while: ==).count)
+            }
+            guard let run = runs.max(by: { $0.count < $1.count }) else {
+                guard !Self.mayBeSecret(words[index], after: words[..<index]) else {
+                    throw CallFailure(
+                        "the change would replace a password in \(path.joined(separator: ".")), so the input is not "
+                            + "what the cluster runs; make the plan from a dump", isFinal: true)
+                }
+                pieces.append(.removed(text: words[index]))
+                index += 1
+                continue
+            }
+            pieces.append(.kept(from: run.start, count: run.count))
+            index += run.count
+        }
+    }
+
+    /// The object with the old value; nil if somebody else has changed the field since.
+    func restored(in object: Fragment) -> Fragment? {
+        let current = Self.json(object[at: path])
+        let source = Self.words(current)
+        let old = pieces.map { piece in
+            switch piece {
+            case .kept(let from, let count): source.dropFirst(max(0, from)).prefix(max(0, count)).joined()
+            case .removed(let text): text
+            }
+        }.joined()
+        guard Self.digest(current) == newDigest, Self.digest(old) == oldDigest, let value = try? Fragment(json: old)
+        else { return Self.digest(current) == oldDigest ? object : nil }
+        var object = object
+        object[at: path] = value == .null ? nil : value
+        return object
+    }
+
+    /// kubectl sorts the keys, so equal values have the same text.
+    private static func json(_ value: Fragment?) -> String { (value ?? .null).json }
+
+    private static func digest(_ text: String) -> String { ObjectChange.Fingerprint.digest(of: text) }
+
+    private static let delimiters = Set(" \"'\\,:={}[]".unicodeScalars)
+
+    /// Each delimiter is a word of its own, and so is the letter of an escape such as `\n`.
+    private static func words(_ text: String) -> [String] {
+        var words: [String] = []
+        var isInWord = false
+        for scalar in text.unicodeScalars {
+            let isDelimiter = delimiters.contains(scalar) || words.last == "\\"
+            if isInWord, !isDelimiter {
+                words[words.count - 1].unicodeScalars.append(scalar)
+            } else {
+                words.append(String(scalar))
+            }
+            isInWord = !isDelimiter
+        }
+        return words
+    }
+
+    private static func mayBeSecret(_ word: String, after earlier: ArraySlice<String>) -> Bool {
+        guard word.count > 1 else { return false }
+        let name = earlier.last { $0.count > 1 && $0 != "value" }?.lowercased() ?? ""
+        let endings = ["pass", "password", "passwd", "auth", "token", "secret", "_key"]
+        return word.hasPrefix(">") || word.contains("@") || name == "-a" || endings.contains(where: name.hasSuffix)
+    }
+}

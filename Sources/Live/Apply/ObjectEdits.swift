@@ -1,0 +1,184 @@
+import ModelFile
+import Rollouts
+import SavedText
+import SystemModel
+
+/// An object as it is, and as the plan wants it.
+struct ObjectEdit {
+    /// Nil if it does not exist.
+    let old: Fragment?
+    var new: Fragment
+
+    private static let lastApplied = ["metadata", "annotations", "kubectl.kubernetes.io/last-applied-configuration"]
+
+    /// The rollout itself sets a StatefulSet's strategy and size, and the API server sets the other fields here.
+    init(from old: Fragment?, to new: Fragment) {
+        (self.old, self.new) = (old, new)
+        guard let old else { return }
+        let ofRollout = old.text("kind") == "StatefulSet" ? [["spec", "updateStrategy"], ["spec", "replicas"]] : []
+        for path in ofRollout + [["status"], ["metadata", "generation"], ["metadata", "resourceVersion"]] {
+            self.new[at: path] = old[at: path]
+        }
+    }
+
+    var name: ObjectName { new.objectName }
+
+    var mergePatch: Fragment { MergePatch.difference(old, new) }
+
+    var isEmpty: Bool {
+        var sides = [old ?? [:], new]
+        for index in sides.indices { sides[index][at: Self.lastApplied] = "" }
+        return sides[0].isSame(as: sides[1])
+    }
+
+    var changesTemplate: Bool { old != nil && mergePatch[at: ["spec", "template"]] != nil }
+
+    var changesImages: Bool {
+        func images(_ object: Fragment?) -> [String?] {
+            (object?[at: EditableObjects.podPath + ["containers"]]?.items ?? []).map { $0.text("image") }
+        }
+        return old != nil && images(old) != images(new)
+    }
+}
+
+/// Finds the edits that a plan's manifests and patches still have to make. It only reads: the API server computes and
+/// validates each result in a dry run.
+struct PendingEdits {
+    let client: KubernetesClient
+    let folder: PlanFolder
+    let change: ObjectChange
+    /// The objects of the manifests.
+    let objects: [Fragment]
+
+    /// The workloads come last, so that a pod that restarts finds everything that it needs.
+    func all() throws(CallFailure) -> [ObjectEdit] {
+        var edits = try objects.map(applying)
+        var renamed: [(old: String, new: String)] = []
+        for patch in change.patches {
+            guard let edit = try patching(patch) else { continue }
+            guard let generated = GeneratedConfigMap(edit.new) else {
+                edits.append(edit)
+                continue
+            }
+            renamed.append((generated.oldName, generated.name))
+            if try client.get(generated.object.objectName) == nil { edits.append(try applying(generated.object)) }
+        }
+        let workloads = folder.plan.workloads
+        for name in workloads where !renamed.isEmpty && !edits.contains(where: { $0.name.resource == name }) {
+            if let live = try client.get(ObjectName(resource: name)) { edits.append(ObjectEdit(from: live, to: live)) }
+        }
+        var last = edits.filter { workloads.contains($0.name.resource) }
+        for index in last.indices {
+            for (old, new) in renamed {
+                let template = last[index].new[at: ["spec", "template"]]?.json ?? "{}"
+                last[index].new[at: ["spec", "template"]] = try Fragment(json: template.replacing(old, with: new))
+            }
+        }
+        return (edits.filter { !workloads.contains($0.name.resource) } + last).filter { !$0.isEmpty }
+    }
+
+    private func applying(_ manifest: Fragment) throws(CallFailure) -> ObjectEdit {
+        var object = manifest
+        let name = object.objectName
+        let live = try client.get(name)
+        if let edit = try recreating(live, as: object) { return edit }
+        if object[at: ["spec", "updateStrategy", "rollingUpdate"]]?.entries != nil {
+            // Otherwise these settings would be merged with the OnDelete of the hold, which is invalid.
+            object[at: ["spec", "updateStrategy", "type"]] = "RollingUpdate"
+        }
+        do {
+            let result = try client.objects(
+                ["apply", "--dry-run=server", "-f", "-"], in: name.namespace, input: object.json)
+            return ObjectEdit(from: live, to: live == nil ? object : result.first ?? object)
+        } catch {
+            // A new binding can't be validated before its role exists, nor a new object before its namespace.
+            guard live == nil, error.description.contains("(NotFound)") else { throw error }
+            return ObjectEdit(from: nil, to: object)
+        }
+    }
+
+    private func patching(_ patch: ObjectChange.Patch) throws(CallFailure) -> ObjectEdit? {
+        let name = ObjectName(resource: patch.resource)
+        let isGenerated =
+            patch.resource.hasPrefix("configmap/") && ObjectChange.generatorName(ofConfigMap: patch.resource) != nil
+        guard let live = try client.get(name) else {
+            // Once the change is in the repository, a sync prunes the old ConfigMap.
+            if isGenerated { return nil }
+            throw CallFailure("\(patch.resource) does not exist")
+        }
+        let words = ["patch", "--local", "-f", "-", "--type", patch.type, "--patch-file", folder.path(patch.file)]
+        if isGenerated || change.recreated.contains(patch.resource),
+            let local = try client.objects(words, input: live.json).first
+        {
+            // A generated ConfigMap may be immutable.
+            if isGenerated { return ObjectEdit(from: live, to: local) }
+            if let edit = try recreating(live, as: local) { return edit }
+        }
+        // The API server drops a field that an operator's CRD lacks, and only warns.
+        let options = ["--dry-run=server"] + (patch.isCustomResource ? ["--warnings-as-errors"] : [])
+        let result = try client.patch(name, type: patch.type, folder.text(of: patch.file), options: options)
+        return result.map { ObjectEdit(from: live, to: $0) }
+    }
+
+    /// Nil unless a StatefulSet gets more claims, which no update can do. It is validated under a name that is free.
+    private func recreating(_ live: Fragment?, as object: Fragment) throws(CallFailure) -> ObjectEdit? {
+        guard change.recreated.contains(object.objectName.resource), object.claimCount != live?.claimCount else {
+            return nil
+        }
+        var edit = ObjectEdit(from: live, to: object)
+        edit.new[at: ["spec", "updateStrategy"]] = live?[at: ["spec", "updateStrategy"]] ?? ["type": "OnDelete"]
+        for key in ["resourceVersion", "uid"] { edit.new[at: ["metadata", key]] = nil }
+        var trial = edit.new
+        trial[at: ["metadata", "name"]] = "rehearse-dry-run"
+        try client.run(["create", "--dry-run=server", "-f", "-"], input: trial.json)
+        return edit
+    }
+}
+
+extension Fragment {
+    var claimCount: Int { self[at: ["spec", "volumeClaimTemplates"]]?.items?.count ?? 0 }
+}
+
+/// A ConfigMap from kustomize's configMapGenerator, under the name that kustomize gives its new content.
+///
+/// If it were changed in place, the same change in the repository would rename it, and restart all pods again.
+struct GeneratedConfigMap {
+    let oldName: String
+    let name: String
+    let object: Fragment
+
+    init?(_ changed: Fragment) {
+        guard changed.text("kind") == "ConfigMap", let oldName = changed.text("metadata", "name"),
+            let stem = ObjectChange.generatorName(ofConfigMap: oldName)
+        else { return nil }
+        (self.oldName, name) = (oldName, "\(stem)-\(Self.hash(of: changed))")
+        var object = changed
+        object[at: ["metadata"]] = ["name": .string(name)]
+        object[at: ["metadata", "labels"]] = changed[at: ["metadata", "labels"]]
+        self.object = object
+    }
+
+    /// kustomize, api/hasher: the start of the SHA-256 of Go's JSON, with five digits replaced so that no word results.
+    private static func hash(of object: Fragment) -> String {
+        let escapes: [Unicode.Scalar: String] = [
+            "<": "\\u003c", ">": "\\u003e", "&": "\\u0026", "\r": "\\r", "\u{2028}": "\\u2028", "\u{2029}": "\\u2029",
+        ]
+        func quoted(_ text: String) -> String {
+            let parts = text.unicodeScalars.map {
+                escapes[$0] ?? String(Fragment.json(String($0)).unicodeScalars.dropFirst().dropLast())
+            }
+            return "\"\(parts.joined())\""
+        }
+        let maps = ["binaryData", "data"].compactMap { key in
+            object[key]?.entries.map { entries in
+                let pairs = entries.sorted { $0.key < $1.key }.map {
+                    "\(quoted($0.key)):\(quoted($0.value.text ?? ""))"
+                }
+                return "\"\(key)\":{\(pairs.joined(separator: ","))},"
+            }
+        }
+        let digits = SHA256.digits(of: Array("{\(maps.joined())\"kind\":\"ConfigMap\",\"name\":\"\"}".utf8))
+        let letters: [Character: Character] = ["0": "g", "1": "h", "3": "k", "a": "m", "e": "t"]
+        return String(digits.prefix(10).map { letters[$0] ?? $0 })
+    }
+}

@@ -1,0 +1,207 @@
+import ModelFile
+import Patching
+import Rollouts
+import SystemModel
+
+/// Makes a plan's change of objects, checks it, and takes it back. Each function may be called again after a failure.
+final class ObjectWriter {
+    /// Changes the backup, and returns once that is saved.
+    typealias Remember = ((inout ObjectBackup) -> Void) throws(CallFailure) -> Void
+
+    private let client: KubernetesClient
+    private let plan: RolloutPlan
+    private let change: ObjectChange
+    private let pending: PendingEdits
+    private let release: HelmRelease?
+    /// The user says that the objects of a new cluster exist already.
+    private let isInstalled: Bool
+
+    init(
+        _ change: ObjectChange, in folder: PlanFolder, client: KubernetesClient, request: ApplyRequest, prompts: Prompts
+    ) throws(CallFailure) {
+        (self.client, plan, self.change) = (client, folder.plan, change)
+        isInstalled = change.isInstallation && request.variables["INSTALLED"] == "yes"
+        var objects = try change.manifests.map(folder.text).map(client.parse).flatMap(\.self)
+        var release = try change.release.map { spec throws(CallFailure) in
+            try HelmRelease(spec, in: folder, client: client, prompts: prompts, patience: request.patience)
+        }
+        if let missing = release, !change.isInstallation, try missing.latest() == nil {
+            release = nil
+            if !request.isUndo { objects += try missing.renderedByUser() }
+        }
+        self.release = release
+        pending = PendingEdits(client: client, folder: folder, change: change, objects: objects)
+    }
+
+    // MARK: Before the first change
+
+    /// Checks that the objects are those of the plan's input.
+    func checkFingerprints() throws(CallFailure) {
+        for (resource, planned) in Dictionary(grouping: change.fingerprints, by: \.resource).sorted(by: { $0.0 < $1.0 })
+        {
+            let found = try client.get(ObjectName(resource: resource)).map(ObjectChange.Fingerprint.all) ?? []
+            guard let changed = planned.first(where: { !found.contains($0) }) else { continue }
+            throw CallFailure(
+                "\(resource) is not as in the plan's input: \(changed.field) differs; make a new plan from the cluster",
+                isFinal: true)
+        }
+    }
+
+    /// Has the API server validate each change, and describes those that are left.
+    func preview(isResumed: Bool) throws(CallFailure) -> [String] {
+        guard !isInstalled else { return [] }
+        let edits = try pending.all()
+        if change.isInstallation, !isResumed,
+            try release?.latest() != nil || edits.count(where: { $0.old == nil }) < pending.objects.count
+        {
+            throw CallFailure(
+                "some objects of this cluster exist already; if you have created them from this folder, set "
+                    + "INSTALLED=yes", isFinal: true)
+        }
+        let ofRelease = try release?.preview() ?? []
+        for edit in ofRelease + edits where plan.workloads.contains(edit.name.resource) {
+            guard edit.changesImages || edit.changesTemplate && !plan.restartsPods else { continue }
+            let effect = edit.changesImages ? "change the images" : "restart the pods"
+            throw CallFailure(
+                "the files would \(effect) of \(edit.name.resource), which the plan does not intend; make a new plan "
+                    + "from the manifests or the chart version that the cluster runs", isFinal: true)
+        }
+        func line(_ edit: ObjectEdit) -> String { "\(edit.old == nil ? "create" : "change") \(edit.name.resource)" }
+        return ofRelease.map { "\(line($0)) (with Helm)" } + edits.map(line)
+    }
+
+    // MARK: Forward
+
+    func apply(remember: Remember) throws(CallFailure) {
+        guard !isInstalled else { return }
+        if let name = change.passwordSecret { try createPassword(name) }
+        if let release {
+            let revision = try release.latest()?.number
+            try remember { $0.helmRevision = $0.helmRevision ?? revision }
+            try release.upgrade()
+        }
+        for edit in try pending.all() {
+            let isRecreated = edit.old.map { $0.claimCount != edit.new.claimCount } == true
+            if plan.irreversible == nil {
+                let fields = edit.old == nil ? nil : try FieldBackup.all(from: edit.old, to: edit.new)
+                try remember { backup in
+                    guard !backup.entries.contains(where: { $0.name == edit.name }) else { return }
+                    backup.entries.append(.init(name: edit.name, fields: fields))
+                }
+            }
+            try isRecreated ? recreate(edit) : write(edit)
+        }
+    }
+
+    private func write(_ edit: ObjectEdit) throws(CallFailure) {
+        guard let old = edit.old else {
+            try client.run(["apply", "-f", "-"], in: edit.name.namespace, input: edit.new.json)
+            return
+        }
+        // The write fails if the object has changed since it was read, for example if its hold has ended.
+        var patch = edit.mergePatch
+        patch[at: ["metadata", "resourceVersion"]] = old[at: ["metadata", "resourceVersion"]]
+        try client.patch(edit.name, patch.json)
+    }
+
+    /// The pods keep running. One kubectl deletes and creates the set, and outlives this program if that is killed.
+    private func recreate(_ edit: ObjectEdit) throws(CallFailure) {
+        do { try client.run(["replace", "--force", "--cascade=orphan", "-f", "-"], input: edit.new.json) } catch {
+            // The only copy of the set may now be the one in memory.
+            try retrying(times: 60) { () throws(CallFailure) in
+                if try client.get(edit.name).map({ $0[at: ["metadata", "deletionTimestamp"]] == nil }) == true {
+                    return
+                }
+                try client.run(["create", "-f", "-"], input: edit.new.json)
+            }
+            throw error
+        }
+    }
+
+    private func createPassword(_ name: String) throws(CallFailure) {
+        guard try client.run(["get", "secret/\(name)", "--ignore-not-found", "-o", "name"]).isEmpty else { return }
+        let password = (0..<48).map { _ in String(Int.random(in: 0..<16), radix: 16) }.joined()
+        try client.run(["create", "secret", "generic", name, "--from-file=password=/dev/stdin"], input: password)
+    }
+
+    /// The part of the change that the cluster lacks; nil if it has all of it.
+    func missingPart() throws(CallFailure) -> String? {
+        guard !isInstalled else { return nil }
+        if let edit = try pending.all().first { return "\(edit.name.resource) does not have the change" }
+        if try release?.hasChange() == false { return "the latest revision of the Helm release is not this plan's" }
+        for name in plan.workloads where !change.manualMarkers.isEmpty {
+            let template = try client.get(ObjectName(resource: name))?[at: ["spec", "template"]]?.json ?? ""
+            if let marker = change.manualMarkers.first(where: { !template.contains($0) }) {
+                return "\(name) lacks the script \"\(marker)\" of a manual step"
+            }
+        }
+        return nil
+    }
+
+    func finish(_ backup: ObjectBackup) throws(CallFailure) {
+        try release?.endHold()
+        try disown(backup.entries.map(\.name))
+        if let missing = try missingPart() {
+            throw CallFailure(
+                "\(missing): something else may have undone it; use --undo, and start again", isFinal: true)
+        }
+    }
+
+    private func disown(_ names: [ObjectName]) throws(CallFailure) {
+        let others = names.filter { !plan.workloads.contains($0.resource) }
+        for name in plan.workloads.map({ ObjectName(resource: $0) }) + others { try client.disown(name) }
+    }
+
+    // MARK: Back
+
+    /// The edits that restore the objects, validated by the API server.
+    func reversals(_ backup: ObjectBackup) throws(CallFailure) -> [ObjectEdit] {
+        var edits: [ObjectEdit] = []
+        if let revision = backup.helmRevision { edits = try release?.reversals(to: revision) ?? [] }
+        for entry in backup.entries {
+            guard let fields = entry.fields, let live = try client.get(entry.name) else { continue }
+            var object = live
+            for field in fields {
+                guard let restored = field.restored(in: object) else {
+                    // A later kubectl apply or an operator has written its own annotations.
+                    if field.path.first == "metadata" { continue }
+                    throw CallFailure(
+                        "\(field.path.joined(separator: ".")) of \(entry.name.resource) has changed since the "
+                            + "rollout, and undoing would overwrite that; take that change back first", isFinal: true)
+                }
+                object = restored
+            }
+            edits.append(ObjectEdit(from: live, to: object))
+        }
+        edits.removeAll(where: \.isEmpty)
+        for edit in edits { try client.patch(edit.name, edit.mergePatch.json, options: ["--dry-run=server"]) }
+        // The old pods need the old generated ConfigMap, which a sync may have pruned.
+        for patch in change.patches where !edits.isEmpty {
+            guard try client.get(ObjectName(resource: patch.resource)) == nil else { continue }
+            throw CallFailure("\(patch.resource) no longer exists; create it from your repository first", isFinal: true)
+        }
+        return edits
+    }
+
+    func revert(_ backup: ObjectBackup) throws(CallFailure) {
+        for edit in try reversals(backup) {
+            try write(edit)
+            try client.disown(edit.name)
+        }
+    }
+
+    /// New objects go last, because the new pods use them until they are replaced.
+    func finishRevert(_ backup: ObjectBackup) throws(CallFailure) {
+        if let edit = try reversals(backup).first {
+            throw CallFailure(
+                "\(edit.name.resource) has the change again: something else has applied it", isFinal: true)
+        }
+        try disown([])
+        if let revision = backup.helmRevision { try release?.rollBack(to: revision) }
+        // A claim or a namespace may hold data by now.
+        let kept = ["persistentvolume", "namespace/"]
+        for entry in backup.entries where entry.fields == nil && !kept.contains(where: entry.name.resource.hasPrefix) {
+            try client.run(["delete", entry.name.resource, "--ignore-not-found"], in: entry.name.namespace)
+        }
+    }
+}

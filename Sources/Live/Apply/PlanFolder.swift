@@ -1,0 +1,91 @@
+import Foundation
+import JSON
+import ModelFile
+import Rollouts
+import SavedText
+import Wording
+
+/// A folder that `--patch` has written, with its plan.
+struct PlanFolder {
+    let plan: RolloutPlan
+    /// A digest of the plan, whatever the layout and the line endings of its file.
+    let id: String
+    let file: String
+    private let root: String
+
+    init(_ folder: String, isRecovery: Bool) throws(Diagnostic) {
+        root = URL(filePath: folder).standardizedFileURL.path
+        let name = isRecovery ? RolloutPlan.recoveryFileName : RolloutPlan.fileName
+        file = "\(folder)\(folder.hasSuffix("/") ? "" : "/")\(name)"
+        guard SourceFile.exists(file) else { throw Self.absence(in: folder, isRecovery: isRecovery) }
+        let bytes = Array(try SourceFile.read(file).text.utf8)
+        plan = try Self.decode(bytes, file: file)
+        id = String(SHA256.digits(of: bytes.filter { $0 > UInt8(ascii: " ") }).prefix(16))
+    }
+
+    private static func absence(in folder: String, isRecovery: Bool) -> Diagnostic {
+        let launcher = "\(folder)/\(isRecovery ? PatchIndex.recoveryLauncherName : PatchIndex.launcherName)"
+        let (why, instead) =
+            if SourceFile.exists("\(folder)/\(RolloutPlan.fileName)") {
+                ("the cluster was not down when the folder was written", "leave out --recover")
+            } else if (try? SourceFile.read(launcher))?.text.contains("main() {") == true {
+                (
+                    "an older Rehearse wrote this folder",
+                    "write it again with --patch, or run its own script: sh \(Phrase.shellQuoted(launcher))"
+                )
+            } else {
+                ("this is no folder with a file \(RolloutPlan.fileName)", "write one: rehearse CLUSTER --patch FOLDER")
+            }
+        return Diagnostic(at: .start(of: folder), "no plan to apply", why, instead: instead)
+    }
+
+    private static func decode(_ bytes: [UInt8], file: String) throws(Diagnostic) -> RolloutPlan {
+        func damage(_ why: String, at place: Place = .start(of: file)) -> Diagnostic {
+            Diagnostic(at: place, "a damaged plan", why, instead: "write the folder again with --patch")
+        }
+        do { _ = try JSONValue(parsing: bytes[...]) } catch {
+            let lines = bytes.prefix(error.column - 1).split(separator: 0x0A, omittingEmptySubsequences: false)
+            throw damage(error.what, at: .file(file, line: lines.count, column: (lines.last?.count ?? 0) + 1))
+        }
+        struct Header: Decodable { let format: String }
+        if let format = (try? JSONDecoder().decode(Header.self, from: Data(bytes)))?.format,
+            format != RolloutPlan.currentFormat
+        {
+            throw Diagnostic(
+                at: .start(of: file), "a plan of format \(format)", "this version reads \(RolloutPlan.currentFormat)",
+                instead: "use the Rehearse that wrote it")
+        }
+        let plan: RolloutPlan
+        do { plan = try JSONDecoder().decode(RolloutPlan.self, from: Data(bytes)) } catch {
+            throw damage("the field \(field(of: error)) is missing or wrong")
+        }
+        guard plan.steps.last == .verify || plan.steps.last == .verifyWritable else {
+            throw damage("its last step does not verify the result")
+        }
+        let names = plan.servers.map(\.name)
+        if let stranger = plan.steps.flatMap(\.servers).first(where: { !names.contains($0) }) {
+            throw damage("a step names \(stranger), which is not among its servers")
+        }
+        return plan
+    }
+
+    private static func field(of error: any Error) -> String {
+        let path: [any CodingKey] =
+            switch error as? DecodingError {
+            case .keyNotFound(let key, let context): context.codingPath + [key]
+            case .typeMismatch(_, let context), .valueNotFound(_, let context), .dataCorrupted(let context):
+                context.codingPath
+            default: []
+            }
+        return path.isEmpty
+            ? "format" : path.map { $0.intValue.map(String.init) ?? $0.stringValue }.joined(separator: ".")
+    }
+
+    var name: String { URL(filePath: root).lastPathComponent }
+
+    func path(_ file: String) -> String { file.hasPrefix("/") ? file : "\(root)/\(file)" }
+
+    func text(of file: String) throws(CallFailure) -> String {
+        do { return try SourceFile.read(path(file)).text } catch { throw CallFailure("\(error)", isFinal: true) }
+    }
+}

@@ -1,0 +1,82 @@
+import Foundation
+import ModelFile
+import Rollouts
+import Runbook
+import SystemModel
+
+/// The post-renderers of an upgrade. Each is a folder, with the one that comes before it in its subfolder `earlier`.
+struct PostRenderers {
+    private let own: String
+    /// The post-renderer of an earlier patch, if the release has it and the plan's folder does not. An upgrade without
+    /// it would take that patch away.
+    private var earlier: String?
+
+    init(of folder: PlanFolder, manifest: String, prompts: Prompts) throws(CallFailure) {
+        own = folder.path(PostRenderer.folder)
+        let missing = Self.marks(in: manifest).subtracting(Self.marks(inFolder: own))
+        guard !missing.isEmpty else { return }
+        let prompt = "the folder \"kustomize\" of the earlier patch, which this release uses"
+        let path = try prompts.value(of: "POST_RENDERER", prompt)
+        guard missing.isSubset(of: Self.marks(inFolder: path)) else {
+            throw CallFailure("\(path) is not the post-renderer of this release", isFinal: true)
+        }
+        earlier = URL(filePath: path).resolvingSymlinksInPath().path
+    }
+
+    private static func marks(in text: String) -> Set<Substring> {
+        Set(text.components(separatedBy: "rehearse/post-renderer-").dropFirst().map { $0.prefix(while: \.isHexDigit) })
+    }
+
+    private static func marks(inFolder path: String) -> Set<Substring> {
+        guard let text = try? String(contentsOfFile: "\(path)/kustomization.yaml", encoding: .utf8) else { return [] }
+        return marks(in: text).union(marks(inFolder: "\(path)/earlier"))
+    }
+
+    private static func append(_ source: String, to chain: String) throws {
+        var end = chain
+        while FileManager.default.fileExists(atPath: end) { end += "/earlier" }
+        try FileManager.default.copyItem(atPath: source, toPath: end)
+    }
+
+    /// Copies the earlier post-renderer into the plan's folder, for the user's later upgrades.
+    func keepEarlier() throws(CallFailure) {
+        guard let earlier else { return }
+        do { try Self.append(earlier, to: own) } catch {
+            throw CallFailure("\(earlier) can't be copied to \(own): \(error.localizedDescription)", isFinal: true)
+        }
+    }
+
+    /// Passes the words that run Helm with these post-renderers, and with one that sets OnDelete on some workloads.
+    func withProgram(holding workloads: [String], _ body: ([String]) throws(CallFailure) -> String)
+        throws(CallFailure) -> String
+    {
+        let manager = FileManager.default
+        let folders = [own, earlier].compactMap(\.self).filter(manager.fileExists)
+        guard !folders.isEmpty || !workloads.isEmpty else { return try body(["helm"]) }
+        let chain = manager.temporaryDirectory.appending(path: "rehearse-\(UUID().uuidString)").path
+        defer { try? manager.removeItem(atPath: chain) }
+        do {
+            if !workloads.isEmpty {
+                try manager.createDirectory(
+                    atPath: chain, withIntermediateDirectories: false, attributes: [.posixPermissions: 0o700])
+                try Data(PostRenderer.script.utf8).write(to: URL(filePath: "\(chain)/helm.sh"))
+                try Data(Self.hold(workloads).utf8).write(to: URL(filePath: "\(chain)/kustomization.yaml"))
+            }
+            for folder in folders { try Self.append(folder, to: chain) }
+        } catch {
+            throw CallFailure("\(chain) can't be written: \(error.localizedDescription)", isFinal: true)
+        }
+        return try body(["sh", "\(chain)/helm.sh"])
+    }
+
+    private static func hold(_ workloads: [String]) -> String {
+        let patch: Fragment = [["op": "add", "path": "/spec/updateStrategy", "value": ["type": "OnDelete"]]]
+        let entries = workloads.map { workload -> Fragment in
+            let name = String(workload.trimmingPrefix("statefulset/"))
+            return ["patch": .string(patch.json), "target": ["kind": "StatefulSet", "name": .string(name)]]
+        }
+        return Fragment.file(of: [
+            ["apiVersion": "kustomize.config.k8s.io/v1alpha1", "kind": "Component", "patches": .list(entries)]
+        ])
+    }
+}

@@ -1,0 +1,166 @@
+import Advice
+import Indirection
+import Kubernetes
+import ModelFile
+import RedisCluster
+import Rollouts
+import Runbook
+import Survival
+import SystemModel
+
+/// Orders the steps of some fixes into one rollout. It needs no files, so a plan's cost is known before they are written.
+struct FixRollout {
+    let method: RolloutMethod
+    /// The fixes that end a current outage. They restart nothing, so that nobody waits for a rollout.
+    let recovery: [Proposal]
+    let fixes: [Proposal]
+    @Indirect private var loaded: LoadedModel
+    /// The cluster after the commands.
+    private let after: SystemModel
+
+    init(_ all: [Proposal], of loaded: LoadedModel) {
+        self.loaded = loaded
+        after = all.compactMap(\.layout).last ?? loaded.model
+        method = RolloutMethod(all, of: loaded)
+        // The repairs come first in a plan. Those that follow the end of the outage can wait.
+        var count = 0
+        while count < all.count, all[count].kind == .connection, all[count].files.isEmpty,
+            ClusterState(all[..<count].last?.layout ?? loaded.model).isDownAlready
+        {
+            count += 1
+        }
+        (recovery, fixes) = (Array(all[..<count]), Array(all[count...]))
+    }
+
+    /// - Parameter restartDowntime: see `RolloutMethod.sentence`.
+    func sentence(cost: RolloutCost?, restartDowntime: Double? = nil) -> String? {
+        let parts = [cost?.sentence, method.sentence(restartDowntime: restartDowntime)].compactMap(\.self)
+        return parts.isEmpty ? nil : parts.joined(separator: " ")
+    }
+
+    var recoveryPlan: RolloutPlan? {
+        guard !recovery.isEmpty else { return nil }
+        let repairs = recovery.map { fix in
+            let risk = fix.condition ?? "This step discards no write that a master still has."
+            return RolloutPlan.Section("\(fix.title). \(risk)", fix.steps.flatMap(\.planned))
+        }
+        let check = RolloutPlan.Section("Verify that writes have resumed", [.verifyWritable])
+        var plan = RolloutPlan(from: loaded.model, to: loaded.model, sections: repairs + [check])
+        (plan.precondition, plan.irreversible) = (.none, "it would bring the outage back")
+        return plan
+    }
+
+    /// The commands come first, because they name today's masters and cost no restart. The files come last.
+    ///
+    /// - Parameter edits: changes of files that the user must make by hand.
+    func plan(edits: [RolloutStep] = []) -> RolloutPlan {
+        let isOfOperator = if case .resource = loaded.owner { true } else { false }
+        var afterFiles: [RolloutStep] = []
+        let commands = fixes.map { fix in
+            let steps = fix.steps.filter { $0.role != .afterRollout && !($0.role == .scaling && isOfOperator) }
+            let split = steps.firstIndex { $0.role == .applyingFiles } ?? steps.count
+            afterFiles += steps[split...].flatMap(\.planned)
+            return RolloutPlan.Section(fix.title, steps[..<split].flatMap(\.planned))
+        }
+        let hasObjects =
+            loaded.model.kubernetes != nil && fixes.contains { !$0.files.isEmpty || !$0.filesAfterSteps.isEmpty }
+        var plan = RolloutPlan(
+            from: loaded.model, to: after,
+            sections: commands + [
+                .init("Apply the changed files", hasObjects ? application(edits, then: afterFiles) : edits),
+                .init("Check the roles", roles),
+                .init("Verify the result", (hasObjects ? [.finishChange] : []) + [.verify]),
+            ])
+        plan.precondition = precondition
+        switch method {
+        case .replacingServers, .byHand: plan.irreversible = "without their claims, the servers would lose their data"
+        case .losingFiles: plan.irreversible = "the pods would lose their files in another restart"
+        case .none, .controlled, .byOperator, .uncontrolled: break
+        }
+        return plan
+    }
+
+    private var precondition: RolloutPlan.Precondition {
+        guard recovery.isEmpty else { return .writable }
+        let isPending = loaded.model.kubernetes?.placement?.contains(nil) == true
+        let needsRepair = fixes.contains { $0.kind == .connection && $0.files.isEmpty }
+        return isPending || needsRepair || !loaded.model.servers.down.isEmpty ? .none : .healthy
+    }
+
+    private func application(_ edits: [RolloutStep], then later: [RolloutStep]) -> [RolloutStep] {
+        let sentence = method.sentence() ?? ""
+        switch method {
+        case .none: return edits + [.applyChange] + later
+        case .controlled, .replacingServers:
+            return [.hold] + edits + [.applyChange] + later + [.replacePods(newVolumes: method == .replacingServers)]
+        case .byHand: return edits + [.applyChange] + later + [.awaitRollout]
+        case .losingFiles: return edits + [.manual(text: sentence, details: []), .applyChange] + later + waits
+        case .byOperator, .uncontrolled: return edits + [.note(text: sentence), .applyChange] + later + waits
+        }
+    }
+
+    /// Waits for a rollout that `apply` does not control.
+    private var waits: [RolloutStep] {
+        if case .resource = loaded.owner {
+            return [.manual(text: "wait until the operator has replaced every pod", details: []), .awaitRollout]
+        }
+        let paused = (after.kubernetes?.roster.sets ?? []).filter { !$0.rollsOutByItself }.map { set in
+            "\(set.resource) does not replace its pods automatically (updateStrategy): lower its partition or delete "
+                + "the pods, one at a time, and wait each time until all replicas are in sync"
+        }
+        return paused.map { .manual(text: $0, details: []) } + [.awaitRollout]
+    }
+
+    /// A rollout may move pods and roles. `apply` then makes the losses safe that some choice of roles makes safe in
+    /// the forecast, so it never leaves a fatal layout behind that it could avoid.
+    private var roles: [RolloutStep] {
+        // The planned commands assume a placement, and could do harm with another.
+        let hasPlanned = fixes.flatMap(\.steps).contains { $0.role == .afterRollout }
+        let again = "run rehearse on the cluster again, for the roles that fit the new placement"
+        let fallback: [RolloutStep] = hasPlanned ? [.manual(text: again, details: [])] : []
+        guard method != .none, after.shape.isReplicated, let deployment = loaded.model.kubernetes,
+            deployment.login.obstacle(toRunning: Proposal.Kind.handoverCommands) == nil,
+            deployment.roster.sets.allSatisfy({ $0.controller != .deployment })
+        else { return fallback }
+        let state = ClusterState(after)
+        let (now, zones) = (state.situations.likeliest, state.domains.filter { $0.key == Safeguards.zoneKey })
+        let best = Promotions(spreading: now, workers: state.workers, domains: zones)?.result ?? now
+        guard state.workers.allSatisfy({ best.losing(worker: $0).recovers }) else { return fallback }
+        let coversZones = !zones.isEmpty && zones.allSatisfy { best.losing($0).recovers }
+        return [.secureLayout(coversZones: coversZones, keepsShards: after.hasFixedShards)]
+    }
+}
+
+extension RolloutPlan {
+    init(from today: SystemModel, to after: SystemModel, sections: [Section]) {
+        let names = (0..<today.shape.nodes).map(today.name(ofProcess:))
+        let servers = (0..<after.shape.nodes).map { number in
+            var server = Server(name: after.name(ofProcess: number))
+            if let deployment = after.kubernetes {
+                server.workload = deployment.roster.set(of: number).resource
+                server.ordinal = deployment.roster.seats[number].ordinal
+                server.container = deployment.container(of: number).name
+            }
+            guard let old = names.firstIndex(of: server.name) else {
+                server.isNew = true
+                return server
+            }
+            server.nodeID = today.initialState.nodeIDs?[old].text
+            if today.evidence.roles.source != .assumed { server.master = names[today.shape.master(of: old) ?? old] }
+            return server
+        }
+        var timeout = Double(today.longestNodeTimeout)
+        for case .configure(_, "cluster-node-timeout", let value, _) in sections.flatMap(\.steps) {
+            timeout = max(timeout, Double(value) ?? 0)
+        }
+        let ordered = servers.sorted {
+            ($0.workload ?? "", $0.ordinal ?? 0, $0.name) < ($1.workload ?? "", $1.ordinal ?? 0, $1.name)
+        }
+        self.init(servers: ordered, nodeTimeout: timeout / 1000, sections: sections)
+        guard let deployment = today.kubernetes else { return }
+        let cli = RedisCLI(today)
+        kubernetes = KubernetesTarget(
+            client: cli.arguments(for: .client), clusterManager: cli.arguments(for: .bus), port: cli.port(for: .bus))
+        unverifiable = deployment.login.obstacle(toRunning: ["ping", "info", "cluster|nodes", "cluster|info"])
+    }
+}

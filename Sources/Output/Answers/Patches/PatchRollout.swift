@@ -1,0 +1,170 @@
+import Advice
+import Foundation
+import Indirection
+import Kubernetes
+import ModelFile
+import Patching
+import Rollouts
+import Runbook
+import SavedText
+import SystemModel
+import Wording
+
+/// The plans of a patch folder: the steps of its fixes, with the files that they apply and the cluster to reach.
+struct PatchRollout {
+    let steps: FixRollout
+    @Indirect private var changed: ChangedFiles
+    @Indirect private(set) var layout: PatchLayout
+    @Indirect private var loaded: LoadedModel
+    private let chart: ChartSource?
+    private let forecastOptions: [String]
+
+    init(_ fixes: [Proposal], _ files: ChangedFiles, _ layout: PatchLayout, model: LoadedModel, input: ClusterInput) {
+        (steps, changed, self.layout, loaded, chart) = (FixRollout(fixes, of: model), files, layout, model, input.chart)
+        let kept = ["demand.", "environment.redis.statefulSet="]
+        forecastOptions = input.overrides.filter { kept.contains(where: $0.hasPrefix) }.flatMap { ["--set", $0] }
+    }
+
+    var recovery: RolloutPlan? { steps.recoveryPlan.map(withTarget) }
+
+    var plan: RolloutPlan {
+        var plan = withTarget(steps.plan(edits: edits))
+        guard plan.steps.contains(.applyChange) else { return withoutPlaceholderNames(plan) }
+        plan.change = change
+        plan.reminder = reminder
+        return withoutPlaceholderNames(plan)
+    }
+
+    /// `kubectl rehearse` passes on the cluster that it read, so that the plan does not change another one.
+    private func withTarget(_ plan: RolloutPlan) -> RolloutPlan {
+        let environment = ProcessInfo.processInfo.environment.filter { !$0.value.isEmpty }
+        var plan = plan
+        plan.kubernetes?.kubeconfig = environment["REHEARSE_KUBECONFIG"]
+        plan.kubernetes?.context = environment["REHEARSE_KUBE_CONTEXT"]
+        plan.kubernetes?.namespace = namespace
+        plan.kubernetes?.asksForNamespace = isBeforeKustomize
+        plan.forecastOptions = forecastOptions
+        return plan
+    }
+
+    private var isBeforeKustomize: Bool { loaded.isKustomized && !loaded.hasDump }
+
+    /// Manifests without a namespace go where the user's context puts them.
+    private var namespace: String? {
+        guard let name = loaded.model.kubernetes?.roster.namespace, !isBeforeKustomize else { return nil }
+        if name == "default", chart != nil, chart?.namespace == nil, !loaded.hasDump { return nil }
+        return name != "default" || loaded.statesNamespace ? name : nil
+    }
+
+    /// Without a release name, Helm renders the objects under made-up names, which no command may use.
+    private func withoutPlaceholderNames(_ plan: RolloutPlan) -> RolloutPlan {
+        guard case .chart = changed.owner, chart?.release == nil, !loaded.hasDump,
+            plan.servers.contains(where: { $0.name.hasPrefix("release-name-") })
+        else { return plan }
+        let warning =
+            "Kubernetes will restart the pods without handovers, because their names depend on the release: to avoid "
+            + "that, stop here and run rehearse again with the release's name (--release)"
+        var plan = plan
+        (plan.servers, plan.unverifiable) = ([], "the release's name was not in the input")
+        plan.irreversible = "the release's name was not in the input; use helm rollback"
+        let upgrade: [RolloutStep] = [.manual(text: warning, details: []), .applyChange, .awaitRollout, .verify]
+        plan.sections = [.init("Upgrade the release", upgrade)]
+        if steps.fixes.contains(where: { $0.kind == .appendOnly || $0.kind == .ownClaims }) {
+            plan.refusal =
+                "running servers would lose their keys without the steps that name their pods: run rehearse again with "
+                + "--release; for a new release, add values.yaml to helm install instead"
+        }
+        return plan
+    }
+
+    // MARK: The files
+
+    private var edits: [RolloutStep] {
+        let omitted = changed.omissions.map {
+            Step.manual("set \($0.what) by hand, because \($0.why)", details: $0.lines)
+        }
+        let configuration = layout.configuration.map {
+            Step.manual("give every server the changed \($0) from this folder, or a restart undoes the change")
+        }
+        return (omitted + [configuration].compactMap(\.self)).flatMap(\.planned)
+    }
+
+    private var change: ObjectChange {
+        var change = ObjectChange()
+        change.manifests = layout.manifests
+        // A pod that restarts must find the new configuration.
+        let patches =
+            layout.patches.filter { $0.kind == "ConfigMap" } + layout.patches.filter { $0.kind != "ConfigMap" }
+        change.patches = patches.map { .init(resource: $0.resource, file: $0.path) }
+        (change.release, change.recreated) = (release, changed.recreated.map { "statefulset/\($0)" })
+        change.manualMarkers = changed.omissions.flatMap(\.lines).map { String($0.drop { $0 == " " }) }.filter {
+            $0.hasPrefix(HookScript.markerPrefix)
+        }
+        // A rendered chart lacks the values of `--set`, and an operator's objects are only our model of them.
+        let isOwn = if case .user = changed.owner { !isBeforeKustomize } else { false }
+        let objects = loaded.editable.workloads.map(\.node) + loaded.editable.configMaps
+        change.fingerprints = objects.filter { isOwn || $0["metadata"]?["resourceVersion"] != nil }
+            .flatMap { ObjectChange.Fingerprint.all(of: Fragment($0)) }
+        return change
+    }
+
+    private var release: ObjectChange.Release? {
+        guard changed.values != nil || layout.hasPostRenderer, case .chart(let owner) = changed.owner else {
+            return nil
+        }
+        // Without a name, helm template calls the release release-name.
+        return ObjectChange.Release(
+            name: chart?.release ?? owner.release.flatMap { $0 == "release-name" ? nil : $0 },
+            chart: chart.map { URL(filePath: $0.chart).standardizedFileURL.path },
+            version: chart != nil || owner.isSubchart ? nil : owner.version,
+            valuesFiles: changed.values == nil ? [] : [PatchIndex.valuesName])
+    }
+
+    /// How the change gets into the user's repository.
+    private var reminder: String {
+        let check = "If kubectl diff then shows no change of the pod template, the next sync restarts nothing."
+        switch changed.owner {
+        case .user where layout.hasComponent:
+            return "Make the same change in your repository, or the next deployment undoes it. With kustomize, copy "
+                + "the folder \(PatchIndex.patchesName) there, and list it under components. \(check)"
+        case .user:
+            return "Copy the edited files into your repository, or the next deployment undoes the change. \(check)"
+        case .chart:
+            let kind = chart?.gitOps.map { "the \($0.kind)" }
+            let values = "Merge \(PatchIndex.valuesName) into \(kind.map { "the values of \($0)" } ?? "your values")."
+            let patches =
+                kind.map { "Add the patches in kustomize/ to the post-renderer of \($0)." }
+                ?? "Run each later upgrade as sh kustomize/helm.sh upgrade ..., whose patches override your values."
+            let work = (changed.values == nil ? [] : [values]) + (layout.hasPostRenderer ? [patches] : [])
+            guard !work.isEmpty else { return "Keep the new objects in your repository." }
+            return (work + ["Otherwise the next upgrade undoes the change."]).joined(separator: " ")
+        case .resource: return "Make the same change wherever you keep \(changed.owner.displayName)."
+        }
+    }
+}
+
+extension RolloutPlan {
+    /// The plan as JSON, and a script that starts `rehearse apply` on it.
+    func files(isRecovery: Bool) -> [PatchFolder.File] {
+        let encoder = JSONEncoder()
+        encoder.outputFormatting = [.prettyPrinted, .sortedKeys, .withoutEscapingSlashes]
+        guard let json = try? encoder.encode(self) else { preconditionFailure("a plan has only finite numbers") }
+        let launcher = """
+            #!/bin/sh
+            # Runs "rehearse apply" on this folder, and passes its arguments on. See README.md.
+            program=\(Phrase.shellQuoted(Bundle.main.executableURL?.path ?? "rehearse"))
+            [ -x "$program" ] || program=$(command -v rehearse) || { echo 'error: rehearse is not in PATH' >&2; exit 1; }
+            # Without a terminal, running this script is the approval.
+            [ -t 0 ] || set -- --yes "$@"
+            exec "$program" apply "$(dirname "$0")"\(isRecovery ? " --recover" : "") "$@"
+
+            """
+        let names =
+            isRecovery
+            ? (Self.recoveryFileName, PatchIndex.recoveryLauncherName) : (Self.fileName, PatchIndex.launcherName)
+        return [
+            .init(path: names.0, text: String(decoding: json, as: UTF8.self) + "\n"),
+            .init(path: names.1, text: launcher),
+        ]
+    }
+}

@@ -1,0 +1,116 @@
+import Advice
+import Kubernetes
+import ModelFile
+import Rollouts
+import Runbook
+import SavedText
+import SystemModel
+import Wording
+
+/// The page of a patch folder that a reviewer approves.
+struct PlanReadme {
+    private let plan: RolloutPlan
+    private let shell: ServerShell
+    private let name: String
+    private var changes: [String]
+    private var cost: String?
+    private var paths: [String]
+    private var commands: [String] = []
+    private var hasPostRenderer: Bool = false
+    private var hasRecovery: Bool = false
+
+    init(plan: RolloutPlan, model: SystemModel) {
+        (self.plan, shell) = (plan, ServerShell(model))
+        name = model.kubernetes?.roster.sets.first?.name ?? model.name
+        changes = plan.sections.flatMap(\.summaries).map { "\($0.capitalizedFirst)." }
+        paths = (plan.change?.manifests ?? []) + (plan.change?.release?.valuesFiles ?? [])
+    }
+
+    /// - Parameter benefits: the reason for each fix; it may be empty.
+    mutating func describe(_ rollout: PatchRollout, benefits: [String]) {
+        let fixes = rollout.steps.recovery + rollout.steps.fixes
+        changes = fixes.enumerated().map { index, fix in
+            ["\(fix.title).", benefits.dropFirst(index).first, fix.condition].compactMap(\.self).joined(separator: " ")
+        }
+        (cost, paths) = (rollout.steps.sentence(cost: plan.cost), rollout.layout.changedPaths)
+        commands = fixes.flatMap { $0.steps.prefix { $0.role != .applyingFiles } }.filter { $0.role != .afterRollout }
+            .flatMap(\.shown)
+        (hasPostRenderer, hasRecovery) = (rollout.layout.hasPostRenderer, !rollout.steps.recovery.isEmpty)
+    }
+
+    var file: PatchFolder.File {
+        func text(_ words: String) -> String { MarkdownText.escaped(PrintableText.line(of: words)) }
+        func code(_ lines: [String]) -> [String] { lines.map { "    \(PrintableText.line(of: $0))" } }
+        let namespace = plan.kubernetes?.namespace.map { " in namespace \($0)" } ?? ""
+        let usage =
+            (hasRecovery ? ["rehearse apply . --recover   # first: ends the current outage"] : []) + [
+                "rehearse apply . --dry-run   # checks the cluster and each change, and only reads",
+                "rehearse apply .             # asks first; if it is interrupted, run it again",
+            ] + (plan.irreversible == nil ? ["rehearse apply . --undo      # the way back, from any step"] : [])
+        let limits = plan.irreversible.map { ["There is no way back: \($0)."] } ?? plan.lastingEffects
+        let lead = plan.irreversible == nil ? "Undoing restores the objects, the settings and the roles. " : ""
+        let blocks: [[String]] = [
+            ["# Plan for \(text(name + namespace))"],
+            changes.enumerated().map { "\($0.offset + 1). \(text($0.element))" },
+            paths.isEmpty ? [] : ["Files to review: \(text(paths.joined(separator: ", ")))."],
+            ["## Cost"], [text(costText)],
+            ["## Apply and undo"], code(usage), [text(lead + limits.joined(separator: " "))],
+            plan.reminder.map { ["## Afterwards", "", text($0)] } ?? [],
+            ["## By hand"], code(commands + plan.steps.flatMap(byHand)),
+        ]
+        let page = blocks.filter { !$0.isEmpty }.map { $0.joined(separator: "\n") + "\n" }.joined(separator: "\n")
+        return PatchFolder.File(path: PatchIndex.readmeName, text: page)
+    }
+
+    private var costText: String {
+        let basis = plan.cost == nil ? "This plan's rollout was not simulated." : "Manual steps are not counted."
+        return [cost, basis].compactMap(\.self).joined(separator: " ")
+    }
+
+    /// The commands for the steps that belong to no single fix.
+    private func byHand(_ step: RolloutStep) -> [String] {
+        func setStrategy(_ strategy: String) -> [String] {
+            let patch = #"{"spec":{"updateStrategy":\#(strategy)}}"#
+            return [shell.command("patch", plan.workloads + ["--type", "merge", "-p", patch])]
+        }
+        switch step {
+        case .hold:
+            return ["# if your manifests or values state updateStrategy, set OnDelete there too until the last step"]
+                + setStrategy(#"{"type":"OnDelete","rollingUpdate":null}"#)
+        case .applyChange: return plan.change.map(application) ?? []
+        case .replacePods(let newVolumes):
+            let rejoin = "# it returns empty: CLUSTER FORGET its old ID, and add it as a replica"
+            return [
+                "# for each POD, \(newVolumes ? "first to last" : "last to first"): if it is a master, run CLUSTER "
+                    + "FAILOVER on its replica and wait for ROLE to change",
+                shell.command("delete pod", ["POD"]),
+            ] + (newVolumes ? [rejoin] : [])
+                + ["# wait until it is Ready and has master_link_status:up; on a former master, run CLUSTER FAILOVER"]
+                + setStrategy(#"{"type":"RollingUpdate"}"#)
+        case .createCluster(let replicas):
+            return ["# in one pod: \(shell.cli.program) --cluster create IP:PORT... --cluster-replicas \(replicas)"]
+        case .secureLayout, .assignRoles: return ["# run kubectl rehearse, for the roles that fit the new placement"]
+        default: return []
+        }
+    }
+
+    private func application(_ change: ObjectChange) -> [String] {
+        var lines = change.passwordSecret.map { ["# create the Secret \($0) with the key password"] } ?? []
+        if let release = change.release {
+            var words = hasPostRenderer ? ["sh", "kustomize/helm.sh"] : ["helm"]
+            words += [
+                change.isInstallation ? "install" : "upgrade", release.name ?? "RELEASE", release.chart ?? "CHART",
+            ]
+            words += release.version.map { ["--version", $0] } ?? []
+            words += plan.kubernetes?.namespace.map { ["-n", $0] } ?? []
+            words += (change.isInstallation ? [] : ["--reuse-values"]) + release.valuesFiles.flatMap { ["-f", $0] }
+            lines.append(words.map(Phrase.shellQuoted).joined(separator: " "))
+        }
+        return lines + change.manifests.map { shell.command("apply", ["-f", $0]) }
+            + change.patches.map { patch in
+                change.recreated.contains(patch.resource)
+                    ? "# create \(patch.resource) again from your manifest, with the changes in \(patch.file)"
+                    : shell.command("patch", [patch.resource, "--type", patch.type, "--patch-file", patch.file])
+            }
+    }
+}

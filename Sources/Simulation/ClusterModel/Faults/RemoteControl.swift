@@ -1,0 +1,161 @@
+import DiscreteEvent
+package import Kubernetes
+package import RedisCluster
+package import SystemModel
+
+/// One run that a program steers from outside, as kubectl and redis-cli would, in place of a scenario.
+///
+/// All pods run the model's configuration. Their revision only tells the StatefulSet controller which ones to replace.
+package final class RemoteControl {
+    package struct Server {
+        package let line: ClusterView.Node
+        package let isClusterOK: Bool
+        package let isInSync: Bool
+        package let offset: Int64
+        /// It changes with each restart.
+        package let generation: UInt32
+    }
+
+    package struct Pod {
+        package let worker: String?
+        package let isRunning: Bool
+        package let isReady: Bool
+        package let isTerminating: Bool
+        package let isOutdated: Bool
+    }
+
+    /// The scenario of the simulation to control. Its only step does nothing, and marks the start.
+    package static let scenario = Scenario(
+        name: "apply", question: "", parameters: [], timeline: [.init(at: 0, action: .uncordon(.union([])))],
+        horizon: 30 * 86_400_000_000_000)
+
+    private let simulation: ClusterSimulation
+    private var time: Int64
+
+    /// - Parameter absent: the last pods of their sets, which exist only after `scale`. They must have no worker.
+    package init(_ simulation: ClusterSimulation, run: Int, absent: [Int]) {
+        self.simulation = simulation
+        simulation.prepare(run)
+        if let world = simulation.pods {
+            for p in absent {
+                world.pods[p].phase = .absent
+                world.controllers[world.roster.seats[p].set].replicas -= 1
+            }
+        }
+        time = simulation.faultTime
+        simulation.run(until: time)
+    }
+
+    package var model: SystemModel { simulation.model }
+
+    // MARK: Time
+
+    package var elapsedSeconds: Double { Double(time - simulation.faultTime) / 1e9 }
+
+    package func advance(seconds: Double) {
+        time += Int64(seconds * 1e9)
+        simulation.run(until: time)
+    }
+
+    package func finish() -> Outcome {
+        arrive()
+        simulation.horizon = time
+        simulation.finish(at: time)
+        return simulation.outcome
+    }
+
+    /// Brings the simulation's clock to the moment of a call, and wakes the bus.
+    private func arrive() {
+        time += 1
+        simulation.events.schedule(.remoteCall, at: time)
+        simulation.run(until: time)
+    }
+
+    // MARK: Reading
+
+    /// Nil if it does not answer.
+    package func server(_ p: Int) -> Server? {
+        guard simulation.processes[p].state == .running, !simulation.isLoadingRDB(p),
+            simulation.pods?.kubeletIsConnected(p) != false
+        else { return nil }
+        return Server(
+            line: simulation.nodes[p].clusterLine(0, simulation.bus), isClusterOK: simulation.nodes[p].stateIsOk,
+            isInSync: simulation.nodes[p].isReplica && simulation.nodes[p].replication.linkUp,
+            offset: simulation.offset(of: p, at: time), generation: simulation.processes[p].generation)
+    }
+
+    /// A server's view of the others.
+    package func forEachPeer(of p: Int, _ body: (_ id: NodeName, _ master: NodeName?, _ isReachable: Bool) -> Void) {
+        func name(_ index: Int) -> NodeName { simulation.bus.names[Int(simulation.nodes[p].table.peers[index].id)] }
+        for index in simulation.nodes[p].table.peers.indices.dropFirst() {
+            let peer = simulation.nodes[p].table.peers[index]
+            guard peer.inUse, !peer.flags.has(.handshake) else { continue }
+            let isReachable = peer.link != .none && !peer.flags.has([.pfail, .fail, .noAddress])
+            body(name(index), peer.master == noPeer ? nil : name(Int(peer.master)), isReachable)
+        }
+    }
+
+    package func pod(_ p: Int) -> Pod? {
+        guard let world = simulation.pods, world.pods[p].phase != .absent else { return nil }
+        let worker = world.pods[p].worker
+        return Pod(
+            worker: worker < 0 ? nil : world.workers[worker].name, isRunning: world.pods[p].container == .runs,
+            isReady: world.pods[p].ready, isTerminating: world.pods[p].deletion != .none,
+            isOutdated: world.pods[p].revision != .update)
+    }
+
+    /// By set.
+    package var controllers: [StatefulSetController] { simulation.pods?.controllers ?? [] }
+
+    /// In the order of the model's nodes.
+    package var workers: [(isCordoned: Bool, isReady: Bool)] {
+        (simulation.pods?.workers ?? []).map { ($0.isCordoned, !$0.unknown) }
+    }
+
+    // MARK: Changing
+
+    /// Does one step of a scenario now.
+    package func perform(_ action: Action) {
+        arrive()
+        simulation.inject(action, as: 0)
+    }
+
+    package func setMigrationBarrier(_ barrier: Int, of p: Int) {
+        arrive()
+        simulation.nodes[p].conf.migrationBarrier = barrier
+    }
+
+    /// The server starts empty the next time.
+    package func replaceVolume(of p: Int) { simulation.storage.lose(.all, of: p) }
+
+    package func cordon(_ names: [String]) {
+        guard let world = simulation.pods else { return }
+        for index in world.workers.indices where names.contains(world.workers[index].name) {
+            world.workers[index].isCordoned = true
+        }
+    }
+
+    package func changeController(ofSet set: Int, _ change: (inout StatefulSetController) -> Void) {
+        guard let world = simulation.pods else { return }
+        arrive()
+        change(&world.controllers[set])
+        world.reconcileSoon(simulation, set: set)
+    }
+
+    /// Changes the template of all sets, or changes it back.
+    package func swapTemplate() {
+        guard let world = simulation.pods else { return }
+        arrive()
+        func other(_ revision: StatefulSetController.Revision) -> StatefulSetController.Revision {
+            revision == .update ? .current : .update
+        }
+        for p in world.pods.indices { world.pods[p].revision = other(world.pods[p].revision) }
+        world.brokenRevision = world.brokenRevision.map(other)
+        world.reconcileSoon(simulation)
+    }
+
+    /// From now on, no pod of that revision starts, as if its image did not exist.
+    package func breakTemplate(_ revision: StatefulSetController.Revision) {
+        simulation.pods?.brokenRevision = revision
+    }
+}

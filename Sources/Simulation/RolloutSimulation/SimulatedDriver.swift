@@ -1,0 +1,161 @@
+package import ClusterModel
+import Kubernetes
+import RedisCluster
+package import Rollouts
+import SystemModel
+
+/// Runs a plan in one run of the simulator. Manual steps take no time.
+///
+/// The model has the plan's settings from the start, so CONFIG SET only changes what a server reports. The exception is
+/// the migration barrier, which the rollout itself depends on.
+package final class SimulatedDriver: RolloutDriver {
+    package let control: RemoteControl
+    package let isInterrupted: Bool = false
+    package private(set) var savedProgress: RolloutProgress?
+    package private(set) var hasChangedObjects: Bool = false
+
+    private let plan: RolloutPlan
+    private let numbers: [String: Int]
+    private let sets: [StatefulSet]
+    private let nodes: [KubernetesNode]
+    /// The settings in the files before and after the change, and those that running servers were given.
+    private let oldSettings: [String: String]
+    private let newSettings: [String: String]
+    private var running: [Int: (generation: UInt32, settings: [String: String])] = [:]
+    private var memoryLimits: [Int: Int64] = [:]
+    private var knownIDs: [NodeName: Int] = [:]
+
+    /// The usual duration of a call of kubectl, and of a reading of all servers; s.
+    private static let callSeconds: Double = 0.2
+    private static let observationSeconds: Double = 0.5
+
+    /// - Parameter simulation: of `RemoteControl.scenario`, on a model that has all servers of the plan.
+    package init(_ plan: RolloutPlan, in simulation: ClusterSimulation, run: Int) {
+        let model = simulation.model
+        let numbers = Dictionary((0..<model.shape.nodes).map { (model.name(ofProcess: $0), $0) }) { $1 }
+        (self.plan, self.numbers, sets) = (plan, numbers, model.kubernetes?.roster.sets ?? [])
+        nodes = model.kubernetes?.objects.nodes ?? []
+        control = RemoteControl(
+            simulation, run: run, absent: plan.servers.filter(\.isNew).compactMap { numbers[$0.name] })
+        var settings = Dictionary(plan.directives.map { ($0, "unchanged") }) { $1 }
+        settings[RolloutController.migrationBarrier] = "\(model.conf.migrationBarrier)"
+        oldSettings = settings
+        for case .configure(_, let directive, let value, _) in plan.steps { settings[directive] = value }
+        newSettings = settings
+    }
+
+    package var now: Double { control.elapsedSeconds }
+
+    package func save(_ progress: RolloutProgress) { savedProgress = progress }
+
+    package func report(_ event: RolloutRunner.Event) {}
+
+    /// No step goes on while a pod restarts, so those observations are skipped.
+    package func pause() {
+        control.advance(seconds: 1)
+        guard let away = (0..<numbers.count).first(where: { control.pod($0)?.isReady == false }) else { return }
+        for _ in 0..<20 where control.server(away) == nil { control.advance(seconds: 1 + Self.observationSeconds) }
+    }
+
+    // MARK: Reading
+
+    package func observe(_ servers: [String], withWorkers: Bool = false) -> ObservedCluster {
+        control.advance(seconds: Self.observationSeconds)
+        return snapshot(of: servers, withWorkers: withWorkers)
+    }
+
+    /// The cluster at this instant.
+    package func snapshot(of servers: [String], withWorkers: Bool = true) -> ObservedCluster {
+        let workloads = zip(sets, control.controllers).map { set, controller in
+            ObservedCluster.Workload(
+                name: set.resource, replicas: controller.replicas,
+                strategy: controller.strategy == .onDelete ? nil : "RollingUpdate", isCurrent: true)
+        }
+        let workers = zip(nodes, withWorkers ? control.workers : []).map {
+            ObservedCluster.Worker(name: $0.name, zone: $0.zone, isCordoned: $1.isCordoned, isReady: $1.isReady)
+        }
+        let found = servers.map { name in
+            let reply = Result { () throws(CallFailure) in try status(of: name) }
+            return ObservedCluster.Server(name: name, pod: numbers[name].flatMap(pod), reply: reply)
+        }
+        return ObservedCluster(servers: found, workloads: workloads, workers: workers)
+    }
+
+    private func pod(_ p: Int) -> ObservedCluster.Pod? {
+        guard let state = control.pod(p) else { return nil }
+        var pod = ObservedCluster.Pod(worker: state.worker)
+        (pod.isRunning, pod.isReady) = (state.isRunning, state.isReady)
+        (pod.isTerminating, pod.isOutdated) = (state.isTerminating, state.isOutdated)
+        (pod.memoryLimit, pod.canResize) = ((memoryLimits[p], memoryLimits[p]), true)
+        return pod
+    }
+
+    package func status(of name: String) throws(CallFailure) -> ServerStatus {
+        guard let p = numbers[name], let server = control.server(p) else { throw CallFailure("it is not running") }
+        if running[p]?.generation != server.generation {
+            let barrier = RolloutController.migrationBarrier
+            if let set = running[p]?.settings[barrier], set != oldSettings[barrier] {
+                control.setMigrationBarrier(control.model.conf.migrationBarrier, of: p)
+            }
+            running[p] = (server.generation, hasChangedObjects ? newSettings : oldSettings)
+            knownIDs[server.line.id] = p
+        }
+        var status = ServerStatus(id: server.line.id, master: server.line.master, slots: server.line.slots, peers: [])
+        control.forEachPeer(of: p) { status.peers.append(.init(id: $0, master: $1, isReachable: $2)) }
+        (status.isClusterOK, status.isInSync, status.offset) = (server.isClusterOK, server.isInSync, server.offset)
+        status.settings = running[p]?.settings ?? [:]
+        status.hasAOF = status.settings["appendonly"] == "yes"
+        return status
+    }
+
+    // MARK: Changing
+
+    private func number(_ name: String) throws(CallFailure) -> Int {
+        guard let p = numbers[name] else { throw CallFailure("the model has no server \(name)", isFinal: true) }
+        return p
+    }
+
+    private func target(_ names: [String]) throws(CallFailure) -> Target {
+        .union(try names.map(number).map(Target.process))
+    }
+
+    package func perform(_ action: RolloutAction) throws(CallFailure) {
+        switch action {
+        case .tell, .ask, .finishChange, .finishRevert: break
+        case .handOver(_, let replica): control.perform(.failover(try target([replica]), .plain))
+        case .replicate(let server, let master):
+            control.perform(.replicate(try target([server]), of: try target([master])))
+        case .meet(let servers, let other): control.perform(.meet(try target(servers), with: try target([other])))
+        case .forget(let id, let servers):
+            if let p = knownIDs[id] { control.perform(.forget(.process(p), by: try target(servers))) }
+        case .configure(let servers, let directive, let value):
+            for p in try servers.map(number) {
+                running[p]?.settings[directive] = value
+                guard directive == RolloutController.migrationBarrier, let barrier = Int(value) else { continue }
+                control.setMigrationBarrier(barrier, of: p)
+            }
+        case .deletePod(let server, _):
+            let p = try number(server)
+            let getsVolume = control.pod(p)?.isOutdated == true && plan.steps.contains(.replacePods(newVolumes: true))
+            control.perform(.deletePod(.process(p), graceSeconds: nil))
+            if getsVolume { control.replaceVolume(of: p) }
+        case .resize(let server, _, let limit):
+            memoryLimits[try number(server)] = (try? ResourceQuantity(parsing: limit)).map { Int64($0.units) }
+        case .cordon(let workers, let isOn):
+            if isOn { control.cordon(workers) } else { control.perform(.uncordon(.union(workers.map(Target.node)))) }
+        case .scale(let workload, let replicas): change(workload) { $0.replicas = replicas }
+        case .setStrategy(let workload, let strategy):
+            change(workload) { $0.strategy = strategy == nil ? .onDelete : .rollingUpdate(partition: 0) }
+        case .applyChange, .revertChange:
+            if hasChangedObjects != (action == .applyChange), plan.restartsPods { control.swapTemplate() }
+            hasChangedObjects = action == .applyChange
+        case .fixSlots, .createCluster, .scaleResource:
+            throw CallFailure("this is not simulated: \(action.summary)", isFinal: true)
+        }
+        control.advance(seconds: Self.callSeconds)
+    }
+
+    private func change(_ workload: String, _ edit: (inout StatefulSetController) -> Void) {
+        for set in sets.indices where sets[set].resource == workload { control.changeController(ofSet: set, edit) }
+    }
+}

@@ -1,0 +1,134 @@
+import ClusterModel
+import Foundation
+import Kubernetes
+import RedisCluster
+import RolloutSimulation
+import Rollouts
+import SystemModel
+
+/// Stands between the runner and the simulator. It injects one fault, and checks each action against the true state.
+final class FaultyDriver: RolloutDriver {
+    enum Fault: CaseIterable {
+        case failedCall, lostReply, failedReads, failedSave
+        /// The program dies before or after the call.
+        case crashBefore, crashAfter, interruption
+        case killedMaster, lostWorker, podNeverStarts
+
+        var harmsCluster: Bool { [.killedMaster, .lostWorker, .podNeverStarts].contains(self) }
+    }
+
+    /// Mistakes that the checks must notice.
+    enum Bug: CaseIterable {
+        /// The rollout believes that a pod is up to date, that a replica is in sync, or that it has paused updates.
+        case skipsPod, ignoresSync, neverHolds
+        case deletesInsteadOfHandover, forgetsStrategy
+    }
+
+    let base: SimulatedDriver
+    private let names: [String]
+    private let fault: (kind: Fault, action: Int)?
+    private let bug: Bug?
+
+    private(set) var actions: [RolloutAction] = []
+    private(set) var violations: [String] = []
+    private(set) var isInterrupted: Bool = false
+    private var calls: Int = 0
+    private var isDead: Bool = false
+    private var failingReads: Int = 0
+    private var failingSaves: Int = 0
+    private var saved: Data?
+
+    init(_ base: SimulatedDriver, _ plan: RolloutPlan, fault: (Fault, Int)?, bug: Bug?) {
+        (self.base, names, self.fault, self.bug) = (base, plan.servers.map(\.name), fault, bug)
+    }
+
+    var truth: ObservedCluster { base.snapshot(of: names) }
+
+    /// All that a new run of the program knows.
+    func restart() throws -> RolloutProgress {
+        (isDead, isInterrupted) = (false, false)
+        return try JSONDecoder().decode(RolloutProgress.self, from: saved ?? Data())
+    }
+
+    var now: Double { base.now }
+    func pause() { base.pause() }
+    func report(_ event: RolloutRunner.Event) {}
+
+    func observe(_ servers: [String], withWorkers: Bool) throws(CallFailure) -> ObservedCluster {
+        var cluster = base.observe(servers, withWorkers: withWorkers)
+        if fault?.kind.harmsCluster != true { checkReplicas(cluster) }
+        if failingReads > 0 {
+            // First the API server fails, and then one server after another.
+            failingReads -= 1
+            guard failingReads < servers.count else { throw CallFailure("injected") }
+            cluster.servers[failingReads].reply = .failure(CallFailure("injected"))
+        }
+        switch bug {
+        case .skipsPod: cluster.servers[0].pod?.isOutdated = false
+        case .neverHolds: cluster.workloads[0].strategy = nil
+        case .ignoresSync:
+            for (index, server) in cluster.servers.enumerated() {
+                guard var status = server.status else { continue }
+                status.isInSync = true
+                cluster.servers[index].reply = .success(status)
+            }
+        default: break
+        }
+        return cluster
+    }
+
+    func status(of server: String) throws(CallFailure) -> ServerStatus { try base.status(of: server) }
+
+    func save(_ progress: RolloutProgress) throws(CallFailure) {
+        guard !isDead else { throw CallFailure("dead") }
+        // Of two failures, the second has taken effect.
+        if failingSaves < 2 { saved = try? JSONEncoder().encode(progress) }
+        guard failingSaves > 0 else { return }
+        failingSaves -= 1
+        throw CallFailure("injected")
+    }
+
+    func perform(_ action: RolloutAction) throws(CallFailure) {
+        guard !isDead else { throw CallFailure("dead") }
+        let kind = fault?.action == calls ? fault?.kind : nil
+        calls += 1
+        if let kind { inject(kind) }
+        if kind == .failedCall || kind == .crashBefore { throw CallFailure("injected") }
+        var action = action
+        if bug == .deletesInsteadOfHandover, case .handOver(let master, _) = action {
+            action = .deletePod(master, mayOwnSlots: false)
+        }
+        if bug == .forgetsStrategy, case .setStrategy(let workload, _) = action { action = .setStrategy(workload, nil) }
+        if case .deletePod(let server, _) = action, truth[server]?.status?.ownsSlots == true {
+            violations.append("\(server) was stopped without a handover")
+        }
+        actions.append(action)
+        try base.perform(action)
+        if kind == .lostReply || kind == .crashAfter { throw CallFailure("injected") }
+    }
+
+    private func inject(_ kind: Fault) {
+        switch kind {
+        case .failedCall, .lostReply: break
+        case .failedReads: failingReads = names.count + 2
+        case .failedSave: failingSaves = 2
+        case .crashBefore, .crashAfter: (isDead, isInterrupted) = (true, true)
+        case .interruption: isInterrupted = true
+        case .killedMaster: base.control.perform(.kill(.masters(count: 1), restartAfter: nil, newAddress: false))
+        case .lostWorker:
+            let workers = truth.servers.compactMap { $0.pod?.worker }
+            base.control.perform(.crashNode(.node(workers[calls % workers.count]), duration: 240_000_000_000))
+        case .podNeverStarts: base.control.breakTemplate(base.hasChangedObjects ? .update : .current)
+        }
+    }
+
+    private func checkReplicas(_ cluster: ObservedCluster) {
+        let statuses = cluster.servers.compactMap(\.status)
+        let bare = statuses.count { master in
+            master.ownsSlots && !statuses.contains { $0.master == master.id && $0.isInSync }
+        }
+        // During a handover, the old and the new master of one shard may both claim its slots.
+        let twice = statuses.count(where: \.ownsSlots) - Set(statuses.compactMap(\.slots.first)).count
+        if bare - twice > 1, violations.isEmpty { violations.append("\(bare) shards have no replica in sync") }
+    }
+}

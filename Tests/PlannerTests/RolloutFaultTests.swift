@@ -1,0 +1,195 @@
+import ClusterModel
+import Foundation
+import ModelFile
+import Randomness
+import RolloutSimulation
+import Rollouts
+import Survival
+import SystemModel
+import Testing
+
+@testable import Advice
+@testable import Answers
+
+/// Runs the code of `rehearse apply` in the simulator, on drawn clusters and plans, with each fault at each action.
+/// `ROLLOUT_SEEDS=1-50` draws others.
+@Suite("A rollout survives a fault at any action")
+struct RolloutFaultTests {
+    private static let seeds: ClosedRange<Int> = {
+        let ends = (ProcessInfo.processInfo.environment["ROLLOUT_SEEDS"] ?? "").split(separator: "-").compactMap {
+            Int($0)
+        }
+        return (ends.first ?? 1)...(ends.last ?? 3)
+    }()
+
+    @Test(arguments: seeds)
+    func everyFault(seed: Int) throws {
+        let drawn = try DrawnRollout(seed: seed)
+        let baseline = try RolloutTrial(drawn, run: 0)
+        try #require(baseline.problems == [], "\(drawn)")
+        var cases = 0
+        for action in 0..<baseline.actionCount {
+            for fault in FaultyDriver.Fault.allCases {
+                cases += 1
+                let trial = try RolloutTrial(drawn, run: cases, fault: (fault, action))
+                #expect(trial.problems == [], "\(fault) at action \(action), run \(cases): \(drawn)")
+            }
+        }
+        print("measured: \(cases) cases for \(drawn)")
+    }
+
+    @Test("The checks notice a bug", arguments: FaultyDriver.Bug.allCases)
+    func bugs(bug: FaultyDriver.Bug) throws {
+        let drawn = try DrawnRollout(DrawnCluster(seed: 3), kinds: [.rejoin])
+        #expect(try RolloutTrial(drawn, run: 0).problems == [])
+        #expect(try RolloutTrial(drawn, run: 0, bug: bug).problems != [])
+    }
+
+    @Test("The cost shows the downtime of a shard that has no replica to spare")
+    func cost() throws {
+        func downtime(_ kinds: Set<Proposal.Kind>) throws -> Double {
+            let drawn = try DrawnRollout(DrawnCluster(seed: 3), kinds: kinds)
+            return drawn.forecast.cost(in: drawn.simulation, run: 0).downtime
+        }
+        #expect(try downtime([.handOver]) < 1)
+        #expect(try downtime([.handOver, .minReplicas]) > 10)
+    }
+}
+
+/// A cluster and some fixes, whether or not a planner would choose them.
+private struct DrawnRollout: CustomStringConvertible {
+    let forecast: RolloutForecast
+    let simulation: ClusterSimulation
+    let description: String
+
+    init(seed: Int) throws {
+        var random = RandomStream(key: UInt64(seed) << 16)
+        var cluster = DrawnCluster(seed: seed, shards: 3 + random.below(2), replicas: random.chance(0.2) ? 2 : 1)
+        (cluster.form, cluster.isOrdered) = (.dump, random.chance(0.5))
+        let chances: [(Proposal.Kind, Double)] = [
+            (.replicasElsewhere, 0.8), (.mastersElsewhere, 0.8), (.anotherWorker, 0.7), (.anotherReplica, 0.2),
+            (.handOver, 0.6), (.dataBeforeNext, 0.4), (.rejoin, 0.3), (.hostnameSpread, 0.2), (.nodeTimeout, 0.3),
+        ]
+        try self.init(cluster, kinds: Set(chances.filter { random.chance($0.1) }.map(\.0) + [.failback]))
+    }
+
+    init(_ cluster: DrawnCluster, kinds: Set<Proposal.Kind>) throws {
+        let folder = FileManager.default.temporaryDirectory.appending(path: "rehearse-rollout-\(UUID().uuidString)")
+        try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
+        defer { try? FileManager.default.removeItem(at: folder) }
+        let input = try ClusterInput(cluster.write(into: folder))
+        let reader = input.patchReader(of: try input.read())
+        let recipe = Recipe(kinds: kinds, nodeTimeout: 4000)
+        let fixes = FixBuilder(ClusterState(reader.loaded.model), reader).sequence(recipe).fixes
+        forecast = try #require(reader.rolloutForecast(of: fixes))
+        simulation = ClusterSimulation(model: forecast.model, scenario: RemoteControl.scenario, seed: 1)
+        description = "\(cluster): \(fixes.map(\.kind.traits.id).joined(separator: " "))"
+    }
+}
+
+/// One rollout with a fault, a second run if the first has stopped, and then the way back.
+private struct RolloutTrial {
+    private(set) var problems: [String] = []
+    /// Those of the way there and of the way back.
+    var actionCount: Int { driver.actions.count }
+
+    private let plan: RolloutPlan
+    private let driver: FaultyDriver
+    private let start: ObservedCluster
+
+    init(_ drawn: DrawnRollout, run: Int, fault: (kind: FaultyDriver.Fault, Int)? = nil, bug: FaultyDriver.Bug? = nil)
+        throws
+    {
+        plan = drawn.forecast.plan
+        driver = FaultyDriver(SimulatedDriver(plan, in: drawn.simulation, run: run), plan, fault: fault, bug: bug)
+        start = driver.truth
+        let isHarmed = fault?.kind.harmsCluster == true
+        // The first run gives up before a lost worker is back.
+        var ending = self.run(RolloutProgress(plan, on: start), patience: 200)
+        // Every third rollout that stops is undone from where it is.
+        if ending != .finished, fault?.kind != .podNeverStarts, !run.isMultiple(of: 3) || fault == nil {
+            ending = self.run(try driver.restart())
+            require(ending == .finished, "the second run ended with \(ending)")
+        }
+        var progress = try driver.restart()
+        if ending == .finished { checkPlannedState(progress, isHarmed: isHarmed) }
+        progress.beginUndo()
+        if self.run(progress) != .finished {
+            ending = self.run(try driver.restart())
+            require(ending == .finished, "the second undo ended with \(ending)")
+        }
+        checkOriginalState()
+        let outcome = driver.base.control.finish()
+        require(outcome.recovered && !outcome.missing.contains(.keys), "the cluster is down, or has lost keys")
+        require(isHarmed || outcome.anySlotUnserved < 1_000_000_000, "\(outcome.anySlotUnserved) ns of downtime")
+        require(isHarmed || outcome.writesLost == 0, "\(outcome.writesLost) writes were lost")
+        problems += driver.violations
+        if !problems.isEmpty { problems.append(driver.actions.map(\.summary).joined(separator: "; ")) }
+    }
+
+    private func run(_ progress: RolloutProgress, patience: Double = 600) -> RolloutRunner.Ending {
+        var runner = RolloutRunner(RolloutController(plan, progress: progress), driver: driver, patience: patience)
+        return runner.run()
+    }
+
+    private mutating func require(_ condition: Bool, _ problem: @autoclosure () -> String) {
+        if !condition { problems.append(problem()) }
+    }
+
+    private mutating func checkRest(_ cluster: ObservedCluster, servers: Int) {
+        let running = cluster.servers.filter { $0.pod != nil }
+        let working = running.count { $0.status?.ownsSlots == true || $0.status?.isInSync == true }
+        require(running.count == servers && working == servers, "\(working) of \(servers) servers work")
+        require(running.allSatisfy { $0.status?.peers.count == servers - 1 }, "a server knows too many others")
+        require(running.allSatisfy { $0.pod?.isOutdated == false }, "a pod is outdated")
+        require(cluster.workloads.allSatisfy { $0.strategy != nil }, "updates are still paused")
+        require(!cluster.workers.contains(where: \.isCordoned), "a worker is still cordoned")
+        let barrier = RolloutController.migrationBarrier
+        require(running.allSatisfy { $0.status?.settings[barrier] == "1" }, "replica migration is still suspended")
+    }
+
+    private mutating func checkPlannedState(_ progress: RolloutProgress, isHarmed: Bool) {
+        let cluster = driver.truth
+        checkRest(cluster, servers: plan.servers.count)
+        require(driver.base.hasChangedObjects, "the objects were not changed")
+        // With other workers than planned, the last check of the roles may overrule the earlier steps.
+        let (roles, keepsRoles) = (cluster.roles, !plan.restartsPods)
+        for step in plan.steps {
+            switch step {
+            case .configure(let server, let directive, let value, _):
+                require(cluster[server]?.status?.settings[directive] == value, "\(server) lacks \(directive)")
+            case .promote(let server) where keepsRoles:
+                require(roles[server]?.isMaster == true, "\(server) is no master")
+            case .reassign(let pairs) where keepsRoles:
+                require(pairs.allSatisfy { roles[$0.replica]?.shard == roles[$0.master]?.shard }, "wrong pairs")
+            case .secureLayout: require(progress.isLayoutUnsafe || survivesEachWorker(cluster, roles), "unsafe roles")
+            default: break
+            }
+        }
+        for server in plan.servers.map(\.name) where !isHarmed {
+            let planned = (plan.restartsPods ? 1 : 0) + plan.steps.count { $0 == .move(server: server) }
+            let deletions = driver.actions.count { $0 == .deletePod(server, mayOwnSlots: false) }
+            require(deletions <= planned, "\(server) was deleted \(deletions) times")
+        }
+    }
+
+    private mutating func checkOriginalState() {
+        let cluster = driver.truth
+        checkRest(cluster, servers: plan.servers.count { !$0.isNew })
+        require(!driver.base.hasChangedObjects, "the objects were not restored")
+        require(
+            cluster.servers.map { $0.status?.settings } == start.servers.map { $0.status?.settings }, "other settings")
+        // The old roles give way if pods have moved so that those roles would make a safe cluster unsafe.
+        let mayDiffer = survivesEachWorker(start, start.roles) && !survivesEachWorker(cluster, start.roles)
+        let ignoresRoles = !plan.steps.contains(where: \.mayChangeRoles)
+        require(cluster.roles == start.roles || mayDiffer || ignoresRoles, "the roles were not restored")
+    }
+
+    private func survivesEachWorker(_ cluster: ObservedCluster, _ roles: [String: ShardRole]) -> Bool {
+        let shards = roles.values.count(where: \.isMaster)
+        return cluster.servers.allSatisfy { lost in
+            let left = roles.filter { cluster[$0.key]?.pod?.worker != lost.pod?.worker }.values
+            return 2 * left.count(where: \.isMaster) > shards && Set(left.map(\.shard)).count == shards
+        }
+    }
+}
