@@ -289,7 +289,7 @@ let package = Package(
             "Apply",
             [
                 "Rollouts", "Runbook", "Patching", "ModelFile", "SavedText", "SystemModel", "Kubernetes", "LiveCluster",
-                "RedisClient", "RESP", "RedisCluster", "JSON", "Wording", "CLaunch",
+                "RedisClient", "RESP", "RedisCluster", "JSON", "Wording", "CLaunch", "LiveModel",
             ], resources: [.embedInCode("kubectl-rehearse")]),
         // Name resolution for builds that link glibc statically.
         c("CNameLookup"),

@@ -96,7 +96,7 @@ final class FaultyDriver: RolloutDriver {
         if kind == .failedCall || kind == .crashBefore { throw CallFailure("injected") }
         var action = action
         if bug == .deletesInsteadOfHandover, case .handOver(let master, _) = action {
-            action = .deletePod(master, mayOwnSlots: false)
+            action = .deletePod(master, if: .inSync)
         }
         if bug == .forgetsStrategy, case .setStrategy(let workload, _) = action { action = .setStrategy(workload, nil) }
         if case .deletePod(let server, _) = action, truth[server]?.status?.ownsSlots == true {

@@ -112,10 +112,20 @@ private struct RolloutTrial {
             require(ending == .finished, "the second run ended with \(ending)")
         }
         var progress = try driver.restart()
-        if ending == .finished { checkPlannedState(progress, isHarmed: isHarmed) }
+        if ending == .finished { checkPlannedState(progress, countsDeletions: !isHarmed) }
         progress.beginUndo()
         if self.run(progress) != .finished {
-            ending = self.run(try driver.restart())
+            progress = try driver.restart()
+            // Every third undo that stops is given up at first.
+            if run.isMultiple(of: 3), !isHarmed {
+                progress.abandonUndo()
+                ending = self.run(progress)
+                require(ending == .finished, "the repeated plan ended with \(ending)")
+                progress = try driver.restart()
+                checkPlannedState(progress, countsDeletions: false)
+                progress.beginUndo()
+            }
+            ending = self.run(progress)
             require(ending == .finished, "the second undo ended with \(ending)")
         }
         checkOriginalState()
@@ -148,7 +158,7 @@ private struct RolloutTrial {
         require(running.allSatisfy { $0.status?.settings[barrier] == "1" }, "replica migration is still suspended")
     }
 
-    private mutating func checkPlannedState(_ progress: RolloutProgress, isHarmed: Bool) {
+    private mutating func checkPlannedState(_ progress: RolloutProgress, countsDeletions: Bool) {
         let cluster = driver.truth
         checkRest(cluster, servers: plan.servers.count)
         require(driver.base.hasChangedObjects, "the objects were not changed")
@@ -166,9 +176,9 @@ private struct RolloutTrial {
             default: break
             }
         }
-        for server in plan.servers.map(\.name) where !isHarmed {
+        for server in plan.servers.map(\.name) where countsDeletions {
             let planned = (plan.restartsPods ? 1 : 0) + plan.steps.count { $0 == .move(server: server) }
-            let deletions = driver.actions.count { $0 == .deletePod(server, mayOwnSlots: false) }
+            let deletions = driver.actions.count { $0 == .deletePod(server, if: .inSync) }
             require(deletions <= planned, "\(server) was deleted \(deletions) times")
         }
     }

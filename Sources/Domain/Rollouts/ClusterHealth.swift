@@ -94,7 +94,7 @@ extension RolloutPlan {
         if let mismatch = mismatch(with: cluster, nodeIDs: ids) { return mismatch }
         let found = planned.compactMap { cluster[$0.name] }
         switch precondition {
-        case .none: return nil
+        case .none: return found.contains { $0.status != nil } || change == nil ? nil : found.first?.silence
         case .writable: return cluster.isWritable ? nil : "the cluster is down: run this with --recover first"
         case .healthy:
             if let problem = ObservedCluster.problem(among: found) { return "the cluster is not healthy: \(problem)" }

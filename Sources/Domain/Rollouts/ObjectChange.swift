@@ -45,6 +45,10 @@ package struct ObjectChange: Sendable, Equatable, Codable {
     /// StatefulSets that are deleted and created again while their pods keep running, because they get claims.
     package var recreated: [String] = []
     package var fingerprints: [Fingerprint] = []
+    /// The user edits some objects in a manual step.
+    package var hasManualEdits: Bool = false
+    /// The input shows that Flux or Argo CD deploys the objects.
+    package var isSynced: Bool = false
     /// The version markers of hooks and probes that the user adds by hand. The workloads must have them afterwards.
     package var manualMarkers: [String] = []
     /// It installs a new cluster, so none of its objects may exist.

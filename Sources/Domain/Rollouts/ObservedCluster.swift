@@ -49,6 +49,8 @@ package struct ObservedCluster: Sendable {
         package var strategy: String?
         /// Its controller has seen its latest change, so `Pod.isOutdated` can be trusted.
         package var isCurrent: Bool
+        /// It grows with each change of its spec.
+        package var generation: Int = 0
 
         package init(name: String, replicas: Int, strategy: String?, isCurrent: Bool) {
             (self.name, self.replicas, self.strategy, self.isCurrent) = (name, replicas, strategy, isCurrent)
@@ -102,8 +104,8 @@ package struct ServerStatus: Sendable {
     package var isClusterOK: Bool = false
     /// It is a replica whose link to its master is up.
     package var isInSync: Bool = false
-    /// It is in a full resync.
-    package var isSyncing: Bool = false
+    /// It knows its master's new address, but still connects to the old one.
+    package var followsOldAddress: Bool = false
     package var offset: Int64 = 0
     package var isMigrating: Bool = false
     package var hasKeys: Bool = false

@@ -11,6 +11,14 @@ package enum RolloutDecision: Sendable, Equatable {
 
 /// One call that a driver makes.
 package enum RolloutAction: Sendable, Hashable {
+    package enum DeletionCondition: Sendable {
+        case inSync
+        /// For a replica that its template keeps from getting healthy.
+        case withoutSlots
+        /// For a master without a replica, and for a server that does not run.
+        case always
+    }
+
     case tell(String)
     /// Waits until a person confirms a manual step.
     case ask(String, details: [String])
@@ -23,8 +31,7 @@ package enum RolloutAction: Sendable, Hashable {
     case fixSlots(from: String)
     case createCluster(replicas: Int)
 
-    /// `mayOwnSlots` is for a master without a replica, and for a pod whose server does not run.
-    case deletePod(String, mayOwnSlots: Bool)
+    case deletePod(String, if: DeletionCondition)
     case resize(String, request: String, limit: String)
     case cordon([String], Bool)
     case scale(String, replicas: Int)
@@ -51,7 +58,10 @@ extension RolloutAction {
                 return "\(to) is not in sync with \(from)"
             }
             return master.offset - replica.offset > Self.maxLag ? "\(to) is more than 1 MiB behind \(from)" : nil
-        case .deletePod(let server, mayOwnSlots: false):
+        case .deletePod(let server, if: .inSync):
+            // If its master has just died, it may have the only copy of the shard.
+            return try status(server).isInSync ? nil : "\(server) is no longer a replica in sync"
+        case .deletePod(let server, if: .withoutSlots):
             return try status(server).ownsSlots ? "\(server) has become a master" : nil
         default: return nil
         }

@@ -21,11 +21,13 @@ extension RolloutController {
     mutating func hold() -> RolloutDecision? {
         guard let workload = cluster.workloads.first(where: { $0.strategy != nil }) else { return nil }
         progress.original.strategies[workload.name] = workload.strategy
+        progress.isHolding = true
         return .perform(.setStrategy(workload.name, nil))
     }
 
-    private func release() -> RolloutDecision? {
+    private mutating func release() -> RolloutDecision? {
         let held = cluster.workloads.first { $0.strategy == nil && progress.original.strategies[$0.name] != nil }
+        progress.isHolding = held != nil
         return held.map { .perform(.setStrategy($0.name, progress.original.strategies[$0.name])) }
     }
 
@@ -37,7 +39,9 @@ extension RolloutController {
         let outdated = plan.servers.filter { names.contains($0.name) }
             .sorted { ($0.ordinal ?? 0, $0.name) < ($1.ordinal ?? 0, $1.name) }.map(\.name)
         guard let next = newVolumes ? outdated.first : outdated.last else { return reachRoles() ?? release() }
-        return hold() ?? replaceBrokenPod(among: outdated) ?? restart(next, mayLoseData: newVolumes)
+        // A pod that gets a new volume loses its files, which may be the last copy while some shard is down.
+        let repair = newVolumes && !cluster.isWritable ? nil : replaceBrokenPod(among: outdated)
+        return hold() ?? repair ?? restart(next, mayLoseData: newVolumes)
     }
 
     /// Deletes a pod once the cluster is healthy, and its server is no master.
@@ -45,12 +49,12 @@ extension RolloutController {
         if let decision = reachRoles(exceptMasterOf: progress.roles[server]?.shard) { return decision }
         if status(of: server)?.ownsSlots == true {
             if successor(of: server) != nil || mayLoseData { return stepDown(server) }
-            return .perform(.deletePod(server, mayOwnSlots: true))
+            return .perform(.deletePod(server, if: .always))
         }
         guard hasPassed(Self.redirectionSeconds, since: progress.demotions[server]) else {
             return .wait("\(server) still redirects clients to its successor")
         }
-        return .perform(.deletePod(server, mayOwnSlots: false))
+        return .perform(.deletePod(server, if: status(of: server)?.master == nil ? .withoutSlots : .inSync))
     }
 
     /// A pod whose template is at fault never gets healthy, so it is replaced first, if the cluster can do without it.
@@ -58,13 +62,13 @@ extension RolloutController {
         guard mayBeUnhealthy, members.allSatisfy({ $0.pod?.isTerminating != true }) else { return nil }
         let servers = outdated.compactMap { cluster[$0] }
         if let stopped = servers.first(where: { $0.pod?.isRunning == false }) {
-            return .perform(.deletePod(stopped.name, mayOwnSlots: true))
+            return .perform(.deletePod(stopped.name, if: .always))
         }
         guard cluster.isWritable, members.allSatisfy({ outdated.contains($0.name) || $0.problem == nil }),
             let broken = servers.first(where: { $0.problem != nil && $0.status?.ownsSlots != true })
         else { return nil }
         // The other masters own all slots, so a server that does not answer owns none.
-        return .perform(.deletePod(broken.name, mayOwnSlots: broken.status == nil))
+        return .perform(.deletePod(broken.name, if: broken.status == nil ? .always : .withoutSlots))
     }
 
     /// A server with a new volume has a new node ID, and knows no other server.
@@ -85,8 +89,20 @@ extension RolloutController {
 
     mutating func awaitRollout() -> RolloutDecision? {
         progress.roles = [:]
-        let outdated = members.first { $0.pod?.isOutdated != false }
-        return awaitWorkloads() ?? outdated.map { .wait("\($0.name) has not been replaced") } ?? awaitHealth()
+        if let decision = awaitWorkloads() { return decision }
+        let hasOperator = plan.change?.patches.contains(where: \.isCustomResource) == true
+        if hasOperator, !progress.isUndoing, cluster.workloads.map(\.generation) == progress.original.generations {
+            return .wait("the operator has not changed its workloads")
+        }
+        let outdated = members.filter { $0.pod?.isOutdated != false }
+        // A StatefulSet does not replace a pod that has never become Ready, even after its template is restored.
+        if progress.isUndoing,
+            let stuck = outdated.first(where: { $0.pod?.isRunning == false && $0.pod?.isTerminating == false }),
+            plan.workloads.allSatisfy({ $0.hasPrefix("statefulset/") })
+        {
+            return .perform(.deletePod(stuck.name, if: .always))
+        }
+        return outdated.first.map { .wait("\($0.name) has not been replaced") } ?? awaitHealth()
     }
 
     // MARK: Workers

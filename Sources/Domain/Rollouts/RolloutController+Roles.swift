@@ -49,6 +49,13 @@ extension RolloutController {
         for (name, role) in actual where progress.roles[name] == nil {
             progress.roles[name] = ShardRole(shard: role.shard, isMaster: role.isMaster && keepsMasters)
         }
+        // A start script may reset a replica, which then looks like a healthy master without slots.
+        for server in members where actual[server.name] == nil {
+            guard let master = progress.roles[server.name].flatMap({ Self.master(of: $0.shard, actual) }) else {
+                continue
+            }
+            return attach(server.name, toShardOf: master)
+        }
         return nil
     }
 
@@ -121,7 +128,7 @@ extension RolloutController {
     }
 
     /// If the servers refuse CONFIG, migration can't be suspended. A chain of moves then can't wait for each sync.
-    private func refillShardAtOnce() -> RolloutDecision? {
+    func refillShardAtOnce() -> RolloutDecision? {
         guard members.allSatisfy({ $0.status != nil && $0.status?.settings[Self.migrationBarrier] == nil }) else {
             return nil
         }

@@ -5,12 +5,12 @@ extension RolloutController {
     // MARK: Settings
 
     mutating func configure(_ step: RolloutStep) -> RolloutDecision? {
-        guard case .configure(let server, let directive, let value, let needsResize) = step,
-            !(needsResize && progress.cannotResize)
-        else { return nil }
+        guard case .configure(let server, let directive, let value, let needsResize) = step else { return nil }
+        if let decision = awaitAnswer(of: server) { return decision }
         if let old = status(of: server)?.settings[directive], progress.original.settings[server]?[directive] == nil {
             progress.original.settings[server, default: [:]][directive] = old
         }
+        if needsResize, progress.cannotResize, steps[progress.step] != .verify { return nil }
         if let decision = set(directive, to: value, on: server) { return decision }
         let awaitsAOF = directive == "appendonly" && value == "yes" && status(of: server)?.hasAOF != true
         return awaitsAOF ? .wait("\(server) has not written its AOF yet") : nil
@@ -67,7 +67,7 @@ extension RolloutController {
             return .perform(.meet([server], other: name))
         }
         guard peer.master == nil else { return .wait("\(server) has not learnt the role of \(name)") }
-        return own.master == master.id ? nil : .perform(.replicate(server, master: name))
+        return own.master == master.id ? resetOldAddress() : .perform(.replicate(server, master: name))
     }
 
     func forget(_ id: NodeName) -> RolloutDecision? {
@@ -82,18 +82,24 @@ extension RolloutController {
         return isOpen ? .perform(.fixSlots(from: server)) : awaitAnswers()
     }
 
-    /// After CLUSTER MEET, a replica may still try its master's old address. CLUSTER REPLICATE resets it.
     func reconnect() -> RolloutDecision? {
         if let decision = awaitAnswers() { return decision }
         guard let first = members.first, let id = first.status?.id else { return nil }
         let apart = members.dropFirst().filter { $0.status?.peer(id)?.isReachable != true }.map(\.name)
         guard apart.isEmpty else { return .perform(.meet(apart, other: first.name)) }
+        return awaitHealth()
+    }
+
+    /// A Redis replica that has learnt its master's new address by gossip tries the old one for ever. That happens if
+    /// both get new addresses at about the same time. CLUSTER REPLICATE resets it.
+    func resetOldAddress() -> RolloutDecision? {
         for server in members {
-            guard let own = server.status, let id = own.master, !own.isInSync, !own.isSyncing,
-                own.peer(id)?.isReachable == true, let master = members.first(where: { $0.status?.id == id })
+            guard let own = server.status, own.followsOldAddress, let id = own.master,
+                own.peer(id)?.isReachable == true,
+                let master = members.first(where: { $0.status?.id == id && $0.status?.ownsSlots == true })
             else { continue }
             return .perform(.replicate(server.name, master: master.name))
         }
-        return awaitHealth()
+        return nil
     }
 }

@@ -62,11 +62,16 @@ package struct RolloutController: Sendable {
 
     package mutating func succeeded(_ action: RolloutAction) { lastSuccess = action }
 
-    /// Whether a cluster still is as the finished rollout left it.
-    package func confirms(_ observed: ObservedCluster, at time: Double) -> Bool {
+    /// How a cluster differs from the state in which the finished rollout left it; nil if it does not.
+    package func drift(of observed: ObservedCluster, at time: Double) -> String? {
         var check = self
-        check.progress.step = steps.count - 1
-        return check.next(after: observed, at: time) == .done
+        (check.progress.step, check.progress.elections, check.progress.demotions) = (steps.count - 1, [:], [:])
+        check.progress.masters = observed.roles.filter(\.value.isMaster).keys.sorted()
+        switch check.next(after: observed, at: time) {
+        case .done: return nil
+        case .wait(let reason), .stop(let reason): return reason
+        case .perform: return "its roles or settings differ"
+        }
     }
 
     private mutating func decide(_ step: RolloutStep) -> RolloutDecision? {
@@ -84,10 +89,7 @@ package struct RolloutController: Sendable {
         case .finishMigrations(let server): finishMigrations(from: server)
         case .reconnect: reconnect()
         case .awaitStart(let server): awaitAnswer(of: server)
-        case .awaitSync(let servers):
-            servers.first { status(of: $0).map { $0.isInSync || $0.ownsSlots } != true }.map {
-                .wait("\($0) is not in sync with its master")
-            }
+        case .awaitSync(let servers): awaitSync(of: servers)
         case .cordon(let workers): avoid(workers)
         case .uncordon(let worker): uncordon(worker)
         case .move(let server): move(server)
@@ -118,6 +120,7 @@ package struct RolloutController: Sendable {
     func once(_ action: RolloutAction) -> RolloutDecision? { lastSuccess == action ? nil : .perform(action) }
 
     private mutating func change(_ action: RolloutAction) -> RolloutDecision? {
+        if !progress.hasBegunChange { progress.original.generations = cluster.workloads.map(\.generation) }
         progress.hasBegunChange = true
         // A deployment may have ended the hold since its own step.
         return (steps.contains(.hold) ? hold() : nil) ?? once(action)
@@ -125,6 +128,11 @@ package struct RolloutController: Sendable {
 
     private mutating func verify() -> RolloutDecision? {
         if let decision = awaitWorkloads() ?? awaitHealth() { return decision }
+        if !progress.isUndoing, let new = plan.servers.first(where: { $0.isNew && !progress.joined.contains($0.name) }),
+            plan.unverifiable == nil
+        {
+            return .wait("\(new.name) has not joined the cluster")
+        }
         if steps.contains(.hold), let server = members.first(where: { $0.pod?.isOutdated == true }) {
             return .wait("\(server.name) is outdated again, because something else has changed its StatefulSet")
         }
@@ -133,14 +141,17 @@ package struct RolloutController: Sendable {
 
     // MARK: The observation
 
-    /// The servers that belong to the cluster by now.
+    /// The servers that belong to the cluster by now. The way back does not wait for a new replica that is broken.
     var members: [ObservedCluster.Server] {
-        let absent = plan.servers.filter { $0.isNew && !progress.joined.contains($0.name) }.map(\.name)
+        let absent = plan.servers.filter(\.isNew).map(\.name).filter { name in
+            !progress.joined.contains(name)
+                || progress.isUndoing && cluster[name]?.problem != nil && status(of: name)?.ownsSlots != true
+        }
         return absent.isEmpty ? cluster.servers : cluster.servers.filter { !absent.contains($0.name) }
     }
 
     /// The change itself may be the cure for a pod that does not start.
-    var mayBeUnhealthy: Bool { progress.isUndoing || plan.precondition != .healthy }
+    var mayBeUnhealthy: Bool { progress.isUndoing || progress.isRepeating || plan.precondition != .healthy }
 
     func status(of server: String) -> ServerStatus? { cluster[server]?.status }
 
@@ -150,11 +161,16 @@ package struct RolloutController: Sendable {
 
     func awaitAnswers() -> RolloutDecision? { members.lazy.compactMap(\.silence).first.map(RolloutDecision.wait) }
 
+    private func awaitSync(of servers: [String]) -> RolloutDecision? {
+        let behind = servers.first { status(of: $0)?.isInSync != true && status(of: $0)?.ownsSlots != true }
+        return behind.map { resetOldAddress() ?? .wait("\($0) is not in sync with its master") }
+    }
+
     func awaitHealth() -> RolloutDecision? {
         guard plan.unverifiable == nil else {
             return members.first { $0.pod?.isReady != true }.map { .wait("\($0.name) is not Ready") }
         }
-        return ObservedCluster.problem(among: members).map(RolloutDecision.wait)
+        return ObservedCluster.problem(among: members).map { resetOldAddress() ?? .wait($0) }
     }
 
     private mutating func noteChangedRoles() {

@@ -10,6 +10,7 @@ package struct RolloutProgress: Sendable, Equatable, Codable {
         package var roles: [String: ShardRole] = [:]
         var survivesEachWorker: Bool = false
         package var strategies: [String: String] = [:]
+        var generations: [Int] = []
         var replicas: [String: Int] = [:]
         /// By server, and then by directive.
         package var settings: [String: [String: String]] = [:]
@@ -21,6 +22,8 @@ package struct RolloutProgress: Sendable, Equatable, Codable {
     /// The index of the current step, in the plan or in its way back.
     package internal(set) var step: Int = 0
     package internal(set) var isUndoing: Bool = false
+    /// An undo was given up, perhaps because an old pod did not start.
+    var isRepeating: Bool = false
     package internal(set) var isFinished: Bool = false
     /// No choice of roles made the planned losses safe.
     package internal(set) var isLayoutUnsafe: Bool = false
@@ -36,6 +39,8 @@ package struct RolloutProgress: Sendable, Equatable, Codable {
     package internal(set) var cordoned: [String] = []
     var raisedMaxmemory: [String: Int64] = [:]
     var cannotResize: Bool = false
+    /// Some StatefulSet may have OnDelete in place of its own strategy.
+    package internal(set) var isHolding: Bool = false
     /// The plan has reached its change of objects.
     package internal(set) var hasBegunChange: Bool = false
 
@@ -56,7 +61,7 @@ package struct RolloutProgress: Sendable, Equatable, Codable {
 
     /// The rollout has left a state that only finishing or undoing it ends, so no other plan may begin.
     package var needsEnding: Bool {
-        !isFinished && !(original.strategies.isEmpty && original.migrationBarriers.isEmpty && cordoned.isEmpty)
+        isHolding || !original.migrationBarriers.isEmpty || !cordoned.isEmpty
     }
 
     /// Turns back, from any step.
@@ -65,5 +70,11 @@ package struct RolloutProgress: Sendable, Equatable, Codable {
         (step, isUndoing, isFinished, isLayoutUnsafe, avoidedWorkers) = (0, true, false, false, [])
         // Until the pods are healthy again, any roles will do.
         roles = [:]
+    }
+
+    /// Gives up an unfinished undo, and begins the plan again.
+    package mutating func abandonUndo() {
+        guard isUndoing else { return }
+        (step, isUndoing, isRepeating, roles, joined) = (0, false, true, original.roles, [])
     }
 }

@@ -45,6 +45,7 @@ package struct RolloutRunner {
     private var saved: RolloutProgress?
     private var reportedSection: Int
     private var lastAdvance: Double
+    private var outdatedPods: Int = 0
     /// The actions of the current step.
     private var attempts: [RolloutAction: Attempts] = [:]
 
@@ -85,12 +86,17 @@ package struct RolloutRunner {
 
     private mutating func turn() throws(CallFailure) -> RolloutDecision {
         let observed = try driver.observe(controller.serversToObserve, withWorkers: controller.needsWorkers)
+        let outdated = observed.servers.count { $0.pod?.isOutdated == true }
+        // In a rollout that others control, the patience is for each pod.
+        if outdated < outdatedPods { lastAdvance = driver.now }
+        outdatedPods = outdated
         var advanced = controller
         let decision = advanced.next(after: observed, at: driver.now)
         let isNewStep = advanced.progress.step != controller.progress.step
         if isNewStep { attempts = [:] }
         if case .perform(let action) = decision, let instead = try holdBack(action) { return instead }
-        if advanced.progress != saved { try driver.save(advanced.progress) }
+        let needsSaving = advanced.progress != saved
+        if needsSaving { try driver.save(advanced.progress) }
         (controller, saved) = (advanced, advanced.progress)
         if isNewStep { lastAdvance = driver.now }
         while reportedSection < controller.section {
@@ -99,7 +105,10 @@ package struct RolloutRunner {
             driver.report(
                 .section(number: reportedSection + 1, of: sections.count, title: sections[reportedSection].title))
         }
-        if case .perform(let action) = decision, !driver.isInterrupted { try perform(action) }
+        guard case .perform(let action) = decision, !driver.isInterrupted else { return decision }
+        // Saving may have taken seconds.
+        if needsSaving, let instead = try holdBack(action) { return instead }
+        try perform(action)
         return decision
     }
 

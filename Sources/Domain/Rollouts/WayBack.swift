@@ -39,7 +39,8 @@ extension RolloutPlan {
             default: nil
             }
         }
-        return Set(effects).sorted()
+        let repair = "The cluster was not healthy before: its roles are not restored, and its faults may return."
+        return Set(effects).sorted() + (precondition == .healthy ? [] : [repair])
     }
 }
 
@@ -67,7 +68,13 @@ extension RolloutController {
     }
 
     mutating func restoreRoles() -> RolloutDecision? {
-        if !progress.original.roles.isEmpty { progress.roles = progress.original.roles }
+        if let decision = refillShardAtOnce() ?? awaitHealth() { return decision }
+        let old = progress.original.roles
+        if Set(old.values.map(\.shard)) == Set(cluster.roles.values.map(\.shard)) {
+            progress.roles = old
+        } else if !old.isEmpty {
+            return reachRoles() ?? once(.tell("slots have moved since the rollout, so the roles stay as they are"))
+        }
         return reachRoles()
     }
 

@@ -77,6 +77,7 @@ package struct ApplySession {
         if request.isUndo, !plan.lastingEffects.isEmpty {
             lines += ["Not undone:"] + plan.lastingEffects.map { "  \($0)" } + [""]
         }
+        lines += start.preparations.map { "First, you: \($0)" }
         for (index, section) in controller.sections.enumerated() {
             let isDone = index < controller.section
             lines.append("\(index + 1). \(section.title)\(isDone ? " (done)" : "")")
@@ -100,13 +101,7 @@ package struct ApplySession {
                 throw CallFailure("the answer was not \"yes\"")
             }
         }
-        if plan.change != nil, !start.isResumed, request.variables["SYNC_SUSPENDED"] != "yes",
-            let name = driver.kubernetes?.syncingController
-        {
-            try prompts.manualStep(
-                "suspend the sync of these objects in \(name) until your repository has the same state, or it will "
-                    + "restart the pods without handovers (SYNC_SUSPENDED=yes skips this step)")
-        }
+        for step in start.preparations { try prompts.manualStep(step) }
         if driver.isInterrupted { throw CallFailure("interrupted") }
     }
 
@@ -121,8 +116,8 @@ package struct ApplySession {
         driver.journal.unlock()
         let progress = runner.controller.progress
         switch ending {
-        case .stopped(let reason): return .failed("error: \(reason)\n\(nextSteps(progress, driver))")
-        case .interrupted: return .failed("Interrupted.\n\(nextSteps(progress, driver))")
+        case .stopped(let reason): return .failed("error: \(reason)\n\(nextSteps(progress))")
+        case .interrupted: return .failed("Interrupted.\n\(nextSteps(progress))")
         case .finished: break
         }
         var doubt = plan.unverifiable.map { "The steps are done, but the servers were not checked, because \($0)." }
@@ -137,9 +132,8 @@ package struct ApplySession {
         return doubt == nil ? .succeeded : .unverified
     }
 
-    private func nextSteps(_ progress: RolloutProgress, _ driver: LiveDriver) -> String {
-        let held = (try? driver.kubernetes?.read())?.workloads.filter { $0.strategy == nil }.map(\.name)
-        let paused = progress.original.strategies.keys.sorted().filter { held?.contains($0) ?? true }
+    private func nextSteps(_ progress: RolloutProgress) -> String {
+        let paused = progress.isHolding ? progress.original.strategies.keys.sorted() : []
         var lines = paused.map { "Until then, \($0) keeps updateStrategy OnDelete." }
         if !progress.original.migrationBarriers.isEmpty { lines.append("Until then, replica migration is suspended.") }
         if !progress.cordoned.isEmpty { lines.append("Still cordoned: \(progress.cordoned.joined(separator: " "))") }

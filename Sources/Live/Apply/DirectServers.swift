@@ -1,4 +1,4 @@
-import Dispatch
+import Foundation
 import RESP
 import RedisClient
 import Rollouts
@@ -7,7 +7,7 @@ import Synchronization
 /// Servers without Kubernetes, reached with our own client.
 final class DirectServers: ServerConnection {
     private let request: ApplyRequest
-    private let prompts: Prompts
+    let prompts: Prompts
     private var connections: [String: RedisConnection] = [:]
     private var holdsLock: Bool = false
 
@@ -72,15 +72,21 @@ final class DirectServers: ServerConnection {
     }
 
     /// The lock is the name of this run's connections, so it ends with the run, however that ends.
-    func lock() throws(CallFailure) {
+    ///
+    /// - Returns: false if the servers refuse CLIENT SETNAME or CLIENT LIST.
+    @discardableResult
+    func lock() throws(CallFailure) -> Bool {
         holdsLock = true
+        var isNamed = false
         for server in connections.keys.sorted() {
-            let clients = try send([["CLIENT", "LIST"]], to: server)[0]
-            switch clients.ranges(of: " name=\(Self.clientName) ").count {
-            case 0: throw CallFailure("\(server) refuses CLIENT SETNAME or CLIENT LIST, which the lock needs")
-            case 1: continue
-            default: throw CallFailure("another rehearse apply is connected to \(server); wait until it has ended")
+            let count =
+                try send([["CLIENT", "LIST"]], to: server)[0].components(separatedBy: " name=\(Self.clientName) ").count
+                - 1
+            if count > 1 {
+                throw CallFailure("another rehearse apply is connected to \(server); wait until it has ended")
             }
+            isNamed = isNamed || count == 1
         }
+        return isNamed
     }
 }

@@ -53,29 +53,34 @@ final class HelmRelease {
     // MARK: Reading
 
     /// Nil if there is no such release. An upgrade that an earlier run has started gets time to end.
-    func latest() throws(CallFailure) -> Revision? {
+    func latest(skippingFailed: Bool = false) throws(CallFailure) -> Revision? {
         let deadline = ContinuousClock.now + .seconds(patience)
         while true {
             let text: String
-            do { text = try helm(["history", name, "--max", "1", "-o", "json"]) } catch {
+            do { text = try helm(["history", name, "--max", "20", "-o", "json"]) } catch {
                 if error.description.contains("release: not found") { return nil }
                 throw error
             }
-            guard let entry = try Fragment(json: text).items?.last, let status = entry.text("status"),
+            let entries = try Fragment(json: text).items ?? []
+            let chosen = skippingFailed ? entries.last { $0.text("status") != "failed" } : nil
+            guard let entry = chosen ?? entries.last, let status = entry.text("status"),
                 let number = entry.text("revision").flatMap({ Int($0) })
             else { throw CallFailure("helm history shows no revision of \(name)") }
             guard status.hasPrefix("pending") else {
                 return Revision(number: number, status: status, description: entry.text("description") ?? "")
             }
             guard .now < deadline, !prompts.terminal.isInterrupted else {
-                throw CallFailure("release \(name) stays \(status); see helm history", isFinal: true)
+                throw CallFailure(
+                    "release \(name) stays \(status); if no helm is running, delete the Secret "
+                        + "sh.helm.release.v1.\(name).v\(number), and run this again", isFinal: true)
             }
-            sleep(1)
+            prompts.terminal.show("waiting: revision \(number) of release \(name) is \(status)")
+            sleep(5)
         }
     }
 
     func hasChange() throws(CallFailure) -> Bool {
-        try latest().map { $0.status == "deployed" && $0.description.hasPrefix(mark) } == true
+        try latest(skippingFailed: true).map { $0.status == "deployed" && $0.description.hasPrefix(mark) } == true
     }
 
     private func manifest(of revision: Int? = nil) throws(CallFailure) -> String {
@@ -120,8 +125,23 @@ final class HelmRelease {
         return try edits(from: isInstallation ? nil : manifest(), to: rendering())
     }
 
-    private func rendering() throws(CallFailure) -> String {
-        let answer = try runUpgrade(["--dry-run=server", "-o", "json"], holding: false)
+    /// The objects that an upgrade would change or delete even without the plan. Annotations often differ each time.
+    func unplannedChanges() throws(CallFailure) -> [String] {
+        func content(_ object: Fragment) -> [Substring] {
+            var object = object
+            for path in [["metadata"], ["spec", "template", "metadata"], ["spec", "updateStrategy"]] {
+                object[at: path] = nil
+            }
+            return object.texts.filter { $0 != "null" }.flatMap { $0.split(whereSeparator: \.isWhitespace) }
+        }
+        let plain = try objects(in: rendering(.withoutPlan))
+        return try objects(in: manifest()).filter { old in
+            !plain.contains { $0.objectName == old.objectName && content($0) == content(old) }
+        }.map(\.objectName.resource)
+    }
+
+    private func rendering(_ variant: PostRenderers.Variant = .planned) throws(CallFailure) -> String {
+        let answer = try runUpgrade(["--dry-run=server", "-o", "json"], variant)
         // Helm prints its progress first if it pulls the chart from a registry.
         guard let manifest = try Fragment(json: String(answer.drop { $0 != "{" })).text("manifest") else {
             throw CallFailure("the dry run of helm upgrade shows no manifest")
@@ -133,7 +153,6 @@ final class HelmRelease {
 
     /// A chart that states its updateStrategy would end the hold, so a post-renderer sets OnDelete there too.
     func upgrade() throws(CallFailure) {
-        guard try !hasChange() else { return }
         let rendered = try objects(in: rendering()).filter { plan.workloads.contains($0.objectName.resource) }
         let recreated = plan.change?.recreated ?? []
         let endsHold = !recreated.isEmpty || rendered.contains { $0[at: ["spec", "updateStrategy"]] != nil }
@@ -143,16 +162,17 @@ final class HelmRelease {
             guard let live = try client.get(set.objectName), live.claimCount != set.claimCount else { continue }
             try client.run(["delete", set.objectName.resource, "--cascade=orphan"])
         }
-        try runUpgrade(["--description", mark + (holding ? Self.heldSuffix : "")], holding: holding)
+        try runUpgrade(
+            ["--description", mark + (holding ? Self.heldSuffix : "")], holding ? .holding(plan.workloads) : .planned)
     }
 
     /// Records the chart's own strategy in a second revision, so that a later rollback does not bring OnDelete back. It
     /// is left out if the chart renders another pod template each time, because that would restart the pods.
     func endHold() throws(CallFailure) {
-        guard try latest()?.description == mark + Self.heldSuffix,
+        guard try latest(skippingFailed: true)?.description == mark + Self.heldSuffix,
             try !edits(from: manifest(), to: rendering()).contains(where: \.changesTemplate)
         else { return }
-        try runUpgrade(["--no-hooks", "--description", mark], holding: false)
+        try runUpgrade(["--no-hooks", "--description", mark], .planned)
     }
 
     private func postRenderers() throws(CallFailure) -> PostRenderers {
@@ -161,13 +181,14 @@ final class HelmRelease {
 
     /// `--reuse-values` keeps the release's values. The user's files would override what was given with `--set`.
     @discardableResult
-    private func runUpgrade(_ options: [String], holding: Bool) throws(CallFailure) -> String {
+    private func runUpgrade(_ options: [String], _ variant: PostRenderers.Variant) throws(CallFailure) -> String {
         let prompt = "the chart as you install it: a folder, REPOSITORY/NAME, or an oci:// reference"
         let known = spec.chart.flatMap { FileManager.default.fileExists(atPath: $0) ? $0 : nil }
         let chart = if let known { known } else { try prompts.value(of: "CHART", prompt) }
         var words = ["upgrade", name, chart, isInstallation ? "--install" : "--reuse-values"]
-        words += (spec.version.map { ["--version", $0] } ?? []) + spec.valuesFiles.flatMap { ["-f", folder.path($0)] }
-        return try postRenderers().withProgram(holding: holding ? plan.workloads : []) { program throws(CallFailure) in
+        words += spec.version.map { ["--version", $0] } ?? []
+        if variant != .withoutPlan { words += spec.valuesFiles.flatMap { ["-f", folder.path($0)] } }
+        return try postRenderers().withProgram(variant) { program throws(CallFailure) in
             try helm(words + options, program: program, isSlow: true)
         }
     }
@@ -177,7 +198,8 @@ final class HelmRelease {
     private func isRolledBack(to revision: Int) throws(CallFailure) -> Bool {
         guard let latest = try latest(), latest.number != revision else { return true }
         if latest.status == "deployed", latest.description == "Rollback to \(revision)" { return true }
-        if latest.description.hasPrefix("rehearse apply") { return false }
+        let isOwn = latest.description.hasPrefix(latest.status == "failed" ? "Rollback" : "rehearse apply")
+        if isOwn { return false }
         // A later upgrade with the same values, such as the first sync, has changed nothing.
         let (own, now) = (try client.parse(manifest(of: revision + 1)), try client.parse(manifest()))
         let isSame = own.allSatisfy { object in
@@ -195,8 +217,14 @@ final class HelmRelease {
 
     /// `helm rollback` would restart all pods without handovers. So these edits come first, while the pods are held.
     func reversals(to revision: Int) throws(CallFailure) -> [ObjectEdit] {
-        try isRolledBack(to: revision)
-            ? [] : edits(from: manifest(), to: manifest(of: revision)).filter { $0.old != nil }
+        guard try !isRolledBack(to: revision) else { return [] }
+        let all = try edits(from: manifest(), to: manifest(of: revision))
+        if let gone = all.first(where: { $0.old == nil && $0.new.text("kind") == "ConfigMap" }) {
+            throw CallFailure(
+                "the old pods may need \(gone.name.resource), which only helm rollback brings back; that restarts the "
+                    + "pods without handovers", isFinal: true)
+        }
+        return all.filter { $0.old != nil }
     }
 
     func rollBack(to revision: Int) throws(CallFailure) {

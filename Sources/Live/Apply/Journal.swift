@@ -57,7 +57,14 @@ final class FileJournal: Journal {
     }
 
     func lock() throws(CallFailure) {
-        try servers.lock()
+        if try !servers.lock() {
+            servers.prompts.terminal.show("warning: the servers refuse CLIENT, so only this folder is locked")
+        }
+        // The file stays open until the program ends.
+        let folder = open(URL(filePath: location).deletingLastPathComponent().path, O_RDONLY | O_CLOEXEC)
+        if flock(folder, LOCK_EX | LOCK_NB) != 0, errno == EWOULDBLOCK {
+            throw CallFailure("another rehearse apply is using this folder; wait until it has ended")
+        }
         guard FileManager.default.contents(atPath: location) == contents else {
             throw CallFailure("another rehearse apply has run in the meantime; run this again")
         }

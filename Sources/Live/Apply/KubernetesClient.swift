@@ -1,3 +1,4 @@
+import Foundation
 import JSON
 import ModelFile
 import Rollouts
@@ -61,7 +62,9 @@ struct KubernetesClient: Sendable {
         }
         (self.options, self.timeout) = (options, timeout)
         self.options.context = name
-        namespace = options.namespace ?? context?["namespace"]?.text ?? "default"
+        let file = "/var/run/secrets/kubernetes.io/serviceaccount/namespace"
+        let usual = context == nil ? try? String(contentsOfFile: file, encoding: .utf8) : context?["namespace"]?.text
+        namespace = options.namespace ?? usual ?? "default"
         let address = entry("cluster", named: options.cluster ?? context?["cluster"]?.text)?["server"]?.text
         server = address?.replacing(/\/\/[^\/]*@/, with: "//") ?? "kubectl's default"
     }

@@ -39,7 +39,9 @@ final class KubernetesCluster: ServerConnection {
             default: break
             }
         }
-        for set in plan.change?.recreated ?? [] { needs.formUnion([["delete", set], ["create", "statefulsets"]]) }
+        for set in plan.change?.recreated ?? [] {
+            needs.formUnion([["delete", set], ["create", "statefulsets"], ["create", "secrets"]])
+        }
         for need in needs.sorted(by: { $0.lexicographicallyPrecedes($1) }) { try client.require(need[0], need[1]) }
         guard steps.contains(where: { if case .resize = $0 { true } else { false } }) else { return }
         let resources = try Fragment(json: client.run(["get", "--raw", "/api/v1"]))["resources"]?.items ?? []
@@ -120,10 +122,12 @@ final class KubernetesCluster: ServerConnection {
 
     private static func workload(_ object: Fragment) -> ObservedCluster.Workload {
         let strategy = object[at: ["spec", "updateStrategy"]]
-        return ObservedCluster.Workload(
+        var workload = ObservedCluster.Workload(
             name: object.objectName.resource, replicas: object.text("spec", "replicas").flatMap { Int($0) } ?? 1,
             strategy: strategy?.text("type") == "OnDelete" ? nil : (strategy ?? ["type": "RollingUpdate"]).json,
             isCurrent: object.text("metadata", "generation") == object.text("status", "observedGeneration"))
+        workload.generation = object.text("metadata", "generation").flatMap { Int($0) } ?? 0
+        return workload
     }
 
     private static func worker(_ object: Fragment) -> ObservedCluster.Worker {
@@ -220,12 +224,14 @@ final class KubernetesCluster: ServerConnection {
         try client.patch(ObjectName(resource: workload), #"{"spec": {"updateStrategy": \#(strategy)}}"#)
     }
 
-    /// The controller that would take a change back while the rollout runs.
-    var syncingController: String? {
-        let marks = workloads.flatMap { object in
+    /// Flux or Argo CD has written the workloads, and would take a change back while the rollout runs.
+    func isSynced() throws(CallFailure) -> Bool {
+        guard !plan.workloads.isEmpty else { return false }
+        let objects = try client.objects(["get", "--ignore-not-found", "--show-managed-fields"] + plan.workloads)
+        let marks = objects.flatMap { object in
             ["labels", "annotations"].flatMap { Self.labels(object[at: ["metadata", $0]]).keys }
+                + (object[at: ["metadata", "managedFields"]]?.items ?? []).compactMap { $0.text("manager") }
         }
-        if marks.contains(where: { $0.hasSuffix(".toolkit.fluxcd.io/name") }) { return "Flux" }
-        return marks.contains { $0.hasPrefix("argocd.argoproj.io/") } ? "Argo CD" : nil
+        return marks.contains { $0.hasSuffix(".toolkit.fluxcd.io/name") || $0.hasPrefix("argocd") }
     }
 }

@@ -120,9 +120,9 @@ final class LiveDriver: RolloutDriver {
         case .scaleResource(let resource, let patch):
             try required(kubernetes).client.patch(ObjectName(resource: resource), patch)
         case .setStrategy(let workload, let strategy): try required(kubernetes).setStrategy(of: workload, to: strategy)
-        case .applyChange: try required(objects).apply(remember: remember)
+        case .applyChange: try required(objects).apply(backup, remember: remember)
         case .finishChange: try required(objects).finish(backup)
-        case .revertChange: try required(objects).revert(backup)
+        case .revertChange: try required(objects).revert(backup, remember: remember)
         case .finishRevert: try required(objects).finishRevert(backup)
         }
     }

@@ -1,3 +1,4 @@
+import LiveModel
 import ModelFile
 import Patching
 import Rollouts
@@ -14,6 +15,8 @@ struct ObjectBackup: Codable {
     var entries: [Entry] = []
     /// The release's revision before the upgrade. Helm keeps its objects.
     var helmRevision: Int?
+    /// An undo has begun to restore objects, so the release's latest revision no longer shows their state.
+    var isReverting: Bool = false
 }
 
 /// The old value of a field, in terms of its new value.
@@ -108,9 +111,10 @@ struct FieldBackup: Codable {
     }
 
     private static func mayBeSecret(_ word: String, after earlier: ArraySlice<String>) -> Bool {
-        guard word.count > 1 else { return false }
+        guard word.count > 1, !word.hasPrefix("$") else { return false }
         let name = earlier.last { $0.count > 1 && $0 != "value" }?.lowercased() ?? ""
-        let endings = ["pass", "password", "passwd", "auth", "token", "secret", "_key"]
-        return word.hasPrefix(">") || word.contains("@") || name == "-a" || endings.contains(where: name.hasSuffix)
+        let isACLRule = word.hasPrefix(">") && !word.hasPrefix(">/") && !word.hasPrefix(">&")
+        let isInURL = earlier.last == ":" && word.contains("@")
+        return isACLRule || isInURL || name == "-a" || !name.hasPrefix("$") && SecretNames.isSecret(name)
     }
 }

@@ -1,3 +1,4 @@
+import Foundation
 import ModelFile
 import Rollouts
 import SavedText
@@ -49,6 +50,11 @@ struct PendingEdits {
     let change: ObjectChange
     /// The objects of the manifests.
     let objects: [Fragment]
+
+    /// The Secret that has a StatefulSet for the moment between its deletion and its creation.
+    static func copy(of set: String) -> ObjectName {
+        ObjectName(resource: "secret/rehearse-copy-\(set.trimmingPrefix("statefulset/"))")
+    }
 
     /// The workloads come last, so that a pod that restarts finds everything that it needs.
     func all() throws(CallFailure) -> [ObjectEdit] {
@@ -104,6 +110,12 @@ struct PendingEdits {
         guard let live = try client.get(name) else {
             // Once the change is in the repository, a sync prunes the old ConfigMap.
             if isGenerated { return nil }
+            if change.recreated.contains(patch.resource),
+                let text = try client.get(Self.copy(of: patch.resource))?.text("data", "object"),
+                let json = Data(base64Encoded: text)
+            {
+                return ObjectEdit(from: nil, to: try Fragment(json: String(decoding: json, as: UTF8.self)))
+            }
             throw CallFailure("\(patch.resource) does not exist")
         }
         let words = ["patch", "--local", "-f", "-", "--type", patch.type, "--patch-file", folder.path(patch.file)]

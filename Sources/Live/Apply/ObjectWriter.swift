@@ -58,6 +58,9 @@ final class ObjectWriter {
                 "some objects of this cluster exist already; if you have created them from this folder, set "
                     + "INSTALLED=yes", isFinal: true)
         }
+        for edit in edits where plan.irreversible == nil && edit.old != nil {
+            _ = try FieldBackup.all(from: edit.old, to: edit.new)
+        }
         let ofRelease = try release?.preview() ?? []
         for edit in ofRelease + edits where plan.workloads.contains(edit.name.resource) {
             guard edit.changesImages || edit.changesTemplate && !plan.restartsPods else { continue }
@@ -70,15 +73,25 @@ final class ObjectWriter {
         return ofRelease.map { "\(line($0)) (with Helm)" } + edits.map(line)
     }
 
+    /// Risks that the user must confirm.
+    func cautions() throws(CallFailure) -> [String] {
+        guard !change.isInstallation, let names = try release?.unplannedChanges(), !names.isEmpty else { return [] }
+        return [
+            "check that the upgrade may also change or delete \(names.joined(separator: ", ")), which the plan does "
+                + "not ask for; the release may have a post-renderer of your own, or another version of the chart"
+        ]
+    }
+
     // MARK: Forward
 
-    func apply(remember: Remember) throws(CallFailure) {
+    func apply(_ backup: ObjectBackup, remember: Remember) throws(CallFailure) {
         guard !isInstalled else { return }
         if let name = change.passwordSecret { try createPassword(name) }
         if let release {
             let revision = try release.latest()?.number
             try remember { $0.helmRevision = $0.helmRevision ?? revision }
-            try release.upgrade()
+            if try !release.hasChange() || backup.isReverting { try release.upgrade() }
+            if backup.isReverting { try remember { $0.isReverting = false } }
         }
         for edit in try pending.all() {
             let isRecreated = edit.old.map { $0.claimCount != edit.new.claimCount } == true
@@ -90,6 +103,9 @@ final class ObjectWriter {
                 }
             }
             try isRecreated ? recreate(edit) : write(edit)
+        }
+        for set in change.recreated {
+            try client.run(["delete", PendingEdits.copy(of: set).resource, "--ignore-not-found"])
         }
     }
 
@@ -104,18 +120,15 @@ final class ObjectWriter {
         try client.patch(edit.name, patch.json)
     }
 
-    /// The pods keep running. One kubectl deletes and creates the set, and outlives this program if that is killed.
+    /// The pods keep running.
     private func recreate(_ edit: ObjectEdit) throws(CallFailure) {
-        do { try client.run(["replace", "--force", "--cascade=orphan", "-f", "-"], input: edit.new.json) } catch {
-            // The only copy of the set may now be the one in memory.
-            try retrying(times: 60) { () throws(CallFailure) in
-                if try client.get(edit.name).map({ $0[at: ["metadata", "deletionTimestamp"]] == nil }) == true {
-                    return
-                }
-                try client.run(["create", "-f", "-"], input: edit.new.json)
-            }
-            throw error
+        let copy = PendingEdits.copy(of: edit.name.resource)
+        if try client.get(copy) == nil {
+            let name = String(copy.resource.trimmingPrefix("secret/"))
+            try client.run(
+                ["create", "secret", "generic", name, "--from-file=object=/dev/stdin"], input: edit.new.json)
         }
+        try client.run(["replace", "--force", "--cascade=orphan", "-f", "-"], input: edit.new.json)
     }
 
     private func createPassword(_ name: String) throws(CallFailure) {
@@ -183,7 +196,8 @@ final class ObjectWriter {
         return edits
     }
 
-    func revert(_ backup: ObjectBackup) throws(CallFailure) {
+    func revert(_ backup: ObjectBackup, remember: Remember) throws(CallFailure) {
+        try remember { $0.isReverting = true }
         for edit in try reversals(backup) {
             try write(edit)
             try client.disown(edit.name)

@@ -6,14 +6,24 @@ import SystemModel
 
 /// The post-renderers of an upgrade. Each is a folder, with the one that comes before it in its subfolder `earlier`.
 struct PostRenderers {
+    enum Variant: Equatable {
+        case planned
+        /// One more sets OnDelete on these workloads.
+        case holding([String])
+        /// Only those that the release has already.
+        case withoutPlan
+    }
+
     private let own: String
+    private let marksOfRelease: Set<Substring>
     /// The post-renderer of an earlier patch, if the release has it and the plan's folder does not. An upgrade without
     /// it would take that patch away.
     private var earlier: String?
 
     init(of folder: PlanFolder, manifest: String, prompts: Prompts) throws(CallFailure) {
         own = folder.path(PostRenderer.folder)
-        let missing = Self.marks(in: manifest).subtracting(Self.marks(inFolder: own))
+        marksOfRelease = Self.marks(in: manifest)
+        let missing = marksOfRelease.subtracting(Self.marks(inFolder: own))
         guard !missing.isEmpty else { return }
         let prompt = "the folder \"kustomize\" of the earlier patch, which this release uses"
         let path = try prompts.value(of: "POST_RENDERER", prompt)
@@ -46,12 +56,19 @@ struct PostRenderers {
         }
     }
 
-    /// Passes the words that run Helm with these post-renderers, and with one that sets OnDelete on some workloads.
-    func withProgram(holding workloads: [String], _ body: ([String]) throws(CallFailure) -> String)
+    /// Passes the words that run Helm with these post-renderers.
+    func withProgram(_ variant: Variant, _ body: ([String]) throws(CallFailure) -> String)
         throws(CallFailure) -> String
     {
         let manager = FileManager.default
-        let folders = [own, earlier].compactMap(\.self).filter(manager.fileExists)
+        var (folders, workloads) = ([own, earlier].compactMap(\.self), [String]())
+        switch variant {
+        case .planned: break
+        case .holding(let names): workloads = names
+        case .withoutPlan:
+            folders = (folders + ["\(own)/earlier"]).filter { Self.marks(inFolder: $0) == marksOfRelease }
+        }
+        folders = folders.filter(manager.fileExists)
         guard !folders.isEmpty || !workloads.isEmpty else { return try body(["helm"]) }
         let chain = manager.temporaryDirectory.appending(path: "rehearse-\(UUID().uuidString)").path
         defer { try? manager.removeItem(atPath: chain) }

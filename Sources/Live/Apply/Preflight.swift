@@ -10,6 +10,8 @@ struct Preflight {
         /// The names of the checks that have passed, and the changes of objects that are left.
         var checks: [String]
         var objects: [String] = []
+        /// Manual steps that only the live cluster shows.
+        var preparations: [String] = []
     }
 
     let request: ApplyRequest
@@ -30,18 +32,25 @@ struct Preflight {
         guard let record else { return try fresh() }
         let controller = RolloutController(plan, progress: record.progress)
         let cluster = try driver.observe(controller.serversToObserve)
-        if record.progress.isFinished, !request.isUndo {
-            let isDoubtful = record.progress.isLayoutUnsafe || plan.unverifiable != nil
-            // The same plan may be needed again, after roles have drifted or a deployment has undone it.
-            guard controller.confirms(cluster, at: driver.now), try driver.objects?.missingPart() == nil else {
-                do { return try fresh() } catch {
-                    throw CallFailure(
-                        "this plan was applied before, and can't be repeated: \(error)", isFinal: error.isFinal)
-                }
-            }
-            guard isDoubtful else { return nil }
+        guard record.progress.isFinished, !request.isUndo else { return try resumed(record, on: cluster) }
+        // The same plan may be needed again, after a deployment has undone it or roles have drifted.
+        if try driver.objects?.missingPart() != nil { return try fresh() }
+        if let drift = controller.drift(of: cluster, at: driver.now) {
+            if plan.change?.isInstallation != false { return try fresh() }
+            throw CallFailure(
+                "this plan is applied already, and the cluster has changed since (\(drift)); make a new plan")
         }
-        return try resumed(record, on: cluster)
+        return record.progress.isLayoutUnsafe || plan.unverifiable != nil ? try resumed(record, on: cluster) : nil
+    }
+
+    private func suspensionOfSync() throws(CallFailure) -> [String] {
+        guard let change = plan.change, request.variables["SYNC_SUSPENDED"] != "yes",
+            try driver.kubernetes?.isSynced() == true || change.isSynced
+        else { return [] }
+        return [
+            "suspend the sync of these objects in Flux or Argo CD until your repository has the same state, or it will "
+                + "restart the pods without handovers (SYNC_SUSPENDED=yes skips this step)"
+        ]
     }
 
     private func ownRecord() throws(CallFailure) -> ApplyRecord? {
@@ -69,15 +78,17 @@ struct Preflight {
 
     private func fresh() throws(CallFailure) -> Start {
         let asksServers = plan.unverifiable == nil
-        let hasIDs = asksServers && plan.servers.contains { $0.nodeID != nil }
+        let record = try newRecord()
+        let hasIDs = plan.servers.contains { $0.nodeID != nil && $0.nodeID == record.progress.nodeIDs[$0.name] }
         let checks: [String?] = [
-            hasIDs ? "node IDs" : "names (the plan has no node IDs)",
+            hasIDs ? "node IDs" : "names (but no node ID)",
             asksServers && plan.precondition == .healthy ? "health" : nil, plan.change.map { _ in "objects" },
             plan.kubernetes.map { _ in "permissions" },
         ]
         return Start(
-            record: try newRecord(), isResumed: false, checks: checks.compactMap(\.self),
-            objects: try driver.objects?.preview(isResumed: false) ?? [])
+            record: record, isResumed: false, checks: checks.compactMap(\.self),
+            objects: try driver.objects?.preview(isResumed: false) ?? [],
+            preparations: try suspensionOfSync() + (driver.objects?.cautions() ?? []))
     }
 
     private func resumed(_ record: ApplyRecord, on cluster: ObservedCluster) throws(CallFailure) -> Start {
@@ -91,13 +102,21 @@ struct Preflight {
         let checks = ["node IDs", "the progress in \(driver.journal.location)"]
         var start = Start(record: record, isResumed: record.progress.isUndoing == request.isUndo, checks: checks)
         guard request.isUndo else {
-            if record.progress.isUndoing { throw CallFailure("an undo is unfinished: add --undo", isFinal: true) }
+            if record.progress.isUndoing {
+                start.preparations = ["confirm that you give up the unfinished undo; to finish it, stop and add --undo"]
+            }
+            start.isResumed = true
+            start.record.progress.abandonUndo()
+            if !record.progress.hasBegunChange, plan.change?.hasManualEdits == false {
+                try driver.objects?.checkFingerprints()
+            }
             start.objects = try driver.objects?.preview(isResumed: true) ?? []
             return start
         }
         if !start.isResumed, let objection = record.progress.objectionToUndo(on: cluster) {
             throw CallFailure(objection, isFinal: true)
         }
+        if !start.isResumed { start.preparations = try suspensionOfSync() }
         start.record.progress.beginUndo()
         start.objects = try driver.objects?.reversals(record.objects).map { "restore \($0.name.resource)" } ?? []
         start.objects += record.objects.entries.filter { $0.fields == nil }.map { "delete \($0.name.resource)" }

@@ -56,7 +56,10 @@ extension ServerStatus {
         }
         self.init(id: own.id, master: own.master, slots: own.slots, peers: peers)
         (isClusterOK, self.offset, usedMemory) = (state == "ok", offset, memory)
-        (isInSync, isSyncing) = (info["master_link_status"] == "up", info["master_sync_in_progress"] == "1")
+        isInSync = info["master_link_status"] == "up"
+        if !isInSync, info["master_sync_in_progress"] == "0", let master = own.master.flatMap({ view[$0] }) {
+            followsOldAddress = info["master_host"] != master.address.ip
+        }
         // Atomic slot migrations don't appear in CLUSTER NODES.
         let tasks = InfoReply(texts[0]).number("cluster_slot_migration_active_tasks")
         let migrations = [tasks, info.number("mem_cluster_slot_import"), info.number("mem_cluster_slot_export")]

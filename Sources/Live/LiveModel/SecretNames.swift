@@ -1,7 +1,7 @@
 import RedisCluster
 
 /// Recognizes the names of variables, options and settings that hold secrets.
-enum SecretNames {
+package enum SecretNames {
     private static let directives = Set(
         RedisDirective.all.filter { $0.isSecret && $0.name != "user" }
             .flatMap { [$0.name] + [$0.alias].compactMap(\.self) })
@@ -18,7 +18,7 @@ enum SecretNames {
     static func isDirective(_ name: String) -> Bool { directives.contains(name.lowercased()) }
 
     /// - Parameter value: a name that ends with "key" may hold the path of a key file instead.
-    static func isSecret(_ name: String, value: String = "") -> Bool {
+    package static func isSecret(_ name: String, value: String = "") -> Bool {
         let name = name.lowercased()
         let words = name.split { !$0.isLetter }
         guard let last = words.last, !descriptions.contains(last) else { return false }

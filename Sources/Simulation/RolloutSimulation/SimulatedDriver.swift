@@ -103,6 +103,7 @@ package final class SimulatedDriver: RolloutDriver {
         var status = ServerStatus(id: server.line.id, master: server.line.master, slots: server.line.slots, peers: [])
         control.forEachPeer(of: p) { status.peers.append(.init(id: $0, master: $1, isReachable: $2)) }
         (status.isClusterOK, status.isInSync, status.offset) = (server.isClusterOK, server.isInSync, server.offset)
+        status.followsOldAddress = server.followsOldAddress && !server.isInSync
         status.settings = running[p]?.settings ?? [:]
         status.hasAOF = status.settings["appendonly"] == "yes"
         return status

@@ -97,6 +97,7 @@ struct PatchRollout {
             layout.patches.filter { $0.kind == "ConfigMap" } + layout.patches.filter { $0.kind != "ConfigMap" }
         change.patches = patches.map { .init(resource: $0.resource, file: $0.path) }
         (change.release, change.recreated) = (release, changed.recreated.map { "statefulset/\($0)" })
+        (change.hasManualEdits, change.isSynced) = (!edits.isEmpty, chart?.gitOps != nil)
         change.manualMarkers = changed.omissions.flatMap(\.lines).map { String($0.drop { $0 == " " }) }.filter {
             $0.hasPrefix(HookScript.markerPrefix)
         }

@@ -11,6 +11,7 @@ package final class RemoteControl {
         package let line: ClusterView.Node
         package let isClusterOK: Bool
         package let isInSync: Bool
+        package let followsOldAddress: Bool
         package let offset: Int64
         /// It changes with each restart.
         package let generation: UInt32
@@ -81,6 +82,7 @@ package final class RemoteControl {
         return Server(
             line: simulation.nodes[p].clusterLine(0, simulation.bus), isClusterOK: simulation.nodes[p].stateIsOk,
             isInSync: simulation.nodes[p].isReplica && simulation.nodes[p].replication.linkUp,
+            followsOldAddress: simulation.pods?.followsOldAddress(simulation, p) == true,
             offset: simulation.offset(of: p, at: time), generation: simulation.processes[p].generation)
     }
 
