@@ -283,8 +283,8 @@ let package = Package(
                 "Answers", "FlightRecorder", "JSON", "Kubernetes", "LiveCluster", "ModelFile", "Recording",
                 "RedisClient", "RedisCluster", "Reports", "SavedText", "StatusServer", "SystemModel", "Wording", "YAML",
             ]),
-        // Runs a plan's rollout on a real cluster. It has every call that changes a user's cluster, and only the command
-        // `apply` imports it.
+        // Runs a plan's rollout on a real cluster. It has every call that changes a user's cluster, and only the
+        // command `apply` imports it.
         seldom(
             "Apply",
             [

@@ -1,11 +1,34 @@
 import Assessment
 import ClusterModel
+import Randomness
 import Survival
 import SystemModel
 import Testing
 @testable import Advice
 
 @Suite struct SafetyTests {
+    @Test("The rule for masters finds a safe choice for three shards whenever there is one")
+    func promotionsAreComplete() {
+        var random = RandomStream(key: 1)
+        for _ in 0..<1000 {
+            let names = (0..<3 + random.below(4)).map { "w\($0)" }
+            let shape = ClusterShape(masters: 3, replicasPerMaster: 1 + random.below(2))
+            let start = Situation(
+                workers: (0..<shape.nodes).map { _ in names[random.below(names.count)] }, shape: shape)
+            let zones = (0..<3 * random.below(2)).map { zone in
+                FaultDomain(
+                    key: "zone", name: "\(zone)", workers: names.indices.filter { $0 % 3 == zone }.map { names[$0] })
+            }
+            func isSafe(_ situation: Situation) -> Bool {
+                names.allSatisfy { situation.losing(worker: $0).recovers }
+                    && zones.allSatisfy { situation.losing($0).recovers }
+            }
+            let all = start.shards.reduce([start]) { choices, shard in choices.flatMap { shard.map($0.promoting) } }
+            let chosen = Promotions(spreading: start, workers: names, domains: zones)?.result ?? start
+            #expect(isSafe(chosen) == all.contains(where: isSafe), "\(start)")
+        }
+    }
+
     /// Masters 0, 1, 2 with replicas 3, 4, 5; the reference deployment's placement.
     private let reference = Situation(
         workers: ["node1", "node2", "node2", "node1", "node2", "node1"],

@@ -54,17 +54,24 @@ struct ApplyOnServersTests {
                 cd $DIR; mkdir fix
                 for n in 1 2 3 4 5 6; do
                     cli $n config set cluster-node-timeout 2000 >/dev/null
-                    servers+="${servers:+,}{\"name\": \"$NET.$n:6379\", \"isNew\": false, \"nodeID\": \"$(cli $n cluster myid)\"}"
+                    servers+="${servers:+,}{\"name\": \"$NET.$n:6379\", \"isNew\": false,
+                        \"nodeID\": \"$(cli $n cluster myid)\"}"
                 done
                 cat >fix/rehearse.plan <<END
-                {"format": "rehearse.plan/v1", "nodeTimeout": 2, "precondition": "healthy", "forecastOptions": ["--runs=1"],
+                {"format": "rehearse.plan/v1", "nodeTimeout": 2, "precondition": "healthy",
+                 "forecastOptions": ["--runs=1"],
                  "servers": [$servers], "sections": [{"title": "Test", "steps": [
-                  {"configure": {"server": "$NET.1:6379", "directive": "maxmemory", "value": "1gb", "needsResize": false}},
+                  {"configure": {"server": "$NET.1:6379", "directive": "maxmemory", "value": "1gb",
+                                 "needsResize": false}},
                   {"reassign": {"pairs": [{"replica": "$NET.4:6379", "master": "$NET.2:6379"},
                                           {"replica": "$NET.5:6379", "master": "$NET.1:6379"}]}},
-                  {"manual": {"text": "pause", "details": []}}, {"promote": {"server": "$NET.4:6379"}}, {"verify": {}}]}]}
+                  {"manual": {"text": "pause", "details": []}},
+                  {"promote": {"server": "$NET.4:6379"}}, {"verify": {}}]}]}
                 END
-                apply() { "$REHEARSE" apply fix --yes "$@" >log 2>&1; echo "$? $(masters) $(cli 1 config get maxmemory | sed 1d)"; }
+                apply() {
+                    "$REHEARSE" apply fix --yes "$@" >log 2>&1
+                    echo "$? $(masters) $(cli 1 config get maxmemory | sed 1d)"
+                }
                 apply --dry-run
                 REDISCLI_AUTH=wrong "$REHEARSE" apply fix --yes 2>&1 | grep -o 'has changed nothing'
                 mkfifo keys; "$REHEARSE" apply fix --yes <>keys >first & FIRST=$!

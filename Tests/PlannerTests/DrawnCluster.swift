@@ -37,7 +37,8 @@ struct DrawnCluster: CustomStringConvertible {
     }
 
     var description: String {
-        "\(form) of \(placement.count) x \(image) on \(workers) workers in \(zones) zones\(hasData ? ", with data" : "")"
+        "\(form) of \(placement.count) x \(image) on \(workers) workers in \(zones) zones"
+            + (hasData ? ", with data" : "")
     }
 
     /// - Returns: the paths of the files.

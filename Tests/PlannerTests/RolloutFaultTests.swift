@@ -15,11 +15,12 @@ import Testing
 /// `ROLLOUT_SEEDS=1-50` draws others.
 @Suite("A rollout survives a fault at any action")
 struct RolloutFaultTests {
-    private static let seeds: ClosedRange<Int> = {
+    /// The usual seeds reassign replicas, add a worker, and add replicas.
+    private static let seeds: [Int] = {
         let ends = (ProcessInfo.processInfo.environment["ROLLOUT_SEEDS"] ?? "").split(separator: "-").compactMap {
             Int($0)
         }
-        return (ends.first ?? 1)...(ends.last ?? 3)
+        return ends.count == 2 ? Array(ends[0]...ends[1]) : [13, 7, 10]
     }()
 
     @Test(arguments: seeds)
@@ -43,6 +44,20 @@ struct RolloutFaultTests {
         let drawn = try DrawnRollout(DrawnCluster(seed: 3), kinds: [.rejoin])
         #expect(try RolloutTrial(drawn, run: 0).problems == [])
         #expect(try RolloutTrial(drawn, run: 0, bug: bug).problems != [])
+    }
+
+    @Test("A replica that still connects to its master's old address is repaired")
+    func oldAddress() throws {
+        #expect(try RolloutTrial(DrawnRollout(seed: 2), run: 89, fault: (.lostWorker, 8)).problems == [])
+    }
+
+    @Test("Servers that get claims are replaced without downtime, and keep their keys", arguments: [false, true])
+    func claims(isOrdered: Bool) throws {
+        var cluster = DrawnCluster(seed: 3)
+        (cluster.hasClaims, cluster.isOrdered) = (false, isOrdered)
+        let drawn = try DrawnRollout(cluster, kinds: [.ownClaims])
+        let cost = drawn.forecast.cost(in: drawn.simulation, run: 0)
+        #expect(cost.failure == nil && !cost.losesKeys && cost.downtime < 1)
     }
 
     @Test("The cost shows the downtime of a shard that has no replica to spare")
@@ -154,6 +169,7 @@ private struct RolloutTrial {
         require(running.allSatisfy { $0.pod?.isOutdated == false }, "a pod is outdated")
         require(cluster.workloads.allSatisfy { $0.strategy != nil }, "updates are still paused")
         require(!cluster.workers.contains(where: \.isCordoned), "a worker is still cordoned")
+        require(running.allSatisfy { $0.status?.settings[RolloutController.noFailover] == "no" }, "no failover")
         let barrier = RolloutController.migrationBarrier
         require(running.allSatisfy { $0.status?.settings[barrier] == "1" }, "replica migration is still suspended")
     }

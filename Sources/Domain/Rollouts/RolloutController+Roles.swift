@@ -3,6 +3,8 @@ import RedisCluster
 /// Handovers and reassignments. Each step changes `progress.roles`, and `reachRoles` gets the cluster there.
 extension RolloutController {
     package static let migrationBarrier: String = "cluster-migration-barrier"
+    /// Every version knows this older name of `cluster-replica-no-failover`.
+    package static let noFailover: String = "cluster-slave-no-failover"
     /// No master has this many replicas, so none migrates.
     private static let highBarrier = "9999"
     /// A server abandons a manual failover after 5 s.
@@ -65,7 +67,7 @@ extension RolloutController {
         let actual = cluster.roles
         if let mover = nextMover(actual) {
             if let decision = suspendMigration() { return decision }
-            return actual[mover]?.isMaster == true ? stepDown(mover) : send(mover, actual)
+            return actual[mover]?.isMaster == true ? stepDown(mover) : barFromElections(mover) ?? send(mover, actual)
         }
         if let decision = resumeMigration() { return decision }
         for server in members {
@@ -101,6 +103,30 @@ extension RolloutController {
             return .wait("the new master of \(replica) does not answer")
         }
         return .perform(.replicate(replica, master: master))
+    }
+
+    /// Until its full resync has ended, a reassigned replica has the keys of its old shard. If its new master died, it
+    /// could still win the election, and the new shard would lose its keys.
+    private mutating func barFromElections(_ replica: String) -> RolloutDecision? {
+        guard let status = status(of: replica), status.settings[Self.noFailover] == "no" else { return nil }
+        progress.barredReplicas[replica] = status.master?.text
+        return .perform(.configure([replica], directive: Self.noFailover, value: "yes"))
+    }
+
+    /// Runs before every step, and needs no healthy cluster, because a shard may be waiting for this replica.
+    mutating func readmitToElections() -> RolloutDecision? {
+        for (replica, oldMaster) in progress.barredReplicas.sorted(by: <) {
+            guard let status = status(of: replica) else { continue }
+            guard status.settings[Self.noFailover] == "yes" else {
+                progress.barredReplicas[replica] = nil
+                continue
+            }
+            let hasMoved = status.master?.text != oldMaster
+            let isAboutToMove = !hasMoved && awaitHealth() == nil && nextMover(cluster.roles) == replica
+            if isAboutToMove || hasMoved && status.master != nil && !status.isInSync { continue }
+            return .perform(.configure([replica], directive: Self.noFailover, value: "no"))
+        }
+        return nil
     }
 
     /// If a master has no replica for 5 s, a spare replica migrates to it, which may be the one that has just left.

@@ -51,6 +51,7 @@ package struct RolloutController: Sendable {
     package mutating func next(after observed: ObservedCluster, at time: Double) -> RolloutDecision {
         (cluster, now) = (observed, time)
         noteChangedRoles()
+        if let decision = readmitToElections() { return decision }
         while progress.step < steps.count {
             if needsWorkers, cluster.workers.isEmpty { return .wait("no worker is listed") }
             if let decision = awaitHandover() ?? adjustCordons() ?? decide(steps[progress.step]) { return decision }

@@ -71,11 +71,11 @@ package struct RolloutPlan: Sendable, Equatable, Codable {
 
     /// The directives that a driver must read from each server.
     package var directives: [String] {
-        let names = steps.compactMap { step -> String? in
+        let names = steps.flatMap { step -> [String] in
             switch step {
-            case .configure(_, let directive, _, _): directive
-            case .raiseMaxmemory: "maxmemory"
-            default: step.mayChangeRoles ? RolloutController.migrationBarrier : nil
+            case .configure(_, let directive, _, _): [directive]
+            case .raiseMaxmemory: ["maxmemory"]
+            default: step.mayChangeRoles ? [RolloutController.migrationBarrier, RolloutController.noFailover] : []
             }
         }
         return Set(names).sorted()

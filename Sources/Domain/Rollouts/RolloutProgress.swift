@@ -37,6 +37,8 @@ package struct RolloutProgress: Sendable, Equatable, Codable {
     /// The workers that must be cordoned now, and those that this rollout has cordoned.
     var avoidedWorkers: [String] = []
     package internal(set) var cordoned: [String] = []
+    /// The replicas that may not run for election while they move, with the node IDs of their old masters.
+    package internal(set) var barredReplicas: [String: String] = [:]
     var raisedMaxmemory: [String: Int64] = [:]
     var cannotResize: Bool = false
     /// Some StatefulSet may have OnDelete in place of its own strategy.
@@ -61,7 +63,7 @@ package struct RolloutProgress: Sendable, Equatable, Codable {
 
     /// The rollout has left a state that only finishing or undoing it ends, so no other plan may begin.
     package var needsEnding: Bool {
-        isHolding || !original.migrationBarriers.isEmpty || !cordoned.isEmpty
+        isHolding || !original.migrationBarriers.isEmpty || !barredReplicas.isEmpty || !cordoned.isEmpty
     }
 
     /// Turns back, from any step.

@@ -1,5 +1,5 @@
-/// The only rule for spreading masters over workers and zones. The planner and rollouts use it through `Promotions`, and
-/// the script of the failback job is tested against it.
+/// The only rule for spreading masters over workers and zones. The planner and rollouts use it through `Promotions`,
+/// and the script of the failback job is tested against it.
 ///
 /// The cost of a set of masters is, in this order: the masters that workers hold beyond what the quorum tolerates, the
 /// same for zones, and how unevenly zones and workers are loaded. The job takes the promotion that lowers the cost

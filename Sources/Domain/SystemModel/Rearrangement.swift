@@ -114,11 +114,12 @@ extension Situation {
     /// The masters that `FailbackPlan` chooses. A server without a worker is never chosen.
     fileprivate func spreadMasters(over zones: [FaultDomain]) -> [Int] {
         let names = Set(workers.compactMap(\.self)).sorted()
-        let running = shards.map { shard in shard.filter { workers[$0] != nil } }.filter { !$0.isEmpty }
+        // Among equal choices, the first shards keep their masters.
+        let running = shards.reversed().map { shard in shard.filter { workers[$0] != nil } }.filter { !$0.isEmpty }
         return FailbackPlan(
             shards: running, masters: running.map { $0[0] },
             workerOfServer: workers.map { $0.flatMap(names.firstIndex) ?? -1 },
             zoneOfWorker: names.map { name in zones.firstIndex { $0.workers.contains(name) } ?? -1 }
-        ).masters
+        ).masters.reversed()
     }
 }

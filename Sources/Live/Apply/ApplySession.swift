@@ -136,6 +136,9 @@ package struct ApplySession {
         let paused = progress.isHolding ? progress.original.strategies.keys.sorted() : []
         var lines = paused.map { "Until then, \($0) keeps updateStrategy OnDelete." }
         if !progress.original.migrationBarriers.isEmpty { lines.append("Until then, replica migration is suspended.") }
+        lines += progress.barredReplicas.keys.sorted().map {
+            "Until then, \($0) has cluster-replica-no-failover yes, and does not replace a master that fails."
+        }
         if !progress.cordoned.isEmpty { lines.append("Still cordoned: \(progress.cordoned.joined(separator: " "))") }
         let undo = request.isUndo || plan.irreversible != nil ? "" : ", or add --undo to go back"
         return (["Run the same command again to go on\(undo)."] + lines).joined(separator: "\n")

@@ -5,7 +5,7 @@ import Rollouts
 
 /// One call of kubectl, Helm or redis-cli, with a timeout.
 ///
-/// It runs in a session of its own, and its streams are files in memory. So neither Ctrl-C nor the death of this program
+/// It runs in a session of its own, and its streams are files in memory. So neither Ctrl-C nor the death of Rehearse
 /// cuts it short, which would leave a Helm release pending, and nothing that it prints reaches a disk.
 final class Subprocess {
     private let name: String

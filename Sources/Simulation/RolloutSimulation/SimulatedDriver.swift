@@ -6,8 +6,8 @@ import SystemModel
 
 /// Runs a plan in one run of the simulator. Manual steps take no time.
 ///
-/// The model has the plan's settings from the start, so CONFIG SET only changes what a server reports. The exception is
-/// the migration barrier, which the rollout itself depends on.
+/// The model has the plan's settings from the start, so CONFIG SET only changes what a server reports. The exceptions
+/// are the two directives that the rollout itself sets while it reassigns replicas.
 package final class SimulatedDriver: RolloutDriver {
     package let control: RemoteControl
     package let isInterrupted: Bool = false
@@ -39,6 +39,7 @@ package final class SimulatedDriver: RolloutDriver {
             simulation, run: run, absent: plan.servers.filter(\.isNew).compactMap { numbers[$0.name] })
         var settings = Dictionary(plan.directives.map { ($0, "unchanged") }) { $1 }
         settings[RolloutController.migrationBarrier] = "\(model.conf.migrationBarrier)"
+        settings[RolloutController.noFailover] = model.conf.replicaNoFailover ? "yes" : "no"
         oldSettings = settings
         for case .configure(_, let directive, let value, _) in plan.steps { settings[directive] = value }
         newSettings = settings
@@ -93,11 +94,9 @@ package final class SimulatedDriver: RolloutDriver {
     package func status(of name: String) throws(CallFailure) -> ServerStatus {
         guard let p = numbers[name], let server = control.server(p) else { throw CallFailure("it is not running") }
         if running[p]?.generation != server.generation {
-            let barrier = RolloutController.migrationBarrier
-            if let set = running[p]?.settings[barrier], set != oldSettings[barrier] {
-                control.setMigrationBarrier(control.model.conf.migrationBarrier, of: p)
-            }
-            running[p] = (server.generation, hasChangedObjects ? newSettings : oldSettings)
+            let (lost, settings) = (running[p]?.settings, hasChangedObjects ? newSettings : oldSettings)
+            running[p] = (server.generation, settings)
+            if lost != nil, lost != settings { passSettings(to: p) }
             knownIDs[server.line.id] = p
         }
         var status = ServerStatus(id: server.line.id, master: server.line.master, slots: server.line.slots, peers: [])
@@ -132,8 +131,7 @@ package final class SimulatedDriver: RolloutDriver {
         case .configure(let servers, let directive, let value):
             for p in try servers.map(number) {
                 running[p]?.settings[directive] = value
-                guard directive == RolloutController.migrationBarrier, let barrier = Int(value) else { continue }
-                control.setMigrationBarrier(barrier, of: p)
+                passSettings(to: p)
             }
         case .deletePod(let server, _):
             let p = try number(server)
@@ -154,6 +152,15 @@ package final class SimulatedDriver: RolloutDriver {
             throw CallFailure("this is not simulated: \(action.summary)", isFinal: true)
         }
         control.advance(seconds: Self.callSeconds)
+    }
+
+    private func passSettings(to p: Int) {
+        let settings = running[p]?.settings ?? oldSettings
+        control.configure(p) { conf in
+            conf.migrationBarrier =
+                settings[RolloutController.migrationBarrier].flatMap { Int($0) } ?? conf.migrationBarrier
+            conf.replicaNoFailover = settings[RolloutController.noFailover] == "yes"
+        }
     }
 
     private func change(_ workload: String, _ edit: (inout StatefulSetController) -> Void) {

@@ -8,7 +8,7 @@ import Runbook
 import Survival
 import SystemModel
 
-/// Orders the steps of some fixes into one rollout. It needs no files, so a plan's cost is known before they are written.
+/// Orders the steps of some fixes into one rollout. It needs no files, so its cost is known before they are written.
 struct FixRollout {
     let method: RolloutMethod
     /// The fixes that end a current outage. They restart nothing, so that nobody waits for a rollout.

@@ -154,7 +154,8 @@ extension RolloutPlan {
             #!/bin/sh
             # Runs "rehearse apply" on this folder, and passes its arguments on. See README.md.
             program=\(Phrase.shellQuoted(Bundle.main.executableURL?.path ?? "rehearse"))
-            [ -x "$program" ] || program=$(command -v rehearse) || { echo 'error: rehearse is not in PATH' >&2; exit 1; }
+            [ -x "$program" ] || program=$(command -v rehearse) ||
+              { echo 'error: rehearse is not in PATH' >&2; exit 1; }
             # Without a terminal, running this script is the approval.
             [ -t 0 ] || set -- --yes "$@"
             exec "$program" apply "$(dirname "$0")"\(isRecovery ? " --recover" : "") "$@"

@@ -122,9 +122,9 @@ package final class RemoteControl {
         simulation.inject(action, as: 0)
     }
 
-    package func setMigrationBarrier(_ barrier: Int, of p: Int) {
+    package func configure(_ p: Int, _ change: (inout RedisConf) -> Void) {
         arrive()
-        simulation.nodes[p].conf.migrationBarrier = barrier
+        change(&simulation.nodes[p].conf)
     }
 
     /// The server starts empty the next time.
