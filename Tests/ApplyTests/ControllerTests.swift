@@ -70,6 +70,25 @@ struct ControllerTests {
         #expect((controller.next(after: cluster, at: 0) == .done) == isSet)
     }
 
+    @Test("A plan does not begin if masters need more replicas than its cost assumes", arguments: [0, 1])
+    func minReplicas(assumed: Int) throws {
+        var (plan, cluster) = (controller(.promote(server: "r")).plan, cluster)
+        var master = try cluster.servers[0].reply.get()
+        master.settings[RolloutPlan.minReplicas] = "1"
+        (cluster.servers[0].reply, plan.minReplicasToWrite) = (.success(master), assumed)
+        #expect((plan.objection(to: cluster) == nil) == (assumed == 1))
+    }
+
+    @Test("The result is not verified while a server has an outdated nofailover flag")
+    func outdatedFlag() throws {
+        var (controller, stale) = (controller(.verify), cluster)
+        var master = try stale.servers[0].reply.get()
+        master.ineligible = master.peers.map(\.id)
+        stale.servers[0].reply = .success(master)
+        #expect(controller.next(after: stale, at: 0) == .wait("some servers still flag r nofailover"))
+        #expect(controller.next(after: cluster, at: 1) == .done)
+    }
+
     @Test("A plan does not begin with other node IDs, other roles, or a server that is silent")
     func objections() {
         let plan = controller(.promote(server: "r")).plan

@@ -96,6 +96,20 @@ struct PatchFolderTests {
         #expect(result.output.contains("# rehearse-sync-probe v1") && result.output.contains("--no-auth-warning ping"))
     }
 
+    @Test("The rejoin hook is recognised without its marker and with other comments, but not with another version")
+    func hookVersions() throws {
+        let result = try run(
+            """
+            rehearse dump.yaml nodes.txt --runs 2 --goal restart-all:5min --patch fix >/dev/null 2>&1
+            for edit in '/# rehearse-rejoin/d' 's/# Meet the/# Find the/' 's/rejoin v1/rejoin v9/'; do
+                rm -rf edited; cp -R fix edited; sed -i "$edit" edited/patches/statefulset-redis.yaml
+                rehearse dump.yaml nodes.txt edited --runs 2 --no-advice -o json | grep -q 'Run CLUSTER MEET'
+                echo $?
+            done
+            """, files: ["dump.yaml": ClusterDump().text, "nodes.txt": ClusterDump.roles()])
+        #expect(result.output == "1\n1\n0\n", "\(result)")
+    }
+
     @Test("A password in the chart's redis.conf reaches no file of the patch")
     func passwords() throws {
         let lines = ["requirepass hunter2", "masterauth hunter2", "# ignore-warnings ARM64-COW-BUG", Self.noFailover]

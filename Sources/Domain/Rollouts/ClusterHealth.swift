@@ -93,20 +93,31 @@ extension RolloutPlan {
         let ids = Dictionary(planned.map { ($0.name, $0.nodeID) }) { $1 }.compactMapValues(\.self)
         if let mismatch = mismatch(with: cluster, nodeIDs: ids) { return mismatch }
         let found = planned.compactMap { cluster[$0.name] }
+        if found.allSatisfy({ $0.status == nil }), precondition != .none || change != nil,
+            let silence = found.first?.silence
+        {
+            return "no server answers, so check the address, the password and TLS: \(silence)"
+        }
         switch precondition {
-        case .none: return found.contains { $0.status != nil } || change == nil ? nil : found.first?.silence
+        case .none: return nil
         case .writable: return cluster.isWritable ? nil : "the cluster is down: run this with --recover first"
+        case .healthy where curesResyncs == true && cluster.isWritable: break
         case .healthy:
             if let problem = ObservedCluster.problem(among: found) { return "the cluster is not healthy: \(problem)" }
         }
         if let count = found.first?.status?.peers.count(where: \.isReachable), count + 1 != planned.count {
             return "the cluster has \(count + 1) servers, and the plan is for \(planned.count)"
         }
+        let required = found.compactMap { $0.status?.settings[Self.minReplicas].flatMap { Int($0) } }.max()
+        if let required, let assumed = minReplicasToWrite, required > assumed {
+            return "the servers have min-replicas-to-write \(required), so the plan could stop writes for longer than "
+                + "forecast; make it again with --set min-replicas-to-write=\(required)"
+        }
         let changed = planned.first { server in
             guard let master = server.master, let status = cluster[server.name]?.status else { return false }
             return cluster[master]?.status?.id != status.master ?? status.id
         }
         guard let changed, steps.contains(where: \.assumesRoles) else { return nil }
-        return "the role of \(changed.name) has changed since the plan was made"
+        return "the role of \(changed.name) has changed since the plan was made; make a new plan"
     }
 }

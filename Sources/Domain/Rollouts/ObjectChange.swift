@@ -9,6 +9,10 @@ package struct ObjectChange: Sendable, Equatable, Codable {
 
         package var isCustomResource: Bool { resource.prefix { $0 != "/" }.count { $0 == "." } > 1 }
 
+        package var isGeneratedConfigMap: Bool {
+            resource.hasPrefix("configmap/") && generatorName(ofConfigMap: resource) != nil
+        }
+
         /// The value of `kubectl patch --type`.
         package var type: String {
             resource.hasPrefix("statefulset/") || resource.hasPrefix("deployment/") ? "strategic" : "merge"

@@ -101,6 +101,8 @@ package struct ServerStatus: Sendable {
     package var master: NodeName?
     package var slots: [ClosedRange<Int>]
     package var peers: [Peer]
+    /// The servers, including itself, that it flags `nofailover`.
+    package var ineligible: [NodeName] = []
     package var isClusterOK: Bool = false
     /// It is a replica whose link to its master is up.
     package var isInSync: Bool = false

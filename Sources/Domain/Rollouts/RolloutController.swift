@@ -52,6 +52,9 @@ package struct RolloutController: Sendable {
         (cluster, now) = (observed, time)
         noteChangedRoles()
         if let decision = readmitToElections() { return decision }
+        for server in members where !progress.isUndoing && server.pod?.isReady != false {
+            if case .failure(let failure) = server.reply, failure.isFinal { return .stop("\(server.name): \(failure)") }
+        }
         while progress.step < steps.count {
             if needsWorkers, cluster.workers.isEmpty { return .wait("no worker is listed") }
             if let decision = awaitHandover() ?? adjustCordons() ?? decide(steps[progress.step]) { return decision }
@@ -137,7 +140,16 @@ package struct RolloutController: Sendable {
         if steps.contains(.hold), let server = members.first(where: { $0.pod?.isOutdated == true }) {
             return .wait("\(server.name) is outdated again, because something else has changed its StatefulSet")
         }
-        return keepSettings() ?? (progress.roles.isEmpty ? nil : reachRoles())
+        return keepSettings() ?? (progress.roles.isEmpty ? nil : reachRoles()) ?? awaitFlags()
+    }
+
+    /// A forecast would take an outdated `nofailover` flag for a shard that can't fail over.
+    private func awaitFlags() -> RolloutDecision? {
+        let flagged = Set(members.flatMap { $0.status?.ineligible ?? [] })
+        let outdated = members.first { server in
+            server.status.map { flagged.contains($0.id) && !$0.ineligible.contains($0.id) } == true
+        }
+        return outdated.map { .wait("some servers still flag \($0.name) nofailover") }
     }
 
     // MARK: The observation

@@ -44,6 +44,10 @@ package struct RolloutPlan: Sendable, Equatable, Codable {
     package var servers: [Server]
     /// The longest `cluster-node-timeout` before or after the plan, s.
     package var nodeTimeout: Double
+    /// The plan begins by raising the limits that make full resyncs fail, so replicas need not be in sync before that.
+    package var curesResyncs: Bool?
+    /// The `min-replicas-to-write` that the cost assumes.
+    package var minReplicasToWrite: Int?
     package var precondition: Precondition = .healthy
     /// Why the plan can't be applied at all.
     package var refusal: String?
@@ -69,13 +73,19 @@ package struct RolloutPlan: Sendable, Equatable, Codable {
 
     package var workloads: [String] { Set(servers.compactMap(\.workload)).sorted() }
 
+    /// Every version knows this older name of `min-replicas-to-write`.
+    static let minReplicas: String = "min-slaves-to-write"
+    private static let roleDirectives: [String] = [
+        RolloutController.migrationBarrier, RolloutController.noFailover, minReplicas,
+    ]
+
     /// The directives that a driver must read from each server.
     package var directives: [String] {
         let names = steps.flatMap { step -> [String] in
             switch step {
             case .configure(_, let directive, _, _): [directive]
             case .raiseMaxmemory: ["maxmemory"]
-            default: step.mayChangeRoles ? [RolloutController.migrationBarrier, RolloutController.noFailover] : []
+            default: step.mayChangeRoles ? Self.roleDirectives : []
             }
         }
         return Set(names).sorted()

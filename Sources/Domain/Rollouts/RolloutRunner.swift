@@ -57,7 +57,9 @@ package struct RolloutRunner {
 
     package mutating func run() -> Ending {
         let ending = loop()
-        if ending != .finished { takeCordonsBack() }
+        guard ending != .finished else { return ending }
+        takeCordonsBack()
+        readmitReplicas()
         return ending
     }
 
@@ -135,6 +137,18 @@ package struct RolloutRunner {
         }
         controller.succeeded(action)
         (count.successes, count.lastSuccess, lastAdvance) = (count.successes + 1, driver.now, driver.now)
+    }
+
+    /// A replica that is in sync, with its old master or its new one, must be able to take over until the next run.
+    private mutating func readmitReplicas() {
+        for replica in controller.progress.barredReplicas.keys.sorted() {
+            let action = RolloutAction.configure([replica], directive: RolloutController.noFailover, value: "no")
+            guard (try? driver.status(of: replica))?.isInSync == true, (try? driver.perform(action)) != nil else {
+                continue
+            }
+            driver.report(.action(action))
+            controller.progress.barredReplicas[replica] = nil
+        }
     }
 
     /// Cordons affect other people's pods, so they don't outlast a run. The next run sets them again.

@@ -61,7 +61,7 @@ extension RolloutStep {
     /// Nil for a step that changes nothing, or that its section's title describes.
     fileprivate var summary: String? {
         switch self {
-        case .note, .awaitStart, .awaitSync, .finishChange, .verify, .verifyWritable, .restoreSettings, .restoreRoles,
+        case .note, .awaitStart, .awaitSync, .finishChange, .verify, .verifyWritable, .restoreSettings,
             .restoreCordons:
             nil
         case .manual(let text, _): "you: \(text)"
@@ -95,6 +95,7 @@ extension RolloutStep {
         case .createCluster(let replicas): RolloutAction.createCluster(replicas: replicas).summary
         case .assignRoles: "assign the roles for the workers that the pods are on"
         case .revertChange: RolloutAction.revertChange.summary
+        case .restoreRoles: "if roles differ from before, hand over, and reassign replicas with a full resync each"
         case .removeNewServers: "remove the added replicas"
         case .finishRevert: RolloutAction.finishRevert.summary
         }
@@ -104,7 +105,7 @@ extension RolloutStep {
 extension RolloutCost {
     package var sentence: String {
         if let failure { return "WARNING: in the simulation, applying this did not succeed (\(failure))." }
-        let minutes = Int((seconds / 60).rounded())
+        let minutes = Int((seconds / 60).rounded(.up))
         let time = seconds < 45 ? "less than a minute" : "about \(Phrase.count(minutes, "minute"))"
         let outage = downtime < 1 ? "less than 1 s" : "about \(Phrase.workingTime(downtime * 1e9))"
         return "Applying this takes \(time), with \(outage) of downtime."

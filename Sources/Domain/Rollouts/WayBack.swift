@@ -21,7 +21,7 @@ extension RolloutPlan {
             Section("Restore the settings", original.settings.isEmpty ? [] : [.restoreSettings]),
             Section("Restore the roles", roles),
             Section("Restore the cordons", original.cordoned.isEmpty ? [] : [.restoreCordons]),
-            Section("Verify the result", (change == nil ? [] : [.finishRevert]) + [.verify]),
+            Section("Clean up", change == nil ? [] : [.finishRevert]), Section("Verify the result", [.verify]),
         ].filter { !$0.steps.isEmpty }
     }
 

@@ -38,7 +38,12 @@ package struct ApplySession {
             show(target(of: driver))
             let check = Preflight(request: request, folder: folder, driver: driver, prompts: prompts)
             guard let start = try retrying(check.start) else {
-                show(["", request.isUndo ? "There is nothing to undo." : "This plan is applied already, and verified."])
+                show([
+                    "",
+                    request.isUndo
+                        ? "This cluster has no rollout on record to undo."
+                        : "This plan is applied already, and verified.",
+                ])
                 return .succeeded
             }
             show(description(of: start))
@@ -96,9 +101,9 @@ package struct ApplySession {
     private func approve(_ start: Preflight.Start, _ driver: LiveDriver) throws(CallFailure) {
         show([""])
         if !request.isApproved {
-            show(["\(request.isUndo ? "Undo the plan" : "Apply this plan")? Only \"yes\" goes on."])
+            show(["\(request.isUndo ? "Undo the plan" : "Apply this plan")? Type \"yes\" to continue:"])
             guard prompts.terminal.readLine()?.trimmingCharacters(in: .whitespacesAndNewlines) == "yes" else {
-                throw CallFailure("the answer was not \"yes\"")
+                throw CallFailure("cancelled, because the answer was not \"yes\"")
             }
         }
         for step in start.preparations { try prompts.manualStep(step) }
@@ -127,6 +132,8 @@ package struct ApplySession {
                 + "worker or zone safe. The forecast does not hold: run rehearse on the cluster again."
         }
         show(["", doubt ?? "The plan is \(request.isUndo ? "undone" : "applied"), and the result is verified."])
+        let manual = runner.controller.sections.flatMap(\.steps).count { if case .manual = $0 { true } else { false } }
+        if manual > 0 { show(["For \(Phrase.count(manual, "manual step")), this relies on your confirmation."]) }
         if !request.isUndo, let reminder = plan.reminder { show([reminder]) }
         if request.forecasts { showForecast(driver) }
         return doubt == nil ? .succeeded : .unverified
@@ -141,7 +148,7 @@ package struct ApplySession {
         }
         if !progress.cordoned.isEmpty { lines.append("Still cordoned: \(progress.cordoned.joined(separator: " "))") }
         let undo = request.isUndo || plan.irreversible != nil ? "" : ", or add --undo to go back"
-        return (["Run the same command again to go on\(undo)."] + lines).joined(separator: "\n")
+        return (["Run the same command again to continue\(undo)."] + lines).joined(separator: "\n")
     }
 
     /// It reads the cluster as `kubectl rehearse` or `rehearse import` do, in processes of their own.

@@ -89,4 +89,9 @@ final class DirectServers: ServerConnection {
         }
         return isNamed
     }
+
+    func unlock() {
+        holdsLock = false
+        _ = send([["CLIENT", "SETNAME", ""]], to: connections.keys.sorted())
+    }
 }

@@ -47,6 +47,7 @@ final class FileJournal: Journal {
     let location: String
     private let servers: DirectServers
     private var contents: Data?
+    private var folder: Int32 = -1
 
     init(path: String, servers: DirectServers) { (location, self.servers) = (path, servers) }
 
@@ -60,8 +61,7 @@ final class FileJournal: Journal {
         if try !servers.lock() {
             servers.prompts.terminal.show("warning: the servers refuse CLIENT, so only this folder is locked")
         }
-        // The file stays open until the program ends.
-        let folder = open(URL(filePath: location).deletingLastPathComponent().path, O_RDONLY | O_CLOEXEC)
+        folder = open(URL(filePath: location).deletingLastPathComponent().path, O_RDONLY | O_CLOEXEC)
         if flock(folder, LOCK_EX | LOCK_NB) != 0, errno == EWOULDBLOCK {
             throw CallFailure("another rehearse apply is using this folder; wait until it has ended")
         }
@@ -82,5 +82,8 @@ final class FileJournal: Journal {
         }
     }
 
-    func unlock() {}
+    func unlock() {
+        servers.unlock()
+        close(folder)
+    }
 }

@@ -21,6 +21,9 @@ final class LiveDriver: RolloutDriver {
     init(_ folder: PlanFolder, _ request: ApplyRequest, _ prompts: Prompts) throws(CallFailure) {
         (plan, self.prompts) = (folder.plan, prompts)
         guard let target = plan.kubernetes else {
+            guard request.kubectl.forKubectl.isEmpty, request.kubectl.namespace == nil else {
+                throw CallFailure("this plan is for servers without Kubernetes; leave out the options for kubectl")
+            }
             let direct = DirectServers(request, prompts)
             (servers, journal, kubernetes) = (
                 direct, FileJournal(path: folder.file + ".progress", servers: direct), nil
@@ -139,6 +142,7 @@ private struct ProgressLog {
         let (text, silence): (String?, Double) =
             switch event {
             case .section(let number, let total, let title): ("[\(number)/\(total)] \(title)", 0)
+            case .action(.tell(let text)): ("NOTE: \(text)", 0)
             case .action(.ask): (nil, 0)
             case .action(let action): ("\(clock)  \(action.summary)", 0)
             case .waiting(let reason): ("\(clock)  waiting: \(reason)", event == last?.event ? 60 : 10)

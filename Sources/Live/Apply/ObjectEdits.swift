@@ -32,6 +32,8 @@ struct ObjectEdit {
         return sides[0].isSame(as: sides[1])
     }
 
+    var needsRecreation: Bool { old != nil && old?.claimCount != new.claimCount }
+
     var changesTemplate: Bool { old != nil && mergePatch[at: ["spec", "template"]] != nil }
 
     var changesImages: Bool {
@@ -105,8 +107,7 @@ struct PendingEdits {
 
     private func patching(_ patch: ObjectChange.Patch) throws(CallFailure) -> ObjectEdit? {
         let name = ObjectName(resource: patch.resource)
-        let isGenerated =
-            patch.resource.hasPrefix("configmap/") && ObjectChange.generatorName(ofConfigMap: patch.resource) != nil
+        let isGenerated = patch.isGeneratedConfigMap
         guard let live = try client.get(name) else {
             // Once the change is in the repository, a sync prunes the old ConfigMap.
             if isGenerated { return nil }

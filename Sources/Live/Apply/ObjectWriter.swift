@@ -69,7 +69,10 @@ final class ObjectWriter {
                 "the files would \(effect) of \(edit.name.resource), which the plan does not intend; make a new plan "
                     + "from the manifests or the chart version that the cluster runs", isFinal: true)
         }
-        func line(_ edit: ObjectEdit) -> String { "\(edit.old == nil ? "create" : "change") \(edit.name.resource)" }
+        func line(_ edit: ObjectEdit) -> String {
+            if edit.needsRecreation { return "delete \(edit.name.resource) and create it again; its pods keep running" }
+            return "\(edit.old == nil ? "create" : "change") \(edit.name.resource)"
+        }
         return ofRelease.map { "\(line($0)) (with Helm)" } + edits.map(line)
     }
 
@@ -94,7 +97,6 @@ final class ObjectWriter {
             if backup.isReverting { try remember { $0.isReverting = false } }
         }
         for edit in try pending.all() {
-            let isRecreated = edit.old.map { $0.claimCount != edit.new.claimCount } == true
             if plan.irreversible == nil {
                 let fields = edit.old == nil ? nil : try FieldBackup.all(from: edit.old, to: edit.new)
                 try remember { backup in
@@ -102,7 +104,7 @@ final class ObjectWriter {
                     backup.entries.append(.init(name: edit.name, fields: fields))
                 }
             }
-            try isRecreated ? recreate(edit) : write(edit)
+            try edit.needsRecreation ? recreate(edit) : write(edit)
         }
         for set in change.recreated {
             try client.run(["delete", PendingEdits.copy(of: set).resource, "--ignore-not-found"])

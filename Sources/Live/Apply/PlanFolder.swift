@@ -34,7 +34,7 @@ struct PlanFolder {
                     "write it again with --patch, or run its own script: sh \(Phrase.shellQuoted(launcher))"
                 )
             } else {
-                ("this is no folder with a file \(RolloutPlan.fileName)", "write one: rehearse CLUSTER --patch FOLDER")
+                ("\(folder)/\(RolloutPlan.fileName) does not exist", "write one: rehearse CLUSTER --patch FOLDER")
             }
         return Diagnostic(at: .start(of: folder), "no plan to apply", why, instead: instead)
     }

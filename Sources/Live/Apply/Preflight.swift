@@ -25,7 +25,12 @@ struct Preflight {
         if driver.isInterrupted { throw CallFailure("interrupted", isFinal: true) }
         try driver.kubernetes?.checkAccess()
         let record = try ownRecord()
-        if request.isUndo, record == nil { return nil }
+        if request.isUndo, record == nil {
+            guard plan.kubernetes == nil else { return nil }
+            throw CallFailure(
+                "\(driver.journal.location) does not exist: the plan is not applied, or was applied from another copy "
+                    + "of this folder", isFinal: true)
+        }
         if let change = plan.change, let client = driver.kubernetes?.client {
             driver.objects = try ObjectWriter(change, in: folder, client: client, request: request, prompts: prompts)
         }

@@ -19,6 +19,11 @@ extension ServerConnection {
             directives.map { ["CONFIG", "GET", $0] } + [["CLUSTER", "INFO"], ["INFO"], ["CLUSTER", "NODES"]]
         return send(commands, to: servers).map { replies in
             Result { () throws(CallFailure) in try ServerStatus(replies: replies.get(), directives: directives) }
+                .mapError { failure in
+                    // Waiting does not cure a refused login.
+                    let isRefused = ["WRONGPASS", "NOAUTH", "NOPERM"].contains(where: failure.description.contains)
+                    return CallFailure(failure.description, isFinal: failure.isFinal || isRefused)
+                }
         }
     }
 
@@ -56,6 +61,7 @@ extension ServerStatus {
         }
         self.init(id: own.id, master: own.master, slots: own.slots, peers: peers)
         (isClusterOK, self.offset, usedMemory) = (state == "ok", offset, memory)
+        ineligible = view.nodes.filter { $0.flags.has(.noFailover) }.map(\.id)
         isInSync = info["master_link_status"] == "up"
         if !isInSync, info["master_sync_in_progress"] == "0", let master = own.master.flatMap({ view[$0] }) {
             followsOldAddress = info["master_host"] != master.address.ip

@@ -3,7 +3,8 @@
 add_workers node1 node2
 deploy node1 node2 node1 node2 node1 node2
 kubectl create namespace bystander
-ask kubectl rehearse -n shop --patch fix
+# If two handovers collide in one of its runs, the planner prefers a worker for each pod (docs/fixes.md).
+ask kubectl rehearse -n shop --accept "upgrade-workers: rare collisions" --skip worker-per-pod --patch fix
 
 # The patch must not bring back what was deleted after the dump, and must not write to other objects.
 kubectl delete namespace bystander

@@ -72,6 +72,7 @@ struct FixRollout {
                 .init("Verify the result", (hasObjects ? [.finishChange] : []) + [.verify]),
             ])
         plan.precondition = precondition
+        plan.curesResyncs = fixes.first?.kind == .moreMemory
         switch method {
         case .replacingServers, .byHand: plan.irreversible = "without their claims, the servers would lose their data"
         case .losingFiles: plan.irreversible = "the pods would lose their files in another restart"
@@ -157,6 +158,7 @@ extension RolloutPlan {
             ($0.workload ?? "", $0.ordinal ?? 0, $0.name) < ($1.workload ?? "", $1.ordinal ?? 0, $1.name)
         }
         self.init(servers: ordered, nodeTimeout: timeout / 1000, sections: sections)
+        minReplicasToWrite = names.indices.map { today.conf(of: $0).minReplicasToWrite }.max()
         guard let deployment = today.kubernetes else { return }
         let cli = RedisCLI(today)
         kubernetes = KubernetesTarget(

@@ -156,8 +156,7 @@ extension RolloutPlan {
             program=\(Phrase.shellQuoted(Bundle.main.executableURL?.path ?? "rehearse"))
             [ -x "$program" ] || program=$(command -v rehearse) ||
               { echo 'error: rehearse is not in PATH' >&2; exit 1; }
-            # Without a terminal, running this script is the approval.
-            [ -t 0 ] || set -- --yes "$@"
+            [ -t 0 ] || { echo 'There is no terminal to ask on, so this script adds --yes.' >&2; set -- --yes "$@"; }
             exec "$program" apply "$(dirname "$0")"\(isRecovery ? " --recover" : "") "$@"
 
             """

@@ -33,8 +33,8 @@ struct PlanReadme {
             ["\(fix.title).", benefits.dropFirst(index).first, fix.condition].compactMap(\.self).joined(separator: " ")
         }
         (cost, paths) = (rollout.steps.sentence(cost: plan.cost), rollout.layout.changedPaths)
-        commands = fixes.flatMap { $0.steps.prefix { $0.role != .applyingFiles } }.filter { $0.role != .afterRollout }
-            .flatMap(\.shown)
+        let steps = fixes.flatMap { $0.steps.prefix { $0.role != .applyingFiles } }.filter { $0.role != .afterRollout }
+        commands = steps.flatMap { $0.planned.flatMap(precautions) + $0.shown }
         (hasPostRenderer, hasRecovery) = (rollout.layout.hasPostRenderer, !rollout.steps.recovery.isEmpty)
     }
 
@@ -56,7 +56,7 @@ struct PlanReadme {
             ["## Cost"], [text(costText)],
             ["## Apply and undo"], code(usage), [text(lead + limits.joined(separator: " "))],
             plan.reminder.map { ["## Afterwards", "", text($0)] } ?? [],
-            ["## By hand"], code(commands + plan.steps.flatMap(byHand)),
+            ["## By hand"], [text(caution)], code(commands + plan.steps.flatMap(byHand)),
         ]
         let page = blocks.filter { !$0.isEmpty }.map { $0.joined(separator: "\n") + "\n" }.joined(separator: "\n")
         return PatchFolder.File(path: PatchIndex.readmeName, text: page)
@@ -67,6 +67,31 @@ struct PlanReadme {
         return [cost, basis].compactMap(\.self).joined(separator: " ")
     }
 
+    private var caution: String {
+        let context = plan.kubernetes?.context.map { " in context \($0)" } ?? ""
+        return "Run one command at a time\(context), and wait each time until all replicas are in sync."
+    }
+
+    /// What `apply` does besides the commands that a fix shows.
+    private func precautions(for step: RolloutStep) -> [String] {
+        switch step {
+        case .reassign:
+            return [
+                "# until the last move is in sync, CONFIG SET cluster-migration-barrier 9999 on every server",
+                "# from before its move until its sync, CONFIG SET cluster-replica-no-failover yes on each replica",
+            ]
+        case .resize(let server, let request, let limit) where server == plan.servers.first?.name:
+            let resources: Fragment = ["requests": ["memory": .string(request)], "limits": ["memory": .string(limit)]]
+            let container: Fragment = ["name": .string(plan.servers[0].container ?? ""), "resources": resources]
+            let patch: Fragment = ["spec": ["containers": [container]]]
+            return [
+                "# for each POD; if that fails, or its resizePolicy would restart it, skip the CONFIG SETs too",
+                shell.command("patch pod", ["POD", "--subresource", "resize", "-p", patch.json]),
+            ]
+        default: return []
+        }
+    }
+
     /// The commands for the steps that belong to no single fix.
     private func byHand(_ step: RolloutStep) -> [String] {
         func setStrategy(_ strategy: String) -> [String] {
@@ -74,12 +99,14 @@ struct PlanReadme {
             return [shell.command("patch", plan.workloads + ["--type", "merge", "-p", patch])]
         }
         switch step {
+        case .hold where plan.change?.recreated.isEmpty == false:
+            return ["# the new StatefulSet must have updateStrategy OnDelete: set that in its manifest or values first"]
         case .hold:
             return ["# if your manifests or values state updateStrategy, set OnDelete there too until the last step"]
                 + setStrategy(#"{"type":"OnDelete","rollingUpdate":null}"#)
         case .applyChange: return plan.change.map(application) ?? []
         case .replacePods(let newVolumes):
-            let rejoin = "# it returns empty: CLUSTER FORGET its old ID, and add it as a replica"
+            let rejoin = "# it returns empty: CLUSTER FORGET its old ID on every server, and add it as a replica"
             return [
                 "# for each POD, \(newVolumes ? "first to last" : "last to first"): if it is a master, run CLUSTER "
                     + "FAILOVER on its replica and wait for ROLE to change",
@@ -95,6 +122,9 @@ struct PlanReadme {
     }
 
     private func application(_ change: ObjectChange) -> [String] {
+        if change.patches.contains(where: \.isGeneratedConfigMap) {
+            return ["# make the change in your repository, as described above", "kubectl apply -k FOLDER"]
+        }
         var lines = change.passwordSecret.map { ["# create the Secret \($0) with the key password"] } ?? []
         if let release = change.release {
             var words = hasPostRenderer ? ["sh", "kustomize/helm.sh"] : ["helm"]

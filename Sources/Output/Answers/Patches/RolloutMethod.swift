@@ -58,7 +58,7 @@ enum RolloutMethod: Equatable {
         }
         return switch self {
         case .none: nil
-        case .controlled: "Each pod restarts once, and a master with a replica hands over first."
+        case .controlled: "Pods restart one at a time, and a master with a replica hands over first."
         case .replacingServers: "Each server is replaced with an empty one, which copies its shard's data."
         case .byHand: "You must replace each server with an empty one by hand."
         case .byOperator:
