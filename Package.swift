@@ -184,7 +184,9 @@ let package = Package(
                 "Kubernetes", "Parallelism", "Randomness",
             ]),
         // Runs a plan's rollout in the simulator.
-        hot("RolloutSimulation", ["Rollouts", "ClusterModel", "SystemModel", "Kubernetes", "RedisCluster"]),
+        hot(
+            "RolloutSimulation",
+            ["Rollouts", "ClusterModel", "SystemModel", "Kubernetes", "RedisCluster", "DiscreteEvent", "Quantities"]),
         // How an application's client library experiences a simulated failover.
         hot("Clients", ["ClusterModel", "SystemModel", "RedisCluster", "Randomness"]),
         // The verdict and the durations of each fault, from runs that are simulated once and on demand.

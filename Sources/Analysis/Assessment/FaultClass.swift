@@ -98,11 +98,12 @@ extension ClusterState {
     /// The facts that set a server apart from a healthy one with the common configuration.
     private func state(of server: Int) -> String {
         let record = model.servers[server]
+        let revision = model.outdatedRevision(of: server) == nil ? "" : "outdated"
         guard record.health.value != .ready || record.writeRefusal.value != nil || !record.directives.isEmpty else {
-            return ""
+            return revision
         }
         let directives = record.directives.map { "\($0.key) \($0.value.value)" }.sorted()
-        return "\(record.health.value) \(record.writeRefusal.value as Any) \(directives)"
+        return "\(record.health.value) \(record.writeRefusal.value as Any) \(directives) \(revision)"
     }
 
     /// Each run draws its own placement, so simulating one fault covers all of them.

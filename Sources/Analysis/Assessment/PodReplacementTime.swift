@@ -7,7 +7,7 @@ package import SystemModel
 /// pod may go. It only sets the horizon; the actual duration is simulated.
 package struct PodReplacementTime: Sendable {
     /// The total for all pods in sequence, ns. The time counted for each pod is its 90th percentile.
-    let all: Int64
+    package let all: Int64
     /// The longest time without a visible change while maintenance is still in progress, ns.
     package let longest: Int64
 

@@ -63,7 +63,7 @@ enum FindingList {
 
     static func ofServers(_ set: ServerSet) -> [[Finding]] {
         [
-            set.blockedRestarts, set.unpublishedNames, set.crossedShards,
+            set.unfinishedRollout, set.blockedRestarts, set.unpublishedNames, set.crossedShards,
             set.stateUnderProbe, set.loadingUnderProbe, set.emptyingUnderProbe, set.storageUnderProbe, set.noBudget,
             set.severalBudgets, set.looseBudget,
             set.budgetForNobody, set.shortGracePeriod, set.shellInFront,

@@ -23,7 +23,7 @@ package struct ClusterNode: ~Copyable, Sendable {
     /// The number of PFAIL peers at the start of the last tick, which gossip may append (stats_pfail_nodes).
     var gossipedPfailCount = 0
     package var currentEpoch: UInt64 = 0
-    package let rules: EngineRules
+    package var rules: EngineRules
     package var table = NodeTable()
     var messagesSent = MessageCounts()
     var messagesReceived = MessageCounts()

@@ -44,6 +44,12 @@ extension ObservedCluster {
         return nil
     }
 
+    /// Some pods are outdated, and the server of one that is not has started.
+    var hasStartedRollout: Bool {
+        servers.contains { $0.pod?.isOutdated == true }
+            && servers.contains { $0.pod?.isOutdated == false && $0.status != nil }
+    }
+
     /// The masters that answer own all slots, and accept writes.
     var isWritable: Bool {
         let masters = servers.compactMap(\.status).filter { $0.ownsSlots && $0.isClusterOK }
@@ -107,6 +113,9 @@ extension RolloutPlan {
         }
         if let count = found.first?.status?.peers.count(where: \.isReachable), count + 1 != planned.count {
             return "the cluster has \(count + 1) servers, and the plan is for \(planned.count)"
+        }
+        for case .drainShards(let count, let leaving) in steps {
+            if let shortage = cluster.shortage(keeping: count, leaving: leaving) { return shortage }
         }
         let required = found.compactMap { $0.status?.settings[Self.minReplicas].flatMap { Int($0) } }.max()
         if let required, let assumed = minReplicasToWrite, required > assumed {

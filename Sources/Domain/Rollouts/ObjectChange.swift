@@ -49,6 +49,8 @@ package struct ObjectChange: Sendable, Equatable, Codable {
     /// StatefulSets that are deleted and created again while their pods keep running, because they get claims.
     package var recreated: [String] = []
     package var fingerprints: [Fingerprint] = []
+    /// Otherwise another image shows that the files are not those that the cluster runs.
+    package var changesImages: Bool?
     /// The user edits some objects in a manual step.
     package var hasManualEdits: Bool = false
     /// The input shows that Flux or Argo CD deploys the objects.

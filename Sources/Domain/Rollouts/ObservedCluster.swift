@@ -109,8 +109,7 @@ package struct ServerStatus: Sendable {
     /// It knows its master's new address, but still connects to the old one.
     package var followsOldAddress: Bool = false
     package var offset: Int64 = 0
-    package var isMigrating: Bool = false
-    package var hasKeys: Bool = false
+    package var contents = ShardContents()
     /// The AOF is on, and its first rewrite has succeeded.
     package var hasAOF: Bool = false
     package var usedMemory: Int64 = 0
@@ -120,6 +119,10 @@ package struct ServerStatus: Sendable {
     package init(id: NodeName, master: NodeName?, slots: [ClosedRange<Int>], peers: [Peer]) {
         (self.id, self.master, self.slots, self.peers) = (id, master, slots, peers)
     }
+
+    package var isMigrating: Bool { contents.hasAtomicMigration || !contents.openSlots.isEmpty }
+
+    var hasKeys: Bool { contents.keys > 0 }
 
     package var ownsSlots: Bool { !slots.isEmpty }
 

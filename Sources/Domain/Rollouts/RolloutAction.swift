@@ -29,6 +29,9 @@ package enum RolloutAction: Sendable, Hashable {
     case forget(NodeName, on: [String])
     case configure([String], directive: String, value: String)
     case fixSlots(from: String)
+    case moveSlots([ClosedRange<Int>], from: String, to: String, MigrationMethod)
+    /// Moves the rest of a slot whose move was interrupted.
+    case finishSlot(Int, from: String, to: String)
     case createCluster(replicas: Int)
 
     case deletePod(String, if: DeletionCondition)

@@ -26,9 +26,10 @@ extension RolloutController {
     }
 
     private mutating func release() -> RolloutDecision? {
-        let held = cluster.workloads.first { $0.strategy == nil && progress.original.strategies[$0.name] != nil }
+        let strategies = progress.original.strategies.merging(progress.isUndoing ? [:] : plan.strategies ?? [:]) { $1 }
+        let held = cluster.workloads.first { $0.strategy == nil && strategies[$0.name]?.contains("OnDelete") == false }
         progress.isHolding = held != nil
-        return held.map { .perform(.setStrategy($0.name, progress.original.strategies[$0.name])) }
+        return held.map { .perform(.setStrategy($0.name, strategies[$0.name])) }
     }
 
     /// The order is that of a rolling update, which the forecast of the placement assumes. With new claims it is the
@@ -38,10 +39,13 @@ extension RolloutController {
         let names = Set(members.filter { $0.pod?.isOutdated == true }.map(\.name))
         let outdated = plan.servers.filter { names.contains($0.name) }
             .sorted { ($0.ordinal ?? 0, $0.name) < ($1.ordinal ?? 0, $1.name) }.map(\.name)
-        guard let next = newVolumes ? outdated.first : outdated.last else { return reachRoles() ?? release() }
+        let replicas = plan.changesVersion == true ? outdated.filter { status(of: $0)?.ownsSlots == false } : []
+        guard let next = replicas.last ?? (newVolumes ? outdated.first : outdated.last) else {
+            return reachRoles() ?? release()
+        }
         // A pod that gets a new volume loses its files, which may be the last copy while some shard is down.
         let repair = newVolumes && !cluster.isWritable ? nil : replaceBrokenPod(among: outdated)
-        return hold() ?? repair ?? restart(next, mayLoseData: newVolumes)
+        return hold() ?? repair ?? replaceStrandedReplica(among: outdated) ?? restart(next, mayLoseData: newVolumes)
     }
 
     /// Deletes a pod once the cluster is healthy, and its server is no master.
@@ -69,6 +73,19 @@ extension RolloutController {
         else { return nil }
         // The other masters own all slots, so a server that does not answer owns none.
         return .perform(.deletePod(broken.name, if: broken.status == nil ? .always : .withoutSlots))
+    }
+
+    /// After a failure, an old replica may need a full resync from a new master, which it can't read.
+    private func replaceStrandedReplica(among outdated: [String]) -> RolloutDecision? {
+        guard plan.changesVersion == true, cluster.isWritable,
+            members.allSatisfy({ $0.pod?.isTerminating == false && $0.status != nil })
+        else { return nil }
+        let newMasters = cluster.shards.filter { !outdated.contains($0.master) }.map(\.status.id)
+        let stranded = outdated.first { server in
+            status(of: server).map { !$0.isInSync && $0.master.map(newMasters.contains) == true } == true
+                && hasPassed(Self.redirectionSeconds, since: progress.demotions[server])
+        }
+        return stranded.map { .perform(.deletePod($0, if: .withoutSlots)) }
     }
 
     /// A server with a new volume has a new node ID, and knows no other server.
@@ -146,9 +163,9 @@ extension RolloutController {
         guard let workload = cluster.workloads.first(where: { $0.name == name }) else {
             return .wait("\(name) does not exist")
         }
-        guard workload.replicas < replicas else { return nil }
-        progress.original.replicas[name] = progress.original.replicas[name] ?? workload.replicas
-        return .perform(.scale(name, replicas: replicas))
+        // Helm may have added the pods already.
+        progress.original.replicas[name] = plan.servers.count { $0.workload == name && !$0.isNew }
+        return workload.replicas < replicas ? .perform(.scale(name, replicas: replicas)) : nil
     }
 
     /// A master needs the memory before its replica restarts and resyncs.

@@ -74,6 +74,7 @@ extension RolloutController {
             guard let role = progress.roles[server.name], role.isMaster, role.shard != exempt,
                 let master = Self.master(of: role.shard, actual), master != server.name
             else { continue }
+            if plan.changesVersion == true, server.pod?.isOutdated == true { continue }
             return handOver(from: master, to: server.name)
         }
         return nil
@@ -107,9 +108,9 @@ extension RolloutController {
 
     /// Until its full resync has ended, a reassigned replica has the keys of its old shard. If its new master died, it
     /// could still win the election, and the new shard would lose its keys.
-    private mutating func barFromElections(_ replica: String) -> RolloutDecision? {
+    mutating func barFromElections(_ replica: String) -> RolloutDecision? {
         guard let status = status(of: replica), status.settings[Self.noFailover] == "no" else { return nil }
-        progress.barredReplicas[replica] = status.master?.text
+        progress.barredReplicas[replica] = (status.master ?? status.id).text
         return .perform(.configure([replica], directive: Self.noFailover, value: "yes"))
     }
 
@@ -121,7 +122,9 @@ extension RolloutController {
                 progress.barredReplicas[replica] = nil
                 continue
             }
-            let hasMoved = status.master?.text != oldMaster
+            let hasMoved = (status.master ?? status.id).text != oldMaster
+            // Until its shard has given up its last slot, the cluster may look unhealthy although nothing has failed.
+            if !hasMoved, progress.draining.contains(replica), awaitAnswers() == nil { continue }
             let isAboutToMove = !hasMoved && awaitHealth() == nil && nextMover(cluster.roles) == replica
             if isAboutToMove || hasMoved && status.master != nil && !status.isInSync { continue }
             return .perform(.configure([replica], directive: Self.noFailover, value: "no"))

@@ -18,6 +18,8 @@ package struct RolloutController: Sendable {
     private(set) var now: Double = 0
     /// The last action of this step that has succeeded.
     private var lastSuccess: RolloutAction?
+    /// A number that changes while slots move, and when it last did.
+    var lastActivity: (count: Int64, time: Double)?
 
     package init(_ plan: RolloutPlan, progress: RolloutProgress) {
         (self.plan, self.progress) = (plan, progress)
@@ -51,13 +53,16 @@ package struct RolloutController: Sendable {
     package mutating func next(after observed: ObservedCluster, at time: Double) -> RolloutDecision {
         (cluster, now) = (observed, time)
         noteChangedRoles()
+        if plan.oneWay != nil, progress.hasBegunChange, cluster.hasStartedRollout { progress.hasStartedNewPod = true }
         if let decision = readmitToElections() { return decision }
         for server in members where !progress.isUndoing && server.pod?.isReady != false {
             if case .failure(let failure) = server.reply, failure.isFinal { return .stop("\(server.name): \(failure)") }
         }
         while progress.step < steps.count {
             if needsWorkers, cluster.workers.isEmpty { return .wait("no worker is listed") }
-            if let decision = awaitHandover() ?? adjustCordons() ?? decide(steps[progress.step]) { return decision }
+            if let decision = awaitHandover() ?? settleMove() ?? adjustCordons() ?? decide(steps[progress.step]) {
+                return decision
+            }
             (progress.step, lastSuccess) = (progress.step + 1, nil)
         }
         progress.isFinished = true
@@ -100,6 +105,11 @@ package struct RolloutController: Sendable {
         case .resize(let server, let request, let limit): resize(server, request: request, limit: limit)
         case .scale(let workload, let replicas): scale(workload, to: replicas)
         case .scaleResource(let resource, let patch): once(.scaleResource(resource, patch: patch))
+        case .shrink(let workload, let replicas): shrink(workload, to: replicas)
+        case .addShard(let servers, let total): addShard(servers, total: total)
+        case .balanceSlots: balanceSlots()
+        case .drainShards(let count, let leaving): drainShards(keeping: count, leaving: leaving)
+        case .spreadServers(let leaving): spreadServers(without: leaving)
         case .hold: (mayBeUnhealthy ? nil : awaitHealth()) ?? awaitWorkloads() ?? hold()
         case .applyChange: keepSettings() ?? change(.applyChange)
         case .replacePods(let newVolumes): replacePods(newVolumes: newVolumes)
@@ -112,7 +122,6 @@ package struct RolloutController: Sendable {
         case .revertChange: change(.revertChange)
         case .restoreSettings: restoreSettings()
         case .restoreRoles: restoreRoles()
-        case .removeNewServers: removeNewServers()
         case .restoreCordons: restoreCordons()
         case .finishRevert: once(.finishRevert)
         case .verify: verify()
@@ -156,10 +165,12 @@ package struct RolloutController: Sendable {
 
     /// The servers that belong to the cluster by now. The way back does not wait for a new replica that is broken.
     var members: [ObservedCluster.Server] {
-        let absent = plan.servers.filter(\.isNew).map(\.name).filter { name in
-            !progress.joined.contains(name)
-                || progress.isUndoing && cluster[name]?.problem != nil && status(of: name)?.ownsSlots != true
-        }
+        let absent =
+            progress.removed
+            + plan.servers.filter(\.isNew).map(\.name).filter { name in
+                !progress.joined.contains(name)
+                    || progress.isUndoing && cluster[name]?.problem != nil && status(of: name)?.ownsSlots != true
+            }
         return absent.isEmpty ? cluster.servers : cluster.servers.filter { !absent.contains($0.name) }
     }
 
@@ -203,7 +214,9 @@ package struct RolloutController: Sendable {
             guard let status = status(of: server.name) else { continue }
             progress.nodeIDs[server.name] = status.id.text
             let hasRole = status.master != nil || status.ownsSlots
-            if hasRole, !progress.joined.contains(server.name) { progress.joined.append(server.name) }
+            // A server on the volume of an earlier pod has a role too, but the cluster has forgotten it.
+            let isKnown = cluster.servers.contains { $0.status?.ownsSlots == true && $0.status?.peer(status.id) != nil }
+            if hasRole, isKnown, !progress.joined.contains(server.name) { progress.joined.append(server.name) }
         }
     }
 }

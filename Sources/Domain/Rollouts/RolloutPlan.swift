@@ -55,6 +55,12 @@ package struct RolloutPlan: Sendable, Equatable, Codable {
     package var unverifiable: String?
     /// Why there is no way back.
     package var irreversible: String?
+    /// The pods get another version. An old replica may be unable to sync from a new master, so replicas go first.
+    package var changesVersion: Bool?
+    /// Why there is no way back once a server of the new version has started.
+    package var oneWay: String?
+    /// The update strategies that the plan changes, as JSON by workload. They are set when the pods are replaced.
+    package var strategies: [String: String]?
     package var sections: [Section]
     package var change: ObjectChange?
     /// What the user must do afterwards, so that the next deployment keeps the change.
@@ -91,6 +97,11 @@ package struct RolloutPlan: Sendable, Equatable, Codable {
         return Set(names).sorted()
     }
 
+    package var movesSlots: Bool { steps.contains(where: \.movesSlots) }
+
+    /// A server takes slots only up to this fraction of its memory, because slots differ in size.
+    package static let fullestTarget: Double = 0.9
+
     /// Some step restarts the pods for the changed objects, or waits for that.
     package var restartsPods: Bool { steps.contains(.hold) || steps.contains(.awaitRollout) }
 }
@@ -124,6 +135,17 @@ package struct KubernetesTarget: Sendable, Equatable, Codable {
     package var clusterManager: [String]
     /// The port for CLUSTER MEET.
     package var port: Int
+    /// The commands for pods with another image, by its name without the registry. Valkey may have no redis-cli.
+    package var otherImages: [String: KubernetesTarget]?
+
+    package subscript(image image: String) -> KubernetesTarget {
+        get { otherImages?[Self.name(of: image)] ?? self }
+        set { otherImages = (otherImages ?? [:]).merging([Self.name(of: image): newValue]) { $1 } }
+    }
+
+    private static func name(of image: String) -> String {
+        String(image.prefix { $0 != "@" }.split(separator: "/").last ?? "")
+    }
 
     package init(client: [String], clusterManager: [String], port: Int) {
         (self.client, self.clusterManager, self.port) = (client, clusterManager, port)

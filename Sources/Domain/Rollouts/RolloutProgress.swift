@@ -34,6 +34,14 @@ package struct RolloutProgress: Sendable, Equatable, Codable {
     package internal(set) var nodeIDs: [String: String] = [:]
     /// The new servers that have joined the cluster.
     var joined: [String] = []
+    /// The new servers that were found empty, and may have met the cluster since.
+    var introduced: [String] = []
+    /// The servers of the shards that are giving up their slots, and those whose pods are gone.
+    var draining: [String] = []
+    var removed: [String] = []
+    var move: SlotMove?
+    /// A server of the new revision has answered, so it has written its files.
+    package internal(set) var hasStartedNewPod: Bool = false
     /// The workers that must be cordoned now, and those that this rollout has cordoned.
     var avoidedWorkers: [String] = []
     package internal(set) var cordoned: [String] = []
@@ -64,6 +72,11 @@ package struct RolloutProgress: Sendable, Equatable, Codable {
     /// The rollout has left a state that only finishing or undoing it ends, so no other plan may begin.
     package var needsEnding: Bool {
         isHolding || !original.migrationBarriers.isEmpty || !barredReplicas.isEmpty || !cordoned.isEmpty
+            || isMovingSlots
+    }
+
+    package var isMovingSlots: Bool {
+        move != nil
     }
 
     /// Turns back, from any step.
@@ -71,12 +84,13 @@ package struct RolloutProgress: Sendable, Equatable, Codable {
         guard !isUndoing else { return }
         (step, isUndoing, isFinished, isLayoutUnsafe, avoidedWorkers) = (0, true, false, false, [])
         // Until the pods are healthy again, any roles will do.
-        roles = [:]
+        (roles, draining) = ([:], [])
     }
 
     /// Gives up an unfinished undo, and begins the plan again.
     package mutating func abandonUndo() {
         guard isUndoing else { return }
         (step, isUndoing, isRepeating, roles, joined) = (0, false, true, original.roles, [])
+        (draining, removed) = ([], [])
     }
 }

@@ -56,6 +56,17 @@ package enum RolloutStep: Sendable, Hashable, Codable {
     case scale(workload: String, replicas: Int)
     /// Adds replicas through an operator's resource, with a merge patch.
     case scaleResource(resource: String, patch: String)
+    /// Removes the last pods of a workload, and their servers from the cluster.
+    case shrink(workload: String, replicas: Int)
+
+    // Shards
+    /// Makes a shard of new servers, after which there are `total`.
+    case addShard(servers: [String], total: Int)
+    case balanceSlots
+    /// Moves all slots to that many shards. It prefers to empty the shards of the servers that are leaving.
+    case drainShards(keeping: Int, leaving: [String])
+    /// Spreads the other servers evenly over the shards, and gives them all master roles.
+    case spreadServers(without: [String])
 
     // Objects
     /// Keeps the StatefulSets from replacing pods by themselves.
@@ -74,7 +85,7 @@ package enum RolloutStep: Sendable, Hashable, Codable {
     case assignRoles(seats: [Seat])
 
     // The way back
-    case revertChange, restoreSettings, restoreRoles, removeNewServers, restoreCordons, finishRevert
+    case revertChange, restoreSettings, restoreRoles, restoreCordons, finishRevert
 
     /// The last step of a plan, or of the way back.
     case verify
@@ -91,7 +102,9 @@ extension RolloutStep {
             [server]
         case .attach(let server, let master): [server, master]
         case .reassign(let pairs): pairs.flatMap { [$0.replica, $0.master] }
-        case .awaitSync(let servers): servers
+        case .awaitSync(let servers), .addShard(let servers, _), .drainShards(_, let servers),
+            .spreadServers(let servers):
+            servers
         default: []
         }
     }
@@ -106,8 +119,15 @@ extension RolloutStep {
 
     package var mayChangeRoles: Bool {
         switch self {
-        case .replacePods, .separateReplicas, .secureLayout, .assignRoles, .scale: true
-        default: assumesRoles
+        case .replacePods, .separateReplicas, .secureLayout, .assignRoles, .scale, .shrink, .spreadServers: true
+        default: assumesRoles || movesSlots
+        }
+    }
+
+    var movesSlots: Bool {
+        switch self {
+        case .addShard, .balanceSlots, .drainShards: true
+        default: false
         }
     }
 

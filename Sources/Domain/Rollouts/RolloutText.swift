@@ -17,6 +17,10 @@ extension RolloutAction {
         case .configure(let servers, let directive, let value):
             "CONFIG SET \(directive) \(value) on \(names(servers, "server"))"
         case .fixSlots: "finish the open slot migrations (--cluster fix)"
+        case .moveSlots(let slots, let source, let target, let method):
+            "move \(Phrase.count(slots.reduce(0) { $0 + $1.count }, "slot")) from \(source) to \(target), \(method.words)"
+        case .finishSlot(let slot, let source, _):
+            "finish the move of slot \(slot); a key that both sides have is taken from \(source) (--cluster fix)"
         case .createCluster: "create the cluster (--cluster create)"
         case .deletePod(let server, _): "replace pod \(server)"
         case .resize(let server, _, let limit): "raise the memory limit of \(server) to \(limit), in place"
@@ -96,7 +100,17 @@ extension RolloutStep {
         case .assignRoles: "assign the roles for the workers that the pods are on"
         case .revertChange: RolloutAction.revertChange.summary
         case .restoreRoles: "if roles differ from before, hand over, and reassign replicas with a full resync each"
-        case .removeNewServers: "remove the added replicas"
+        case .shrink(let workload, let replicas):
+            RolloutAction.scale(workload, replicas: replicas).summary
+                + ", and run CLUSTER FORGET for the removed servers"
+        case .addShard(let servers, _):
+            "join \(names(servers, "server")) as a new shard, and give it one slot once its replicas are in sync"
+        case .balanceSlots: "move slots until all shards have as many; check memory, slots and keys for each batch"
+        case .drainShards(let count, _):
+            "move all slots to \(Phrase.count(count, "shard")); check memory, slots and keys for each batch"
+        case .spreadServers(let leaving):
+            "give each shard the same number of servers"
+                + (leaving.isEmpty ? "" : " without \(names(leaving, "server")), which hand over any master role")
         case .finishRevert: RolloutAction.finishRevert.summary
         }
     }

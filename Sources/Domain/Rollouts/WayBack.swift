@@ -11,7 +11,11 @@ extension RolloutPlan {
             objects += steps[...end].drop { $0 != .applyChange }.dropFirst()
         }
         var roles: [RolloutStep] = steps.contains(where: \.mayChangeRoles) ? [.restoreRoles] : []
-        if !original.replicas.isEmpty { roles.append(.removeNewServers) }
+        if movesSlots {
+            let (added, shards) = (servers.filter(\.isNew).map(\.name), original.roles.values.count(where: \.isMaster))
+            roles = [.drainShards(keeping: shards, leaving: added), .spreadServers(without: added)]
+        }
+        roles += original.replicas.sorted(by: <).map { .shrink(workload: $0.key, replicas: $0.value) }
         if original.survivesEachWorker {
             let keepsShards = steps.contains { if case .secureLayout(_, true) = $0 { true } else { false } }
             roles.append(.secureLayout(coversZones: false, keepsShards: keepsShards))
@@ -33,6 +37,7 @@ extension RolloutPlan {
             case .manual: "Manual steps, such as new workers, are yours to undo."
             case .move, .replacePods, .awaitRollout: "Pods may stay on other workers than before."
             case .resize: "A pod that was resized in place keeps its memory until it is replaced."
+            case .balanceSlots: "The old shards get as many slots back, but not the same ones, and roles may differ."
             case .scale: "The claims of the added pods stay."
             case .attach where !scales, .scaleResource: "Added replicas stay in the cluster."
             case .raiseMaxmemory, .finishMigrations, .reconnect: "Repairs stay."
@@ -40,13 +45,21 @@ extension RolloutPlan {
             }
         }
         let repair = "The cluster was not healthy before: its roles are not restored, and its faults may return."
-        return Set(effects).sorted() + (precondition == .healthy ? [] : [repair])
+        let version = oneWay.map { "Once a new server has started, there is no way back: \($0)." }
+        let finishes = restartsPods && change == nil ? "Replaced pods keep their new revision." : nil
+        return [version, finishes].compactMap(\.self) + Set(effects).sorted()
+            + (precondition == .healthy ? [] : [repair])
     }
 }
 
 extension RolloutProgress {
     /// Why the way back would harm this cluster; nil if it would not.
-    package func objectionToUndo(on cluster: ObservedCluster) -> String? {
+    package func objectionToUndo(_ plan: RolloutPlan, on cluster: ObservedCluster) -> String? {
+        if let reason = plan.oneWay, hasStartedNewPod || hasBegunChange && cluster.hasStartedRollout {
+            return "a server of the new version has started, and \(reason)"
+        }
+        let (added, shards) = (plan.servers.filter(\.isNew).map(\.name), original.roles.values.count(where: \.isMaster))
+        if plan.movesSlots, let shortage = cluster.shortage(keeping: shards, leaving: added) { return shortage }
         for server in cluster.servers {
             guard let old = original.settings[server.name]?["maxmemory"].flatMap({ Int64($0) }), old > 0,
                 let used = server.status?.usedMemory, used > old
@@ -76,25 +89,6 @@ extension RolloutController {
             return reachRoles() ?? once(.tell("slots have moved since the rollout, so the roles stay as they are"))
         }
         return reachRoles()
-    }
-
-    mutating func removeNewServers() -> RolloutDecision? {
-        let added = plan.servers.filter(\.isNew).map(\.name)
-        for workload in cluster.workloads {
-            guard let replicas = progress.original.replicas[workload.name], workload.replicas > replicas else {
-                continue
-            }
-            let leaving = plan.servers.filter { $0.isNew && $0.workload == workload.name }.map(\.name)
-            let staying = members.filter { !added.contains($0.name) || leaving.contains($0.name) }
-            if let problem = ObservedCluster.problem(among: staying) { return .wait(problem) }
-            if let master = leaving.first(where: { status(of: $0)?.ownsSlots == true }) { return stepDown(master) }
-            return .perform(.scale(workload.name, replicas: replicas))
-        }
-        if let left = added.first(where: { cluster[$0]?.pod != nil }) { return .wait("\(left) still exists") }
-        progress.joined = []
-        for server in added { progress.roles[server] = nil }
-        let ids = added.compactMap { progress.nodeIDs[$0].flatMap(NodeName.init) }
-        return awaitAnswers() ?? ids.compactMap(forget).first
     }
 
     func restoreCordons() -> RolloutDecision? {

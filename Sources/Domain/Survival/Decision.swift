@@ -196,6 +196,7 @@ extension ClusterState {
             let server = servers[number]
             return server.health.value == .ready && server.writeRefusal.value == nil
                 && server.blockingImports.value.isEmpty && model.servers[number].directives.isEmpty
+                && model.outdatedRevision(of: number) == nil
         }
     }
 
@@ -217,15 +218,7 @@ extension ClusterState {
 
 extension KubernetesDeployment {
     /// `kubectl rollout restart` replaces no pod under OnDelete, and none below a partition.
-    fileprivate var restartsEveryPod: Bool {
-        roster.sets.allSatisfy { set in
-            switch set.updateStrategy {
-            case .onDelete: false
-            case .recreate: true
-            case .rollingUpdate(let partition): partition <= 0
-            }
-        }
-    }
+    fileprivate var restartsEveryPod: Bool { roster.sets.allSatisfy(\.rollsOutByItself) }
 
     /// The readers give a StorageClass that the input lacks the provisioner "unknown".
     fileprivate var hasUnknownStorage: Bool {

@@ -17,6 +17,9 @@ package struct SystemModel: Sendable {
     /// The health and own configuration of each server.
     @Indirect package var servers = ServerRecords()
     package var evidence = Evidence()
+    package var formatOptions = DataFormat.Options()
+    /// The pods that don't have their workload's current template, by name.
+    package var outdatedPods: [String: PodRevision] = [:]
     /// Nil if the user describes the dataset only by its loading time.
     @Indirect package var workload: Workload?
     package var shardLoad = ShardLoad()

@@ -93,6 +93,7 @@ package struct ApplySession {
         let notes = [
             start.isResumed ? "This continues an earlier run." : plan.cost?.sentence,
             plan.irreversible.map { "There is no way back: \($0)." },
+            plan.oneWay.map { "Once a new server has started, there is no way back: \($0)." },
             plan.unverifiable.map { "The servers can't be checked, because \($0)." },
         ].compactMap(\.self)
         return lines + (notes.isEmpty ? [] : [""] + notes)
@@ -146,8 +147,10 @@ package struct ApplySession {
         lines += progress.barredReplicas.keys.sorted().map {
             "Until then, \($0) has cluster-replica-no-failover yes, and does not replace a master that fails."
         }
+        if progress.isMovingSlots { lines.append("Until then, a slot may be open, and clients may miss its keys.") }
         if !progress.cordoned.isEmpty { lines.append("Still cordoned: \(progress.cordoned.joined(separator: " "))") }
-        let undo = request.isUndo || plan.irreversible != nil ? "" : ", or add --undo to go back"
+        let undo =
+            request.isUndo || plan.irreversible != nil || progress.hasStartedNewPod ? "" : ", or add --undo to go back"
         return (["Run the same command again to continue\(undo)."] + lines).joined(separator: "\n")
     }
 

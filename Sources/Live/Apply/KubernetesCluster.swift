@@ -34,7 +34,7 @@ final class KubernetesCluster: ServerConnection {
             switch step {
             case .replacePods, .move: needs.insert(["delete", "pods"])
             case .cordon, .uncordon: needs.insert(["patch", "nodes"])
-            case .hold, .scale: needs.formUnion(plan.workloads.map { ["patch", $0] })
+            case .hold, .scale, .shrink: needs.formUnion(plan.workloads.map { ["patch", $0] })
             case .scaleResource(let resource, _): needs.insert(["patch", resource])
             default: break
             }
@@ -146,6 +146,11 @@ final class KubernetesCluster: ServerConnection {
         plan.servers.first { $0.name == server }?.container ?? ""
     }
 
+    private func target(of server: String) -> KubernetesTarget {
+        let container = Self.container(containerName(of: server), in: pods[server]?[at: ["spec", "containers"]])
+        return target[image: container?.text("image") ?? ""]
+    }
+
     /// The arguments of kubectl, up to the command in the container.
     private func exec(in server: String) throws(CallFailure) -> [String] {
         guard let pod = pods[server] else { throw CallFailure("its pod does not exist") }
@@ -176,7 +181,7 @@ final class KubernetesCluster: ServerConnection {
 
     private func begin(_ commands: [[String]], on server: String) throws(CallFailure) -> ExecSession {
         let open = sessions.removeValue(forKey: server)
-        let words = try exec(in: server) + target.client
+        let words = try exec(in: server) + target(of: server).client
         let statuses = pods[server]?[at: ["status", "containerStatuses"]]
         let container = Self.container(containerName(of: server), in: statuses)?.text("containerID")
         if let open, open.container == container, open.send(commands) { return open }
@@ -191,7 +196,9 @@ final class KubernetesCluster: ServerConnection {
     }
 
     func manage(_ words: [String], from server: String) throws(CallFailure) {
-        try client.start(exec(in: server) + target.clusterManager + ["--cluster"] + words, timeout: patience).output()
+        try client.start(
+            exec(in: server) + target(of: server).clusterManager + ["--cluster"] + words, timeout: patience
+        ).output()
     }
 
     // MARK: Changes

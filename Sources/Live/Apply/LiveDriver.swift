@@ -58,7 +58,8 @@ final class LiveDriver: RolloutDriver {
         if kubernetes == nil { for name in names { _ = try servers.address(of: name) } }
         var cluster = try kubernetes?.read(withWorkers: withWorkers) ?? ObservedCluster(servers: [])
         guard plan.unverifiable == nil else { return cluster }
-        cluster.servers = zip(names, servers.statuses(of: names, directives: plan.directives)).map { name, reply in
+        let replies = servers.statuses(of: names, directives: plan.directives, withMigrations: plan.movesSlots)
+        cluster.servers = zip(names, replies).map { name, reply in
             ObservedCluster.Server(name: name, pod: cluster[name]?.pod, reply: reply)
         }
         return cluster
@@ -107,6 +108,10 @@ final class LiveDriver: RolloutDriver {
             try servers.order(["CONFIG", "SET", directive, value], on: names)
         case .fixSlots(let server):
             try servers.manage(["fix", plain(servers.address(of: server)), "--cluster-yes"], from: server)
+        case .moveSlots(let slots, let source, let target, let method):
+            try SlotCommands(from: source, to: target, servers).move(slots, method)
+        case .finishSlot(let slot, let source, let target):
+            try SlotCommands(from: source, to: target, servers).finish(slot)
         case .createCluster(let replicas):
             let names = plan.servers.map(\.name)
             let options = ["--cluster-replicas", "\(replicas)", "--cluster-yes"]

@@ -63,8 +63,9 @@ final class ObjectWriter {
         }
         let ofRelease = try release?.preview() ?? []
         for edit in ofRelease + edits where plan.workloads.contains(edit.name.resource) {
-            guard edit.changesImages || edit.changesTemplate && !plan.restartsPods else { continue }
-            let effect = edit.changesImages ? "change the images" : "restart the pods"
+            let isOtherImage = edit.changesImages && change.changesImages != true
+            guard isOtherImage || edit.changesTemplate && !plan.restartsPods else { continue }
+            let effect = isOtherImage ? "change the images" : "restart the pods"
             throw CallFailure(
                 "the files would \(effect) of \(edit.name.resource), which the plan does not intend; make a new plan "
                     + "from the manifests or the chart version that the cluster runs", isFinal: true)

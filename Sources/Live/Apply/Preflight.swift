@@ -118,7 +118,7 @@ struct Preflight {
             start.objects = try driver.objects?.preview(isResumed: true) ?? []
             return start
         }
-        if !start.isResumed, let objection = record.progress.objectionToUndo(on: cluster) {
+        if !start.isResumed, let objection = record.progress.objectionToUndo(plan, on: cluster) {
             throw CallFailure(objection, isFinal: true)
         }
         if !start.isResumed { start.preparations = try suspensionOfSync() }

@@ -13,10 +13,15 @@ protocol ServerConnection: AnyObject {
 }
 
 extension ServerConnection {
-    func statuses(of servers: [String], directives: [String]) -> [Result<ServerStatus, CallFailure>] {
+    func statuses(of servers: [String], directives: [String], withMigrations: Bool = false) -> [Result<
+        ServerStatus, CallFailure
+    >] {
+        let migrations = withMigrations ? [["INFO", "commandstats"], ["CLUSTER", "GETSLOTMIGRATIONS"]] : []
         // The role comes last, so that it is as recent as it can be.
         let commands =
-            directives.map { ["CONFIG", "GET", $0] } + [["CLUSTER", "INFO"], ["INFO"], ["CLUSTER", "NODES"]]
+            directives.map { ["CONFIG", "GET", $0] } + migrations + [
+                ["CLUSTER", "INFO"], ["INFO"], ["CLUSTER", "NODES"],
+            ]
         return send(commands, to: servers).map { replies in
             Result { () throws(CallFailure) in try ServerStatus(replies: replies.get(), directives: directives) }
                 .mapError { failure in
@@ -66,11 +71,8 @@ extension ServerStatus {
         if !isInSync, info["master_sync_in_progress"] == "0", let master = own.master.flatMap({ view[$0] }) {
             followsOldAddress = info["master_host"] != master.address.ip
         }
-        // Atomic slot migrations don't appear in CLUSTER NODES.
-        let tasks = InfoReply(texts[0]).number("cluster_slot_migration_active_tasks")
-        let migrations = [tasks, info.number("mem_cluster_slot_import"), info.number("mem_cluster_slot_export")]
-        isMigrating = !own.moves.isEmpty || migrations.contains { $0 ?? 0 > 0 }
-        hasKeys = info.names.contains { $0.hasPrefix("db") && Int($0.dropFirst(2)) != nil }
+        let others = replies.dropFirst(directives.count).dropLast(2).joined(separator: "\n")
+        contents = ShardContents(info: info, view: view, others: others)
         let written = [
             "enabled": "1", "rewrite_in_progress": "0", "rewrite_scheduled": "0", "last_bgrewrite_status": "ok",
         ]

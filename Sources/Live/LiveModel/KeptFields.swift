@@ -10,7 +10,7 @@ enum KeptFields {
         switch kind {
         case "Pod": fields = isOfServers ? ["spec": serverPod, "status": serverStatus] : otherPod
         case "StatefulSet", "Deployment", "ReplicaSet":
-            fields = ["spec": isOfServers ? serverWorkload : "replicas selector"]
+            fields = ["spec": isOfServers ? serverWorkload : "replicas selector", "status": "updateRevision"]
         case "CronJob" where isOfServers: fields = cronJob
         case "ConfigMap": fields = "data"
         case "Service": fields = service

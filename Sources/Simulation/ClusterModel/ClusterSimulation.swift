@@ -16,9 +16,9 @@ package final class ClusterSimulation {
     package let seed: UInt64
     let shape: ClusterShape
     let count: Int
-    let rules: EngineRules
     /// By process.
-    let traits: [ServerTraits]
+    let initialTraits: [ServerTraits]
+    var traits: [ServerTraits]
     /// The longest node timeout of any server, ms.
     let longestNodeTimeout: Int64
     /// The number of initial slot ranges (parts), each with its own owner; resharding may split them further.
@@ -87,8 +87,8 @@ package final class ClusterSimulation {
         self.seed = seed
         shape = model.shape
         count = model.shape.nodes
-        rules = model.engine.rules
-        traits = (0..<count).map { ServerTraits(of: $0, in: model) }
+        initialTraits = (0..<count).map { ServerTraits(of: $0, in: model) }
+        traits = initialTraits
         longestNodeTimeout = model.longestNodeTimeout
         underLoad = model.environment.load > 0
         shardLoad = model.shardLoad

@@ -55,6 +55,7 @@ extension ClusterSimulation {
         sleep = BusSleep()
         bus.reset()
         resetProcesses()
+        resetRevisions()
         var boot = stream(.wallClock, 1)
         network.reset(bootAge: Int64(boot.uniform() * 1e10))
         network.traffic.reset(restBegins: ClusterSimulation.warmUp / 2, faultTime: faultTime)

@@ -6,7 +6,7 @@ package import SystemModel
 /// The cost of a plan, from runs of the same controller that `rehearse apply` uses.
 package struct RolloutForecast: Sendable {
     package let plan: RolloutPlan
-    /// The cluster with the plan's workers, rules and settings, but with today's placement, roles and preStop hooks.
+    /// The cluster with the plan's workers, rules and settings, but with today's placement, roles and revisions.
     package let model: SystemModel
 
     /// Nil if the plan's duration depends on people or an operator: it repairs servers, adds servers without a
@@ -22,35 +22,31 @@ package struct RolloutForecast: Sendable {
         var workers = [String?](repeating: nil, count: names.count)
         for (number, worker) in zip(numbers, now.workers) { workers[number] = worker }
         var model = after.placed(Situation(workers: workers, shards: now.shards.map { $0.map { numbers[$0] } }))
-        if var deployment = model.kubernetes, let old = today.kubernetes {
+        if let deployment = model.kubernetes {
             let known = Set(deployment.objects.nodes.map(\.name))
             guard now.workers.allSatisfy({ $0.map(known.contains) == true }) else { return nil }
-            if old.stops.count == deployment.stops.count { deployment.stops = old.stops }
-            model.deployment = .kubernetes(deployment)
+            let replacesAll = plan.restartsPods && plan.steps.contains(.applyChange)
+            model.outdatedPods = replacesAll ? today.revisions(forPodsOf: deployment.roster) : today.outdatedPods
+            for case .configure(_, let directive, let value, _) in plan.steps {
+                model.setOnOutdatedPods(directive, to: value)
+            }
         }
         (self.plan, self.model) = (plan, model)
     }
 
+    /// - Parameter model: that of a `ClusterChange`.
+    package init(_ plan: RolloutPlan, on model: SystemModel) { (self.plan, self.model) = (plan, model) }
+
     /// - Parameter simulation: of `model` and `RemoteControl.scenario`.
-    package func cost(in simulation: ClusterSimulation, run: Int) -> RolloutCost {
-        let driver = SimulatedDriver(plan, in: simulation, run: run)
-        let progress = RolloutProgress(plan, on: driver.observe(plan.servers.map(\.name)))
+    package func effects(in simulation: ClusterSimulation, run: Int) -> RolloutEffects {
+        let (driver, names) = (SimulatedDriver(plan, in: simulation, run: run), plan.servers.map(\.name))
+        let progress = RolloutProgress(plan, on: driver.observe(names))
         var runner = RolloutRunner(RolloutController(plan, progress: progress), driver: driver)
         let failure: String? = if case .stopped(let reason) = runner.run() { reason } else { nil }
-        let outcome = driver.control.finish()
-        return RolloutCost(
-            seconds: driver.now, downtime: Double(outcome.anySlotUnserved) / 1e9,
-            losesKeys: outcome.missing.contains(.keys), failure: failure)
-    }
-}
-
-extension RolloutCost {
-    /// Nil without runs.
-    package init?(ofRuns runs: [RolloutCost]) {
-        guard let downtime = runs.map(\.downtime).max() else { return nil }
-        self.init(
-            seconds: runs.map(\.seconds).sorted()[runs.count / 2].rounded(),
-            downtime: (downtime * 1000).rounded() / 1000, losesKeys: runs.contains(where: \.losesKeys),
-            failure: runs.compactMap(\.failure).first)
+        let end = driver.snapshot(of: names)
+        var effects = RolloutEffects(of: driver.control, failure: failure)
+        (effects.reshardingSeconds, effects.shards) = (driver.reshardingSeconds, end.serversByShard)
+        for server in end.servers { effects.workers[server.name] = server.pod?.worker }
+        return effects
     }
 }

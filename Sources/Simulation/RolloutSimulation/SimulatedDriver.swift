@@ -24,6 +24,12 @@ package final class SimulatedDriver: RolloutDriver {
     private var running: [Int: (generation: UInt32, settings: [String: String])] = [:]
     private var memoryLimits: [Int: Int64] = [:]
     private var knownIDs: [NodeName: Int] = [:]
+    /// Nil if the plan moves no slots.
+    private let resharding: ReshardingTime?
+    private(set) var reshardingSeconds: Double = 0
+    /// The next move of slots ends halfway, as if redis-cli had died. Key by key, that leaves a slot open.
+    package var interruptsNextMove: Bool = false
+    private var openSlot: (slot: Int, servers: [Int])?
 
     /// The usual duration of a call of kubectl, and of a reading of all servers; s.
     private static let callSeconds: Double = 0.2
@@ -43,6 +49,12 @@ package final class SimulatedDriver: RolloutDriver {
         oldSettings = settings
         for case .configure(_, let directive, let value, _) in plan.steps { settings[directive] = value }
         newSettings = settings
+        resharding = plan.movesSlots ? ReshardingTime(model) : nil
+        if !plan.steps.contains(.applyChange), plan.restartsPods {
+            // The plan finishes a paused rollout, so the new templates are there already.
+            for set in sets.indices { control.changeController(ofSet: set) { $0.strategy = .onDelete } }
+            control.useTemplates(old: false)
+        }
     }
 
     package var now: Double { control.elapsedSeconds }
@@ -92,7 +104,10 @@ package final class SimulatedDriver: RolloutDriver {
     }
 
     package func status(of name: String) throws(CallFailure) -> ServerStatus {
-        guard let p = numbers[name], let server = control.server(p) else { throw CallFailure("it is not running") }
+        guard let p = numbers[name], let server = control.server(p) else {
+            let isPending = numbers[name].flatMap(control.pod).map { $0.worker == nil } == true
+            throw CallFailure(isPending ? "its pod finds no worker or no volume" : "it is not running")
+        }
         if running[p]?.generation != server.generation {
             let (lost, settings) = (running[p]?.settings, hasChangedObjects ? newSettings : oldSettings)
             running[p] = (server.generation, settings)
@@ -105,6 +120,13 @@ package final class SimulatedDriver: RolloutDriver {
         status.followsOldAddress = server.followsOldAddress && !server.isInSync
         status.settings = running[p]?.settings ?? [:]
         status.hasAOF = status.settings["appendonly"] == "yes"
+        guard let resharding else { return status }
+        let slots = Double(status.slots.reduce(0) { $0 + $1.count })
+        status.contents.method = MigrationMethod(control.engine(of: p).version)
+        status.contents.slotCounts = control.slotCounts(seenBy: p)
+        status.contents.keys = Int64(slots * resharding.keysPerSlot)
+        status.contents.dataBytes = Int64(slots * resharding.bytesPerSlot)
+        if let openSlot, openSlot.servers.contains(p) { status.contents.openSlots = [openSlot.slot] }
         return status
     }
 
@@ -145,13 +167,31 @@ package final class SimulatedDriver: RolloutDriver {
         case .scale(let workload, let replicas): change(workload) { $0.replicas = replicas }
         case .setStrategy(let workload, let strategy):
             change(workload) { $0.strategy = strategy == nil ? .onDelete : .rollingUpdate(partition: 0) }
+        case .moveSlots(let slots, let source, let target, let method):
+            try move(slots.flatMap(\.self), from: number(source), to: number(target), method)
+        case .finishSlot(let slot, let source, let target):
+            try move([slot], from: number(source), to: number(target), .keyByKey)
         case .applyChange, .revertChange:
-            if hasChangedObjects != (action == .applyChange), plan.restartsPods { control.swapTemplate() }
+            if plan.restartsPods { control.useTemplates(old: action == .revertChange) }
             hasChangedObjects = action == .applyChange
         case .fixSlots, .createCluster, .scaleResource:
             throw CallFailure("this is not simulated: \(action.summary)", isFinal: true)
         }
         control.advance(seconds: Self.callSeconds)
+    }
+
+    private func move(_ slots: [Int], from source: Int, to target: Int, _ method: MigrationMethod) throws(CallFailure) {
+        let count = !interruptsNextMove ? slots.count : method == .keyByKey ? slots.count / 2 : 0
+        let seconds = resharding?.seconds(toMove: count, method, masters: control.slotCounts(seenBy: source).count) ?? 0
+        let servers = [source, target]
+        let generations = servers.map { control.server($0)?.generation }
+        control.advance(seconds: seconds)
+        (reshardingSeconds, interruptsNextMove) = (reshardingSeconds + seconds, false)
+        guard !generations.contains(nil), generations == servers.map({ control.server($0)?.generation }) else {
+            throw CallFailure("a master was away during the move")
+        }
+        control.assignSlots(count, from: source, to: target)
+        openSlot = count < slots.count && method == .keyByKey ? (slots[count], servers) : nil
     }
 
     private func passSettings(to p: Int) {

@@ -21,6 +21,7 @@ mkdir -p "$tools/images"
 micromamba create --yes --quiet --prefix "$tools/conda" --channel conda-forge "${packages[@]}"
 # Valkey's package conflicts with that of Redis.
 micromamba create --yes --quiet --prefix "$tools/valkey" --channel conda-forge valkey-server=9.0.3
+micromamba create --yes --quiet --prefix "$tools/old-redis" --channel conda-forge redis-server=7.2.11
 # conda-forge has no containerd. The image of watch has Debian's kubectl.
 for package in containerd kubernetes-client prometheus; do
     (cd "$tools" && apt-get download -qq $package && dpkg -x "$package"_*.deb $package && rm "$package"_*.deb)
@@ -32,7 +33,9 @@ copy_programs "$tools/images/pause" /usr/bin/sleep
 pack_image "$tools/images/pause" lab/pause:1 '["sleep", "infinity"]'
 copy_programs "$tools/images/redis" "${basics[@]}" /usr/bin/bash "$tools"/conda/bin/redis-{server,cli}
 pack_image "$tools/images/redis" redis:8.8.0 '["redis-server"]'
-# Workers load this image only if a case asks for it.
+# Workers load these two images only if a case asks for them.
+copy_programs "$tools/old-redis/image" "${basics[@]}" /usr/bin/bash "$tools"/old-redis/bin/redis-{server,cli}
+pack_image "$tools/old-redis/image" redis:7.2.11 '["redis-server"]'
 copy_programs "$tools/valkey/image" "${basics[@]}" /usr/bin/bash "$tools"/valkey/bin/valkey-{server,cli}
 pack_image "$tools/valkey/image" valkey/valkey:9.0.3 '["valkey-server"]'
 copy_programs "$tools/images/curl" "${basics[@]}" /usr/bin/curl

@@ -70,7 +70,7 @@ expect_no_downtime() { expect_downtime 0; }
 expect_writes_kept() {
     local key address lost
     cp writes.log acknowledged.log
-    for key in a b c; do
+    for key in a b c ${MORE_KEYS:-}; do
         # Some pods may be on a worker that is off.
         for address in $(list_pods | cut -d' ' -f3); do
             if redis_at "$address" -c SMEMBERS "$key" >stored.log 2>/dev/null; then break; fi

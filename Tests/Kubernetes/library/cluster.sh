@@ -126,7 +126,7 @@ redis() { redis_at "$(address_of "$1")" "${@:2}"; }
 redis_at() (
     [ -z "$password" ] || export REDISCLI_AUTH=$password
     tls=(--tls --cacert "$certificates/tls.crt" --cert "$certificates/tls.crt" --key "$certificates/tls.key")
-    timeout 5 redis-cli ${certificates:+"${tls[@]}"} -e -h "$@" | tr -d '\r'
+    timeout "${reply_seconds:-5}" redis-cli ${certificates:+"${tls[@]}"} -e -h "$@" | tr -d '\r'
 )
 
 # replies POD PATTERN COMMAND...
@@ -170,13 +170,13 @@ is_healthy() {
     local address
     list_pods | head -n "$1" | while read -r _ _ address; do
         redis_at "$address" <<<$'CLUSTER INFO\nINFO replication\nCLUSTER NODES'
-    done | awk -v count="$1" '
+    done | awk -v count="$1" -v shards="${shards:-3}" '
         /^cluster_state:ok/ { ok++ }
         /^master_link_status:up/ { synced++ }
         $8 == "connected" && $3 !~ /fail|handshake|noaddr/ { links++; if ($3 ~ /slave/) replicas++ }
         $8 == "disconnected" { broken++ }
         END {
             agreed = links == count * count && replicas == count * synced && !broken
-            exit !(agreed && ok == count && synced == count - 3)
+            exit !(agreed && ok == count && synced == count - shards)
         }'
 }

@@ -2,10 +2,12 @@
 
   writer.py write LOG SELECTOR TLS  writes to each shard 20 times a second, and logs every acknowledged write
   writer.py downtime LOG FROM TO    prints the seconds in which some shard took no writes
+  writer.py fill COUNT RANGE...     prints a SET for each of COUNT keys that is in these slots, for redis-cli --pipe
 
 SELECTOR selects the pods. TLS is a folder with tls.crt and tls.key, or empty. Any password is in REDISCLI_AUTH.
 A line of the log is "TIME KEY NUMBER": NUMBER was added to the set KEY.
 """
+import binascii
 import itertools
 import os
 import random
@@ -16,7 +18,8 @@ import sys
 import threading
 import time
 
-KEYS = ["b", "c", "a"]  # Slots 3300, 7365 and 15495: one in each third.
+# Slots 3300, 7365 and 15495: one in each third.
+KEYS = ["b", "c", "a", *os.environ.get("MORE_KEYS", "").split()]
 INTERVAL = 0.05
 TIMEOUT = 0.5
 SHORTEST_OUTAGE = 0.25
@@ -45,6 +48,10 @@ def write_forever(key, addresses, tls, log):
         try:
             connection = connection or Connection(redirect or random.choice(list(addresses.values())), tls)
             reply = connection.call("SADD", key, str(number))
+            if reply.startswith("-ASK"):
+                target = Connection(reply.split()[2].rpartition(":")[0], tls)
+                target.call("ASKING")
+                reply = target.call("SADD", key, str(number))
         except OSError:
             reply = ""
         was_redirected = redirect is not None
@@ -90,7 +97,18 @@ def downtime(path, start, end):
     return total
 
 
+def fill(count: int, ranges: list[str]) -> None:
+    ends = [text.split("-") for text in ranges]
+    slots = {slot for end in ends for slot in range(int(end[0]), int(end[-1]) + 1)}
+    for number in range(count):
+        key = b"key:%020d" % number
+        if binascii.crc_hqx(key, 0) % 16384 in slots:
+            sys.stdout.buffer.write(b"*3\r\n$3\r\nSET\r\n$24\r\n%s\r\n$100\r\n%s\r\n" % (key, random.randbytes(100)))
+
+
 if sys.argv[1] == "write":
     write(*sys.argv[2:])
+elif sys.argv[1] == "fill":
+    fill(int(sys.argv[2]), sys.argv[3:])
 else:
     print(f"{downtime(sys.argv[2], float(sys.argv[3]), float(sys.argv[4])):.1f}")

@@ -1,6 +1,5 @@
 import Assessment
 package import Indirection
-package import Kubernetes
 package import Runbook
 package import SystemModel
 
@@ -32,6 +31,8 @@ package struct Proposal: Sendable {
     package internal(set) var steps: [Step]
     /// `--set` options for the effects of its commands, and for changes that no file or server shows.
     package var settings: [String] = []
+    /// It replaces the pods that a paused rollout has left.
+    package var finishesRollout: Bool = false
     /// The servers' names in `layout`; nil if they are not renumbered.
     package let names: [String]?
     /// A condition or a side effect, in sentences; nil if there is none.
@@ -59,16 +60,5 @@ package struct Proposal: Sendable {
             steps[..<before].flatMap(\.shown) + lines(files) + steps[before...].flatMap(\.shown)
             + lines(filesAfterSteps)
         return ServerShell(model).passwordHint(for: all) + all
-    }
-}
-
-extension StatefulSet {
-    /// The controller replaces every pod after a change of the template.
-    package var rollsOutByItself: Bool {
-        switch updateStrategy {
-        case .onDelete: false
-        case .rollingUpdate(let partition): partition == 0
-        default: true
-        }
     }
 }

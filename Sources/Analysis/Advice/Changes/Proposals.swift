@@ -52,7 +52,7 @@ struct Proposals {
 
     private var nextRepair: Proposal? {
         Repair(model)?.proposal ?? reconnectedServers ?? acceptedWrites ?? runningServers ?? finishedMigrations
-            ?? failoverAllowed ?? workingReplicas
+            ?? failoverAllowed ?? workingReplicas ?? finishedRollout
     }
 
     var situations: Situations { state.situations }

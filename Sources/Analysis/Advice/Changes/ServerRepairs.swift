@@ -1,4 +1,5 @@
 import Assessment
+import Kubernetes
 import RedisCluster
 import Runbook
 import SystemModel
@@ -18,6 +19,23 @@ extension Proposals {
                 .manual("check that no resharding is running: the next command moves the remaining keys"),
                 shell.finishMigrations(from: first),
             ])
+    }
+
+    /// Nil unless some pods have an older revision, and the new one can take their data.
+    var finishedRollout: Proposal? {
+        let format = model.dataFormat
+        guard !model.outdatedPods.isEmpty, let pods = model.kubernetes, pods.resource == nil,
+            pods.login.obstacle(toRunning: Proposal.Kind.handoverCommands) == nil,
+            model.outdatedPods.values.allSatisfy({ format.readsRDB(of: $0.dataFormat) && $0.files.identity >= .worker })
+        else { return nil }
+        var fix = Proposal(
+            kind: .connection,
+            title: "Finish the rollout, which has not replaced \(Phrase.count(model.outdatedPods.count, "pod"))",
+            layout: model.configured { $0.finishRollout() },
+            steps: [.hint("replace each outdated pod, after a CLUSTER FAILOVER if it is a master")],
+            condition: "If your manifests set a partition, remove it there too.")
+        fix.finishesRollout = true
+        return fix
     }
 
     /// Nil unless a server is over its `maxmemory` or can't save.

@@ -54,7 +54,7 @@ package struct LimitForecast: Sendable {
     }
 
     /// The first month in which a condition holds; 0 if it does today, even if a shrinking workload ends it later.
-    private static func firstMonth(where holds: (Double) -> Bool) -> Double? {
+    package static func firstMonth(where holds: (Double) -> Bool) -> Double? {
         Bisection.first(in: 1...(longest + 1), within: precision) { holds($0 - 1) }.map { $0 - 1 }
     }
 }

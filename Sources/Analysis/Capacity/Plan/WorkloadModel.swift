@@ -35,6 +35,14 @@ package struct WorkloadModel: Sendable {
     private var directives: SizingDirectives { workload.directives }
     private var masters: Double { Double(max(1, capacity.model.shape.masters)) }
 
+    /// Infinite without a limit.
+    package var maxmemory: Double { directives.maxMemory > 0 ? directives.maxMemory : .infinity }
+
+    /// The most `used_memory` that `maxmemory` and the memory limit allow.
+    package var room: Double {
+        min(maxmemory, (capacity.site.memoryLimit ?? .infinity) / workload.demand.server.fragmentation)
+    }
+
     /// The dataset is assumed to fill the memory limit, so that limit can't also be tested with it.
     package var isSizedByMemoryLimit: Bool {
         let resident = directives.maxMemory * workload.demand.server.fragmentation
@@ -118,9 +126,8 @@ package struct WorkloadModel: Sendable {
         var amounts = workload.demand
         let load = capacity.model.environment.load
         amounts.writes.value = (load > 0 ? load : SystemModel.defaultLoad) * masters
-        let maxMemory = directives.maxMemory > 0 ? directives.maxMemory : .infinity
         return filled(amounts) {
-            $0.memory.used > maxMemory || $0.steady > capacity.site.memoryLimit ?? .infinity || isTooSlow($0)
+            $0.memory.used > maxmemory || $0.steady > capacity.site.memoryLimit ?? .infinity || isTooSlow($0)
         }
     }
 

@@ -26,6 +26,7 @@ package struct Rollout {
         guard !order.isEmpty else { return nil }
         restarted = order.count
         var model = loaded.model
+        for pod in order { model.outdatedPods[deployment.roster.name(of: pod)] = nil }
         let roles = model.evidence.roles
         model.evidence.roles = RoleKnowledge(
             .assumed, knowsShards: roles.knowsShards, knowsReplicas: roles.knowsReplicas)
@@ -49,13 +50,7 @@ package struct Rollout {
     /// The pods in the order in which they are replaced.
     private static func order(_ roster: PodRoster, _ isChanged: (StatefulSet) -> Bool) -> [Int] {
         roster.sets.enumerated().filter { isChanged($0.element) }.flatMap { index, set -> [Int] in
-            let lowest =
-                switch set.updateStrategy {
-                case .onDelete: set.replicas
-                case .recreate: 0
-                case .rollingUpdate(let partition): min(max(0, partition), set.replicas)
-                }
-            return (lowest..<set.replicas).reversed().map { roster.number(set: index, ordinal: $0) }
+            set.replacedOrdinals.reversed().map { roster.number(set: index, ordinal: $0) }
         }
     }
 

@@ -10,9 +10,9 @@ struct DiffCommand: ParsableCommand {
         abstract: "Compare two versions of a cluster's files and show what gets worse or better.",
         usage: "rehearse diff <old> <new> [--on <file> ...] [<options>]",
         discussion: """
-            Lists new and resolved findings, events that get worse or better, and the change over a year, as Markdown
-            for a pull request. With --on, both versions of the manifests are applied to a dump of the running cluster,
-            and the cluster is simulated after the rollout. With --chart, OLD and NEW are values files.
+            Shows what merging costs, and then the findings, events, sizes and the year that change, as Markdown for a
+            pull request. With --on, both versions of the manifests are applied to a dump of the running cluster, and
+            --patch writes a plan that makes the change safely. With --chart, OLD and NEW are values files.
 
               rehearse diff main.yaml pr.yaml --on dump.yaml --on nodes.txt --fail-on worse
               rehearse diff --chart charts/redis old-values.yaml new-values.yaml --on dump.yaml --on nodes.txt
@@ -21,8 +21,6 @@ struct DiffCommand: ParsableCommand {
               rehearse diff cluster.yaml fix                     # a folder written by --patch
               rehearse main.yaml -o json > main.json && rehearse diff main.json mine.yaml
             """.reflowed)
-
-    enum Threshold: String, ExpressibleByArgument, CaseIterable { case worse }
 
     @OptionGroup var options: StudyArguments<GateFormats>
 
@@ -35,8 +33,28 @@ struct DiffCommand: ParsableCommand {
     @Option(
         name: .customLong("fail-on"),
         help: ArgumentHelp(
-            "Exit with 2 if anything gets worse, and with 3 if that is undecided.", valueName: "worse"))
-    var failOn: Threshold?
+            "Exit with 2 if anything gets worse or the rollout does harm (worse), or if the rollout has more downtime "
+                + "than a limit (rollout:5s), and with 3 if that is undecided. Comma-separated.",
+            valueName: "conditions"), completion: .list(["worse", "rollout:1s"]))
+    var failOn: [String] = []
+
+    @Option(
+        help: ArgumentHelp(
+            "Accept the risk of an event. rolling-restart also covers the keys that the rollout loses. Repeatable.",
+            valueName: "id[: reason]"))
+    var accept: [String] = []
+
+    @Option(
+        help: ArgumentHelp(
+            "A policy file, for its accept and vouch lines and its limit for a rollout.", valueName: "file"),
+        completion: .file())
+    var policy: String?
+
+    @OptionGroup var patch: PatchOptions
+
+    @Option(
+        help: ArgumentHelp("The number of shards after the plan. (default: from the number of pods)", valueName: "n"))
+    var shards: Int?
 
     @Flag(help: "Assume nothing: if either input lacks the servers' health or settings, its verdicts are undecided.")
     var strict = false
@@ -47,6 +65,9 @@ struct DiffCommand: ParsableCommand {
     @OptionGroup var work: WorkOption
 
     func validate() throws {
+        if let shards, shards < 1 || patch.folder == nil {
+            throw ValidationError("--shards needs a positive number, and --patch FOLDER")
+        }
         let words = options.system.words
         let comparesWithDump = words.count == 1 && !on.isEmpty
         guard words.count == 2 || comparesWithDump else {
@@ -59,7 +80,8 @@ struct DiffCommand: ParsableCommand {
         }
     }
 
-    private func answer() throws -> DiffResult {
+    private func answer() throws -> (result: DiffResult, folder: ChangeFolder?) {
+        let gate = try DiffGate(failOn: failOn, accept: accept, policy: policy)
         let system = options.system
         let shared = try ClusterInput(
             on.map(ShippedModels.path), overrides: system.overrides, demand: system.demand.file,
@@ -69,7 +91,8 @@ struct DiffCommand: ParsableCommand {
         defer { work.report(values) }
         var survey = DiffSurvey(
             values, sides: chart == nil ? system.words.map(ShippedModels.path) : system.words)
-        (survey.chart, survey.isStrict, survey.isGate) = (chart, strict, failOn != nil)
+        (survey.chart, survey.isStrict, survey.gate) = (chart, strict, gate)
+        (survey.makesPlan, survey.shards) = (patch.folder != nil, shards)
         do { return try survey.answer() } catch is Interrupted {
             Console.error("interrupted before both sides were simulated: there is nothing to compare")
             throw ExitCode(Interruption.exitStatus)
@@ -77,15 +100,27 @@ struct DiffCommand: ParsableCommand {
     }
 
     func run() throws {
-        let result = try answer()
+        let (result, folder) = try answer()
         if options.output.output.format.isText {
             let stream = ResultStream()
             for line in result.markdown { stream.line(line) }
             stream.flush()
             try options.output.reporting.writer()?.write(result)
         } else {
-            try options.output.emit(result) { _, stream in stream.write(JUnit.text(of: result.conditions)) }
+            try options.output.emit(result) { _, stream in
+                stream.write(JUnit.text(of: result.gate?.conditions ?? result.conditions))
+            }
+        }
+        let refusal = result.clusters.compactMap(\.noPlan).first
+        if let path = patch.folder {
+            let reason = refusal ?? (result.gone.isEmpty ? "no server changes" : "the change deletes the cluster")
+            Console.error(try folder?.write(to: path) ?? "--patch: nothing was written: \(reason)")
+        }
+        for condition in result.gate?.conditions ?? [] where condition.id == "rollout" && condition.verdict != .passed {
+            Console.error(
+                "\(condition.verdict.rawValue): the rollout may have \(condition.allowed). \(condition.found)")
         }
         try ExpectationStatus.check(result.gate?.conditions ?? [])
+        if refusal != nil { throw ExitCode.failure }
     }
 }

@@ -43,6 +43,20 @@ package struct StatefulSet: Sendable, Equatable {
     /// Its name for kubectl, such as `statefulset/redis`.
     package var resource: String { "\(controller == .deployment ? "deployment" : "statefulset")/\(name)" }
 
+    /// The pods that its controller replaces after a change of the template.
+    package var replacedOrdinals: Range<Int> {
+        switch updateStrategy {
+        case .onDelete: 0..<0
+        case .recreate: 0..<replicas
+        case .rollingUpdate(let partition): min(max(0, partition), replicas)..<replicas
+        }
+    }
+
+    package var rollsOutByItself: Bool { replacedOrdinals.count == replicas }
+
+    /// `apply` can replace all its pods in an order of its own. A partition is the user's wish to keep some.
+    package var isSteerable: Bool { controller != .deployment && (rollsOutByItself || updateStrategy == .onDelete) }
+
     package init(
         namespace: String = "default", name: String, uid: String = "", replicas: Int = 1,
         selector: LabelSelector = LabelSelector(), serviceName: String = "",

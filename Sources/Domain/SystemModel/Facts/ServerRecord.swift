@@ -81,8 +81,11 @@ package struct ServerRecords: Sendable, Equatable {
 }
 
 extension SystemModel {
-    /// The common configuration with the server's own directives applied.
-    package func conf(of server: Int) -> RedisConf {
+    /// The common configuration with the server's own directives applied. An outdated pod has its own.
+    package func conf(of server: Int) -> RedisConf { outdatedRevision(of: server)?.conf ?? updatedConf(of: server) }
+
+    /// The same once the server's pod has the current template.
+    package func updatedConf(of server: Int) -> RedisConf {
         var own = conf
         for (name, fact) in servers[server].directives { _ = RedisDirective.named(name)?.take(&own, fact.value) }
         return own
@@ -99,6 +102,15 @@ extension SystemModel {
     package mutating func setEverywhere(_ directive: String, to value: String) {
         _ = RedisDirective.named(directive)?.take(&conf, value)
         for server in 0..<shape.nodes { servers[server].directives[directive] = nil }
+        setOnOutdatedPods(directive, to: value)
+    }
+
+    package mutating func setOnOutdatedPods(_ directive: String, to value: String) {
+        outdatedPods = outdatedPods.mapValues { revision in
+            var revision = revision
+            _ = RedisDirective.named(directive)?.take(&revision.conf, value)
+            return revision
+        }
     }
 
     /// Why a server refuses writes as a master, now or after a promotion.

@@ -92,3 +92,14 @@ package struct ImageVersion {
         return Self.engine(product, written).engine == engine
     }
 }
+
+extension SystemModel {
+    /// The rules of early releases are named after the last of them, which need not be the one that the user runs.
+    var engineName: String {
+        let image = ImageVersion(of: versionName)
+        guard engine.version.lastRelease != nil, image.agrees(with: engine), let written = image.written else {
+            return engine.rawValue
+        }
+        return "\(engine.version.product.rawValue):\(written)"
+    }
+}

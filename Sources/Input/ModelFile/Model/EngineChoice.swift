@@ -9,6 +9,17 @@ import SystemModel
 struct EngineChoice {
     private(set) var engine: Engine
 
+    /// Some pod runs another version than its template names. A stated or reported engine is then that of the pods.
+    static func isChanging(_ container: Container, of set: StatefulSet, in manifests: ManifestSet) -> Bool {
+        let pods = manifests.objects.pods.filter { $0.namespace == set.namespace && set.ordinal(ofPod: $0.name) != nil }
+        let images = Set(pods.flatMap(\.spec.containers).filter { $0.name == container.name }.map(\.image))
+        let wanted = ImageVersion(of: container.image)
+        return wanted.written != nil
+            && images.subtracting([""]).map(ImageVersion.init).contains {
+                $0.product != wanted.product || $0.written != wanted.written
+            }
+    }
+
     /// - Parameter otherwise: the engine for containers without an image.
     init(
         of container: Container, in manifests: ManifestSet, otherwise: Engine, _ log: DiagnosticLog,
@@ -42,8 +53,8 @@ struct EngineChoice {
                 instead: "validate the forecasts against your servers")
         } else if let (version, source) = server.statedVersion {
             guard !isExact else {
-                let releases = engine.version.lastRelease == nil ? "" : ", which covers releases up to that one"
-                notes.assume("engine", "\(engine.rawValue)\(releases), according to \(PrintableText.line(of: source))")
+                let name = engine.version.lastRelease == nil ? engine.rawValue : "\(server.product.rawValue):\(version)"
+                notes.assume("engine", "\(name), according to \(PrintableText.line(of: source))")
                 return
             }
             notes.warn(

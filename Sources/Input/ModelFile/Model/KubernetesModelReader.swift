@@ -57,7 +57,7 @@ struct KubernetesModelReader {
         else { return nil }
         remarkOnChoice(of: sets, choice)
         let leading = sets.firstIndex { SetRole.roleHint(by: $0)?.role == .master } ?? 0
-        resolveEngine(containers[leading])
+        resolveEngine(containers[leading], of: sets[leading])
         let count = sets.reduce(0) { $0 + $1.replicas }
         var pods = zip(sets, containers).map { PodConfigurationReader(choice, $0, $1, file.engine, ofAll: count) }
         for index in pods.indices { pods[index].read(overrides) }
@@ -338,8 +338,8 @@ struct KubernetesModelReader {
         }
     }
 
-    private mutating func resolveEngine(_ container: Container) {
-        guard !file.engineIsGiven else { return }
+    private mutating func resolveEngine(_ container: Container, of set: StatefulSet) {
+        guard !file.engineIsGiven || EngineChoice.isChanging(container, of: set, in: manifests) else { return }
         file.engine = EngineChoice(of: container, in: manifests, otherwise: file.engine, log, &notes).engine
     }
 

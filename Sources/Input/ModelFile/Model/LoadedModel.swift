@@ -45,7 +45,7 @@ package struct LoadedModel: Sendable {
     let sizeConflicts: [Diagnostic]
 
     /// Findings that need information which the model does not keep.
-    package let readersFindings: [Finding]
+    package private(set) var readersFindings: [Finding]
     /// The source lines of findings.
     @Indirect package private(set) var places: FindingPlaces
     /// Names of the directives that are set explicitly.
@@ -64,6 +64,10 @@ package struct LoadedModel: Sendable {
         all += conf.notes
         self.sizeConflicts = sizeConflicts
         warnings = all.warnings
+        var model = model
+        func value(_ name: String) -> String? { conf.others.last { $0.name == name }?.arguments.first?.lowercased() }
+        model.formatOptions.writesPlainAOF = value("aof-use-rdb-preamble") == "no"
+        model.formatOptions.triesNewerFiles = value("rdb-version-check") == "relaxed"
         self.model = model
         let own = directory.scenarios
         let spread = Self.spread(model)
@@ -93,6 +97,13 @@ package struct LoadedModel: Sendable {
         assumed = all.assumed + ModelInterpretation.defaults(of: model)
         guessed = ModelInterpretation.guesses(of: model)
         ignored = all.ignored + directory.unread
+    }
+
+    /// The same files after a plan has given every pod a role, and has removed the others from the cluster.
+    package func resharded(as situation: Situation) -> LoadedModel {
+        var loaded = replacingModel(by: model.resharded(as: situation))
+        loaded.readersFindings.removeAll { ["scaled-up", "scaled-down"].contains($0.rule) }
+        return loaded
     }
 
     /// The same files, with the cluster in another state.

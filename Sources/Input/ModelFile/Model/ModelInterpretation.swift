@@ -15,7 +15,7 @@ enum ModelInterpretation {
         lines.append(
             CheckReport.Line(
                 "cluster",
-                "\(shape.displayName), \(model.engine.rawValue)"
+                "\(shape.displayName), \(model.engineName)"
             ))
         lines += created(model)
         return lines + directives(conf, model.engine) + sizingDirectives(conf)

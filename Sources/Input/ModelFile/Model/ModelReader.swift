@@ -104,7 +104,8 @@ package enum ModelReader {
     }
 
     private static func readKubernetes(
-        _ directory: ModelDirectory, _ file: EnvironmentFile, _ overrides: [Override], _ log: DiagnosticLog
+        _ directory: ModelDirectory, _ file: EnvironmentFile, _ overrides: [Override], _ log: DiagnosticLog,
+        readsRevisions: Bool = true
     ) -> LoadedModel? {
         var reader = KubernetesModelReader(directory, file, overrides, log: log)
         guard let (deployment, shape) = reader.read() else {
@@ -146,6 +147,9 @@ package enum ModelReader {
         InputAccount(model, directory).close(&model, &notes)
         let editable = EditableObjects(directory, reader.manifests, deployment)
         directory.refuseUnrendered(beside: editable, log)
+        OutdatedPods(directory, deployment.roster, among: readsRevisions ? editable.listed : []).describe(in: &model) {
+            readKubernetes($0, file, overrides, DiagnosticLog(), readsRevisions: false)?.model
+        }
         for outcome in directory.outcomes { outcome.apply(to: &model, in: editable.namespace, log) }
         if model.evidence.hasStaleAddresses, let stale = reader.staleAddresses { notes += stale.notes(RedisCLI(model)) }
         notes +=

@@ -30,6 +30,8 @@ package struct PatchOutcome: Sendable {
     private var servers: [Server] = []
     /// In the syntax of `--set`.
     private(set) var settings: [String] = []
+    /// The pods that a paused rollout had left get the current template.
+    private var updatedPods: [String] = []
     private var place = Place.option("--patch")
 
     /// - Parameter after: nil if its placement is only an example.
@@ -39,6 +41,7 @@ package struct PatchOutcome: Sendable {
         (original, self.settings) = ((names, loaded.editable.namespace), settings)
         guard let after else { return }
         growth = ClusterGrowth(from: before, to: after)
+        if after.outdatedPods.isEmpty { updatedPods = before.outdatedPods.keys.sorted() }
         let old = before.nodes
         for node in after.nodes {
             if let known = old.first(where: { $0.name == node.name }) {
@@ -66,6 +69,8 @@ package struct PatchOutcome: Sendable {
         if isSame, !servers.contains(where: \.isRepaired) { servers = [] }
     }
 
+    var finishesRollout: Bool { !updatedPods.isEmpty }
+
     var repairedServers: [String] { servers.filter(\.isRepaired).map(\.name) }
 
     // MARK: As YAML
@@ -90,6 +95,7 @@ package struct PatchOutcome: Sendable {
         return [
             ("settings", settings.map(Fragment.string)), ("newWorkers", newWorkers),
             ("uncordoned", uncordoned.map(Fragment.string)), ("servers", lines),
+            ("updatedPods", updatedPods.map(Fragment.string)),
         ] + growth.lists
     }
 
@@ -100,6 +106,7 @@ package struct PatchOutcome: Sendable {
         place = cluster?.place ?? fields.node.place
         settings = list("settings").compactMap(\.text)
         growth = ClusterGrowth(list: list)
+        updatedPods = list("updatedPods").compactMap(\.text)
         uncordoned = list("uncordoned").compactMap(\.text)
         workers = list("newWorkers").map { node in
             let labels = node["labels"].map(Fragment.init)?.entries ?? []
@@ -136,6 +143,7 @@ package struct PatchOutcome: Sendable {
             if newPods > 0 { deployment.addVolumes(newPods) }
             model.deployment = .kubernetes(deployment)
         }
+        if finishesRollout { model.finishRollout() }
         guard !servers.isEmpty else { return }
         let known = model.shape.nodes
         var names = (0..<known).map(model.name(ofProcess:))

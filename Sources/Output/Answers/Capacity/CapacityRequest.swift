@@ -43,6 +43,7 @@ package struct CapacityRequest {
             breakingPoints: loaded.isTooLargeToSimulate ? [] : breakingPoints(of: loaded.model))
         var result = report.result
         (result.breakingPoints, result.notes) = (report.eventLimits, report.notes)
+        result.cures = CapacityCures(report)?.all
         if input.host.isInterrupted { result.interrupted = true }
         let conditions = report.headline.conditions
         if isGate { result.gate = .init(conditions) }

@@ -1,4 +1,6 @@
+import Assessment
 import Availability
+import Capacity
 import Findings
 import ModelFile
 import Survival
@@ -12,10 +14,13 @@ struct DiffSide {
     var year: YearForecast?
     /// Findings besides those of the model.
     var findings: [Finding] = []
+    var limits: [LimitForecast] = []
 }
 
 extension DiffSide {
-    init(_ report: OverviewReport) { self.init(overview: report.overview, loaded: report.loaded, year: report.year) }
+    init(_ report: OverviewReport) {
+        self.init(overview: report.overview, loaded: report.loaded, year: report.year, limits: report.limits)
+    }
 }
 
 /// The differences between two versions of a cluster: in events, in findings and over a year.
@@ -24,13 +29,17 @@ struct ClusterDiff {
     /// Possible regressions that the input can't decide.
     var unknown: [String] = []
     var notes: [String] = []
-    var restartsPods = false
+    var affectsServers: Bool?
+    var rollout: RolloutResult?
+    private let gate: DiffGate
+    private var sizes: [DiffResult.Size]
     private let name: String
     private let events: OverviewDifference
     private var findings: FindingChanges?
     private var year: [DiffResult.YearFigure]
 
-    init(from old: DiffSide, to new: DiffSide) {
+    init(from old: DiffSide, to new: DiffSide, gate: DiffGate) {
+        (self.gate, sizes) = (gate, DiffResult.Size.all(from: old, to: new))
         name = new.overview.name
         events = OverviewDifference(from: old.overview, to: new.overview)
         changes = events.changes
@@ -39,6 +48,8 @@ struct ClusterDiff {
             unknown.append("A saved overview has no findings, so they are not compared: pass the cluster's files.")
             return
         }
+        let names = [before, after].map { Set($0.editable.workloads.map(\.name)) }
+        if !names[0].isDisjoint(with: names[1]), before.model.defect == nil { affectsServers = false }
         findings = FindingChanges(from: before, to: after, more: (old.findings, new.findings))
         if ClusterState(after.model).hasUnknownConfiguration, !after.startsServers(like: before) {
             let reason = after.model.evidence.unreadConfiguration.first.map { " (\($0))" } ?? ""
@@ -47,7 +58,8 @@ struct ClusterDiff {
                     + "variables or files differ.")
         }
         let known = before.model.evidence.unread.map(\.clause)
-        for item in after.model.evidence.unread where !known.contains(item.clause) {
+        for item in after.model.evidence.unread
+        where !known.contains(item.clause) && gate.vouching.vouched[item.id] == nil {
             unknown.append("The change adds something that is not understood, at \(item.location): \(item.clause).")
         }
         if findings?.losesPDB == true { discountDrains() }
@@ -65,6 +77,17 @@ struct ClusterDiff {
         notes.append("Drains no longer wait for a PodDisruptionBudget. That does not count as better.")
     }
 
+    /// - Parameter study: nil if there is nothing to roll out.
+    mutating func addMerge(_ study: MergeStudy?, _ effort: Effort) throws(Interrupted) {
+        guard let study else { return }
+        let result = try study.result(effort)
+        (affectsServers, rollout) = (true, result)
+        unknown += study.doubts
+        guard result.harms.contains(where: { $0.id == .unownedSlots }) else { return }
+        (changes, year, sizes) = ([], [], [])
+        notes.append("The events are not compared, because the cluster is down after this change.")
+    }
+
     func isWorse(_ id: String) -> Bool { changes.contains { $0.id == id && $0.verdict == .worse } }
 
     var result: DiffResult.Cluster {
@@ -75,7 +98,12 @@ struct ClusterDiff {
         cluster.newFindings = findings?.added.map(\.inResults)
         cluster.resolvedFindings = findings?.resolved.map(\.inResults)
         (cluster.year, cluster.unknown, cluster.notes) = (year, unknown, notes)
-        cluster.headline = "\(name): \(cluster.summary(restartsPods: restartsPods))."
+        for (index, change) in cluster.changes.enumerated() where change.verdict == .worse {
+            cluster.changes[index].accepted = gate.reason(forAccepting: change.id)
+        }
+        (cluster.affectsServers, cluster.rollout) = (affectsServers, rollout.map(gate.accepting))
+        cluster.sizes = sizes.isEmpty ? nil : sizes
+        cluster.headline = "\(name): \(cluster.summary)."
         return cluster
     }
 }

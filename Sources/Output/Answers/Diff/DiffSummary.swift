@@ -1,22 +1,33 @@
+import Foundation
 import Wording
 
 /// The headline and the gate of `rehearse.diff/v1`.
 extension DiffResult.Cluster {
     /// Regressions first, in one line.
-    package func summary(restartsPods: Bool) -> String {
-        let others = Self.counts(newFindings, of: [.problem, .warning], "new") + yearPhrases(.worse, "rises")
+    var summary: String {
+        let subject = rollout?.atNextRestart == true ? "the next restart" : "the rollout"
+        let harm = harms.prefix(1).map { "\(subject) \($0.words.prefix { $0 != "(" }.trimmingCharacters(in: [" "]))" }
+        let limits = exceededLimits.isEmpty ? [] : ["\(Phrase.count(exceededLimits.count, "limit")) exceeded"]
+        let others =
+            harm + limits + Self.counts(newFindings, of: [.problem, .warning], "new") + yearPhrases(.worse, "rises")
         let regressions = others + eventPhrases(.worse, "WORSE")
         let doubts = (unknown ?? []).isEmpty ? [] : ["\(Phrase.count(unknown?.count ?? 0, "point")) undecided"]
         let gains =
             eventPhrases(.better, "better") + Self.counts(resolvedFindings, of: [.problem, .warning], "resolved")
             + yearPhrases(.better, "falls")
         guard !(regressions + gains).isEmpty else {
-            let isSame = !restartsPods && (newFindings ?? []).isEmpty && (resolvedFindings ?? []).isEmpty
+            let isSame =
+                affectsServers != true && sizes == nil && changes.isEmpty && (newFindings ?? []).isEmpty
+                && (resolvedFindings ?? []).isEmpty
             let verdict = isSame ? "nothing changes" : "nothing gets worse or better"
             return doubts.isEmpty ? verdict : "\(verdict) as far as is known, \(doubts[0])"
         }
         return (others.isEmpty ? "" : "WORSE: ") + (regressions + doubts + gains).joined(separator: ", ")
     }
+
+    private var harms: [RolloutResult.Damage] { rollout?.harms.filter { $0.accepted == nil } ?? [] }
+
+    private var exceededLimits: [DiffResult.Size] { sizes?.filter { $0.verdict == .worse } ?? [] }
 
     private static func counts(
         _ findings: [CheckResult.Finding]?, of severities: [CheckResult.Finding.Severity], _ word: String
@@ -28,7 +39,7 @@ extension DiffResult.Cluster {
     }
 
     private func eventPhrases(_ direction: DiffResult.Change.Direction, _ word: String) -> [String] {
-        let count = changes.count { $0.verdict == direction }
+        let count = changes.count { $0.verdict == direction && $0.accepted == nil }
         return count == 0 ? [] : ["\(Phrase.count(count, "event")) \(count == 1 ? "gets" : "get") \(word)"]
     }
 
@@ -43,10 +54,12 @@ extension DiffResult.Cluster {
         {
             OverviewResult.Condition(id: id, cluster: name, verdict: verdict, found: found, allowed: "no regression")
         }
-        var all = (newFindings ?? []).filter { $0.severity != .note }.map { finding in
+        var all = harms.map { condition($0.id.rawValue, .failed, "the rollout \($0.words)") }
+        all += exceededLimits.map { condition($0.id, .failed, "the \($0.words) needs \($0.after)") }
+        all += (newFindings ?? []).filter { $0.severity != .note }.map { finding in
             condition("finding", .failed, "new \(finding.severity.rawValue): \(finding.object): \(finding.finding)")
         }
-        for change in changes where change.verdict == .worse {
+        for change in changes where change.verdict == .worse && change.accepted == nil {
             let found = "\(change.words): \(change.before) before, \(change.after) after"
             all.append(condition(change.id, change.becomesUndecided == true ? .undecided : .failed, found))
         }

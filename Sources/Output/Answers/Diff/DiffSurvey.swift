@@ -4,6 +4,7 @@ import Foundation
 import JSON
 import Kubernetes
 import ModelFile
+import Rollouts
 import SavedText
 import SystemModel
 
@@ -17,28 +18,34 @@ package struct DiffSurvey {
         var overviews: [OverviewResult] = []
         /// Nil if the input shows the roles.
         var roles: RoleSource?
+        var folder: ChangeFolder?
     }
 
     /// The input of the options has the files that both sides share.
     private(set) var options: StudyOptions
     /// The old and the new version. If there is only the new one, it is compared with the shared files.
-    private let sides: [String]
+    let sides: [String]
     /// With a chart, each side is a values file, which overrides those of the chart.
     package var chart: ChartSource?
     package var isStrict = false
-    package var isGate = false
+    package var gate = DiffGate()
+    package var makesPlan: Bool = false
+    /// The number of shards after the plan; nil if it follows from the number of pods.
+    package var shards: Int?
 
     package init(_ options: StudyOptions, sides: [String]) { (self.options, self.sides) = (options, sides) }
 
-    package func answer() throws -> DiffResult {
+    package func answer() throws -> (result: DiffResult, folder: ChangeFolder?) {
         var survey = self
+        survey.chart?.files = options.input.files
         let paths = try sides.map { side in
             guard var chart else { return side }
             chart.valuesFiles.append(side)
             _ = try survey.options.input.render(chart, beside: options.input.paths)
             return chart.word
         }
-        return result(of: try survey.comparison(of: paths))
+        let comparison = try survey.comparison(of: paths)
+        return (result(of: comparison), comparison.folder)
     }
 
     private func result(of comparison: DiffSurvey.Comparison) -> DiffResult {
@@ -48,14 +55,15 @@ package struct DiffSurvey {
         var result = DiffResult(
             format: DiffResult.format, version: ResultHeader.currentVersion, roles: comparison.roles,
             command: ResultEnvelope.command(
-                "diff", sides + on.flatMap { ["--on", $0] } + options.input.demandOption, options.input.overrides)
+                "diff", sides + on.flatMap { ["--on", $0] } + options.input.demandOption + gate.arguments,
+                options.input.overrides)
                 + chart,
             seed: UInt64(options.seed), replications: overviews.map(\.replications).min() ?? options.runCount,
             old: sides.count == 2 ? sides[0] : on[0], new: sides[sides.count - 1],
             answer: (comparison.clusters.map { "\($0.headline) \($0.rest)" } + gone).joined(separator: " "),
             clusters: comparison.clusters, gone: comparison.gone, added: comparison.added,
             basis: ResultBasis(joining: overviews.compactMap { $0.basis.provenance(command: $0.command) }))
-        if isGate { result.gate = .init(result.conditions) }
+        result.gate = gate.judge(result)
         return result
     }
 
@@ -63,19 +71,33 @@ package struct DiffSurvey {
         let live = options.input.paths
         var (old, new) = (Array(words.dropLast()), Array(words.suffix(1)))
         let saved = try [old, new].map { try $0.first.flatMap(Self.savedOverview) }
-        if saved[0] == nil, new.allSatisfy(PatchIndex.isPatch) {
+        let plan = ChangeFolder.plan(in: new[0])
+        let isChange = plan?.change?.manifests == [ChangeFolder.manifestName] && !PatchIndex.isPatch(new[0])
+        if isChange { new = ["\(new[0])/\(ChangeFolder.manifestName)"] }
+        let isPatch = new.allSatisfy(PatchIndex.isPatch)
+        if saved[0] == nil, isPatch {
             // Only over its cluster does a patch show its new workers and roles.
             new = old + new
         } else if saved.allSatisfy({ $0 == nil }),
-            let change = try PlannedChange(on: options.input.forReader, old: old, new: new)
+            let change = try PlannedChange(on: options.input.forReader, old: old, new: new, isPartial: isChange)
         {
-            return try RolloutSurvey(change: change, survey: self).comparison()
+            return try RolloutSurvey(change: change, survey: self, plan: isChange ? plan : nil).comparison()
+        }
+        guard !makesPlan else {
+            throw UsageError(
+                "--patch needs new manifests and the running cluster: rehearse diff OLD NEW --on DUMP --on NODES")
         }
         let sides = try [(old, new, saved[0], saved[1]), (new, old, saved[1], saved[0])].map { own, other, kept, peer in
             try kept.map { ($0, $0.clusters.map { DiffSide(overview: $0) }) }
                 ?? side(live + own, comparedWith: peer == nil ? live + other : nil)
         }
-        var comparison = Self.pairing(sides[0].1, sides[1].1)
+        var comparison = try pairing(sides[0].1, sides[1].1) { diff, before, after in
+            guard !isPatch, !after.isOtherDump(than: before) else {
+                (diff.affectsServers, diff.rollout) = (nil, plan.map(RolloutResult.init))
+                return
+            }
+            try diff.addMerge(MergeStudy(from: before, to: after), options.effort())
+        }
         comparison.overviews = sides.map(\.0)
         comparison.roles = Self.roles(
             query: (sides[1].1 + sides[0].1).lazy.compactMap(\.overview.roles.query).first,
@@ -83,15 +105,22 @@ package struct DiffSurvey {
         return comparison
     }
 
-    private static func pairing(_ old: [DiffSide], _ new: [DiffSide]) -> Comparison {
+    private func pairing(
+        _ old: [DiffSide], _ new: [DiffSide], addRollout: (inout ClusterDiff, LoadedModel, LoadedModel) throws -> Void
+    ) throws -> Comparison {
         // If each side has one cluster, they are the same cluster, regardless of folder names.
         let isOne = old.count == 1 && new.count == 1
         func twin(of side: DiffSide, in others: [DiffSide]) -> DiffSide? {
             others.first { isOne || $0.overview.name == side.overview.name }
         }
+        let clusters = try new.compactMap { after -> DiffResult.Cluster? in
+            guard let before = twin(of: after, in: old) else { return nil }
+            var diff = ClusterDiff(from: before, to: after, gate: gate)
+            if let old = before.loaded, let new = after.loaded { try addRollout(&diff, old, new) }
+            return diff.result
+        }
         return Comparison(
-            clusters: new.compactMap { after in twin(of: after, in: old).map { ClusterDiff(from: $0, to: after).result }
-            },
+            clusters: clusters,
             gone: old.filter { twin(of: $0, in: new) == nil }.map(\.overview.name),
             added: new.filter { twin(of: $0, in: old) == nil }.map(\.overview.name))
     }
@@ -111,7 +140,7 @@ package struct DiffSurvey {
         var side = options
         side.input.paths = paths
         var survey = OverviewSurvey(options: side, scope: .events)
-        survey.isStrict = isStrict
+        (survey.isStrict, survey.gate) = (isStrict, gate.vouching)
         return survey
     }
 

@@ -1,7 +1,9 @@
+import Assessment
 import Dataset
 import Findings
 import Kubernetes
 import ModelFile
+import Rollouts
 import Survival
 import SystemModel
 import Wording
@@ -13,6 +15,10 @@ import Wording
 struct RolloutSurvey {
     let change: PlannedChange
     let survey: DiffSurvey
+    /// The plan that makes the change, if the new side is the folder of `diff --patch`.
+    let plan: RolloutPlan?
+
+    private typealias EndStates = (old: LoadedModel, new: LoadedModel)
 
     func comparison() throws -> DiffSurvey.Comparison {
         let (old, new) = (
@@ -32,19 +38,21 @@ struct RolloutSurvey {
                 comparison.gone.append(workloads.map(\.name).joined(separator: "+"))
                 continue
             }
-            let applied = try change.after(overrides: overrides).withDataset
-            reporter.warn(today.warnings + applied.warnings)
-            let rollout = Rollout(of: applied, restarting: change.changesTemplate)
-            let baseline = rollout.flatMap { _ in Rollout(of: today, restarting: change.changesTemplate) }
-            let before = try DiffSurvey.complete(old.report(of: baseline?.after ?? today, sets: sets))
-            let after = try DiffSurvey.complete(new.report(of: rollout?.after ?? applied, sets: sets))
-            var sides = (old: DiffSide(before), new: DiffSide(after))
-            sides.old.findings = baseline?.findings ?? []
-            sides.new.findings = (rollout?.findings ?? []) + refusals(of: applied)
-            var diff = ClusterDiff(from: sides.old, to: sides.new)
-            describe(rollout, of: applied, in: &diff)
-            if let rollout { addRisks(of: rollout, to: &diff, since: today, baseline: baseline) }
-            comparison.clusters.append(diff.result)
+            let ends = try endStates(of: today, overrides)
+            reporter.warn(today.warnings + ends.new.warnings)
+            let study = change.summary == nil ? nil : MergeStudy(from: today, to: ends.new)
+            var (cluster, before, after) = try compare(ends, study, sets: sets)
+            if survey.makesPlan, let study {
+                guard comparison.folder == nil else {
+                    throw UsageError(
+                        "--patch: several clusters change; choose one with --set environment.redis.statefulSet=NAME")
+                }
+                do { comparison.folder = try ChangeFolder(study, change, survey) } catch let refusal as NoSafeWay {
+                    cluster.noPlan = refusal.reason
+                }
+                cluster.plan = comparison.folder?.cost
+            }
+            comparison.clusters.append(cluster)
             reports = (reports.old + [before], reports.new + [after])
         }
         if choices.count > 1 {
@@ -52,6 +60,46 @@ struct RolloutSurvey {
         }
         comparison.overviews = [old.result(of: reports.old), new.result(of: reports.new)]
         return comparison
+    }
+
+    /// If an operator or a Job changes the shards, today's roles say nothing about the result. Both sides are then
+    /// read without them.
+    private func endStates(of today: LoadedModel, _ overrides: [String]) throws -> EndStates {
+        var bare = change
+        bare.ignoresServers = true
+        let mayMoveSlots =
+            today.model.kubernetes?.resource != nil || change.changedObjects.contains { $0.key.kind == "Job" }
+        if mayMoveSlots, let new = try? bare.after(overrides: overrides), SlotMover(from: today, to: new) != nil {
+            return (try bare.before(overrides: overrides).withDataset, new.withDataset)
+        }
+        return (today, try change.after(overrides: overrides).withDataset)
+    }
+
+    private func compare(_ ends: EndStates, _ study: MergeStudy?, sets: [String]?) throws
+        -> (DiffResult.Cluster, OverviewReport, OverviewReport)
+    {
+        func report(_ paths: [String], _ loaded: LoadedModel) throws -> OverviewReport {
+            try DiffSurvey.complete(survey.overviewSurvey(of: change.live + paths).report(of: loaded, sets: sets))
+        }
+        let effort = survey.options.effort()
+        let planned = try plan.flatMap { plan in try study.map { try SafeChange(plan, for: $0, effort) } }
+        func restarts(_ set: StatefulSet) -> Bool { planned == nil && study?.templates.contains(set.name) == true }
+        let rollout = Rollout(of: ends.new, restarting: restarts)
+        let baseline = rollout.flatMap { _ in Rollout(of: ends.old, restarting: restarts) }
+        let before = try report(change.old, baseline?.after ?? ends.old)
+        let after = try report(change.new, planned?.end ?? rollout?.after ?? ends.new)
+        var sides = (old: DiffSide(before), new: DiffSide(after))
+        sides.old.findings = baseline?.findings ?? []
+        sides.new.findings = (rollout?.findings ?? []) + refusals(of: ends.new)
+        var diff = ClusterDiff(from: sides.old, to: sides.new, gate: survey.gate)
+        describe(rollout, of: ends.new, in: &diff)
+        if let rollout { addRisks(of: rollout, to: &diff, since: ends.old, baseline: baseline) }
+        if let planned {
+            (diff.affectsServers, diff.rollout) = (true, planned.cost)
+        } else {
+            try diff.addMerge(study, effort)
+        }
+        return (diff.result, before, after)
     }
 
     private func refusals(of loaded: LoadedModel) -> [Finding] {
@@ -73,14 +121,13 @@ struct RolloutSurvey {
         guard let deployment = ClusterState(applied.model).kubernetes else { return }
         if let rollout {
             let moves = rollout.moved == 0 ? "none moves" : "\(rollout.moved) may move"
-            diff.restartsPods = true
             diff.notes.append(
                 "The rollout restarts \(Phrase.count(rollout.restarted, "pod")), \(moves) to another worker, and roles "
                     + "may change. Both sides show the cluster after such a restart.")
-        } else if change.changesConfiguration || deployment.roster.sets.contains(where: change.changesTemplate) {
+        } else if change.changesConfiguration, plan == nil {
             diff.notes.append("No pod restarts automatically. The new side shows each server after its next restart.")
         }
-        guard change.old.isEmpty else { return }
+        guard change.old.isEmpty, plan == nil else { return }
         diff.notes.append("Without the old manifests, objects that the change deletes are unknown.")
         let pods = deployment.roster.sets.map { $0.pod(ordinal: 0, version: deployment.version) }
         for budget in deployment.objects.podDisruptionBudgets

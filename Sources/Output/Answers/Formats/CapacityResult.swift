@@ -161,6 +161,8 @@ package struct CapacityResult: CommandResult {
     @OmittedIfNil package var unsolved: [String]?
     /// The workload up to which each event is survived, the nearest first.
     @OmittedIfNil package var breakingPoints: [EventLimit]?
+    /// More memory and more shards; nil unless the servers' memory is full by the requested time, or within a year.
+    @OmittedIfNil package var cures: [CapacityCure]?
     /// Sentences on the margins, on cheaper numbers of shards, and on slow commands.
     @OmittedIfNil package var notes: [String]?
     /// The result of `--fail-on`, if it was given.

@@ -25,6 +25,29 @@ package struct DiffResult: CommandResult {
         @OmittedIfNil package var unknown: [String]?
         /// The objects that change, and how the rollout was simulated.
         @OmittedIfNil package var notes: [String]?
+        /// Whether the change reaches the servers' pods; nil if the input can't show that.
+        @OmittedIfNil package var affectsServers: Bool?
+        /// The cost of merging the change, or of applying it if the new side is a plan.
+        @OmittedIfNil package var rollout: RolloutResult?
+        /// The cost of the plan of `--patch`.
+        @OmittedIfNil package var plan: RolloutResult?
+        /// The reason why `--patch` has found no safe plan.
+        @OmittedIfNil package var noPlan: String?
+        /// The limits and breaking points that change.
+        @OmittedIfNil package var sizes: [Size]?
+    }
+
+    package struct Size: Codable, Sendable {
+        /// The name of a limit of `capacity`, or `breakingPoint`.
+        package var id: String
+        /// The display text.
+        package var words: String
+        /// The old figure, as text.
+        package var before: String
+        /// The new figure, as text.
+        package var after: String
+        /// The direction of the change; nil unless a hard limit is exceeded on one side.
+        package var verdict: Change.Direction?
     }
 
     package struct Change: Codable, Sendable {
@@ -44,6 +67,8 @@ package struct DiffResult: CommandResult {
         @OmittedIfNil package var undecided: Bool?
         /// The only regression is that the event was survived, and is now undecided.
         @OmittedIfNil package var becomesUndecided: Bool?
+        /// The reason for accepting the risk of this event, which then fails no gate.
+        @OmittedIfNil package var accepted: String?
     }
 
     package struct YearFigure: Codable, Sendable {
@@ -86,7 +111,7 @@ package struct DiffResult: CommandResult {
     /// The clusters that only the new side has.
     package var added: [String]
     /// The result of `--fail-on`. A condition's `id` is an event, a figure of the year, `finding`, `unknown`, `gone`,
-    /// or `worse` if nothing is worse.
+    /// a harm of the rollout, a limit, `rollout` for its downtime, or `worse` if nothing is worse.
     @OmittedIfNil package var gate: OverviewResult.Gate?
     @Inline package var basis: ResultBasis
 }

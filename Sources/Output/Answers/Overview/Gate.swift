@@ -24,7 +24,7 @@ package struct Gate: Sendable {
     package private(set) var accepted: [FaultKind: String] = [:]
 
     /// The items that are not understood and that the policy file declares harmless, with their reasons.
-    private(set) var vouched: [String: String] = [:]
+    var vouched: [String: String] = [:]
 
     private var count: Int { conditions.count + availabilityTargets.count }
     package var isEmpty: Bool { count == 0 }
@@ -95,7 +95,9 @@ package struct Gate: Sendable {
 
     /// - Parameter others: further names that are valid in this place.
     static func kind(named name: String, _ place: Place, among others: [String]) throws -> FaultKind {
-        if let kind = FaultKind(rawValue: name == "lose-host" ? "lose-worker" : name) { return kind }
+        if let kind = FaultKind(rawValue: ["lose-host": "lose-worker", "rollout": "rolling-restart"][name] ?? name) {
+            return kind
+        }
         let names = FaultKind.allCases.map(\.rawValue) + others
         let hint = Suggestion.nearest(to: name, among: names).map { "did you mean \"\($0)\"? " } ?? ""
         throw ModelError([

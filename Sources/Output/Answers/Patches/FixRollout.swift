@@ -24,7 +24,7 @@ struct FixRollout {
         method = RolloutMethod(all, of: loaded)
         // The repairs come first in a plan. Those that follow the end of the outage can wait.
         var count = 0
-        while count < all.count, all[count].kind == .connection, all[count].files.isEmpty,
+        while count < all.count, all[count].kind == .connection, all[count].files.isEmpty, !all[count].finishesRollout,
             ClusterState(all[..<count].last?.layout ?? loaded.model).isDownAlready
         {
             count += 1
@@ -64,14 +64,22 @@ struct FixRollout {
         }
         let hasObjects =
             loaded.model.kubernetes != nil && fixes.contains { !$0.files.isEmpty || !$0.filesAfterSteps.isEmpty }
+        let finishesRollout = fixes.contains(where: \.finishesRollout)
         var plan = RolloutPlan(
             from: loaded.model, to: after,
             sections: commands + [
                 .init("Apply the changed files", hasObjects ? application(edits, then: afterFiles) : edits),
+                .init(
+                    "Replace the outdated pods",
+                    finishesRollout && !hasObjects ? [.hold, .replacePods(newVolumes: false)] : []),
                 .init("Check the roles", roles),
                 .init("Verify the result", (hasObjects ? [.finishChange] : []) + [.verify]),
             ])
         plan.precondition = precondition
+        if finishesRollout {
+            plan.setStrategies(of: after.kubernetes?.roster.sets ?? [])
+            plan.changesVersion = loaded.model.outdatedPods.values.contains { $0.engine != after.engine }
+        }
         plan.curesResyncs = fixes.first?.kind == .moreMemory
         switch method {
         case .replacingServers, .byHand: plan.irreversible = "without their claims, the servers would lose their data"
@@ -84,7 +92,7 @@ struct FixRollout {
     private var precondition: RolloutPlan.Precondition {
         guard recovery.isEmpty else { return .writable }
         let isPending = loaded.model.kubernetes?.placement?.contains(nil) == true
-        let needsRepair = fixes.contains { $0.kind == .connection && $0.files.isEmpty }
+        let needsRepair = fixes.contains { $0.kind == .connection && $0.files.isEmpty && !$0.finishesRollout }
         return isPending || needsRepair || !loaded.model.servers.down.isEmpty ? .none : .healthy
     }
 
@@ -150,7 +158,7 @@ extension RolloutPlan {
             if today.evidence.roles.source != .assumed { server.master = names[today.shape.master(of: old) ?? old] }
             return server
         }
-        var timeout = Double(today.longestNodeTimeout)
+        var timeout = Double(max(today.longestNodeTimeout, after.longestNodeTimeout))
         for case .configure(_, "cluster-node-timeout", let value, _) in sections.flatMap(\.steps) {
             timeout = max(timeout, Double(value) ?? 0)
         }
@@ -160,9 +168,24 @@ extension RolloutPlan {
         self.init(servers: ordered, nodeTimeout: timeout / 1000, sections: sections)
         minReplicasToWrite = names.indices.map { today.conf(of: $0).minReplicasToWrite }.max()
         guard let deployment = today.kubernetes else { return }
-        let cli = RedisCLI(today)
-        kubernetes = KubernetesTarget(
-            client: cli.arguments(for: .client), clusterManager: cli.arguments(for: .bus), port: cli.port(for: .bus))
+        kubernetes = KubernetesTarget(today)
+        let older = today.outdatedPods.values.map { revision in
+            var (model, pods) = (today, deployment)
+            pods.containers[0] = revision.container
+            (model.deployment, model.engine) = (.kubernetes(pods), revision.engine)
+            return model
+        }
+        for model in older + [after] where model.versionName != today.versionName {
+            kubernetes?[image: model.versionName] = KubernetesTarget(model)
+        }
         unverifiable = deployment.login.obstacle(toRunning: ["ping", "info", "cluster|nodes", "cluster|info"])
+    }
+}
+
+extension KubernetesTarget {
+    fileprivate init(_ model: SystemModel) {
+        let cli = RedisCLI(model)
+        self.init(
+            client: cli.arguments(for: .client), clusterManager: cli.arguments(for: .bus), port: cli.port(for: .bus))
     }
 }

@@ -17,43 +17,21 @@ struct PatchRollout {
     @Indirect private(set) var layout: PatchLayout
     @Indirect private var loaded: LoadedModel
     private let chart: ChartSource?
-    private let forecastOptions: [String]
+    @Indirect private var input: ClusterInput
 
     init(_ fixes: [Proposal], _ files: ChangedFiles, _ layout: PatchLayout, model: LoadedModel, input: ClusterInput) {
         (steps, changed, self.layout, loaded, chart) = (FixRollout(fixes, of: model), files, layout, model, input.chart)
-        let kept = ["demand.", "environment.redis.statefulSet="]
-        forecastOptions = input.overrides.filter { kept.contains(where: $0.hasPrefix) }.flatMap { ["--set", $0] }
+        self.input = input
     }
 
-    var recovery: RolloutPlan? { steps.recoveryPlan.map(withTarget) }
+    var recovery: RolloutPlan? { steps.recoveryPlan?.aimed(at: loaded, input) }
 
     var plan: RolloutPlan {
-        var plan = withTarget(steps.plan(edits: edits))
+        var plan = steps.plan(edits: edits).aimed(at: loaded, input)
         guard plan.steps.contains(.applyChange) else { return withoutPlaceholderNames(plan) }
         plan.change = change
         plan.reminder = reminder
         return withoutPlaceholderNames(plan)
-    }
-
-    /// `kubectl rehearse` passes on the cluster that it read, so that the plan does not change another one.
-    private func withTarget(_ plan: RolloutPlan) -> RolloutPlan {
-        let environment = ProcessInfo.processInfo.environment.filter { !$0.value.isEmpty }
-        var plan = plan
-        plan.kubernetes?.kubeconfig = environment["REHEARSE_KUBECONFIG"]
-        plan.kubernetes?.context = environment["REHEARSE_KUBE_CONTEXT"]
-        plan.kubernetes?.namespace = namespace
-        plan.kubernetes?.asksForNamespace = isBeforeKustomize
-        plan.forecastOptions = forecastOptions
-        return plan
-    }
-
-    private var isBeforeKustomize: Bool { loaded.isKustomized && !loaded.hasDump }
-
-    /// Manifests without a namespace go where the user's context puts them.
-    private var namespace: String? {
-        guard let name = loaded.model.kubernetes?.roster.namespace, !isBeforeKustomize else { return nil }
-        if name == "default", chart != nil, chart?.namespace == nil, !loaded.hasDump { return nil }
-        return name != "default" || loaded.statesNamespace ? name : nil
     }
 
     /// Without a release name, Helm renders the objects under made-up names, which no command may use.
@@ -101,11 +79,7 @@ struct PatchRollout {
         change.manualMarkers = changed.omissions.flatMap(\.lines).map { String($0.drop { $0 == " " }) }.filter {
             $0.hasPrefix(HookScript.markerPrefix)
         }
-        // A rendered chart lacks the values of `--set`, and an operator's objects are only our model of them.
-        let isOwn = if case .user = changed.owner { !isBeforeKustomize } else { false }
-        let objects = loaded.editable.workloads.map(\.node) + loaded.editable.configMaps
-        change.fingerprints = objects.filter { isOwn || $0["metadata"]?["resourceVersion"] != nil }
-            .flatMap { ObjectChange.Fingerprint.all(of: Fragment($0)) }
+        change.fingerprints = loaded.fingerprints
         return change
     }
 
@@ -144,7 +118,39 @@ struct PatchRollout {
     }
 }
 
+extension LoadedModel {
+    fileprivate var isBeforeKustomize: Bool { isKustomized && !hasDump }
+
+    /// A rendered chart lacks the values of `--set`, and an operator's objects are only our model of them.
+    var fingerprints: [ObjectChange.Fingerprint] {
+        let isOwn = if case .user = owner { !isBeforeKustomize } else { false }
+        return (editable.workloads.map(\.node) + editable.configMaps)
+            .filter { isOwn || $0["metadata"]?["resourceVersion"] != nil }
+            .flatMap { ObjectChange.Fingerprint.all(of: Fragment($0)) }
+    }
+
+    /// Manifests without a namespace go where the user's context puts them.
+    fileprivate func namespace(with chart: ChartSource?) -> String? {
+        guard let name = model.kubernetes?.roster.namespace, !isBeforeKustomize else { return nil }
+        if name == "default", chart != nil, chart?.namespace == nil, !hasDump { return nil }
+        return name != "default" || statesNamespace ? name : nil
+    }
+}
+
 extension RolloutPlan {
+    /// `kubectl rehearse` passes on the cluster that it read, so that the plan does not change another one.
+    func aimed(at loaded: LoadedModel, _ input: ClusterInput) -> RolloutPlan {
+        let environment = ProcessInfo.processInfo.environment.filter { !$0.value.isEmpty }
+        var plan = self
+        plan.kubernetes?.kubeconfig = environment["REHEARSE_KUBECONFIG"]
+        plan.kubernetes?.context = environment["REHEARSE_KUBE_CONTEXT"]
+        plan.kubernetes?.namespace = loaded.namespace(with: input.chart)
+        plan.kubernetes?.asksForNamespace = loaded.isBeforeKustomize
+        let kept = ["demand.", "environment.redis.statefulSet="]
+        plan.forecastOptions = input.overrides.filter { kept.contains(where: $0.hasPrefix) }.flatMap { ["--set", $0] }
+        return plan
+    }
+
     /// The plan as JSON, and a script that starts `rehearse apply` on it.
     func files(isRecovery: Bool) -> [PatchFolder.File] {
         let encoder = JSONEncoder()

@@ -13,7 +13,7 @@ struct PlanReadme {
     private let shell: ServerShell
     private let name: String
     private var changes: [String]
-    private var cost: String?
+    var cost: String?
     private var paths: [String]
     private var commands: [String] = []
     private var hasPostRenderer: Bool = false
@@ -56,7 +56,7 @@ struct PlanReadme {
             ["## Cost"], [text(costText)],
             ["## Apply and undo"], code(usage), [text(lead + limits.joined(separator: " "))],
             plan.reminder.map { ["## Afterwards", "", text($0)] } ?? [],
-            ["## By hand"], [text(caution)], code(commands + plan.steps.flatMap(byHand)),
+            ["## By hand"], [text(caution)], code(commands + plan.steps.flatMap { byHand($0) + resizing($0) }),
         ]
         let page = blocks.filter { !$0.isEmpty }.map { $0.joined(separator: "\n") + "\n" }.joined(separator: "\n")
         return PatchFolder.File(path: PatchIndex.readmeName, text: page)
@@ -106,9 +106,10 @@ struct PlanReadme {
                 + setStrategy(#"{"type":"OnDelete","rollingUpdate":null}"#)
         case .applyChange: return plan.change.map(application) ?? []
         case .replacePods(let newVolumes):
+            let order = plan.changesVersion == true ? "replicas first" : newVolumes ? "first to last" : "last to first"
             let rejoin = "# it returns empty: CLUSTER FORGET its old ID on every server, and add it as a replica"
             return [
-                "# for each POD, \(newVolumes ? "first to last" : "last to first"): if it is a master, run CLUSTER "
+                "# for each POD, \(order): if it is a master, run CLUSTER "
                     + "FAILOVER on its replica and wait for ROLE to change",
                 shell.command("delete pod", ["POD"]),
             ] + (newVolumes ? [rejoin] : [])
@@ -118,6 +119,22 @@ struct PlanReadme {
             return ["# in one pod: \(shell.cli.program) --cluster create IP:PORT... --cluster-replicas \(replicas)"]
         case .secureLayout, .assignRoles: return ["# run kubectl rehearse, for the roles that fit the new placement"]
         default: return []
+        }
+    }
+
+    private func resizing(_ step: RolloutStep) -> [String] {
+        let manager = "# in one pod: \(shell.cli.program) --cluster"
+        return switch step {
+        case .addShard(let servers, _):
+            ["\(manager) add-node for \(servers[0]), and with --cluster-slave --cluster-master-id for its replicas"]
+        case .attach(let server, _) where commands.isEmpty: ["\(manager) add-node --cluster-slave for \(server)"]
+        case .balanceSlots: ["\(manager) rebalance IP:PORT --cluster-use-empty-masters, and then --cluster check"]
+        case .drainShards: ["\(manager) rebalance IP:PORT --cluster-weight ID=0, and then --cluster check"]
+        case .spreadServers(let leaving) where !leaving.isEmpty:
+            ["# with CLUSTER REPLICATE and FAILOVER, leave no shard dependent on \(Phrase.list(leaving))"]
+        case .shrink(let workload, let replicas):
+            [shell.command("scale", [workload, "--replicas", "\(replicas)"]), "# CLUSTER FORGET them on every server"]
+        default: []
         }
     }
 

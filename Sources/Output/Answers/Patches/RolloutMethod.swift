@@ -26,14 +26,12 @@ enum RolloutMethod: Equatable {
 
     init(_ fixes: [Proposal], of loaded: LoadedModel) {
         guard case .kubernetes(let deployment) = loaded.model.deployment,
-            fixes.contains(where: { loaded.mayRestartPods(for: $0.files + $0.filesAfterSteps) })
+            fixes.contains(where: { $0.finishesRollout || loaded.mayRestartPods(for: $0.files + $0.filesAfterSteps) })
         else {
             self = .none
             return
         }
-        let isSteerable = deployment.roster.sets.allSatisfy { set in
-            set.controller != .deployment && (set.rollsOutByItself || set.updateStrategy == .onDelete)
-        }
+        let isSteerable = fixes.contains(where: \.finishesRollout) || deployment.roster.sets.allSatisfy(\.isSteerable)
         if fixes.contains(where: { $0.kind == .ownClaims }) {
             let canReplace = isSteerable && (0..<loaded.model.shape.masters).allSatisfy(loaded.model.shape.hasReplicas)
             self = canReplace ? .replacingServers : .byHand
@@ -58,7 +56,7 @@ enum RolloutMethod: Equatable {
         }
         return switch self {
         case .none: nil
-        case .controlled: "Pods restart one at a time, and a master with a replica hands over first."
+        case .controlled: "Masters hand over first if they can."
         case .replacingServers: "Each server is replaced with an empty one, which copies its shard's data."
         case .byHand: "You must replace each server with an empty one by hand."
         case .byOperator:

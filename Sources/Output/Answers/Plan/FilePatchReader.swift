@@ -3,7 +3,6 @@ import Patching
 import Advice
 import Assessment
 import Capacity
-import ClusterModel
 import Dataset
 import Findings
 import ModelFile
@@ -83,10 +82,7 @@ final class FilePatchReader: PatchReader {
         costs.value(for: fixes.map(\.title)) {
             guard let forecast = rolloutForecast(of: fixes, after: after?.model) else { return nil }
             let effort = after?.effort ?? Effort(runCount: 1, seed: 1, threads: 1)
-            // Each run has a handover for every shard, so a large cluster needs only one.
-            let count = forecast.model.shape.nodes > 12 ? 1 : 3
-            let runs = effort.map(forecast.model, RemoteControl.scenario, count: count, forecast.cost)
-            return runs.flatMap(RolloutCost.init(ofRuns:))
+            return forecast.effects(effort)?.cost
         }
     }
 

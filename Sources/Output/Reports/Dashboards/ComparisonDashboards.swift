@@ -24,8 +24,10 @@ extension DiffResult {
             Tile(count: gains, "events get better", .ok),
             Tile(Amounts.grouped(stillDown), "unchanged events are DOWN", stillDown > 0 ? .warn : .unknown),
         ]
-        return Dashboard(tone: tone, verdict: verdict, explanation: [answer], tiles: tiles)
-            .gated(by: gate?.conditions)
+        return Dashboard(
+            tone: tone, verdict: verdict, explanation: clusters.compactMap(\.rollout?.summary) + [answer], tiles: tiles
+        )
+        .gated(by: gate?.conditions)
     }
 }
 

@@ -28,7 +28,8 @@ struct CapacityPage {
         let notes = Report.Section("Notes", (result.notes ?? []).map { .paragraph($0) })
         guard room != .narrow else {
             // Results of earlier releases have no sizes, and show their nearest limits instead.
-            report.sections = [events, sizes.table, notes, result.sizes == nil ? reached : unsolved].filter {
+            report.sections = [events, sizes.table, sizes.cures, notes, result.sizes == nil ? reached : unsolved].filter
+            {
                 !$0.isEmpty
             }
             if result.sizes != nil { report.change = [] }
@@ -37,7 +38,8 @@ struct CapacityPage {
             }
             return report
         }
-        let answer = [events, sizes.table, notes, unsolved] + (room == .file ? [sizes.trends] : []) + sizes.losses
+        let answer =
+            [events, sizes.table, sizes.cures, notes, unsolved] + (room == .file ? [sizes.trends] : []) + sizes.losses
         let details = [reached, memory, largest, workers, files, answers, network, fit, checks]
         report.sections = (answer + details).filter { !$0.isEmpty }
         report.showsAssumptions = true

@@ -6,6 +6,8 @@ extension DiffResult: Reportable {
     private static let columns = ["", "if this happens", "downtime before", "downtime after"]
     private static let yearColumns = ["", "over a year", "before", "after"]
 
+    private static let sizeColumns = ["", "size", "before", "after"]
+
     private static func label(_ direction: Change.Direction?) -> String {
         direction.map { $0 == .worse ? "WORSE" : "better" } ?? "same"
     }
@@ -13,8 +15,23 @@ extension DiffResult: Reportable {
     private func rows(_ cluster: Cluster) -> [[String]] {
         cluster.changes.map { change in
             let label = change.becomesUndecided == true ? "undecided" : Self.label(change.verdict)
-            return [label, change.words, change.before, change.after]
+            return [change.accepted == nil ? label : "accepted", change.words, change.before, change.after]
         }
+    }
+
+    private func sizeRows(_ cluster: Cluster) -> [[String]] {
+        (cluster.sizes ?? []).map { [$0.verdict.map(Self.label) ?? "", $0.words, $0.before, $0.after] }
+    }
+
+    /// The cost of the rollout, and beside it that of the plan.
+    private func costs(_ cluster: Cluster) -> [String] {
+        let accepted = (cluster.rollout?.harms ?? []).compactMap { harm in
+            harm.accepted.map { "Not counted as worse: it \(harm.words) (\($0))." }
+        }
+        let hasCost = cluster.rollout.map { !$0.harms.isEmpty || $0.downtimeSeconds ?? 0 >= 1 } == true
+        let hint = hasCost ? "To look for a safer order, add --patch FOLDER, with a dump as --on." : nil
+        let plan = cluster.plan?.summary ?? cluster.noPlan.map { "There is no safe plan: \($0)." } ?? hint
+        return [cluster.rollout?.summary].compactMap(\.self) + accepted + [plan].compactMap(\.self)
     }
 
     /// Empty if the two years are identical.
@@ -42,9 +59,12 @@ extension DiffResult: Reportable {
             provenance: basis.provenance(command: command)
         ).fill(&report)
         report.sections = clusters.map { cluster in
-            var blocks: [Report.Block] = (cluster.notes ?? []).map { .paragraph($0) }
+            var blocks: [Report.Block] = (costs(cluster) + (cluster.notes ?? [])).map { .paragraph($0) }
             if !items(cluster).isEmpty { blocks.append(.list(items(cluster).map { "\($0.label): \($0.text)" })) }
-            for (columns, rows) in [(Self.columns, rows(cluster)), (Self.yearColumns, yearRows(cluster))]
+            for (columns, rows) in [
+                (Self.columns, rows(cluster)), (Self.sizeColumns, sizeRows(cluster)),
+                (Self.yearColumns, yearRows(cluster)),
+            ]
             where !rows.isEmpty {
                 blocks.append(.table(columns, rows, left: [0, 1, 2, 3]))
             }
@@ -57,12 +77,15 @@ extension DiffResult: Reportable {
     package var markdown: [String] {
         clusters.flatMap { cluster -> [String] in
             let headline = "**\(MarkdownText.escaped(cluster.headline))** \(cluster.rest)"
-            let head = [Self.marker(cluster.name)] + notice + [headline, ""]
+            let head =
+                [Self.marker(cluster.name)] + notice + [headline, ""]
+                + costs(cluster).flatMap { [MarkdownText.escaped($0), ""] }
             let list = items(cluster).map { "- **\($0.label)**: \(MarkdownText.escaped($0.text))" }
             let note = "\\* Facts that the files don't show, such as the roles, could change this line."
             let parts = [
                 list, Self.table(Self.columns, rows(cluster)),
                 cluster.changes.contains { $0.undecided == true } ? [note] : [],
+                Self.table(Self.sizeColumns, sizeRows(cluster)),
                 Self.table(Self.yearColumns, yearRows(cluster)), (cluster.notes ?? []).map(MarkdownText.escaped),
             ]
             return head + parts.filter { !$0.isEmpty }.flatMap { $0 + [""] }

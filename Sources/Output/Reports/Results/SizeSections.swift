@@ -183,3 +183,20 @@ struct SizeSections {
                 rightMargin: 0.05), numbers: numbers, standIn: [.table(numbers)])
     }
 }
+
+extension SizeSections {
+    var cures: Report.Section {
+        let cures = result.cures ?? []
+        let lines: [(String, (CapacityCure) -> String)] = [
+            ("order", \.order), ("added memory", { Phrase.bytes($0.addedMemory) }),
+            ("time", { RolloutResult.time($0.seconds) }), ("risk", \.risk),
+            (
+                "full again",
+                { $0.date ?? $0.months.map { "in \(Digits.shortest($0, 1)) months" } ?? "not at this growth" }
+            ),
+        ]
+        let columns = [""] + cures.map { $0.id == .moreMemory ? "more memory" : "\($0.shards) shards" }
+        let table = Report.Block.table(columns, lines.map { [$0.0] + cures.map($0.1) }, left: [0, 1, 2])
+        return Report.Section("Two ways to make room", cures.isEmpty ? [] : [table])
+    }
+}

@@ -69,7 +69,7 @@ extension ClusterSimulation {
         case .command(let input, let p):
             guard processes[p].state == .running else { return note(p, "does not answer the operator") }
             // A master that lost its last slot may already be a replica; redis-cli tolerates that too (#9223).
-            if case .assignSlots = input, nodes[p].isReplica, !rules.replicatesSlotMoves { return }
+            if case .assignSlots = input, nodes[p].isReplica, !nodes[p].rules.replicatesSlotMoves { return }
             act(input, p)
             if case .reset(isHard: _, hasKeys: false) = input { resetState(p) }
             servingChanged(at: events.now)
@@ -92,7 +92,7 @@ extension ClusterSimulation {
         let ownsSlots = zip(entries, others).contains { entry, other in
             nodes[other].table.peers.contains { $0.inUse && $0.id == entry && $0.ownsSlots }
         }
-        guard isMember, reachesAll || rules.gossipsForgottenNodes, !ownsSlots else { return }
+        guard isMember, reachesAll || nodes[gone].rules.gossipsForgottenNodes, !ownsSlots else { return }
         leave(gone)
     }
 

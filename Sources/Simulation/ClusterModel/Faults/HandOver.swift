@@ -7,8 +7,8 @@ import SystemModel
 /// outcome. If several replicas qualify, it picks the last one that connected.
 extension ClusterSimulation {
     func handOver(_ p: Int, at time: Int64) {
-        guard rules.handsOverAtShutdown, nodes[p].conf.failoverAtShutdown, nodes[p].isMaster,
-            time < ClusterSimulation.never, pods?.deployment.stop(of: p).sendsShutdown != true
+        guard nodes[p].rules.handsOverAtShutdown, nodes[p].conf.failoverAtShutdown, nodes[p].isMaster,
+            time < ClusterSimulation.never, pods?.spec(of: p).revision.stop.sendsShutdown != true
         else { return }
         guard let successor = successor(of: p, at: time) else {
             note(p, at: time, "has no replica in sync to hand over to")

@@ -5,7 +5,7 @@ package import SystemModel
 
 /// One run that a program steers from outside, as kubectl and redis-cli would, in place of a scenario.
 ///
-/// All pods run the model's configuration. Their revision only tells the StatefulSet controller which ones to replace.
+/// At first the workloads have the templates of the model's outdated pods, so nothing is rolled out.
 package final class RemoteControl {
     package struct Server {
         package let line: ClusterView.Node
@@ -32,12 +32,15 @@ package final class RemoteControl {
 
     private let simulation: ClusterSimulation
     private var time: Int64
+    /// The time so far in which some shard had no replica in sync.
+    package private(set) var exposedSeconds: Double = 0
 
     /// - Parameter absent: the last pods of their sets, which exist only after `scale`. They must have no worker.
     package init(_ simulation: ClusterSimulation, run: Int, absent: [Int]) {
         self.simulation = simulation
         simulation.prepare(run)
         if let world = simulation.pods {
+            world.useTemplates(old: true)
             for p in absent {
                 world.pods[p].phase = .absent
                 world.controllers[world.roster.seats[p].set].replicas -= 1
@@ -56,6 +59,12 @@ package final class RemoteControl {
     package func advance(seconds: Double) {
         time += Int64(seconds * 1e9)
         simulation.run(until: time)
+        if isExposed { exposedSeconds += seconds }
+    }
+
+    private var isExposed: Bool {
+        let running = (0..<simulation.count).filter { simulation.processes[$0].state == .running }
+        return slotCount(of: Set(running.compactMap(simulation.source))) < SlotLayout.slotCount
     }
 
     package func finish() -> Outcome {
@@ -73,6 +82,32 @@ package final class RemoteControl {
     }
 
     // MARK: Reading
+
+    private func slotCount(of servers: some Sequence<Int>) -> Int {
+        servers.filter(simulation.ownsSlotsNow).reduce(0) {
+            $0 + simulation.bus.slots.slotCount(of: simulation.nodes[$1].table.peers[0].slots)
+        }
+    }
+
+    package var unownedSlots: Int { max(0, SlotLayout.slotCount - slotCount(of: 0..<simulation.count)) }
+
+    package var emptiedReplicas: Int { (0..<simulation.count).count { simulation.links[$0].wasEmptied } }
+
+    /// It is a master with slots or a replica in sync, and its cluster_state is ok.
+    package func isInService(_ p: Int) -> Bool { simulation.servesAgain(p) }
+
+    package func engine(of p: Int) -> Engine { simulation.traits[p].engine }
+
+    /// The number of slots of each master, in a server's view.
+    package func slotCounts(seenBy p: Int) -> [NodeName: Int] {
+        var counts: [NodeName: Int] = [:]
+        for index in simulation.nodes[p].table.peers.indices {
+            let peer = simulation.nodes[p].table.peers[index]
+            guard peer.inUse, peer.ownsSlots else { continue }
+            counts[simulation.bus.names[Int(peer.id)]] = simulation.bus.slots.slotCount(of: peer.slots)
+        }
+        return counts
+    }
 
     /// Nil if it does not answer.
     package func server(_ p: Int) -> Server? {
@@ -103,7 +138,7 @@ package final class RemoteControl {
         return Pod(
             worker: worker < 0 ? nil : world.workers[worker].name, isRunning: world.pods[p].container == .runs,
             isReady: world.pods[p].ready, isTerminating: world.pods[p].deletion != .none,
-            isOutdated: world.pods[p].revision != .update)
+            isOutdated: world.pods[p].revision != .update || world.pods[p].isOutdated && !world.hasOldTemplates)
     }
 
     /// By set.
@@ -144,16 +179,26 @@ package final class RemoteControl {
         world.reconcileSoon(simulation, set: set)
     }
 
-    /// Changes the template of all sets, or changes it back.
-    package func swapTemplate() {
-        guard let world = simulation.pods else { return }
+    /// Gives the workloads the model's templates, or the old ones again.
+    package func useTemplates(old: Bool) {
+        guard let world = simulation.pods, world.hasOldTemplates != old else { return }
         arrive()
-        func other(_ revision: StatefulSetController.Revision) -> StatefulSetController.Revision {
-            revision == .update ? .current : .update
-        }
-        for p in world.pods.indices { world.pods[p].revision = other(world.pods[p].revision) }
-        world.brokenRevision = world.brokenRevision.map(other)
+        world.useTemplates(old: old)
+        world.brokenRevision = world.brokenRevision.map { $0 == .update ? .current : .update }
         world.reconcileSoon(simulation)
+    }
+
+    /// Applies the model's templates. If all pods change, that includes a chart's Jobs and an operator's own order.
+    package func rollOut() {
+        guard let world = simulation.pods, world.pods.allSatisfy(\.isOutdated) else { return useTemplates(old: false) }
+        world.hasOldTemplates = false
+        perform(.rollingRestart(inTurn: false))
+    }
+
+    /// The last step of a move: the source's lowest slots change their owner.
+    package func assignSlots(_ count: Int, from source: Int, to target: Int) {
+        arrive()
+        simulation.moveSlots(count, from: [source], to: target)
     }
 
     /// From now on, no pod of that revision starts, as if its image did not exist.

@@ -8,8 +8,13 @@ import SystemModel
 extension ClusterSimulation {
     func moveSlots(_ step: Int) {
         guard case .moveSlots(_, _, let wanted, _) = scenario?.timeline[step].action else { return }
-        let sources = faults.targets[step].filter { $0 != faults.partners[step].first && ownsSlotsNow($0) }
-        guard let target = faults.partners[step].first, processes[target].state == .running, nodes[target].isMaster,
+        moveSlots(wanted, from: faults.targets[step], to: faults.partners[step].first)
+    }
+
+    /// - Parameter wanted: nil moves all slots.
+    func moveSlots(_ wanted: Int?, from masters: [Int], to target: Int?) {
+        let sources = masters.filter { $0 != target && ownsSlotsNow($0) }
+        guard let target, processes[target].state == .running, nodes[target].isMaster,
             !sources.isEmpty
         else { return note(-1, "no slots move: the source and target masters must be running") }
         let (key, id) = (shardKey(of: target), processes[target].nodeID)
@@ -19,10 +24,11 @@ extension ClusterSimulation {
         if let wanted, wanted > total { note(-1, "only \(total) slots move: their masters have no more") }
         for (index, amount) in ReshardTable.amounts(wanted, of: sizes) where amount > 0 {
             let source = sources[index]
+            if amount == sizes[index], holdsShard(source) { links[Int(links[source].dataset)].hadDataset = false }
             let others = (0..<count).filter { $0 != target && $0 != source && ownsSlotsNow($0) }
             // If the last slot moved with all the others, a server that must not migrate would follow their new owner
             // (clusterUpdateSlotsConfigWith).
-            let leavesNone = amount > 1 && amount == sizes[index] && !model.conf.allowReplicaMigration
+            let leavesNone = amount > 1 && amount == sizes[index] && !nodes[source].conf.allowReplicaMigration
             var taken = SlotSets.empty
             for amount in leavesNone ? [amount - 1, 1] : [amount] {
                 let slots = take(amount, from: source, key, after: taken)
@@ -45,13 +51,13 @@ extension ClusterSimulation {
         }
     }
 
-    private func ownsSlotsNow(_ p: Int) -> Bool {
+    func ownsSlotsNow(_ p: Int) -> Bool {
         processes[p].state == .running && nodes[p].isMaster && nodes[p].table.peers[0].ownsSlots
     }
 
     /// If the command is replicated, replicas apply it before their master.
     private func command(_ input: Input, to master: Int) -> [AdminCommands.AdminCommand] {
-        (rules.replicatesSlotMoves ? replicas(of: master) : []).map { .command(input, to: $0) }
+        (nodes[master].rules.replicatesSlotMoves ? replicas(of: master) : []).map { .command(input, to: $0) }
             + [.command(input, to: master)]
     }
 

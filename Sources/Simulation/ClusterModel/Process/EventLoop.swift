@@ -119,7 +119,7 @@ extension ClusterSimulation {
     @inline(__always)
     func setTick(_ process: UnsafeMutablePointer<RedisProcess>, computedAt before: Int64, _ time: Int64) {
         let due = process.pointee.timerDue
-        let computed = rules.computesTimeoutLast ? time : before
+        let computed = nodes[process - processes].rules.computesTimeoutLast ? time : before
         process.pointee.tickAt = due <= computed ? time : roundedUp(due - computed) + time + process.pointee.wakeUp
     }
 

@@ -80,7 +80,7 @@ extension ClusterSimulation {
     func startProcess(_ p: Int) {
         guard processes[p].state == .absent, pods?.mayRun(p) ?? !traits[p].isDown else { return }
         pods?.dropLostFiles(self, p)
-        guard openVolume(p) else { return }
+        guard adoptRevision(p), openVolume(p) else { return }
         processes[p].generation &+= 1
         if network.addresses[p] == noAddress { giveAddress(to: p) }
         network.addresses.occupy(p)
@@ -105,7 +105,9 @@ extension ClusterSimulation {
 
     /// Sleeps of 10 ms, each of which ends late.
     private func clockCalibration(_ p: Int) -> Int64 {
-        (0..<rules.clockCalibrations).reduce(0) { sum, _ in sum + 10_000_000 + costs.wakeUp.sample(&rng[p].loop) }
+        (0..<nodes[p].rules.clockCalibrations).reduce(0) { sum, _ in
+            sum + 10_000_000 + costs.wakeUp.sample(&rng[p].loop)
+        }
     }
 
     private func loadConfig(_ p: Int) {
@@ -185,7 +187,7 @@ extension ClusterSimulation {
     /// prepareForShutdown, at a serverCron: wait for replicas that lag, then save and exit. True if the tick ends here.
     func shutdownStep(_ p: Int, _ time: inout Int64) -> Bool {
         let limit = nodes[p].conf.shutdownTimeoutSeconds * 1_000_000_000
-        if rules.waitsForReplicas, limit > 0, replicaLags(p, at: time) {
+        if nodes[p].rules.waitsForReplicas, limit > 0, replicaLags(p, at: time) {
             if processes[p].shutdownWaitSince == 0 {
                 processes[p].shutdownWaitSince = time
                 // REPLCONF GETACK itself moves the offset, so only the replica's next periodic ACK ends the wait.

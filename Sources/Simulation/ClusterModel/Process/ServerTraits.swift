@@ -1,9 +1,12 @@
 import RedisCluster
 import SystemModel
 
-/// A server's record in the form that the simulation needs. It holds for a whole run.
+/// A server's record in the form that the simulation needs. It holds until its pod gets another revision.
 struct ServerTraits {
     private(set) var conf: RedisConf
+    let engine: Engine
+    let format: DataFormat
+    let isOutdated: Bool
     let isDown: Bool
     /// It is a replica that never gets a link to its master.
     private(set) var hasNoLink = false
@@ -13,9 +16,13 @@ struct ServerTraits {
     /// Masters, by process, whose failover makes this one refuse writes.
     let importsFrom: [Int]
 
-    init(of server: Int, in model: SystemModel) {
+    /// - Parameter isUpdated: its pod has the current template, even if the model says that it is outdated.
+    init(of server: Int, in model: SystemModel, isUpdated: Bool = false) {
         let record = model.servers[server]
-        conf = model.conf(of: server)
+        let outdated = isUpdated ? nil : model.outdatedRevision(of: server)
+        conf = outdated?.conf ?? model.updatedConf(of: server)
+        (engine, isOutdated) = (outdated?.engine ?? model.engine, outdated != nil)
+        format = outdated?.dataFormat ?? DataFormat(engine.version, conf: conf, options: model.formatOptions)
         isDown = record.health.value == .down
         refusesWrites = model.writeRefusal(of: server) != nil
         importsFrom = model.blockingImports(of: server)

@@ -12,7 +12,7 @@ extension ClusterSimulation {
     func pauseWrites(_ p: Int, until end: Int64, at time: Int64) {
         processes[p].writesPausedUntil = end
         servingChanged(at: time)
-        if !rules.endsPause { scheduleThaw(p, at: end) }
+        if !nodes[p].rules.endsPause { scheduleThaw(p, at: end) }
     }
 
     /// The main thread waits for storage: its clients do too.
@@ -20,7 +20,9 @@ extension ClusterSimulation {
         guard end - time > ClusterSimulation.longWait else { return }
         // The writes of this loop iteration have been executed, but not yet sent to the replicas. Under `always` they
         // have not been answered either.
-        if underLoad, availability.acceptsWrites(p), model.conf.appendFsync != .always { leaveWriteUnsent(p, at: time) }
+        if underLoad, availability.acceptsWrites(p), nodes[p].conf.appendFsync != .always {
+            leaveWriteUnsent(p, at: time)
+        }
         tallyStall(p, from: time, until: end)
         processes[p].stalledUntil = end
         note(p, at: time, "waits for storage")

@@ -27,17 +27,17 @@ extension ClusterSimulation {
         links[r].copies.askedAt = time
         links[q].copies.isAwaited = true
         if links[q].copies.childEnds > time {
-            if !model.conf.disklessSync { joinChild(r, of: q) }
+            if !nodes[q].conf.disklessSync { joinChild(r, of: q) }
             return
         }
         // If there is a delay, replicationCron starts the child.
-        if !model.conf.disklessSync || model.conf.disklessSyncDelaySeconds == 0 { startChild(of: q, at: time) }
+        if !nodes[q].conf.disklessSync || nodes[q].conf.disklessSyncDelaySeconds == 0 { startChild(of: q, at: time) }
     }
 
     /// In Redis 8 a replica requests the full resync on a separate connection (rdbChannelFullSyncWithMaster). Returns
     /// the time until the source receives that PSYNC, ns.
     private func secondHandshake(_ r: Int, with q: Int) -> Int64 {
-        guard model.conf.usesRDBChannel, model.conf.disklessSync else { return 0 }
+        guard nodes[q].conf.usesRDBChannel, nodes[q].conf.disklessSync else { return 0 }
         var duration: Int64 = 0
         // TCP's SYN and its answer, REPLCONF and its answer, PSYNC.
         for _ in 0..<5 { duration += network.delay(r, q, &rng[r].replication) }
@@ -68,9 +68,9 @@ extension ClusterSimulation {
             if network.cutUntil(q, r, at: time) == nil { links[r].since = time }
         }
         guard waiting > 0, links[q].copies.childEnds <= time else { return }
-        let most = model.conf.disklessSyncMaxReplicas
-        let isOver = longest >= model.conf.disklessSyncDelaySeconds || (most > 0 && waiting >= most)
-        if isOver || !model.conf.disklessSync { startChild(of: q, at: time) }
+        let most = nodes[q].conf.disklessSyncMaxReplicas
+        let isOver = longest >= nodes[q].conf.disklessSyncDelaySeconds || (most > 0 && waiting >= most)
+        if isOver || !nodes[q].conf.disklessSync { startChild(of: q, at: time) }
     }
 
     private func isWaiting(_ r: Int, for q: Int) -> Bool {
@@ -86,11 +86,11 @@ extension ClusterSimulation {
     private func startChild(of q: Int, at time: Int64) {
         links[q].copies.childEnds = time
         links[q].copies.childOffset = offset(of: q, at: time)
-        if !model.conf.disklessSync {
+        if !nodes[q].conf.disklessSync {
             links[q].copies.childEnds = storage.fileEnd(q, bytes: Storage.pageBytes, at: time, now: events.now)
         }
         for r in 0..<count where isWaiting(r, for: q) && links[r].copies.askedAt <= time {
-            if model.conf.disklessSync {
+            if nodes[q].conf.disklessSync {
                 links[q].copies.childEnds = max(links[q].copies.childEnds, transfer(r, from: time))
             } else {
                 links[r].state = .saving
@@ -134,7 +134,8 @@ extension ClusterSimulation {
     /// Whether it answers -LOADING: it is loading its new dataset, or reading it from the socket in place of the old
     /// one.
     func isLoadingDuringSync(_ p: Int) -> Bool {
-        isLoadingRDB(p) || links[p].state == .transfer && loadsFromSocket(p) && model.conf.disklessLoad != .swapDatabase
+        isLoadingRDB(p)
+            || links[p].state == .transfer && loadsFromSocket(p) && nodes[p].conf.disklessLoad != .swapDatabase
     }
 
     /// A replica has all of its new dataset, and loads it.
@@ -145,6 +146,7 @@ extension ClusterSimulation {
     /// dataset is loaded it reads the bus and answers, every 2 MB, but runs no serverCron and so starts no election
     /// (processEventsWhileBlocked).
     func beginLoading(_ r: Int, from q: Int) {
+        guard traits[r].format.canSync(from: traits[q].format) else { return failSync(r) }
         let time = events.now
         let freeing = timeToFree(r)
         adoptHistory(r, of: q)
@@ -157,7 +159,7 @@ extension ClusterSimulation {
         suspendTicks(r, until: end)
         scheduleStep(r, at: end)
         servingChanged(at: time)
-        if freeing > 0, !rules.answersWhileEmptying {
+        if freeing > 0, !nodes[r].rules.answersWhileEmptying {
             freeze(r, for: freeing, "is blocked while it frees its old data")
         }
     }
@@ -165,7 +167,7 @@ extension ClusterSimulation {
     /// The replica first frees its old data (replicationEmptyDbCallback). This blocks the main thread, so the replica
     /// is unresponsive, unless its version answers -LOADING meanwhile.
     private func timeToFree(_ r: Int) -> Int64 {
-        guard !links[r].isEmpty, !model.conf.replicaLazyFlush, model.conf.disklessLoad != .swapDatabase else {
+        guard !links[r].isEmpty, !nodes[r].conf.replicaLazyFlush, nodes[r].conf.disklessLoad != .swapDatabase else {
             return 0
         }
         return Int64(model.environment.process.emptying.quantile(0.5))
@@ -192,7 +194,7 @@ extension ClusterSimulation {
         if isReplica {
             links[p].isEmpty = true
             keepDataset(p, of: p)
-        } else if !model.conf.disklessSync {
+        } else if !nodes[p].conf.disklessSync {
             keepFile(p, of: links[p].history, upTo: 0)
         }
     }
@@ -208,7 +210,7 @@ extension ClusterSimulation {
 
     /// useDisklessLoad: it loads the data as they arrive, and needs the source to the end.
     func loadsFromSocket(_ r: Int) -> Bool {
-        switch model.conf.disklessLoad {
+        switch nodes[r].conf.disklessLoad {
         case .disabled: false
         case .onEmptyDatabase: links[r].isEmpty
         case .swapDatabase, .flushBeforeLoad, .flushDatabase: true
@@ -218,6 +220,7 @@ extension ClusterSimulation {
     /// Records a new dump.rdb, which a server without persistence may be set to delete (rdb-del-sync-files). The AOF is
     /// ignored here: it is off during a sync, and if it is on, the file is never read.
     private func keepFile(_ p: Int, of history: History, upTo offset: Int64) {
-        links[p].history.save(as: model.conf.deletesSyncFiles && !model.conf.savePoints ? 0 : history.id, at: offset)
+        links[p].history.save(
+            as: nodes[p].conf.deletesSyncFiles && !nodes[p].conf.savePoints ? 0 : history.id, at: offset)
     }
 }

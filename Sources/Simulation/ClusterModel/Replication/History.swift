@@ -110,7 +110,7 @@ extension ClusterSimulation {
     /// loadDataFromDisk: an RDB restores a replica's offset, and since 7.0 also the history that a master's replicas
     /// may have followed. Loading an AOF starts a new history.
     private func loadHistory(_ p: Int) {
-        let restoresHistory = nodes[p].isMaster || rules.restoresReplicasHistory
+        let restoresHistory = nodes[p].isMaster || nodes[p].rules.restoresReplicasHistory
         guard !nodes[p].conf.appendOnly, restoresHistory, let end = links[p].history.savedEnd else {
             links[p].history.restart(as: newReplicationID())
             links[p].isEmpty = !nodes[p].conf.appendOnly
@@ -121,7 +121,7 @@ extension ClusterSimulation {
         }
         links[p].isEmpty = false
         guard nodes[p].isReplica else {
-            links[p].history.restore(as: newReplicationID(), keepsPrevious: rules.restoresMastersHistory)
+            links[p].history.restore(as: newReplicationID(), keepsPrevious: nodes[p].rules.restoresMastersHistory)
             return
         }
         links[p].history.restore()

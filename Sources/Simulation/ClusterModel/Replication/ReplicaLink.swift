@@ -18,6 +18,8 @@ struct ReplicaLink: BitwiseCopyable {
     /// The shard, by its master, whose pre-fault keys it has in memory or in its files; -1 for none.
     var dataset: Int16 = -1
     var hadDataset = false
+    /// In this run it has deleted its keys for a full resync that it could not read.
+    var wasEmptied = false
     /// Offset at `offsetTime`; with load, a master's grows from there.
     var offset: Int64 = 0
     var offsetTime: Int64 = 0

@@ -54,7 +54,9 @@ extension ClusterSimulation {
         case .connect: attempt(p, at: time)
         case .handshake, .failing, .waiting, .saving, .transfer:
             if isReceivingRDB(p, at: time) { links[p].since = time }
-            if time - links[p].since > model.conf.replicationTimeoutSeconds * 1_000_000_000 { loseSource(p, at: time) }
+            if time - links[p].since > nodes[p].conf.replicationTimeoutSeconds * 1_000_000_000 {
+                loseSource(p, at: time)
+            }
         case .ended: loseSilentSource(p, at: time)
         case .off, .loading: break
         }
@@ -64,7 +66,7 @@ extension ClusterSimulation {
     }
 
     private func pingReplicas(_ p: Int, at time: Int64) {
-        let period = model.conf.replicationPingPeriodSeconds
+        let period = nodes[p].conf.replicationPingPeriodSeconds
         guard period > 0, processes[p].secondsRun % period == 0, nodes[p].isMaster,
             processes[p].writesPausedUntil <= time, hasReplicas(p)
         else { return }
@@ -110,7 +112,7 @@ extension ClusterSimulation {
 
     private func loseSilentSource(_ p: Int, at time: Int64) {
         let silence = wall(time) / 1000 - nodes[p].replication.lastInteraction
-        if silence > model.conf.replicationTimeoutSeconds { loseSource(p, at: time) }
+        if silence > nodes[p].conf.replicationTimeoutSeconds { loseSource(p, at: time) }
     }
 
     /// Data of the master arrives at a replica.
@@ -144,8 +146,8 @@ extension ClusterSimulation {
         if links[p].state == .loading { links[p].history.begin(newReplicationID()) }
         links[p].state = .connect
         links[p].source = -1
-        if !rules.keepsReplicasWhenMoving { dropReplicas(of: p, at: time) }
-        if rules.reconnectsAtOnce { attempt(p, at: time) }
+        if !nodes[p].rules.keepsReplicasWhenMoving { dropReplicas(of: p, at: time) }
+        if nodes[p].rules.reconnectsAtOnce { attempt(p, at: time) }
         servingChanged(at: time)
     }
 
@@ -197,7 +199,7 @@ extension ClusterSimulation {
         links[r].state = .connect
         links[r].source = -1
         linkChanged(at: time)
-        if rules.reconnectsAtOnce { attempt(r, at: time) }
+        if nodes[r].rules.reconnectsAtOnce { attempt(r, at: time) }
     }
 
     /// connectWithMaster and the handshake up to PSYNC.
@@ -292,7 +294,7 @@ extension ClusterSimulation {
     private func canContinue(_ r: Int, from q: Int) -> Bool {
         let wanted = links[r].offset
         let produced = offset(of: q, at: events.now)
-        return wanted <= produced + 1 && produced - wanted <= model.conf.replicationBacklogBytes
+        return wanted <= produced + 1 && produced - wanted <= nodes[q].conf.replicationBacklogBytes
             && links[r].history.canContinue(from: links[q].history, at: wanted)
     }
 

@@ -60,7 +60,7 @@ extension ClusterSimulation {
         guard rate > 0 else { return }
         let (q, end) = (Int(links[r].source), time + Int64(min(remaining / rate, 86_400) * 1e9))
         scheduleStep(r, at: end)
-        if model.conf.disklessSync { links[q].copies.childEnds = max(links[q].copies.childEnds, end) }
+        if nodes[q].conf.disklessSync { links[q].copies.childEnds = max(links[q].copies.childEnds, end) }
     }
 
     /// Once a second, a source checks the replicas that it serves.
@@ -69,7 +69,7 @@ extension ClusterSimulation {
         for r in 0..<count where Int(links[r].source) == q && hasSource(r) {
             guard links[r].state == .transfer || links[r].state == .loading else { continue }
             let isStalled = links[r].state == .transfer && links[r].flow.rate == 0
-            if isStalled, time - links[r].flow.time > model.conf.replicationTimeoutSeconds * 1_000_000_000 {
+            if isStalled, time - links[r].flow.time > nodes[r].conf.replicationTimeoutSeconds * 1_000_000_000 {
                 note(q, at: time, "disconnects a replica that has read nothing for repl-timeout")
                 endStream(to: r, at: time)
             } else if survivesLimits(r, from: q, at: time) {
@@ -79,7 +79,7 @@ extension ClusterSimulation {
         }
         links[q].flow.isSource = isServing
         // A child without replicas is killed.
-        if !isSending, model.conf.disklessSync { links[q].copies.childEnds = min(links[q].copies.childEnds, time) }
+        if !isSending, nodes[q].conf.disklessSync { links[q].copies.childEnds = min(links[q].copies.childEnds, time) }
         shareBandwidth(at: time)
     }
 

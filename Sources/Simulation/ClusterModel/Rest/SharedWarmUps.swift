@@ -126,7 +126,7 @@ extension ClusterSimulation {
     func adoptSharedWarmUp() {
         guard canSleep, beginning == nil, count <= SharedWarmUps.maxServers,
             (0..<count).allSatisfy({ processes[$0].state == .running && traits[$0].conf.pings(like: model.conf) }),
-            isBusAtRest
+            traits.allSatisfy({ $0.engine == model.engine }), isBusAtRest
         else { return }
         guard skipsIdleGossip else { return pretendToSleep() }
         let state = warmUps.state(ofRun: outcome.runNumber, model, seed: seed)

@@ -39,7 +39,7 @@ extension ClusterSimulation {
             end = storage.fileEnd(p, bytes: Storage.pageBytes, at: end, now: events.now)
             if holdsShard(p), end < ClusterSimulation.never { end += Int64(shardLoad.saveSeconds * 1e9) }
         }
-        if rules.savesAtShutdown { end = writeConfig(p, fsync: true, at: end) }
+        if nodes[p].rules.savesAtShutdown { end = writeConfig(p, fsync: true, at: end) }
         storage.noteShutdown(of: p, at: end)
         return end
     }

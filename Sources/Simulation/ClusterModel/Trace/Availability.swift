@@ -169,7 +169,7 @@ extension ClusterSimulation {
         guard processes[p].state == .running, nodes[p].stateIsOk || nodes[p].conf.allowReadsWhenDown,
             processes[p].stalledUntil <= time, !isLoadingDuringSync(p)
         else { return false }
-        return nodes[p].isMaster || nodes[p].replication.linkUp || model.conf.servesStaleData
+        return nodes[p].isMaster || nodes[p].replication.linkUp || nodes[p].conf.servesStaleData
     }
 
     /// A replica that serves no stale data has lost its link, or has one again.

@@ -56,7 +56,7 @@ extension ClusterSimulation {
     private func staysDown(_ p: Int) -> Bool {
         switch processes[p].state {
         case .running, .loading: false
-        case .frozen: pods.map { $0.probes[$0.roster.seats[p].set].liveness == nil } ?? true
+        case .frozen: pods.map { $0.spec(of: p).probes.liveness == nil } ?? true
         case .absent: pods?.staysDown(p) ?? true
         }
     }

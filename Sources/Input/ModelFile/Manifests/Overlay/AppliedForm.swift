@@ -13,6 +13,12 @@ enum AppliedForm {
         "creationTimestamp": nil, "kubectl.kubernetes.io/restartedAt": nil,
     ]
 
+    /// An apply keeps the annotation of `kubectl rollout restart`, unless the manifest has one of its own.
+    static func changesTemplate(from old: YAMLNode, to new: YAMLNode) -> Bool {
+        let restarts = [old, new].map { $0.value(at: LoadedModel.restartAnnotation)?.text }
+        return restarts[1] ?? restarts[0] != restarts[0] || !isSame("template", in: old["spec"], new["spec"])
+    }
+
     /// Whether both have the same value under a key.
     static func isSame(_ key: String, in one: YAMLNode?, _ other: YAMLNode?) -> Bool {
         // Charts put the checksum of a generated password on the pods. It differs in each rendering, while

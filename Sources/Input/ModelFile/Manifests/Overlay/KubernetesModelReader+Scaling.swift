@@ -40,7 +40,7 @@ extension KubernetesModelReader {
         Finding(
             .warning, [set].reference,
             "it shrinks from \(before) to \(set.replicas) pods: the deleted servers stay in CLUSTER NODES as failed, "
-                + "and a master among them causes a failover",
-            advice: "first move their slots and remove them with redis-cli --cluster del-node")
+                + "and the slots of a master among them may be left without an owner",
+            advice: "move their slots and roles first, with the plan of rehearse diff --patch")
     }
 }

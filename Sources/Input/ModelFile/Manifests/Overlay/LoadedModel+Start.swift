@@ -1,7 +1,29 @@
 import SavedText
 
-/// Compares the inputs of two models' servers, for a configuration that can't be read.
+/// Compares the inputs of two models' servers.
 extension LoadedModel {
+    /// The path in a workload of the annotation that `kubectl rollout restart` sets.
+    package static let restartAnnotation: [String] = [
+        "spec", "template", "metadata", "annotations", "kubectl.kubernetes.io/restartedAt",
+    ]
+
+    /// The names of the workloads whose pod template differs from that in an older version.
+    package func changedTemplates(since old: LoadedModel) -> Set<String> {
+        let before = Dictionary(old.editable.workloads.map { ($0.name, $0.node) }) { $1 }
+        let changed = editable.workloads.filter { new in
+            before[new.name].map { AppliedForm.changesTemplate(from: $0, to: new.node) } == true
+        }
+        return Set(changed.map(\.name))
+    }
+
+    /// Both are dumps from different times, so any rollout between them is over.
+    package func isOtherDump(than other: LoadedModel) -> Bool {
+        let versions = [self, other].compactMap {
+            $0.editable.workloads.first?.node.value(at: ["metadata", "resourceVersion"])?.text
+        }
+        return Set(versions).count == 2
+    }
+
     /// Whether both start their servers with the same images, commands, variables and files.
     package func startsServers(like other: LoadedModel) -> Bool {
         let (own, others) = (editable.workloads.map(\.node), other.editable.workloads.map(\.node))

@@ -12,7 +12,7 @@ struct ManifestOverlay {
 
         /// Whether the pod template changes, so that the pods are recreated.
         var changesTemplate: Bool {
-            key.isWorkload && !AppliedForm.isSame("template", in: live["spec"], written["spec"])
+            key.isWorkload && AppliedForm.changesTemplate(from: live, to: written)
         }
 
         /// In a Secret only configuration files count, because generated passwords differ in each rendering of a chart.
@@ -30,6 +30,7 @@ struct ManifestOverlay {
         /// The cluster fills in many fields of other kinds, so a live object's are not compared.
         var changesAnything: Bool {
             if changesData || changesTemplate || scaling != nil { return true }
+            if OperatorResource(written) != nil { return !AppliedForm.isSame("spec", in: live, written) }
             guard live["metadata"]?["uid"] != nil, key.kind != "PodDisruptionBudget" else {
                 return !AppliedForm.isSame("spec", in: live, written)
             }

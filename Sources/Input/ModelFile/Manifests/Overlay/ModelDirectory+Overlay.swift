@@ -8,6 +8,7 @@ extension ModelDirectory {
         overlay = ManifestOverlay(context.removing(from: manifests), isWritten: context.isWritten)
         manifests = overlay.documents
         notes += overlay.notes
+        if context.ignoresServers { listing = nil }
         forgetReportedSettings()
         removeDeletedServers(log)
     }
@@ -45,6 +46,13 @@ extension ModelDirectory {
             guard member < listing.shape.masters, !listing.members[member].slots.isEmpty else { continue }
             let candidate = listing.shape.replicas(of: member).first { replica in
                 !deleted.contains(replica) && !listing.members[replica].flags.has([.fail, .pfail, .noFailover])
+            }
+            // A comparison reports the lost slots itself, and needs a cluster to compare.
+            if candidate == nil, !context.written.isEmpty,
+                let heir = lines.firstIndex(where: { $0.count > 8 && $0[2].contains("master") })
+            {
+                lines[heir] += words.dropFirst(8)
+                continue
             }
             guard let promoted = candidate.flatMap(line) else {
                 return log.error(

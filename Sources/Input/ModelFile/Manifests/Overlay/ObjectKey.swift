@@ -108,7 +108,7 @@ extension YAMLNode {
     }
 
     /// Whether any of its values contains a word.
-    func mentions(_ word: String) -> Bool {
+    package func mentions(_ word: String) -> Bool {
         if let text { return text.contains(word) }
         return (entries?.map(\.value) ?? elements ?? []).contains { $0.mentions(word) }
     }

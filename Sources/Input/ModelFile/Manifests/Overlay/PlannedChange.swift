@@ -17,11 +17,17 @@ package struct PlannedChange {
     private let written: [ObjectKey]
     private let obstacles: [Diagnostic]
     private let shared: ModelInput
+    /// The objects of the new manifests that are changed or added.
+    package let changedObjects: [ListedObject]
+    /// See `ReadingContext.ignoresServers`.
+    package var ignoresServers: Bool = false
 
     /// Nil if the two sides must be read independently: the new one is a dump or a whole model, or there is no dump.
     ///
-    /// - Parameter old: manifests, or a dump.
-    package init?(on shared: ModelInput, old: [String], new: [String]) throws(ModelError) {
+    /// - Parameters:
+    ///   - old: manifests, or a dump.
+    ///   - isPartial: the new manifests have only the objects that change.
+    package init?(on shared: ModelInput, old: [String], new: [String], isPartial: Bool = false) throws(ModelError) {
         self.shared = shared
         let (live, files) = (shared.paths, shared.files)
         let (before, after) = (try Side(old, in: files), try Side(new, in: files))
@@ -31,7 +37,7 @@ package struct PlannedChange {
         (self.live, self.old, self.new) = before.isDump ? (old + live, [], new) : (live, old, new)
         let keys = after.objects.map(\.key)
         written = keys
-        removed = (before.isDump ? [] : before.objects).filter { object in
+        removed = (before.isDump || isPartial ? [] : before.objects).filter { object in
             let policy = object.node["metadata"]?["annotations"]?["helm.sh/resource-policy"]?.text
             return !object.key.isState && policy != "keep" && !keys.contains(where: object.key.matches)
         }.map(\.key)
@@ -47,6 +53,9 @@ package struct PlannedChange {
         changes = pairs.compactMap { pair in
             pair.old.map { ManifestOverlay.Replacement(key: $0.key, live: $0.node, written: pair.new.node) }
         }.filter(\.changesAnything)
+        changedObjects = pairs.filter { [changes] pair in
+            pair.old == nil || changes.contains { $0.key == pair.old?.key }
+        }.map(\.new)
     }
 
     package func before(overrides: [String]) throws(ModelError) -> LoadedModel {
@@ -62,7 +71,8 @@ package struct PlannedChange {
     {
         var input = shared
         (input.paths, input.overrides) = (live + written, overrides)
-        input.context = ReadingContext(written: written.map(shared.files.path), removed: removed)
+        input.context = ReadingContext(
+            written: written.map(shared.files.path), removed: removed, ignoresServers: ignoresServers)
         return try ModelReader.read(input)
     }
 
@@ -75,8 +85,6 @@ package struct PlannedChange {
 
     /// Whether the content of a ConfigMap or a Secret changes.
     package var changesConfiguration: Bool { changes.contains(where: \.changesData) }
-
-    package func changesTemplate(of set: StatefulSet) -> Bool { change(of: set)?.changesTemplate ?? false }
 
     /// Whether the new manifests lack all these workloads, or the custom resource that owns them.
     ///

@@ -10,6 +10,9 @@ package struct ReadingContext: Sendable {
     /// The workers to assume if the files have no Node objects, so that both models have the same.
     var workers: [KubernetesNode] = []
 
+    /// The pods and CLUSTER NODES are left out, because an operator or a Job changes the shards.
+    var ignoresServers: Bool = false
+
     package static var none: ReadingContext { ReadingContext() }
 
     package static func assuming(_ workers: [KubernetesNode]) -> ReadingContext { ReadingContext(workers: workers) }
@@ -24,10 +27,11 @@ package struct ReadingContext: Sendable {
 
     /// The documents without the removed objects. The pods of a removed StatefulSet go with it.
     func removing(from documents: [YAMLNode]) -> [YAMLNode] {
-        guard !removed.isEmpty else { return documents }
+        guard !removed.isEmpty || ignoresServers else { return documents }
         let objects = ListedObject.all(in: documents)
         let gone = objects.filter { object in
             guard isWritten(object.node.place) != true else { return false }
+            if ignoresServers, object.key.kind == "Pod" { return true }
             var keys = [object.key]
             if object.key.kind == "Pod", let dash = object.key.name.lastIndex(of: "-") {
                 keys.append(ObjectKey("StatefulSet", object.key.namespace, String(object.key.name[..<dash])))

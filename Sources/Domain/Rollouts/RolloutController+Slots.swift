@@ -1,0 +1,96 @@
+import RedisCluster
+
+/// Moving slots, one verified batch at a time.
+extension RolloutController {
+    /// redis-cli may outlive the run that started it. A move counts as ended after this long without a change, s.
+    private static let stillSeconds: Double = 5
+
+    /// Slots move only in a healthy cluster whose servers agree on their owners.
+    func awaitAgreement() -> RolloutDecision? {
+        if let decision = awaitHealth() { return decision }
+        guard cluster.isWritable else { return .wait("some slots take no writes") }
+        let counts = Dictionary(cluster.shards.map { ($0.status.id, $0.slotCount) }) { $1 }
+        let behind = members.first { $0.status?.contents.slotCounts != counts }
+        return behind.map { .wait("\($0.name) has not learnt the owners of all slots") }
+    }
+
+    mutating func balanceSlots() -> RolloutDecision? {
+        if let decision = awaitAgreement() { return decision }
+        let shards = cluster.shards.sorted { $0.slotCount < $1.slotCount }
+        let even = SlotLayout.slotCount / shards.count
+        guard let target = shards.first, let source = shards.last, target.slotCount < even else { return nil }
+        return move(min(source.slotCount - even, even - target.slotCount), from: source, to: target)
+    }
+
+    mutating func drainShards(keeping count: Int, leaving: [String]) -> RolloutDecision? {
+        if let decision = attachDrainedServers() ?? awaitAgreement() { return decision }
+        let shards = cluster.shards.sorted { $0.slotCount < $1.slotCount }
+        if shards.count <= count || shards.count(where: { !progress.draining.contains($0.master) }) != count {
+            progress.draining = cluster.surplusShards(keeping: count, leaving: leaving).flatMap(\.servers)
+        }
+        guard let source = shards.first(where: { progress.draining.contains($0.master) }),
+            let target = shards.first(where: { !progress.draining.contains($0.master) })
+        else { return nil }
+        guard source.slotCount == 1 else {
+            let room = (SlotLayout.slotCount + count - 1) / count - target.slotCount
+            return move(min(source.slotCount - 1, room), from: source, to: target)
+        }
+        // The servers of a shard follow the new owner of its last slot, without having that owner's keys.
+        for server in source.servers {
+            if let decision = barFromElections(server) { return decision }
+        }
+        return move(1, from: source, to: target)
+    }
+
+    /// Some versions and settings leave a master without slots as it is. Its replicas go first, to avoid a chain.
+    private mutating func attachDrainedServers() -> RolloutDecision? {
+        guard cluster.isWritable, let home = cluster.shards.first(where: { !progress.draining.contains($0.master) })
+        else { return nil }
+        let roles = cluster.roles
+        let idle = members.filter { progress.draining.contains($0.name) && $0.status != nil && roles[$0.name] == nil }
+        guard let server = idle.first(where: { $0.status?.master != nil }) ?? idle.first else { return nil }
+        return attach(server.name, toShardOf: home.master)
+    }
+
+    mutating func move(_ wanted: Int, from source: ObservedShard, to target: ObservedShard) -> RolloutDecision {
+        let methods = Set(members.compactMap { $0.status?.contents.method })
+        let method = methods.count == 1 ? source.status.contents.method : .keyByKey
+        let count = min(wanted, method.batchSize(bytesPerSlot: source.bytesPerSlot))
+        if let shortage = target.shortage(for: source.bytesPerSlot * Int64(count)) { return .stop(shortage) }
+        // Roles name a shard by its first slot, so they are adopted again afterwards.
+        (progress.roles, lastActivity) = ([:], nil)
+        progress.move = SlotMove(source: .init(source), target: .init(target), count: count)
+        return .perform(.moveSlots(source.lowestSlots(count), from: source.master, to: target.master, method))
+    }
+
+    /// Runs before every step. A CLI may exit with 0 after a failure, so only the servers show how a move has ended.
+    mutating func settleMove() -> RolloutDecision? {
+        guard let move = progress.move else { return nil }
+        func shard(_ side: SlotMove.Side) -> ObservedShard? {
+            side.servers.compactMap { cluster[$0].flatMap { ObservedShard(of: $0, in: cluster) } }
+                .max { $0.slotCount < $1.slotCount }
+        }
+        guard let target = shard(move.target) else { return .wait("the shard of \(move.target.master) has no master") }
+        let source = shard(move.source)
+        let contents = [source, target].compactMap { $0?.status.contents }
+        let openSlot = contents.flatMap(\.openSlots).min()
+        let moving = RolloutDecision.wait("slots may still be moving to \(target.master)")
+        if contents.contains(where: \.hasAtomicMigration) { return moving }
+        if openSlot != nil || target.slotCount < move.target.slots + move.count {
+            let activity = contents.reduce(Int64(target.slotCount)) { $0 + $1.migrateCalls }
+            if lastActivity?.count != activity { lastActivity = (activity, now) }
+            guard hasPassed(Self.stillSeconds, since: lastActivity?.time) else { return moving }
+        }
+        if let openSlot {
+            // Clients may miss the keys of an open slot, so this does not wait for the other servers.
+            let owner = [target, source].compactMap(\.self).first { $0.status.slots.contains { $0 ~= openSlot } }
+            guard let owner else { return .wait("the owner of the open slot \(openSlot) does not answer") }
+            let isMoved = owner.master == target.master
+            return .perform(
+                isMoved ? .fixSlots(from: target.master) : .finishSlot(openSlot, from: owner.master, to: target.master))
+        }
+        guard cluster.isWritable else { return .wait("some slots take no writes") }
+        progress.move = nil
+        return move.loss(source: source.map(SlotMove.Side.init), target: .init(target)).map(RolloutDecision.stop)
+    }
+}

@@ -1,0 +1,158 @@
+package import RedisCluster
+import SystemModel
+
+/// The way in which the servers move slots. Rehearse itself moves no key.
+package enum MigrationMethod: String, Sendable, Codable {
+    /// `redis-cli --cluster reshard`
+    case keyByKey
+    /// CLUSTER MIGRATION IMPORT on the target.
+    case atomicImport
+    /// CLUSTER MIGRATESLOTS on the source.
+    case atomicExport
+
+    package init(_ version: ServerVersion) {
+        let imports = version.isAtLeast(ServerVersion(.redis, 8, 4))
+        self = imports ? .atomicImport : version.isAtLeast(ServerVersion(.valkey, 9, 0)) ? .atomicExport : .keyByKey
+    }
+
+    package var words: String { self == .keyByKey ? "key by key" : "with atomic slot migration" }
+
+    /// The most slots in one call, so that it ends well within its timeout, and memory is checked in between.
+    func batchSize(bytesPerSlot: Int64) -> Int {
+        let (slots, bytes): (Int, Int64) = self == .keyByKey ? (512, 256 << 20) : (SlotLayout.slotCount, 2 << 30)
+        return max(1, min(slots, Int(bytes / max(1, bytesPerSlot))))
+    }
+}
+
+/// The facts about a server that only a resharding needs.
+package struct ShardContents: Sendable {
+    package var method: MigrationMethod = .keyByKey
+    /// The number of slots of each master, in this server's view.
+    package var slotCounts: [NodeName: Int] = [:]
+    /// The slots that it is migrating or importing key by key.
+    package var openSlots: [Int] = []
+    package var hasAtomicMigration: Bool = false
+    package var keys: Int64 = 0
+    package var dataBytes: Int64 = 0
+    /// Nil if it has no limit.
+    package var maxmemory: Int64?
+    /// These count from its start.
+    package var migrateCalls: Int64 = 0
+    package var expiredKeys: Int64 = 0
+    package var evictedKeys: Int64 = 0
+
+    package init() {}
+}
+
+/// A batch of slots that may be on its way, with the counts to verify it by.
+struct SlotMove: Sendable, Equatable, Codable {
+    /// One shard before the move. Any of its servers may be the master afterwards.
+    struct Side: Sendable, Equatable, Codable {
+        var servers: [String]
+        var master: String
+        var slots: Int
+        var keys: Int64
+        var expiredKeys: Int64
+        var evictedKeys: Int64
+
+        init(_ shard: ObservedShard) {
+            let contents = shard.status.contents
+            (servers, master, slots) = (shard.servers, shard.master, shard.slotCount)
+            (keys, expiredKeys, evictedKeys) = (contents.keys, contents.expiredKeys, contents.evictedKeys)
+        }
+
+        fileprivate func evictions(until now: Side) -> Int64 {
+            now.master == master ? max(0, now.evictedKeys - evictedKeys) : 0
+        }
+
+        /// The keys that it has gained, apart from those that have expired or were evicted.
+        fileprivate func gain(until now: Side?) -> Int64 {
+            guard let now else { return -keys }
+            let expired = now.master == master ? max(0, now.expiredKeys - expiredKeys) : 0
+            return now.keys - keys + expired + evictions(until: now)
+        }
+    }
+
+    var source: Side
+    var target: Side
+    var count: Int
+
+    /// Why the move may have lost keys; nil if the counts agree. Clients delete keys too, hence the tolerance.
+    ///
+    /// - Parameter rest: nil if the source has given up its last slot.
+    func loss(source rest: Side?, target now: Side) -> String? {
+        let evicted = target.evictions(until: now)
+        if evicted > 0 { return "\(now.master) has evicted \(evicted) keys while it took slots; give it more memory" }
+        let (left, arrived) = (-source.gain(until: rest), target.gain(until: now))
+        guard left - arrived > max(100, left / 10) else { return nil }
+        return "\(source.master) has \(left) keys fewer after a move, but \(now.master) has only \(arrived) more; "
+            + "continue only if your clients have deleted the others"
+    }
+}
+
+/// A master that answers, and its replicas.
+struct ObservedShard {
+    let master: String
+    let status: ServerStatus
+    /// The master comes first.
+    let servers: [String]
+    /// The bytes that each of its servers may use; nil if nothing limits them.
+    let capacity: Int64?
+
+    init?(of server: ObservedCluster.Server, in cluster: ObservedCluster) {
+        guard let status = server.status, status.master == nil else { return nil }
+        let all = [server] + cluster.servers.filter { $0.status?.master == status.id }
+        (master, self.status, servers) = (server.name, status, all.map(\.name))
+        let limits = all.flatMap { [$0.status?.contents.maxmemory, $0.pod?.memoryLimit.wanted] }
+        capacity = limits.compactMap(\.self).min().map { Int64(Double($0) * RolloutPlan.fullestTarget) }
+    }
+
+    var slotCount: Int { status.slots.reduce(0) { $0 + $1.count } }
+
+    var bytesPerSlot: Int64 { status.contents.dataBytes / Int64(max(1, slotCount)) }
+
+    /// redis-cli takes a master's lowest slots, so all methods do.
+    func lowestSlots(_ count: Int) -> [ClosedRange<Int>] {
+        var left = count
+        return status.slots.sorted { $0.lowerBound < $1.lowerBound }.compactMap { range in
+            let taken = min(left, range.count)
+            left -= taken
+            return taken > 0 ? range.lowerBound...range.lowerBound + taken - 1 : nil
+        }
+    }
+
+    /// Why it can't take this many more bytes; nil if it can.
+    func shortage(for bytes: Int64) -> String? {
+        guard let capacity, status.usedMemory + bytes > capacity else { return nil }
+        return "\(master) would need \((status.usedMemory + bytes) >> 20) MiB for its new slots, and may use "
+            + "\(capacity >> 20) MiB; raise maxmemory and the memory limit first"
+    }
+}
+
+extension ObservedCluster {
+    /// Those that own slots.
+    var shards: [ObservedShard] {
+        servers.filter { $0.status?.ownsSlots == true }.compactMap { ObservedShard(of: $0, in: self) }
+    }
+
+    /// The master comes first.
+    package var serversByShard: [[String]] { shards.map(\.servers) }
+
+    /// The shards to give up so that `count` are left: those with the most servers that are leaving anyway.
+    func surplusShards(keeping count: Int, leaving: [String]) -> [ObservedShard] {
+        func rank(_ shard: ObservedShard) -> (Int, Int, String) {
+            (shard.servers.count(where: leaving.contains), -shard.slotCount, shard.master)
+        }
+        return Array(shards.sorted { rank($0) < rank($1) }.dropFirst(count))
+    }
+
+    /// Why `count` shards can't hold the data; nil if they can.
+    func shortage(keeping count: Int, leaving: [String]) -> String? {
+        let surplus = surplusShards(keeping: count, leaving: leaving)
+        guard let densest = surplus.map(\.bytesPerSlot).max() else { return nil }
+        return shards.filter { shard in !surplus.contains { $0.master == shard.master } }.compactMap { shard in
+            let slots = SlotLayout.slotCount / count - shard.slotCount
+            return slots > 0 ? shard.shortage(for: densest * Int64(slots)) : nil
+        }.first
+    }
+}

@@ -1,0 +1,117 @@
+package import Kubernetes
+
+/// A change of a cluster's workloads, at the moment before its rollout begins.
+package struct ClusterChange: Sendable {
+    package let today: SystemModel
+    package let after: SystemModel
+    /// The pods of both versions, with today's roles and revisions and the new templates. Added pods have no worker.
+    package private(set) var model: SystemModel
+    /// The names of the pods that only one version has, in the order of their ordinals.
+    package let addedPods: [String]
+    package let removedPods: [String]
+    /// The new number of pods of each set of `model`.
+    package let sizes: [Int]
+
+    /// Nil unless both versions run on Kubernetes, and have a workload in common.
+    ///
+    /// - Parameter replaced: the names of the sets whose pods all get a new revision.
+    package init?(from today: SystemModel, to after: SystemModel, replacing replaced: Set<String>) {
+        guard let old = today.kubernetes, let new = after.kubernetes,
+            new.roster.sets.contains(where: { set in old.roster.sets.contains { $0.name == set.name } })
+        else { return nil }
+        var pods = new.including(old)
+        let roster = pods.roster
+        (self.today, self.after, model) = (today, after, after)
+        addedPods = Array(roster.names.dropFirst(old.roster.count))
+        removedPods = old.roster.sets.flatMap { (0..<$0.replicas).map($0.podName) }.filter {
+            new.roster.number(ofPod: $0) == nil
+        }
+        sizes = roster.sets.indices.map { new.roster.sets.dropFirst($0).first?.replicas ?? 0 }
+        pods.placement = (old.placement ?? Situations(today).likeliest.workers) + addedPods.map { _ in nil }
+        model.deployment = .kubernetes(pods)
+        model.shape = ClusterShape(
+            masters: today.shape.masters,
+            attachments: (0..<today.shape.nodes).compactMap(today.shape.master) + addedPods.map { _ in 0 })
+        (model.initialState, model.servers, model.defect) = (today.initialState, today.servers, today.defect)
+        if !addedPods.isEmpty { model.forgetIdentities() }
+        if after.shape.masters != today.shape.masters {
+            (model.environment, model.shardLoad) = (today.environment, today.shardLoad)
+        }
+        model.outdatedPods = today.outdatedPods
+        let revisions = today.revisions(forPodsOf: roster)
+        for (pod, name) in roster.names.enumerated() where replaced.contains(roster.set(of: pod).name) {
+            model.outdatedPods[name] = revisions[name]
+            model.servers[pod].directives = new.roster.number(ofPod: name).map { after.servers[$0].directives } ?? [:]
+        }
+    }
+
+    package var sets: [StatefulSet] { model.kubernetes?.roster.sets ?? [] }
+
+    /// The pods that get a new revision.
+    package var replacedPods: [String] { Set(model.outdatedPods.keys).subtracting(addedPods + removedPods).sorted() }
+
+    package var changesSize: Bool { !(addedPods + removedPods).isEmpty }
+
+    /// The number of masters that own slots today.
+    package var shards: Int { today.initialState.masters(today.shape).count }
+
+    /// The number of shards that the new size implies. Each keeps its number of servers if that is possible, except
+    /// that a cluster without replicas gets replicas first.
+    package var impliedShards: Int {
+        let (before, pods) = (today.shape.nodes, after.shape.nodes)
+        guard before.isMultiple(of: shards), pods.isMultiple(of: before / shards), pods / (before / shards) >= 3,
+            before > shards || !pods.isMultiple(of: shards)
+        else { return min(shards, pods) }
+        return pods / (before / shards)
+    }
+}
+
+extension KubernetesDeployment {
+    /// Adds the pods and workers that only an older version has. The older version's pods keep their numbers.
+    fileprivate func including(_ old: KubernetesDeployment) -> KubernetesDeployment {
+        var (both, sets) = (self, roster.sets)
+        var positions: [Int] = []
+        for (index, set) in old.roster.sets.enumerated() {
+            positions.append(sets.firstIndex { $0.name == set.name } ?? sets.count)
+            guard positions[index] == sets.count else {
+                sets[positions[index]].replicas = max(sets[positions[index]].replicas, set.replicas)
+                continue
+            }
+            sets.append(set)
+            both.objects.statefulSets.append(set)
+            both.containers.append(old.containers[index])
+            both.stops.append(old.stops[index])
+            both.files.append(old.files[index])
+            both.announced.append(old.announced[index])
+            both.ports = both.ports.map { $0 + [old.ports?[index] ?? $0[0]] }
+        }
+        let known = old.roster.seats.map { PodRoster.Seat(set: positions[$0.set], ordinal: $0.ordinal) }
+        let added = sets.indices.flatMap { set in
+            (known.count { $0.set == set }..<sets[set].replicas).map { PodRoster.Seat(set: set, ordinal: $0) }
+        }
+        both.changeRoster { $0 = PodRoster(sets, order: known + added) }
+        let workers = Set(objects.nodes.map(\.name))
+        for var node in old.objects.nodes where !workers.contains(node.name) {
+            node.unschedulable = true
+            both.objects.nodes.append(node)
+        }
+        return both
+    }
+}
+
+extension SystemModel {
+    fileprivate mutating func forgetIdentities() {
+        (initialState.nodeIDs, initialState.addresses, initialState.endpoints) = (nil, nil, nil)
+    }
+
+    /// The same pods, all healthy, as these shards with equal numbers of slots.
+    package func resharded(as situation: Situation) -> SystemModel {
+        var model = self
+        let attachments = situation.shards.enumerated().flatMap { index, shard in shard.dropFirst().map { _ in index } }
+        model.shape = ClusterShape(masters: situation.shards.count, attachments: attachments)
+        (model.initialState, model.outdatedPods) = (InitialClusterState(), [:])
+        model.initialState.currentEpoch = initialState.currentEpoch.map { $0 + UInt64(shape.nodes) }
+        for server in 0..<shape.nodes { model.servers[server].health = Fact(.ready, .option) }
+        return model.placed(situation)
+    }
+}

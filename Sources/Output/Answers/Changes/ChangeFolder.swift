@@ -1,0 +1,106 @@
+import Assessment
+import Foundation
+import Kubernetes
+import ModelFile
+import Rollouts
+import SavedText
+import SystemModel
+import Wording
+
+/// The folder of `diff --patch`: the user's changed objects or values, and the plan that rolls them out.
+package struct ChangeFolder {
+    static let manifestName: String = "change.yaml"
+    private static let restartName: String = "patches/restart.json"
+
+    let cost: RolloutResult
+    private var files: [PatchFolder.File] = []
+
+    /// - Throws: `NoSafeWay` or `Interrupted`.
+    init(_ study: MergeStudy, _ manifests: PlannedChange, _ survey: DiffSurvey) throws {
+        for set in study.change.sets where !manifests.immutableFields(changedIn: set).isEmpty {
+            throw NoSafeWay("Kubernetes refuses to update \(Phrase.list(manifests.immutableFields(changedIn: set)))")
+        }
+        // A Job may do anything, so it is left to the user's own deployment.
+        let objects = manifests.changedObjects.filter { $0.key.kind != "Job" && survey.chart == nil }
+        let secrets = objects.filter { $0.key.kind == "Secret" }.map { secret in
+            RolloutStep.manual(text: "apply \(secret.key.reference), because a plan holds no Secret", details: [])
+        }
+        let safe = try SafeChange(for: study, shards: survey.shards, edits: secrets, survey.options.effort())
+        cost = safe.cost
+        var change = ObjectChange()
+        (change.changesImages, change.fingerprints) = (true, study.today.fingerprints)
+        let documents = objects.filter { $0.key.kind != "Secret" }.map { Fragment($0.node) }
+        if !documents.isEmpty {
+            files.append(.init(path: Self.manifestName, text: Fragment.file(of: documents)))
+            change.manifests = [Self.manifestName]
+        }
+        if let chart = survey.chart { change.release = try release(of: chart, study.after, sides: survey.sides) }
+        try addRestart(to: &change, study, written: objects.map(\.key.reference))
+        var plan = safe.plan.aimed(at: study.today, survey.options.input)
+        (plan.change, plan.reminder) = (change, Self.reminder(study.change))
+        var readme = PlanReadme(plan: plan, model: study.today.model)
+        readme.cost = cost.summary
+        files += [readme.file] + plan.files(isRecovery: false)
+    }
+
+    /// Writes the whole folder or nothing, and returns the line that tells the user how to go on.
+    package func write(to folder: String) throws -> String {
+        try PatchFolder(path: folder).write(files)
+        return "To apply it: read \(folder)/\(PatchIndex.readmeName), and run rehearse apply "
+            + "\(Phrase.shellQuoted(folder)) before you merge"
+    }
+
+    /// The plan in a folder of any `--patch`; nil if there is none.
+    static func plan(in folder: String) -> RolloutPlan? {
+        let file = try? SourceFile.read("\(folder)/\(RolloutPlan.fileName)")
+        return file.flatMap { try? JSONDecoder().decode(RolloutPlan.self, from: Data($0.text.utf8)) }
+    }
+
+    /// A new configuration alone restarts no pod, so their template gets the annotation of `kubectl rollout restart`.
+    private mutating func addRestart(to change: inout ObjectChange, _ study: MergeStudy, written: [String]) throws {
+        let pods = study.change.replacedPods.filter { study.today.model.outdatedPods[$0] == nil }
+        let sets = study.change.sets.filter { set in
+            !study.templates.contains(set.name) && pods.contains { set.ordinal(ofPod: $0) != nil }
+        }
+        guard !sets.isEmpty else { return }
+        guard !sets.contains(where: { written.contains($0.resource) }) else {
+            throw NoSafeWay(
+                "the configuration changes together with the StatefulSet, but not with its pod template; make two "
+                    + "changes of that, or add an annotation to the template")
+        }
+        var patch: Fragment = [:]
+        let digest = SHA256.digits(of: Array(files.map(\.text).joined().utf8)).prefix(6)
+        patch[at: LoadedModel.restartAnnotation] = .string("rehearse-\(digest)")
+        files.append(.init(path: Self.restartName, text: patch.json + "\n"))
+        change.patches = sets.map { .init(resource: $0.resource, file: Self.restartName) }
+    }
+
+    /// `apply` upgrades with `--reuse-values`, which can't remove a value.
+    private mutating func release(of chart: ChartSource, _ after: LoadedModel, sides: [String]) throws
+        -> ObjectChange.Release
+    {
+        var chart = chart
+        let sources = try sides.map(chart.read)
+        let values = sources.map { (try? YAMLReader.documents(of: $0))?.first.map(Fragment.init) ?? [:] }
+        guard let old = values.first, let new = values.last, new["apiVersion"] == nil else {
+            throw NoSafeWay("Flux or Argo CD renders these values; pass the output of helm template for both sides")
+        }
+        guard old.overlaid(with: new).isSame(as: new) else {
+            throw NoSafeWay(
+                "the new values lack a key of the old ones, which the release would keep; state its default")
+        }
+        files.append(.init(path: PatchIndex.valuesName, text: sources.last?.text ?? ""))
+        if case .chart(let owner) = after.owner, owner.release != "release-name" {
+            chart.release = chart.release ?? owner.release
+        }
+        return ObjectChange.Release(
+            name: chart.release, chart: URL(filePath: chart.chart).standardizedFileURL.path,
+            valuesFiles: [PatchIndex.valuesName])
+    }
+
+    private static func reminder(_ change: ClusterChange) -> String {
+        "Now merge your change, or the next deployment undoes it. That restarts no pod; it runs the change's Jobs, and "
+            + "deletes the objects that the change removes."
+            + (change.removedPods.isEmpty ? "" : " Delete the claims of the removed pods before you add pods again.")
+    }
+}

@@ -1,0 +1,90 @@
+import Kubernetes
+import Rollouts
+import SystemModel
+import Wording
+
+/// Orders a user's own change so that it does no harm: pods are removed last, and get slots only after their replicas.
+struct ChangeSteps {
+    let change: ClusterChange
+    /// The number of shards afterwards.
+    let shards: Int
+    /// The step that chooses the roles for the workers that the pods land on.
+    var layout: RolloutStep?
+    /// Manual steps before the objects change.
+    var edits: [RolloutStep] = []
+
+    var plan: RolloutPlan {
+        let roles = [layout].compactMap(\.self)
+        var plan = RolloutPlan(
+            from: change.today, to: change.model,
+            sections: shrinking + [.init("Apply the changed objects", objects)] + growing(roles) + [
+                .init("Check the roles", roles), .init("Verify the result", [.finishChange, .verify]),
+            ])
+        if !change.removedPods.isEmpty || shards < change.shards {
+            plan.irreversible = "servers or shards are removed; make a plan for the opposite change instead"
+        } else if losesFiles {
+            plan.irreversible = "the pods lose their files; make a plan for the opposite change instead"
+        }
+        let old = change.today.kubernetes?.roster.sets ?? []
+        plan.setStrategies(
+            of: change.sets.filter { set in old.contains { $0.name == set.name && $0.strategyJSON != set.strategyJSON }
+            })
+        return plan
+    }
+
+    /// A replaced server comes back with a new node ID.
+    private var losesFiles: Bool {
+        !change.replacedPods.isEmpty
+            && [change.today, change.after].contains { $0.kubernetes?.files.contains { $0.identity < .worker } == true }
+    }
+
+    private var shrinking: [RolloutPlan.Section] {
+        let leaving = change.removedPods
+        let draining: [RolloutStep] = shards < change.shards ? [.drainShards(keeping: shards, leaving: leaving)] : []
+        let removals = zip(change.sets, change.sizes).filter { $1 < $0.replicas }.map {
+            RolloutStep.shrink(workload: $0.resource, replicas: $1)
+        }
+        return [
+            .init("Move the slots to \(Phrase.count(shards, "shard"))", draining),
+            .init("Move the roles", (draining + removals).isEmpty ? [] : [.spreadServers(without: leaving)]),
+            .init("Remove \(Phrase.count(leaving.count, "pod"))", removals),
+        ]
+    }
+
+    /// A restarted server's start script may wait for the new pods, so they are created first.
+    private var objects: [RolloutStep] {
+        let growing = change.sets.filter { set in change.addedPods.contains { set.ordinal(ofPod: $0) != nil } }
+        let steps = edits + [.applyChange] + growing.map { .scale(workload: $0.resource, replicas: $0.replicas) }
+        return change.replacedPods.isEmpty ? steps : [.hold] + steps + [.replacePods(newVolumes: losesFiles)]
+    }
+
+    private func growing(_ roles: [RolloutStep]) -> [RolloutPlan.Section] {
+        let (pods, count) = (change.addedPods, max(0, shards - change.shards))
+        guard !pods.isEmpty else { return [] }
+        let size = count == 0 ? 0 : min(pods.count / count, change.after.shape.nodes / shards)
+        var steps = (0..<count).map { shard in
+            RolloutStep.addShard(servers: Array(pods[(shard * size)...].prefix(size)), total: change.shards + shard + 1)
+        }
+        for (index, pod) in pods.dropFirst(count * size).enumerated() {
+            steps.append(.attach(server: pod, master: change.today.name(ofProcess: index % change.shards)))
+        }
+        return [
+            .init("Join the new servers", steps + [.spreadServers(without: [])] + (count > 0 ? roles : [])),
+            .init("Move the slots to \(shards) shards", count > 0 ? [.balanceSlots] : []),
+        ]
+    }
+}
+
+extension RolloutPlan {
+    mutating func setStrategies(of sets: [StatefulSet]) {
+        if !sets.isEmpty { strategies = Dictionary(sets.map { ($0.resource, $0.strategyJSON) }) { $1 } }
+    }
+}
+
+extension StatefulSet {
+    fileprivate var strategyJSON: String {
+        guard case .rollingUpdate(let partition) = updateStrategy else { return #"{"type":"OnDelete"}"# }
+        let several = maxUnavailable > 1 ? #","maxUnavailable":\#(maxUnavailable)"# : ""
+        return #"{"type":"RollingUpdate","rollingUpdate":{"partition":\#(partition)\#(several)}}"#
+    }
+}

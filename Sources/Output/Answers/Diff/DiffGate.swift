@@ -1,0 +1,82 @@
+import SavedText
+import Survival
+import Wording
+
+/// `--fail-on`, `--accept` and `--policy` of `diff`.
+package struct DiffGate {
+    private(set) var failsOnWorse: Bool = false
+    /// The most downtime that the rollout may have, s.
+    private var limit: Double?
+    private var accepted: [FaultKind: String] = [:]
+    /// Only the policy's `vouch` lines.
+    private(set) var vouching = Gate()
+    /// The options, for the command that reproduces a result.
+    private(set) var arguments: [String] = []
+
+    package init() {}
+
+    package init(failOn: [String], accept: [String], policy: String?) throws {
+        let file = try Gate(nil, file: policy)
+        (accepted, vouching.vouched, failsOnWorse) = (file.accepted, file.vouched, policy != nil && failOn.isEmpty)
+        var limits = file.conditions.filter { $0.kind == .rollingRestart }.compactMap(\.limit)
+        for part in failOn.flatMap({ $0.split(separator: /,(?![0-9])/, omittingEmptySubsequences: false) }) {
+            let word = part.filter { !$0.isWhitespace }.replacing(",", with: ".")
+            if word == "worse" {
+                failsOnWorse = true
+            } else if word.hasPrefix("rollout:"), let limit = DurationText.nanoseconds(String(word.dropFirst(8))) {
+                limits.append(limit)
+            } else {
+                throw UsageError(
+                    "--fail-on \(PrintableText.line(of: String(part))): write worse, a limit such as rollout:5s, or "
+                        + "both with a comma between them")
+            }
+        }
+        limit = limits.min().map { Double($0) / 1e9 }
+        for text in accept {
+            let risk = try AcceptedRisk(text, at: .start(of: "--accept"), needsReason: false)
+            accepted[risk.kind] = risk.reason
+        }
+        arguments = accept.flatMap { ["--accept", $0] } + (policy.map { ["--policy", $0] } ?? [])
+    }
+
+    /// Nil if the risk of that event is not accepted.
+    func reason(forAccepting id: String) -> String? {
+        FaultKind(rawValue: id).flatMap { accepted[$0] }.map { $0.isEmpty ? "--accept \(id)" : $0 }
+    }
+
+    /// The risk of a rolling restart covers the data that restarts lose, but not a cluster that stays broken.
+    func accepting(_ rollout: RolloutResult) -> RolloutResult {
+        var rollout = rollout
+        for (index, harm) in rollout.harms.enumerated() where [.lostKeys, .emptiedReplicas].contains(harm.id) {
+            rollout.harms[index].accepted = harm.accepted ?? reason(forAccepting: FaultKind.rollingRestart.rawValue)
+        }
+        return rollout
+    }
+
+    /// Nil if there is no gate.
+    func judge(_ result: DiffResult) -> OverviewResult.Gate? {
+        guard let limit else { return failsOnWorse ? .init(result.conditions) : nil }
+        let rollouts = result.clusters.map { cluster in
+            let (verdict, found) = Self.judge(cluster, within: limit)
+            return OverviewResult.Condition(
+                id: "rollout", cluster: cluster.name, verdict: verdict, found: found,
+                allowed: "\(Digits.shortest(limit, 3)) s of downtime")
+        }
+        return .init(result.conditions.filter { failsOnWorse || $0.id == "gone" } + rollouts)
+    }
+
+    private static func judge(_ cluster: DiffResult.Cluster, within limit: Double)
+        -> (OverviewResult.Condition.Outcome, String)
+    {
+        guard let rollout = cluster.rollout else {
+            return cluster.affectsServers == false
+                ? (.passed, "no pod restarts") : (.undecided, "the input has no rollout to simulate")
+        }
+        guard let downtime = rollout.downtimeSeconds else {
+            return (rollout.harms.isEmpty ? .undecided : .failed, rollout.summary)
+        }
+        let isBroken = rollout.harms.contains { $0.id == .neverFinishes || $0.id == .doesNotFit }
+        let isInDoubt = cluster.unknown?.isEmpty == false
+        return (downtime > limit || isBroken ? .failed : isInDoubt ? .undecided : .passed, rollout.summary)
+    }
+}

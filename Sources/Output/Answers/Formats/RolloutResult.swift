@@ -1,0 +1,36 @@
+/// The cost of one way to make a change. Times are in seconds.
+package struct RolloutResult: Codable, Sendable {
+    package struct Damage: Codable, Sendable {
+        package enum Name: String, CaseIterable, Codable, Sendable {
+            case lostKeys, emptiedReplicas, neverFinishes, unownedSlots, doesNotFit
+        }
+
+        /// The kind of harm.
+        package var id: Name
+        /// A predicate, such as "loses all keys of 3 shards".
+        package var words: String
+        /// The reason why it does not fail the gate; nil if it does.
+        @OmittedIfNil package var accepted: String?
+    }
+
+    /// The result as sentences.
+    package var summary: String = ""
+    /// The number of pods that restart.
+    package var restartedPods: Int
+    /// No pod restarts now, and the figures are those of the next rolling restart.
+    package var atNextRestart: Bool = false
+    /// The median duration; nil if it never finishes, or was not simulated.
+    package var seconds: Double?
+    /// The part of the duration in which slots move.
+    @OmittedIfNil package var reshardingSeconds: Double?
+    /// The longest time in any run in which some slot takes no writes; nil if it has no end, or was not simulated.
+    package var downtimeSeconds: Double?
+    /// The median time in which some shard has no replica in sync, so that one failure would be fatal.
+    package var exposureSeconds: Double?
+    /// The number of shards that lose all their keys.
+    package var lostShards: Int = 0
+    /// Whether the old version can be rolled out again without a loss of data; nil if that is not known.
+    package var canRollBack: Bool?
+    /// The results that fail `--fail-on worse`.
+    package var harms: [Damage] = []
+}

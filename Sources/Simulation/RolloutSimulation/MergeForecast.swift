@@ -1,0 +1,62 @@
+package import ClusterModel
+import DiscreteEvent
+import Kubernetes
+import RedisCluster
+package import SystemModel
+
+/// A change as Kubernetes or an operator rolls it out. Pods that the change does not restart by itself get a rolling
+/// restart, to show what their next one does.
+package struct MergeForecast: Sendable {
+    private let change: ClusterChange
+    private let resizes: Bool
+    private let patience: Double
+
+    /// - Parameters:
+    ///   - resizes: false leaves the number of pods alone, because something else moves the slots first.
+    ///   - patience: the longest that the replacement of one pod may take, s.
+    package init(_ change: ClusterChange, resizes: Bool, patience: Double) {
+        let model = change.model
+        let recovery = 3 * model.environment.process.fullCopy.quantile(0.99) / 1e9
+        (self.change, self.resizes) = (change, resizes)
+        self.patience = patience + recovery + 120 + 10 * Double(model.longestNodeTimeout) / 1000
+    }
+
+    /// - Parameter simulation: of the change's model and `RemoteControl.scenario`.
+    package func effects(in simulation: ClusterSimulation, run: Int) -> RolloutEffects {
+        let (existing, names) = (change.today.shape.nodes, change.model.kubernetes?.roster.names ?? [])
+        let control = RemoteControl(simulation, run: run, absent: Array(existing..<names.count))
+        let working = (0..<existing).filter(control.isInService)
+        for (set, size) in change.sizes.enumerated() {
+            control.changeController(ofSet: set) { controller in
+                if resizes { controller.replicas = size }
+                if controller.strategy != .recreate { controller.strategy = .rollingUpdate(partition: 0) }
+            }
+        }
+        control.rollOut()
+        let leaving = Set(resizes ? change.removedPods : [])
+        func obstacle(_ p: Int) -> String? {
+            let pod = control.pod(p)
+            if leaving.contains(names[p]) { return pod == nil ? nil : "is not deleted" }
+            guard let pod, pod.worker != nil else { return pod == nil ? "is not created" : "stays Pending" }
+            if p >= existing { return pod.isRunning ? nil : "does not start" }
+            if control.server(p) == nil { return "does not start" }
+            if !pod.isReady { return "does not become Ready" }
+            if pod.isOutdated { return "is not replaced" }
+            return control.isInService(p) ? nil : "does not get back in service"
+        }
+        let awaited = working + (resizes ? Array(existing..<names.count) : [])
+        var (fewest, lastAdvance) = (Int.max, 0.0)
+        while true {
+            control.advance(seconds: 1)
+            let open = awaited.filter { obstacle($0) != nil }
+            if open.isEmpty, !simulation.refusesWrites { return RolloutEffects(of: control, failure: nil) }
+            let left = open.count + open.count { control.pod($0)?.isOutdated == true }
+            if left < fewest { (fewest, lastAdvance) = (left, control.elapsedSeconds) }
+            guard control.elapsedSeconds > lastAdvance + patience else { continue }
+            // The other pods wait for the one that is not Ready.
+            let stuck = open.first { control.pod($0)?.isReady == false } ?? open.first
+            let failure = stuck.flatMap { p in obstacle(p).map { "\(names[p]) \($0)" } }
+            return RolloutEffects(of: control, failure: failure ?? "some slots take no writes")
+        }
+    }
+}

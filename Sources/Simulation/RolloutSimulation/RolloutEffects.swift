@@ -1,0 +1,50 @@
+import ClusterModel
+import Quantities
+package import Rollouts
+
+/// What one or several simulated runs of a rollout do to a cluster.
+package struct RolloutEffects: Sendable {
+    package var cost: RolloutCost
+    /// The time in which some shard has no replica in sync, s.
+    package var exposure: Double = 0
+    /// The shards that lose all their keys.
+    package var lostShards: Int = 0
+    /// The replicas that delete their keys for a full resync that they can't read.
+    package var emptiedReplicas: Int = 0
+    /// The slots that no running server owns at the end.
+    package var unownedSlots: Int = 0
+    /// Some slots take no writes at the end.
+    package var staysDown: Bool = false
+    /// The part of the duration in which slots move, s.
+    package var reshardingSeconds: Double = 0
+    /// The servers of each shard at the end, the master first, and their workers. Only a plan has these.
+    package var shards: [[String]] = []
+    package var workers: [String: String] = [:]
+
+    package init(cost: RolloutCost) { self.cost = cost }
+
+    /// Ends a run.
+    init(of control: RemoteControl, failure: String?) {
+        let (seconds, outcome) = (control.elapsedSeconds, control.finish())
+        cost = RolloutCost(
+            seconds: seconds, downtime: Double(outcome.anySlotUnserved) / 1e9,
+            losesKeys: outcome.missing.contains(.keys), failure: failure)
+        (exposure, lostShards) = (control.exposedSeconds, Int(outcome[.shardsEmptied]))
+        (emptiedReplicas, unownedSlots) = (control.emptiedReplicas, control.unownedSlots)
+        staysDown = outcome.unservedAtHorizon
+    }
+
+    /// The median durations, and the worst harm of any run. Nil without runs.
+    package init?(ofRuns runs: [RolloutEffects]) {
+        guard let first = runs.first else { return nil }
+        func median(_ value: (Self) -> Double) -> Double { runs.map(value).sorted()[runs.count / 2] }
+        func worst<Value: Comparable>(_ value: (Self) -> Value) -> Value { runs.map(value).max() ?? value(first) }
+        self = first
+        cost = RolloutCost(
+            seconds: median(\.cost.seconds).rounded(), downtime: (worst(\.cost.downtime) * 1000).rounded() / 1000,
+            losesKeys: runs.contains(where: \.cost.losesKeys), failure: runs.compactMap(\.cost.failure).first)
+        (exposure, reshardingSeconds) = (median(\.exposure).rounded(), median(\.reshardingSeconds))
+        (lostShards, emptiedReplicas) = (worst(\.lostShards), worst(\.emptiedReplicas))
+        (unownedSlots, staysDown) = (worst(\.unownedSlots), runs.contains(where: \.staysDown))
+    }
+}
