@@ -63,7 +63,10 @@ finish_next_case() {
 trap 'kill "${!running[@]}" 2>/dev/null || true; wait; exit 130' INT TERM HUP
 for name in "${cases[@]}"; do
     if [ ${#running[@]} -ge "$JOBS" ]; then finish_next_case; fi
+    # A case that measures a duration needs the machine for itself.
+    while [[ $name == timed-* && ${#running[@]} -gt 0 ]]; do finish_next_case; done
     start_case "$name"
+    if [[ $name == timed-* ]]; then finish_next_case; fi
 done
 while [ ${#running[@]} -gt 0 ]; do finish_next_case; done
 

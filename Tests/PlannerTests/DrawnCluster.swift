@@ -18,7 +18,7 @@ struct DrawnCluster: CustomStringConvertible {
     var isOrdered: Bool = false
     var hasClaims: Bool = true
     private let shards: Int
-    private let image: String
+    var image: String
     private let hasPDB: Bool
     /// The worker of each pod of a dump.
     private let placement: [Int]
@@ -92,7 +92,7 @@ struct DrawnCluster: CustomStringConvertible {
         """
     }
 
-    private var statefulSet: String {
+    var statefulSet: String {
         """
         apiVersion: apps/v1
         kind: StatefulSet

@@ -10,6 +10,8 @@ import SystemModel
 final class FaultyDriver: RolloutDriver {
     enum Fault: CaseIterable {
         case failedCall, lostReply, failedReads, failedSave
+        /// A move of slots ends halfway, and reports success.
+        case halfMove
         /// The program dies before or after the call.
         case crashBefore, crashAfter, interruption
         case killedMaster, lostWorker, podNeverStarts
@@ -25,7 +27,8 @@ final class FaultyDriver: RolloutDriver {
     }
 
     let base: SimulatedDriver
-    private let names: [String]
+    private let plan: RolloutPlan
+    private var names: [String] { plan.servers.map(\.name) }
     private let fault: (kind: Fault, action: Int)?
     private let bug: Bug?
 
@@ -39,7 +42,7 @@ final class FaultyDriver: RolloutDriver {
     private var saved: Data?
 
     init(_ base: SimulatedDriver, _ plan: RolloutPlan, fault: (Fault, Int)?, bug: Bug?) {
-        (self.base, names, self.fault, self.bug) = (base, plan.servers.map(\.name), fault, bug)
+        (self.base, self.plan, self.fault, self.bug) = (base, plan, fault, bug)
     }
 
     var truth: ObservedCluster { base.snapshot(of: names) }
@@ -102,6 +105,16 @@ final class FaultyDriver: RolloutDriver {
         if case .deletePod(let server, _) = action, truth[server]?.status?.ownsSlots == true {
             violations.append("\(server) was stopped without a handover")
         }
+        if case .handOver(let master, let replica) = action, plan.changesVersion == true,
+            truth[replica]?.pod?.isOutdated == true, truth[master]?.pod?.isOutdated == false
+        {
+            violations.append("the old server \(replica) took over from a new one")
+        }
+        if case .scale(_, let replicas) = action,
+            truth.servers.dropFirst(replicas).contains(where: { $0.status?.ownsSlots == true })
+        {
+            violations.append("a master was scaled away")
+        }
         actions.append(action)
         try base.perform(action)
         if kind == .lostReply || kind == .crashAfter { throw CallFailure("injected") }
@@ -111,6 +124,7 @@ final class FaultyDriver: RolloutDriver {
         switch kind {
         case .failedCall, .lostReply: break
         case .failedReads: failingReads = names.count + 2
+        case .halfMove: base.interruptsNextMove = true
         case .failedSave: failingSaves = 2
         case .crashBefore, .crashAfter: (isDead, isInterrupted) = (true, true)
         case .interruption: isInterrupted = true

@@ -80,8 +80,8 @@ private struct PlanStudy {
 
     func isAcceptedByDiff(_ patch: String) throws -> Bool {
         var survey = DiffSurvey(options, sides: [patch])
-        survey.isGate = true
-        return try survey.answer().gate?.passed == true
+        survey.gate = try DiffGate(failOn: ["worse"], accept: [], policy: nil)
+        return try survey.answer().result.gate?.passed == true
     }
 }
 

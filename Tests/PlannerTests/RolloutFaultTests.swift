@@ -1,4 +1,6 @@
+import Assessment
 import ClusterModel
+import Dataset
 import Foundation
 import ModelFile
 import Randomness
@@ -24,13 +26,18 @@ struct RolloutFaultTests {
     }()
 
     @Test(arguments: seeds)
-    func everyFault(seed: Int) throws {
-        let drawn = try DrawnRollout(seed: seed)
+    func everyFault(seed: Int) throws { try injectEveryFault(into: DrawnRollout(seed: seed)) }
+
+    /// Any three consecutive seeds have an upgrade, a new shard and the removal of one.
+    @Test(arguments: seeds.count == 3 ? [3, 4, 5] : seeds)
+    func everyFaultInChange(seed: Int) throws { try injectEveryFault(into: DrawnRollout(changeWithSeed: seed)) }
+
+    private func injectEveryFault(into drawn: DrawnRollout) throws {
         let baseline = try RolloutTrial(drawn, run: 0)
         try #require(baseline.problems == [], "\(drawn)")
         var cases = 0
         for action in 0..<baseline.actionCount {
-            for fault in FaultyDriver.Fault.allCases {
+            for fault in FaultyDriver.Fault.allCases where fault != .halfMove || drawn.forecast.plan.movesSlots {
                 cases += 1
                 let trial = try RolloutTrial(drawn, run: cases, fault: (fault, action))
                 #expect(trial.problems == [], "\(fault) at action \(action), run \(cases): \(drawn)")
@@ -56,7 +63,7 @@ struct RolloutFaultTests {
         var cluster = DrawnCluster(seed: 3)
         (cluster.hasClaims, cluster.isOrdered) = (false, isOrdered)
         let drawn = try DrawnRollout(cluster, kinds: [.ownClaims])
-        let cost = drawn.forecast.cost(in: drawn.simulation, run: 0)
+        let cost = drawn.forecast.effects(in: drawn.simulation, run: 0).cost
         #expect(cost.failure == nil && !cost.losesKeys && cost.downtime < 1)
     }
 
@@ -64,7 +71,7 @@ struct RolloutFaultTests {
     func cost() throws {
         func downtime(_ kinds: Set<Proposal.Kind>) throws -> Double {
             let drawn = try DrawnRollout(DrawnCluster(seed: 3), kinds: kinds)
-            return drawn.forecast.cost(in: drawn.simulation, run: 0).downtime
+            return drawn.forecast.effects(in: drawn.simulation, run: 0).cost.downtime
         }
         #expect(try downtime([.handOver]) < 1)
         #expect(try downtime([.handOver, .minReplicas]) > 10)
@@ -88,9 +95,34 @@ private struct DrawnRollout: CustomStringConvertible {
         try self.init(cluster, kinds: Set(chances.filter { random.chance($0.1) }.map(\.0) + [.failback]))
     }
 
-    init(_ cluster: DrawnCluster, kinds: Set<Proposal.Kind>) throws {
+    private static func newFolder() throws -> URL {
         let folder = FileManager.default.temporaryDirectory.appending(path: "rehearse-rollout-\(UUID().uuidString)")
         try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
+        return folder
+    }
+
+    /// The plan of `diff --patch`.
+    init(changeWithSeed seed: Int) throws {
+        var cluster = DrawnCluster(seed: seed, shards: seed % 3 == 2 ? 4 : 3)
+        (cluster.form, cluster.isOrdered) = (.dump, seed.isMultiple(of: 2))
+        let newer = cluster.image.hasPrefix("redis") ? "redis:8.8" : "valkey/valkey:9.1"
+        let edit = [(cluster.image, newer), ("replicas: 6", "replicas: 8"), ("replicas: 8", "replicas: 6")][seed % 3]
+        let folder = try Self.newFolder()
+        defer { try? FileManager.default.removeItem(at: folder) }
+        let new = folder.appending(path: "new.yaml")
+        try Data(cluster.statefulSet.replacing(edit.0, with: edit.1).utf8).write(to: new)
+        let change = try #require(
+            try PlannedChange(on: ModelInput(cluster.write(into: folder)), old: [], new: [new.path]))
+        let sides = try [change.before(overrides: []), change.after(overrides: [])].map(\.withDataset)
+        let study = try #require(MergeStudy(from: sides[0], to: sides[1]))
+        let plan = try SafeChange(for: study, shards: nil, Effort(runCount: 1, seed: 1, threads: 1)).plan
+        forecast = RolloutForecast(plan, on: study.change.model.underLoad)
+        simulation = ClusterSimulation(model: forecast.model, scenario: RemoteControl.scenario, seed: 1)
+        description = "\(cluster): \(edit.1)"
+    }
+
+    init(_ cluster: DrawnCluster, kinds: Set<Proposal.Kind>) throws {
+        let folder = try Self.newFolder()
         defer { try? FileManager.default.removeItem(at: folder) }
         let input = try ClusterInput(cluster.write(into: folder))
         let reader = input.patchReader(of: try input.read())
@@ -122,17 +154,34 @@ private struct RolloutTrial {
         // The first run gives up before a lost worker is back.
         var ending = self.run(RolloutProgress(plan, on: start), patience: 200)
         // Every third rollout that stops is undone from where it is.
-        if ending != .finished, fault?.kind != .podNeverStarts, !run.isMultiple(of: 3) || fault == nil {
+        let mustFinish = try !run.isMultiple(of: 3) || fault == nil || !canUndo(driver.restart())
+        if ending != .finished, fault?.kind != .podNeverStarts, mustFinish {
             ending = self.run(try driver.restart())
             require(ending == .finished, "the second run ended with \(ending)")
         }
-        var progress = try driver.restart()
+        let progress = try driver.restart()
         if ending == .finished { checkPlannedState(progress, countsDeletions: !isHarmed) }
+        if canUndo(progress) { try undo(progress, mayGiveUp: run.isMultiple(of: 3) && !isHarmed && !plan.movesSlots) }
+        require(isHarmed || driver.base.control.emptiedReplicas == 0, "a replica was emptied")
+        let outcome = driver.base.control.finish()
+        require(outcome.recovered && !outcome.missing.contains(.keys), "the cluster is down, or has lost keys")
+        require(isHarmed || outcome.anySlotUnserved < 1_000_000_000, "\(outcome.anySlotUnserved) ns of downtime")
+        require(isHarmed || outcome.writesLost == 0, "\(outcome.writesLost) writes were lost")
+        problems += driver.violations
+        if !problems.isEmpty { problems.append(driver.actions.map(\.summary).joined(separator: "; ")) }
+    }
+
+    private func canUndo(_ progress: RolloutProgress) -> Bool {
+        plan.irreversible == nil && progress.objectionToUndo(plan, on: driver.truth) == nil
+    }
+
+    private mutating func undo(_ start: RolloutProgress, mayGiveUp: Bool) throws {
+        var (progress, ending) = (start, RolloutRunner.Ending.finished)
         progress.beginUndo()
         if self.run(progress) != .finished {
             progress = try driver.restart()
             // Every third undo that stops is given up at first.
-            if run.isMultiple(of: 3), !isHarmed {
+            if mayGiveUp {
                 progress.abandonUndo()
                 ending = self.run(progress)
                 require(ending == .finished, "the repeated plan ended with \(ending)")
@@ -144,12 +193,6 @@ private struct RolloutTrial {
             require(ending == .finished, "the second undo ended with \(ending)")
         }
         checkOriginalState()
-        let outcome = driver.base.control.finish()
-        require(outcome.recovered && !outcome.missing.contains(.keys), "the cluster is down, or has lost keys")
-        require(isHarmed || outcome.anySlotUnserved < 1_000_000_000, "\(outcome.anySlotUnserved) ns of downtime")
-        require(isHarmed || outcome.writesLost == 0, "\(outcome.writesLost) writes were lost")
-        problems += driver.violations
-        if !problems.isEmpty { problems.append(driver.actions.map(\.summary).joined(separator: "; ")) }
     }
 
     private func run(_ progress: RolloutProgress, patience: Double = 600) -> RolloutRunner.Ending {
@@ -166,6 +209,12 @@ private struct RolloutTrial {
         let working = running.count { $0.status?.ownsSlots == true || $0.status?.isInSync == true }
         require(running.count == servers && working == servers, "\(working) of \(servers) servers work")
         require(running.allSatisfy { $0.status?.peers.count == servers - 1 }, "a server knows too many others")
+        let slots = running.compactMap(\.status).filter(\.ownsSlots).map { $0.slots.joined().count }
+        let isEven =
+            slots.allSatisfy { abs($0 - 2 * 16384 / servers) < 4 }
+            && cluster.serversByShard.allSatisfy { $0.count == 2 }
+        require(isEven || !plan.movesSlots, "uneven shards: \(slots) \(cluster.serversByShard)")
+        require(running.allSatisfy { $0.status?.isMigrating == false }, "a slot is open")
         require(running.allSatisfy { $0.pod?.isOutdated == false }, "a pod is outdated")
         require(cluster.workloads.allSatisfy { $0.strategy != nil }, "updates are still paused")
         require(!cluster.workers.contains(where: \.isCordoned), "a worker is still cordoned")
@@ -176,7 +225,8 @@ private struct RolloutTrial {
 
     private mutating func checkPlannedState(_ progress: RolloutProgress, countsDeletions: Bool) {
         let cluster = driver.truth
-        checkRest(cluster, servers: plan.servers.count)
+        let sizes = plan.steps.compactMap { if case .shrink(_, let replicas) = $0 { replicas } else { nil } }
+        checkRest(cluster, servers: sizes.first ?? plan.servers.count)
         require(driver.base.hasChangedObjects, "the objects were not changed")
         // With other workers than planned, the last check of the roles may overrule the earlier steps.
         let (roles, keepsRoles) = (cluster.roles, !plan.restartsPods)
@@ -207,7 +257,7 @@ private struct RolloutTrial {
             cluster.servers.map { $0.status?.settings } == start.servers.map { $0.status?.settings }, "other settings")
         // The old roles give way if pods have moved so that those roles would make a safe cluster unsafe.
         let mayDiffer = survivesEachWorker(start, start.roles) && !survivesEachWorker(cluster, start.roles)
-        let ignoresRoles = !plan.steps.contains(where: \.mayChangeRoles)
+        let ignoresRoles = plan.movesSlots || !plan.steps.contains(where: \.mayChangeRoles)
         require(cluster.roles == start.roles || mayDiffer || ignoresRoles, "the roles were not restored")
     }
 

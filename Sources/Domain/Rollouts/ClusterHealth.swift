@@ -1,4 +1,5 @@
 import RedisCluster
+import Wording
 
 /// The place of a server in the cluster. A shard is named by its first slot, which a failover does not change.
 package struct ShardRole: Sendable, Equatable, Codable {
@@ -42,6 +43,14 @@ extension ObservedCluster {
             if known < servers.count { return "\(server.name) knows only \(known) of \(servers.count) servers" }
         }
         return nil
+    }
+
+    /// Why a server can't be restarted with room for only this many bytes; nil if all can.
+    func overflow(beyond room: Double?) -> String? {
+        guard let room, let full = servers.first(where: { Double($0.status?.usedMemory ?? 0) > room }) else {
+            return nil
+        }
+        return "\(full.name) uses more than the \(Phrase.bytes(room)) that its maxmemory and memory limit would allow"
     }
 
     /// Some pods are outdated, and the server of one that is not has started.
@@ -114,6 +123,7 @@ extension RolloutPlan {
         if let count = found.first?.status?.peers.count(where: \.isReachable), count + 1 != planned.count {
             return "the cluster has \(count + 1) servers, and the plan is for \(planned.count)"
         }
+        if let overflow = cluster.overflow(beyond: newRoom) { return overflow }
         for case .drainShards(let count, let leaving) in steps {
             if let shortage = cluster.shortage(keeping: count, leaving: leaving) { return shortage }
         }

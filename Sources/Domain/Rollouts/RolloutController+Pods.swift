@@ -9,7 +9,8 @@ extension RolloutController {
     // MARK: Replacing pods
 
     func awaitWorkloads() -> RolloutDecision? {
-        for name in Set(plan.servers.filter { !$0.isNew }.compactMap(\.workload)).sorted() {
+        let staying = plan.servers.filter { !$0.isNew && !progress.removed.contains($0.name) }
+        for name in Set(staying.compactMap(\.workload)).sorted() {
             guard let workload = cluster.workloads.first(where: { $0.name == name }) else {
                 return .wait("\(name) does not exist")
             }
@@ -77,15 +78,18 @@ extension RolloutController {
 
     /// After a failure, an old replica may need a full resync from a new master, which it can't read.
     private func replaceStrandedReplica(among outdated: [String]) -> RolloutDecision? {
-        guard plan.changesVersion == true, cluster.isWritable,
-            members.allSatisfy({ $0.pod?.isTerminating == false && $0.status != nil })
+        guard plan.changesVersion == true, cluster.isWritable, members.allSatisfy({ $0.pod?.isTerminating != true })
         else { return nil }
-        let newMasters = cluster.shards.filter { !outdated.contains($0.master) }.map(\.status.id)
-        let stranded = outdated.first { server in
-            status(of: server).map { !$0.isInSync && $0.master.map(newMasters.contains) == true } == true
-                && hasPassed(Self.redirectionSeconds, since: progress.demotions[server])
+        let roles = cluster.roles
+        for server in outdated where hasPassed(Self.redirectionSeconds, since: progress.demotions[server]) {
+            guard let shard = (roles[server] ?? progress.roles[server])?.shard,
+                let master = Self.master(of: shard, roles), !outdated.contains(master)
+            else { continue }
+            if status(of: server)?.isInSync == false { return .perform(.deletePod(server, if: .withoutSlots)) }
+            // It exits on the file that it has downloaded.
+            if cluster[server]?.pod?.isRunning == false { return .perform(.deletePod(server, if: .always)) }
         }
-        return stranded.map { .perform(.deletePod($0, if: .withoutSlots)) }
+        return nil
     }
 
     /// A server with a new volume has a new node ID, and knows no other server.

@@ -31,6 +31,8 @@ extension RolloutController {
         guard let source = shards.first(where: { progress.draining.contains($0.master) }),
             let target = shards.first(where: { !progress.draining.contains($0.master) })
         else { return nil }
+        // A replica may have been away when its shard was chosen.
+        progress.draining = Set(progress.draining + source.servers).sorted()
         guard source.slotCount == 1 else {
             let room = (SlotLayout.slotCount + count - 1) / count - target.slotCount
             return move(min(source.slotCount - 1, room), from: source, to: target)
@@ -55,7 +57,9 @@ extension RolloutController {
     mutating func move(_ wanted: Int, from source: ObservedShard, to target: ObservedShard) -> RolloutDecision {
         let methods = Set(members.compactMap { $0.status?.contents.method })
         let method = methods.count == 1 ? source.status.contents.method : .keyByKey
-        let count = min(wanted, method.batchSize(bytesPerSlot: source.bytesPerSlot))
+        // Slots differ in size, so a batch of average ones takes only a part of the target's free room.
+        let free = target.capacity.map { Int(($0 - target.status.usedMemory) / 2 / max(1, source.bytesPerSlot)) }
+        let count = min(wanted, method.batchSize(bytesPerSlot: source.bytesPerSlot), max(1, free ?? .max))
         if let shortage = target.shortage(for: source.bytesPerSlot * Int64(count)) { return .stop(shortage) }
         // Roles name a shard by its first slot, so they are adopted again afterwards.
         (progress.roles, lastActivity) = ([:], nil)

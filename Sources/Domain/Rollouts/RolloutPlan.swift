@@ -59,6 +59,10 @@ package struct RolloutPlan: Sendable, Equatable, Codable {
     package var changesVersion: Bool?
     /// Why there is no way back once a server of the new version has started.
     package var oneWay: String?
+    /// The most `used_memory` that a server may have afterwards, if the plan lowers its limits; bytes.
+    package var newRoom: Double?
+    /// The same before the plan, if the plan raises them.
+    package var oldRoom: Double?
     /// The update strategies that the plan changes, as JSON by workload. They are set when the pods are replaced.
     package var strategies: [String: String]?
     package var sections: [Section]

@@ -92,5 +92,7 @@ package struct RolloutProgress: Sendable, Equatable, Codable {
         guard isUndoing else { return }
         (step, isUndoing, isRepeating, roles, joined) = (0, false, true, original.roles, [])
         (draining, removed) = ([], [])
+        // Slots have moved, so the original roles name other shards.
+        if !introduced.isEmpty { roles = [:] }
     }
 }

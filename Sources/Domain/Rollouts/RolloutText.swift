@@ -18,9 +18,9 @@ extension RolloutAction {
             "CONFIG SET \(directive) \(value) on \(names(servers, "server"))"
         case .fixSlots: "finish the open slot migrations (--cluster fix)"
         case .moveSlots(let slots, let source, let target, let method):
-            "move \(Phrase.count(slots.reduce(0) { $0 + $1.count }, "slot")) from \(source) to \(target), \(method.words)"
-        case .finishSlot(let slot, let source, _):
-            "finish the move of slot \(slot); a key that both sides have is taken from \(source) (--cluster fix)"
+            "move \(Phrase.count(slots.joined().count, "slot")) from \(source) to \(target), \(method.words)"
+        case .finishSlot(let slot, _, _):
+            "finish the move of slot \(slot) (--cluster fix)"
         case .createCluster: "create the cluster (--cluster create)"
         case .deletePod(let server, _): "replace pod \(server)"
         case .resize(let server, _, let limit): "raise the memory limit of \(server) to \(limit), in place"

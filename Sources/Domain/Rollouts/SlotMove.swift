@@ -84,7 +84,8 @@ struct SlotMove: Sendable, Equatable, Codable {
         let evicted = target.evictions(until: now)
         if evicted > 0 { return "\(now.master) has evicted \(evicted) keys while it took slots; give it more memory" }
         let (left, arrived) = (-source.gain(until: rest), target.gain(until: now))
-        guard left - arrived > max(100, left / 10) else { return nil }
+        // The successor of a target may lack the last keys that were moved.
+        guard left - arrived > (now.master == target.master ? max(100, left / 10) : 0) else { return nil }
         return "\(source.master) has \(left) keys fewer after a move, but \(now.master) has only \(arrived) more; "
             + "continue only if your clients have deleted the others"
     }

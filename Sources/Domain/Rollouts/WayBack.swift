@@ -59,6 +59,8 @@ extension RolloutProgress {
             return "a server of the new version has started, and \(reason)"
         }
         let (added, shards) = (plan.servers.filter(\.isNew).map(\.name), original.roles.values.count(where: \.isMaster))
+        let share = plan.movesSlots ? Double(shards) / Double(max(1, cluster.shards.count)) : 1
+        if let overflow = cluster.overflow(beyond: plan.oldRoom.map { $0 * share }) { return overflow }
         if plan.movesSlots, let shortage = cluster.shortage(keeping: shards, leaving: added) { return shortage }
         for server in cluster.servers {
             guard let old = original.settings[server.name]?["maxmemory"].flatMap({ Int64($0) }), old > 0,

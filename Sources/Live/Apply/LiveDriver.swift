@@ -16,10 +16,11 @@ final class LiveDriver: RolloutDriver {
 
     private let plan: RolloutPlan
     private let prompts: Prompts
+    private let isApproved: Bool
     private var log = ProgressLog()
 
     init(_ folder: PlanFolder, _ request: ApplyRequest, _ prompts: Prompts) throws(CallFailure) {
-        (plan, self.prompts) = (folder.plan, prompts)
+        (plan, self.prompts, isApproved) = (folder.plan, prompts, request.isApproved)
         guard let target = plan.kubernetes else {
             guard request.kubectl.forKubectl.isEmpty, request.kubectl.namespace == nil else {
                 throw CallFailure("this plan is for servers without Kubernetes; leave out the options for kubectl")
@@ -111,7 +112,9 @@ final class LiveDriver: RolloutDriver {
         case .moveSlots(let slots, let source, let target, let method):
             try SlotCommands(from: source, to: target, servers).move(slots, method)
         case .finishSlot(let slot, let source, let target):
-            try SlotCommands(from: source, to: target, servers).finish(slot)
+            try SlotCommands(from: source, to: target, servers).finish(slot) { text throws(CallFailure) in
+                try isApproved ? prompts.terminal.show("WARNING: \(text)") : prompts.manualStep("confirm: \(text)")
+            }
         case .createCluster(let replicas):
             let names = plan.servers.map(\.name)
             let options = ["--cluster-replicas", "\(replicas)", "--cluster-yes"]

@@ -37,10 +37,16 @@ struct SlotCommands {
     }
 
     /// After a failover only one side knows of the move, and `fix` would guess its direction. So both are told again.
-    /// If both have a key, clients have been using the source's copy.
-    func finish(_ slot: Int) throws(CallFailure) {
+    ///
+    /// - Parameter confirm: is told if both have a key. Clients have then been using the source's copy.
+    func finish(_ slot: Int, confirm: (String) throws(CallFailure) -> Void) throws(CallFailure) {
         try servers.order(["CLUSTER", "SETSLOT", "\(slot)", "IMPORTING", source.id], on: [target.name])
         try servers.order(["CLUSTER", "SETSLOT", "\(slot)", "MIGRATING", target.id], on: [source.name])
+        try? manage("fix", [])
+        guard try servers.statuses(of: [source.name], directives: [])[0].get().isMigrating else { return }
+        try confirm(
+            "some keys of slot \(slot) may be on both \(source.name) and \(target.name) after a failure; the copies on "
+                + "\(source.name), which clients see now, will replace the others")
         try manage("fix", ["--cluster-replace"])
     }
 

@@ -7,6 +7,9 @@ package import SystemModel
 /// A change as Kubernetes or an operator rolls it out. Pods that the change does not restart by itself get a rolling
 /// restart, to show what their next one does.
 package struct MergeForecast: Sendable {
+    /// The end of the failure for a pod that is Ready, but neither a master nor in sync.
+    package static let outOfService: String = "does not get back in service"
+
     private let change: ClusterChange
     private let resizes: Bool
     private let patience: Double
@@ -32,7 +35,10 @@ package struct MergeForecast: Sendable {
                 if controller.strategy != .recreate { controller.strategy = .rollingUpdate(partition: 0) }
             }
         }
+        // A master that is back before its failover does other harm than one that waits for its image.
+        if run.isMultiple(of: 2) { control.cacheImages() }
         control.rollOut()
+        if change.after.defect?.separatesServers == true { control.breakTemplate(.update) }
         let leaving = Set(resizes ? change.removedPods : [])
         func obstacle(_ p: Int) -> String? {
             let pod = control.pod(p)
@@ -42,7 +48,7 @@ package struct MergeForecast: Sendable {
             if control.server(p) == nil { return "does not start" }
             if !pod.isReady { return "does not become Ready" }
             if pod.isOutdated { return "is not replaced" }
-            return control.isInService(p) ? nil : "does not get back in service"
+            return control.isInService(p) ? nil : Self.outOfService
         }
         let awaited = working + (resizes ? Array(existing..<names.count) : [])
         var (fewest, lastAdvance) = (Int.max, 0.0)

@@ -5,7 +5,7 @@ package import Rollouts
 /// What one or several simulated runs of a rollout do to a cluster.
 package struct RolloutEffects: Sendable {
     package var cost: RolloutCost
-    /// The time in which some shard has no replica in sync, s.
+    /// The time in which some shard has no replica in sync, s; infinite if that is so at the end.
     package var exposure: Double = 0
     /// The shards that lose all their keys.
     package var lostShards: Int = 0
@@ -29,7 +29,7 @@ package struct RolloutEffects: Sendable {
         cost = RolloutCost(
             seconds: seconds, downtime: Double(outcome.anySlotUnserved) / 1e9,
             losesKeys: outcome.missing.contains(.keys), failure: failure)
-        (exposure, lostShards) = (control.exposedSeconds, Int(outcome[.shardsEmptied]))
+        (exposure, lostShards) = (control.isExposed ? .infinity : control.exposedSeconds, Int(outcome[.shardsEmptied]))
         (emptiedReplicas, unownedSlots) = (control.emptiedReplicas, control.unownedSlots)
         staysDown = outcome.unservedAtHorizon
     }

@@ -26,7 +26,9 @@ package final class SimulatedDriver: RolloutDriver {
     private var knownIDs: [NodeName: Int] = [:]
     /// Nil if the plan moves no slots.
     private let resharding: ReshardingTime?
+    /// The time in the steps that move slots, with their checks.
     private(set) var reshardingSeconds: Double = 0
+    private var savedAt: Double = 0
     /// The next move of slots ends halfway, as if redis-cli had died. Key by key, that leaves a slot open.
     package var interruptsNextMove: Bool = false
     private var openSlot: (slot: Int, servers: [Int])?
@@ -59,7 +61,13 @@ package final class SimulatedDriver: RolloutDriver {
 
     package var now: Double { control.elapsedSeconds }
 
-    package func save(_ progress: RolloutProgress) { savedProgress = progress }
+    package func save(_ progress: RolloutProgress) {
+        switch savedProgress.flatMap({ plan.steps.dropFirst($0.step).first }) {
+        case .balanceSlots, .drainShards: reshardingSeconds += now - savedAt
+        default: break
+        }
+        (savedProgress, savedAt) = (progress, now)
+    }
 
     package func report(_ event: RolloutRunner.Event) {}
 
@@ -186,7 +194,7 @@ package final class SimulatedDriver: RolloutDriver {
         let servers = [source, target]
         let generations = servers.map { control.server($0)?.generation }
         control.advance(seconds: seconds)
-        (reshardingSeconds, interruptsNextMove) = (reshardingSeconds + seconds, false)
+        interruptsNextMove = false
         guard !generations.contains(nil), generations == servers.map({ control.server($0)?.generation }) else {
             throw CallFailure("a master was away during the move")
         }

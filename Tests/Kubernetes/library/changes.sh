@@ -111,7 +111,7 @@ plan_upgrade() {
     expect_no_change 1 rehearse apply fix --undo --yes
 }
 
-is_moving_slots() { grep -qE 'move [0-9]+ slots' apply.log; }
+is_moving_slots() { grep -qE 'move [0-9,]+ slots' apply.log; }
 
 # kill_master POD: sends SIGKILL to the server of that pod.
 kill_master() {
@@ -136,4 +136,28 @@ add_shard_under_trouble() {
     finish_apply 0
     # The crash itself stops writes, for at most the time of a failover.
     finish_plan 8 4 9000
+}
+
+has_printed() { grep -q "$1" apply.log; }
+
+# time_resharding KEYS PODS: adds a shard, and compares the time in which slots move with the forecast.
+# The forecast gets the lab's measured latency, and no time for an fsync, because the volumes are in memory.
+time_resharding() {
+    local latency start measured forecast
+    fill_all_slots "$1"
+    start=${EPOCHREALTIME/./}
+    redis 0 -r 20000 PING >/dev/null
+    latency=$(((${EPOCHREALTIME/./} - start) / 40000))
+    propose "s/replicas: .*/replicas: $2/" --set "environment.network.betweenHosts=${latency}us" \
+        --set environment.nfs.rtt=10us --set environment.nfs.commit=10us
+    begin_fault "$1 keys, $2 pods"
+    start_apply "${apply_options[@]}"
+    attend_until has_printed '] Move the slots'
+    start=$(milliseconds)
+    attend_until has_printed '] Check the roles'
+    measured=$(($(milliseconds) - start)) forecast=$(answer '.clusters[0].plan.reshardingSeconds * 1000 | round')
+    finish_apply 0
+    echo "$fault: slots moved for $measured ms, forecast $forecast ms at a latency of $latency us" | tee -a summary
+    finish_plan "$2" $(($2 / 2))
+    check "the time is within a factor of 1.5" [ $((2 * measured <= 3 * forecast && 2 * forecast <= 3 * measured)) = 1 ]
 }

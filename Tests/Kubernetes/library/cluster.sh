@@ -32,7 +32,7 @@ prepare_namespace() {
     kube create secret generic cache --from-file=password=<(printf %s "$password")
     jq -n '{apiVersion: "storage.k8s.io/v1", kind: "StorageClass", provisioner: "kubernetes.io/no-provisioner",
             metadata: {name: "shared", annotations: {"storageclass.kubernetes.io/is-default-class": "true"}}},
-        (range(9) | {apiVersion: "v1", kind: "PersistentVolume", metadata: {name: "volume-\(.)"},
+        (range(10) | {apiVersion: "v1", kind: "PersistentVolume", metadata: {name: "volume-\(.)"},
             spec: {storageClassName: "shared", capacity: {storage: "1Gi"}, accessModes: ["ReadWriteOnce"],
                 nfs: {server: "10.96.0.1", path: "/volume-\(.)"}}})' | kubectl create -f -
 }

@@ -10,7 +10,8 @@ extension ServerSet {
         }
         return [
             note(
-                "no preStop hook: \(model.engine.version.product.displayName) does not hand over to a replica on SIGTERM, so stopping a "
+                "no preStop hook: \(model.engine.version.product.displayName) does not hand over to a replica "
+                    + "on SIGTERM, so stopping a "
                     + "master for longer than the node timeout causes a failover",
                 advice: "add a preStop hook that sends CLUSTER FAILOVER to a replica and waits for the promotion"
                     + (model.engine.rules.handsOverAtShutdown ? ", or set shutdown-on-sigterm failover" : ""))

@@ -40,7 +40,7 @@ struct DiffCommand: ParsableCommand {
 
     @Option(
         help: ArgumentHelp(
-            "Accept the risk of an event. rolling-restart also covers the keys that the rollout loses. Repeatable.",
+            "Accept the risk of an event, or with the ID rollout, the data that the rollout loses. Repeatable.",
             valueName: "id[: reason]"))
     var accept: [String] = []
 
@@ -118,7 +118,7 @@ struct DiffCommand: ParsableCommand {
         }
         for condition in result.gate?.conditions ?? [] where condition.id == "rollout" && condition.verdict != .passed {
             Console.error(
-                "\(condition.verdict.rawValue): the rollout may have \(condition.allowed). \(condition.found)")
+                "\(condition.verdict.rawValue): the limit is \(condition.allowed). \(condition.found)")
         }
         try ExpectationStatus.check(result.gate?.conditions ?? [])
         if refusal != nil { throw ExitCode.failure }

@@ -7,6 +7,7 @@ enum Guide: String, CaseIterable {
     case liveCluster = "live-cluster"
     case nodeTimeout = "node-timeout"
     case pullRequests = "pull-requests"
+    case changes
 
     init?(file: some StringProtocol) {
         guard file.hasSuffix(".md") else { return nil }
@@ -18,7 +19,7 @@ enum Guide: String, CaseIterable {
         switch self {
         case .models, .results, .recordings, .settings: 5
         case .scenarios, .availability, .watch, .capacity, .apply: 1
-        case .verdicts, .accuracy, .pullRequests, .fixes, .operators, .clouds, .design, .load: 7
+        case .verdicts, .accuracy, .pullRequests, .changes, .fixes, .operators, .clouds, .design, .load: 7
         case .tutorial, .install, .helm, .validate, .glossary, .liveCluster, .nodeTimeout: 7
         }
     }
@@ -45,6 +46,7 @@ enum Guide: String, CaseIterable {
         case .clouds: "how EKS, GKE, AKS and Karpenter upgrade and reclaim workers"
         case .operators: "RedisCluster and ValkeyCluster, and what their operators do"
         case .pullRequests: "diff on manifests or Helm values, and gates in CI"
+        case .changes: "diff --patch: upgrade, or change the shards, without downtime"
         case .availability: "a year of failures and maintenance, SLOs, and the failback job"
         case .results: "results, their JSON format, and exit statuses"
         case .recordings: "recordings of real clusters, and how they are compared with the simulation"

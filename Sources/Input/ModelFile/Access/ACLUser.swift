@@ -87,7 +87,7 @@ struct ACLUser {
     private static let categories: [String: [String]] = {
         var table = [
             "ping": ["@fast", "@connection"], "info": ["@slow", "@dangerous"],
-            "role": ["@admin", "@fast", "@dangerous"],
+            "role": ["@admin", "@fast", "@dangerous"], "migrate": ["@keyspace", "@write", "@slow", "@dangerous"],
         ]
         for name in ["psync", "sync", "replconf", "cluster", "config", "shutdown", "save", "bgsave"] {
             table[name] = ["@admin", "@slow", "@dangerous"]

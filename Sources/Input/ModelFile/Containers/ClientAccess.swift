@@ -19,7 +19,7 @@ struct ClientAccess {
     private static let commands = [
         "ping", "info", "role", "cluster|nodes", "cluster|info", "cluster|myid", "cluster|failover",
         "cluster|replicate",
-        "cluster|meet", "config|set",
+        "cluster|meet", "config|set", "cluster|forget", "cluster|setslot", "migrate",
     ]
 
     init(_ pods: PodConfigurationReader) {

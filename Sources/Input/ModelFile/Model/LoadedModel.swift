@@ -102,7 +102,9 @@ package struct LoadedModel: Sendable {
     /// The same files after a plan has given every pod a role, and has removed the others from the cluster.
     package func resharded(as situation: Situation) -> LoadedModel {
         var loaded = replacingModel(by: model.resharded(as: situation))
-        loaded.readersFindings.removeAll { ["scaled-up", "scaled-down"].contains($0.rule) }
+        loaded.readersFindings.removeAll {
+            ["scaled-up", "scaled-down"].contains($0.rule) || $0.object.hasPrefix("pod/")
+        }
         return loaded
     }
 

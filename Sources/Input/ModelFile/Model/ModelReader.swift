@@ -139,17 +139,20 @@ package enum ModelReader {
         {
             model.initialState.currentEpoch = max(epoch, model.initialState.currentEpoch(shape))
         }
+        let editable = EditableObjects(directory, reader.manifests, deployment)
+        let outdated = OutdatedPods(directory, deployment.roster, among: editable.listed)
+        reader.structure.setsInRollout = outdated.sets
         let facts = ServerFactsReader(model, directory, reader.structure, conf: reader.conf) { server in
             reader.setConfigurations[deployment.roster.seats[server].set]
         }
         notes += facts.notes
         model = facts.model
         InputAccount(model, directory).close(&model, &notes)
-        let editable = EditableObjects(directory, reader.manifests, deployment)
         directory.refuseUnrendered(beside: editable, log)
-        OutdatedPods(directory, deployment.roster, among: readsRevisions ? editable.listed : []).describe(in: &model) {
-            readKubernetes($0, file, overrides, DiagnosticLog(), readsRevisions: false)?.model
+        func read(_ old: ModelDirectory) -> SystemModel? {
+            readKubernetes(old, file, overrides, DiagnosticLog(), readsRevisions: false)?.model
         }
+        if readsRevisions { outdated.describe(in: &model, read: read) }
         for outcome in directory.outcomes { outcome.apply(to: &model, in: editable.namespace, log) }
         if model.evidence.hasStaleAddresses, let stale = reader.staleAddresses { notes += stale.notes(RedisCLI(model)) }
         notes +=

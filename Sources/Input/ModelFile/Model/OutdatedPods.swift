@@ -17,7 +17,6 @@ struct OutdatedPods {
 
     init(_ directory: ModelDirectory, _ roster: PodRoster, among objects: [ListedObject]) {
         self.directory = directory
-        guard !directory.outcomes.contains(where: \.finishesRollout) else { return }
         func hash(_ pod: ListedObject) -> String? {
             pod.node.value(at: ["metadata", "labels", "controller-revision-hash"])?.text
         }
@@ -37,8 +36,12 @@ struct OutdatedPods {
         }
     }
 
+    /// The indices of the sets that have such pods.
+    var sets: Set<Int> { Set(groups.map(\.set)) }
+
     func describe(in model: inout SystemModel, read: (ModelDirectory) -> SystemModel?) {
-        guard !groups.isEmpty, let deployment = model.kubernetes else { return }
+        guard !groups.isEmpty, !directory.outcomes.contains(where: \.finishesRollout), let deployment = model.kubernetes
+        else { return }
         for group in groups {
             let old = read(directory(withTemplateOf: group, deployment.roster.sets[group.set]))
             let revisions = old?.revisions(forPodsOf: deployment.roster) ?? [:]

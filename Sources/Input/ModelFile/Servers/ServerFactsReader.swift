@@ -26,6 +26,8 @@ struct ServerFactsReader {
 
     /// The results of reading the cluster's structure.
     struct Structure {
+        /// The sets whose pods `OutdatedPods` reads, by index.
+        var setsInRollout: Set<Int> = []
         /// Each server's line of CLUSTER NODES.
         var listed: [Int: ClusterView.Node] = [:]
         var listing: ClusterListing?
@@ -49,7 +51,7 @@ struct ServerFactsReader {
         dropRedundantDirectives()
         readListingUncertainties()
         readBrokenLinks(structure.listed)
-        readOutdatedPods()
+        readChangedCommands(except: structure.setsInRollout)
         recordUnknowns()
     }
 
@@ -142,11 +144,12 @@ struct ServerFactsReader {
             instead: "save CLUSTER NODES again, or query every server")
     }
 
-    /// Until a change is rolled out, a pod's command differs from its template's.
-    private mutating func readOutdatedPods() {
+    /// A pod may run another command than its template although no revision shows that.
+    private mutating func readChangedCommands(except setsInRollout: Set<Int>) {
         guard case .kubernetes(let deployment) = model.deployment else { return }
         for server in servers where model.servers[server].configuration != .server {
             let set = deployment.roster.set(of: server)
+            if setsInRollout.contains(deployment.roster.seats[server].set) { continue }
             // Manifests that are applied on top of a dump describe the pods after their rollout.
             if directory.overlay.replacement(ofWorkload: set.name, in: set.namespace)?.changesTemplate == true {
                 continue

@@ -60,12 +60,13 @@ struct CapacityCures {
         let added = max(0, each - serverMemory) * Double(servers)
         let resync = model.environment.process.fullCopy.mean / 1e9
         let restarts = model.shape.isReplicated ? "each pod restarts and resyncs" : "each restart stops writes"
+        let risk = model.conf.appendOnly || model.conf.savePoints ? restarts : "a plain rollout loses all keys"
         let cure = CapacityCure(
             id: .moreMemory, shards: today, serverMemory: each, addedMemory: added,
             order: added > 0
                 ? "\(KubernetesUnits.bytes(each)) for each of \(servers) servers" : "nothing: raise maxmemory",
             seconds: model.kubernetes == nil ? 0 : (Double(servers) * (podSeconds + resync)).rounded(),
-            risk: model.kubernetes == nil ? "later resyncs take longer" : restarts)
+            risk: model.kubernetes == nil ? "later resyncs take longer" : risk)
         return dated(cure) { amounts in
             Self.limits(of: capacity, amounts).contains {
                 $0.use > raised($0.capacity, isLimit: $0.name == "memory.limit")

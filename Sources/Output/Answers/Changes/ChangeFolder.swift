@@ -2,6 +2,7 @@ import Assessment
 import Foundation
 import Kubernetes
 import ModelFile
+import Patching
 import Rollouts
 import SavedText
 import SystemModel
@@ -20,15 +21,19 @@ package struct ChangeFolder {
         for set in study.change.sets where !manifests.immutableFields(changedIn: set).isEmpty {
             throw NoSafeWay("Kubernetes refuses to update \(Phrase.list(manifests.immutableFields(changedIn: set)))")
         }
-        // A Job may do anything, so it is left to the user's own deployment.
-        let objects = manifests.changedObjects.filter { $0.key.kind != "Job" && survey.chart == nil }
+        if let secret = manifests.changedSecret(of: study.after) { throw NoSafeWay(secret) }
+        let objects = survey.chart == nil ? manifests.changedObjects.filter { Self.isNeeded($0.key, study) } : []
+        let sets = manifests.changedObjects.map(\.key).filter { $0.kind == "StatefulSet" }
+        if survey.chart != nil, let other = sets.first(where: { !Self.isNeeded($0, study) }) {
+            throw NoSafeWay("the upgrade would also roll out \(other.reference); change one at a time")
+        }
         let secrets = objects.filter { $0.key.kind == "Secret" }.map { secret in
             RolloutStep.manual(text: "apply \(secret.key.reference), because a plan holds no Secret", details: [])
         }
         let safe = try SafeChange(for: study, shards: survey.shards, edits: secrets, survey.options.effort())
         cost = safe.cost
         var change = ObjectChange()
-        (change.changesImages, change.fingerprints) = (true, study.today.fingerprints)
+        (change.changesImages, change.fingerprints) = (study.changesImages, study.today.fingerprints)
         let documents = objects.filter { $0.key.kind != "Secret" }.map { Fragment($0.node) }
         if !documents.isEmpty {
             files.append(.init(path: Self.manifestName, text: Fragment.file(of: documents)))
@@ -41,6 +46,16 @@ package struct ChangeFolder {
         var readme = PlanReadme(plan: plan, model: study.today.model)
         readme.cost = cost.summary
         files += [readme.file] + plan.files(isRecovery: false)
+    }
+
+    /// Jobs, other workloads and other resources may do anything, so they are left to the user's own deployment.
+    private static func isNeeded(_ key: ObjectKey, _ study: MergeStudy) -> Bool {
+        switch key.kind {
+        case "StatefulSet": study.change.sets.contains { $0.name == key.name }
+        case "ConfigMap", "Secret", "ServiceAccount", "PriorityClass", "PersistentVolumeClaim": study.after.uses(key)
+        case "Service", "PodDisruptionBudget", "PersistentVolume": true
+        default: false
+        }
     }
 
     /// Writes the whole folder or nothing, and returns the line that tells the user how to go on.
@@ -69,7 +84,8 @@ package struct ChangeFolder {
                     + "changes of that, or add an annotation to the template")
         }
         var patch: Fragment = [:]
-        let digest = SHA256.digits(of: Array(files.map(\.text).joined().utf8)).prefix(6)
+        let settings = study.after.writtenDirectives.map { "\($0) \($1)" }.sorted()
+        let digest = ObjectChange.Fingerprint.digest(of: (settings + files.map(\.text)).joined())
         patch[at: LoadedModel.restartAnnotation] = .string("rehearse-\(digest)")
         files.append(.init(path: Self.restartName, text: patch.json + "\n"))
         change.patches = sets.map { .init(resource: $0.resource, file: Self.restartName) }
@@ -89,7 +105,11 @@ package struct ChangeFolder {
             throw NoSafeWay(
                 "the new values lack a key of the old ones, which the release would keep; state its default")
         }
-        files.append(.init(path: PatchIndex.valuesName, text: sources.last?.text ?? ""))
+        let changed = values.count == 2 ? MergePatch.difference(old, new) : new
+        guard !changed.json.contains(/(?i)password":\s*"[^"]/) else {
+            throw NoSafeWay("the values set a password, so a restarted server may be unable to log in to the others")
+        }
+        files.append(.init(path: PatchIndex.valuesName, text: Fragment.file(of: [changed])))
         if case .chart(let owner) = after.owner, owner.release != "release-name" {
             chart.release = chart.release ?? owner.release
         }
@@ -99,8 +119,8 @@ package struct ChangeFolder {
     }
 
     private static func reminder(_ change: ClusterChange) -> String {
-        "Now merge your change, or the next deployment undoes it. That restarts no pod; it runs the change's Jobs, and "
-            + "deletes the objects that the change removes."
+        "Now merge your change, or the next deployment undoes it. That restarts none of these pods, and makes "
+            + "the rest of the change, such as Jobs, other workloads and deletions."
             + (change.removedPods.isEmpty ? "" : " Delete the claims of the removed pods before you add pods again.")
     }
 }

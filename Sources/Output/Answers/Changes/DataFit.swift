@@ -14,6 +14,11 @@ struct DataFit {
 
     var isSizeKnown: Bool { before.workload.isSizeKnown }
 
+    /// For `apply` to compare with the live servers: the smaller room of the two.
+    var rooms: (old: Double?, new: Double?) {
+        (before.room < after.room ? before.room : nil, after.room < before.room ? after.room : nil)
+    }
+
     private var lowersMaxmemory: Bool { after.maxmemory < before.maxmemory }
 
     /// A sentence if the servers get less room, and the input does not show how much they need.

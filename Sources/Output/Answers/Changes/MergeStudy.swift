@@ -54,11 +54,21 @@ struct MergeStudy {
 
     private var oldRevisions: [PodRevision] { change.replacedPods.compactMap { change.model.outdatedPods[$0] } }
 
+    /// In any container of the servers' pods.
+    var changesImages: Bool {
+        let images = [today, after].map {
+            Set($0.model.kubernetes?.roster.sets.flatMap(\.template.spec.containers).map(\.image) ?? [])
+        }
+        return images[0] != images[1]
+    }
+
     var changesVersion: Bool { oldRevisions.contains { $0.engine != after.model.engine } }
 
     /// Why the old version can't be rolled out again; nil if it can.
     var oneWay: String? {
-        oldRevisions.first { !$0.dataFormat.readsRDB(of: after.model.dataFormat) }.map {
+        let new = after.model.dataFormat
+        return oldRevisions.first { !$0.dataFormat.readsRDB(of: new) && new.start(after: $0.dataFormat) != .exits }.map
+        {
             "\($0.container.image.prefix { $0 != "@" }) can't read the files of \(after.model.versionName)"
         }
     }
@@ -67,27 +77,39 @@ struct MergeStudy {
 
     /// A clause if the change alters how the servers connect or where their data is, which is not simulated.
     var unsimulatedSettings: String? {
+        if after.movesVolumes(since: today) {
+            return "a volume or its mount changes, so a new server may not find its files"
+        }
         guard ![today, after].contains(where: { ClusterState($0.model).hasUnknownConfiguration }) else { return nil }
         let names = Self.sharedDirectives.filter { today.writtenDirectives[$0] != after.writtenDirectives[$0] }
         guard !names.isEmpty else { return nil }
         return
-            "\(Phrase.list(names)) \(names.count == 1 ? "changes" : "change"), so a new server may not reach the old ones or find their files"
+            "\(Phrase.list(names)) \(names.count == 1 ? "changes" : "change"), so a new server may not "
+            + "reach the old ones or find their files"
     }
 
     /// A clause if the image changes, and the simulated versions may not be the real ones.
     var unknownVersion: String? {
-        guard today.model.versionName != after.model.versionName else { return nil }
+        guard today.model.kubernetes?.containers.first?.image != after.model.kubernetes?.containers.first?.image else {
+            return nil
+        }
         let unclear = [after.model, today.model].first { model in
             let image = ImageVersion(of: model.versionName)
-            return !image.agrees(with: model.engine) || image.written == nil && !changesVersion
+            return !image.agrees(with: model.engine) || image.written?.contains(".") != true && !changesVersion
         }
         return unclear.map { "\($0.versionName) is simulated as \($0.engine.rawValue), which its tag does not confirm" }
+    }
+
+    /// The same as `doubts`, for a plan.
+    var doubtsAboutAnyOrder: [String] {
+        [unsimulatedSettings, unknownVersion].compactMap(\.self).map { "The rollout may do harm: \($0)." }
+            + [DataFit(change)?.doubt].compactMap(\.self)
     }
 
     /// Harms that the input can't rule out, as sentences.
     var doubts: [String] {
         let fit = DataFit(change)
-        var clauses = [unsimulatedSettings, unknownVersion].compactMap(\.self)
+        var clauses: [String] = []
         if !ClusterState(today.model).knowsRoles {
             if strandsReplicas {
                 clauses.append("it empties a replica whose master restarts first, and the roles are not known")
@@ -99,7 +121,7 @@ struct MergeStudy {
         if mover != nil, after.model.shape.masters < change.shards, fit?.isSizeKnown != true {
             clauses.append("one master must hold several shards, and the size of the data is not known")
         }
-        return clauses.map { "The rollout may do harm: \($0)." } + [fit?.doubt].compactMap(\.self)
+        return clauses.map { "The rollout may do harm: \($0)." } + doubtsAboutAnyOrder
     }
 
     // MARK: The cost
@@ -108,18 +130,10 @@ struct MergeStudy {
         var result = try simulate(change, effort)
         result.atNextRestart = restartedPods == 0 && !change.changesSize
         var remarks = mover?.addCost(of: change, to: &result) ?? []
-        if result.atNextRestart, !result.harms.isEmpty,
-            let restart = ClusterChange(from: today.model, to: today.model, replacing: Set(change.sets.map(\.name)))
-        {
-            // The change does not cause that restart, so only the harm that it adds counts.
-            let usual = try simulate(restart, effort).harms.map(\.id)
-            for index in result.harms.indices where usual.contains(result.harms[index].id) {
-                result.harms[index].accepted = "a restart does that without this change too"
-            }
-        }
-        if let defect = after.model.defect {
-            result.add(.neverFinishes, "never finishes (\(defect.rawValue))")
-            (result.seconds, result.exposureSeconds, result.downtimeSeconds) = (nil, nil, nil)
+        try compareWithRestart(&result, effort)
+        if after.model.defect == .refusedReplicas {
+            result.add(.neverFinishes, "never finishes (\(Defect.refusedReplicas.rawValue))")
+            (result.seconds, result.exposureSeconds) = (nil, nil)
         }
         if let harm = DataFit(change)?.harm { result.add(.doesNotFit, harm) }
         let losesData = result.harms.contains { [.lostKeys, .doesNotFit].contains($0.id) && $0.accepted == nil }
@@ -130,14 +144,29 @@ struct MergeStudy {
         let later = change.replacedPods.count - restartedPods
         if later > 0, !result.atNextRestart {
             remarks.append(
-                "The figures include \(Phrase.count(later, "pod")) that will change only at the next restart.")
+                "The figures include \(Phrase.count(later, "pod")) that will change only at the next restart. "
+                    + "Until then, any harm from mixing old and new pods lasts.")
         }
         if mover == nil, !change.addedPods.isEmpty { remarks.append("Nothing gives the new pods any slots.") }
         let deferred = "Merging this restarts no pod: it takes effect at the next restart. A rolling restart then"
         result.summarize(
-            result.atNextRestart ? deferred : "Merging this", actions(restarting: restartedPods),
+            result.atNextRestart ? deferred : "Merging this",
+            actions(restarting: result.seconds == nil ? 0 : restartedPods), isInDoubt: !doubts.isEmpty,
             remarks: remarks + sizeRemark(result))
         return result
+    }
+
+    private func compareWithRestart(_ result: inout RolloutResult, _ effort: Effort) throws(Interrupted) {
+        guard !result.harms.isEmpty,
+            let restart = ClusterChange(from: today.model, to: today.model, replacing: Set(change.sets.map(\.name)))
+        else { return }
+        let usual = try simulate(restart, effort).harms
+        for (index, harm) in result.harms.enumerated() {
+            result.harms[index].ofAnyRestart = usual.contains { $0.id == harm.id }
+            // If the change does not cause the restart, only the harm that it adds counts.
+            guard result.atNextRestart, usual.contains(where: { $0.words == harm.words }) else { continue }
+            result.harms[index].accepted = "a restart does that without this change too"
+        }
     }
 
     func actions(restarting pods: Int) -> [String] {
@@ -157,7 +186,9 @@ struct MergeStudy {
         let count = SampleSize(model).isHuge ? 1 : SampleSize(model).isLarge ? 4 : 16
         var runs = effort.map(model, RemoteControl.scenario, count: count, forecast.effects) ?? []
         // Now and then any restart leaves a replica at its master's old address, which costs no write.
-        let strays = runs.indices.filter { runs[$0].cost.failure != nil && !runs[$0].staysDown }
+        let strays = runs.indices.filter {
+            runs[$0].cost.failure?.hasSuffix(MergeForecast.outOfService) == true && !runs[$0].staysDown
+        }
         for run in strays where 4 * strays.count < count { runs[run].cost.failure = nil }
         guard let effects = RolloutEffects(ofRuns: runs) else { throw Interrupted() }
         return RolloutResult(effects, restartedPods: restartedPods, shards: change.shards)

@@ -6,7 +6,7 @@ extension RolloutResult {
     init(_ effects: RolloutEffects, restartedPods: Int, shards: Int) {
         let cost = effects.cost
         self.init(restartedPods: restartedPods, lostShards: effects.lostShards)
-        if cost.failure == nil { (seconds, exposureSeconds) = (cost.seconds, effects.exposure) }
+        if cost.failure == nil { (seconds, exposureSeconds) = (cost.seconds, effects.exposure.finite(decimals: 0)) }
         downtimeSeconds = effects.staysDown ? nil : cost.downtime
         if effects.reshardingSeconds > 0 { reshardingSeconds = effects.reshardingSeconds.rounded(decimals: 1) }
         if lostShards > 0 {
@@ -35,17 +35,23 @@ extension RolloutResult {
 
     /// - Parameters:
     ///   - actions: predicates for what it does, such as "restarts 6 pods".
+    ///   - isInDoubt: the input can't rule out a loss of keys.
     ///   - remarks: sentences that follow.
-    mutating func summarize(_ subject: String, _ actions: [String], remarks: [String] = []) {
+    mutating func summarize(_ subject: String, _ actions: [String], isInDoubt: Bool = false, remarks: [String] = []) {
         let outage = downtimeSeconds.map { "stops writes for \($0 < 1 ? "" : "up to ")\(Self.time($0))" }
         let losesKeys = harms.contains { [.lostKeys, .unownedSlots, .doesNotFit].contains($0.id) }
         var clauses = actions + [seconds.map { "takes about \(Self.time(max(1, $0)))" }].compactMap(\.self)
-        clauses += [outage ?? "stops writes until you act"] + harms.map(\.words) + (losesKeys ? [] : ["loses no key"])
+        clauses +=
+            [outage ?? "stops writes until you act"] + harms.map(\.words)
+            + (losesKeys || isInDoubt ? [] : ["loses no key"])
         clauses += canRollBack.map { [$0 ? "can be rolled back" : "can't be rolled back"] } ?? []
         let exposure = exposureSeconds.flatMap { seconds in
             seconds < 1
                 ? nil : "For \(Self.time(seconds)), a shard has no replica in sync, so one failure could be fatal."
         }
+        let staysExposed = seconds != nil && exposureSeconds == nil && !actions.isEmpty
+        let remarks =
+            (staysExposed ? ["Afterwards a shard has no replica, so one failure could be fatal."] : []) + remarks
         let first = "\(subject) \(clauses.dropLast().joined(separator: ", ")), and \(clauses.last ?? "")."
         summary = ([first, exposure].compactMap(\.self) + remarks).joined(separator: " ")
     }

@@ -32,7 +32,7 @@ struct SafeChange {
         }
         var cost = RolloutResult(effects, restartedPods: change.replacedPods.count, shards: change.shards)
         if let harm = DataFit(change)?.harm { cost.add(.doesNotFit, harm) }
-        cost.canRollBack = plan.irreversible == nil && plan.oneWay == nil
+        cost.canRollBack = plan.oneWay != nil ? false : study.unknownVersion == nil ? true : nil
         let resharding = plan.movesSlots ? ["goes from \(change.shards) to \(effects.shards.count) shards"] : []
         let method = cost.reshardingSeconds.map { seconds in
             let version = (change.addedPods.isEmpty ? change.today : after).engine.version
@@ -40,6 +40,7 @@ struct SafeChange {
         }
         cost.summarize(
             "With rehearse apply, the plan", study.actions(restarting: cost.restartedPods) + resharding,
+            isInDoubt: !study.doubtsAboutAnyOrder.isEmpty,
             remarks: (method ?? []) + study.sizeRemark(cost) + warnings)
         (self.plan, self.cost) = (plan, cost)
         self.plan.cost = effects.cost
@@ -61,6 +62,7 @@ struct SafeChange {
             steps.layout = losses.contains(.loseWorker) ? secure : study.change.changesSize ? .separateReplicas : nil
             var plan = steps.plan
             (plan.changesVersion, plan.oneWay) = (study.changesVersion || study.unknownVersion != nil, study.oneWay)
+            (plan.oldRoom, plan.newRoom) = DataFit(study.change)?.rooms ?? (nil, nil)
             plan.sections.insert(contentsOf: warnings.map { .init($0, [.note(text: $0)]) }, at: 0)
             return try SafeChange(plan, for: study, effort, warnings: warnings)
         }
@@ -70,7 +72,7 @@ struct SafeChange {
             let place = kept.contains(.loseWorker) ? "zone" : "worker"
             let warning =
                 "WARNING: the cluster survives the loss of a \(place) today, and does not afterwards. No \(place) may "
-                + "have a whole shard or half of the masters, so add a \(place) first, or choose another number of shards."
+                + "have a whole shard or half of the masters: change the number of \(place)s, shards or replicas."
             safe = try simulated(surviving: kept, warnings: [warning])
         }
         if let harm = safe.cost.harms.first { throw NoSafeWay("even with handovers, the change \(harm.words)") }
@@ -96,11 +98,15 @@ struct SafeChange {
         if let set = study.change.sets.first(where: { !$0.isSteerable }) {
             return "the rollout of \(set.resource) can't be steered, because it is a Deployment or has a partition"
         }
+        if !study.change.removedPods.isEmpty, study.changesImages || DataFit(study.change)?.rooms.new != nil {
+            return "removing pods can't be undone, so make the new image or the lower memory a change of its own"
+        }
         if let defect = after.defect { return defect.rawValue }
         if !today.servers.down.isEmpty || !today.impairedReplicas.isEmpty {
             return "the cluster is not healthy; repair it first, with the plan of rehearse CLUSTER"
         }
-        let commands = Proposal.Kind.handoverCommands + (study.change.changesSize ? ["cluster|replicate"] : [])
+        let resizing = ["cluster|replicate", "cluster|meet", "cluster|forget", "cluster|setslot", "migrate"]
+        let commands = Proposal.Kind.handoverCommands + (study.change.changesSize ? resizing : [])
         return study.unsimulatedSettings
             ?? [today, after].compactMap { $0.kubernetes?.login.obstacle(toRunning: commands) }.first
     }

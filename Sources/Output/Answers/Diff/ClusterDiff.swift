@@ -83,16 +83,23 @@ struct ClusterDiff {
         let result = try study.result(effort)
         (affectsServers, rollout) = (true, result)
         unknown += study.doubts
-        guard result.harms.contains(where: { $0.id == .unownedSlots }) else { return }
+        if study.mover == nil, !study.change.removedPods.isEmpty {
+            // The smaller cluster exists only after somebody has moved the slots and the roles.
+            changes.removeAll { $0.verdict == .better }
+            year.removeAll { $0.verdict == .better }
+        }
+        guard isDown else { return }
         (changes, year, sizes) = ([], [], [])
         notes.append("The events are not compared, because the cluster is down after this change.")
     }
+
+    private var isDown: Bool { rollout?.harms.contains { $0.id == .unownedSlots } == true }
 
     func isWorse(_ id: String) -> Bool { changes.contains { $0.id == id && $0.verdict == .worse } }
 
     var result: DiffResult.Cluster {
         var cluster = DiffResult.Cluster(
-            name: name, headline: "", rest: events.rest,
+            name: name, headline: "", rest: isDown ? "" : events.rest,
             changes: changes.filter { $0.verdict == .worse } + changes.filter { $0.verdict == .better },
             unchanged: events.unchanged, stillDown: events.stillDown)
         cluster.newFindings = findings?.added.map(\.inResults)

@@ -7,7 +7,7 @@ package struct DiffGate {
     private(set) var failsOnWorse: Bool = false
     /// The most downtime that the rollout may have, s.
     private var limit: Double?
-    private var accepted: [FaultKind: String] = [:]
+    private var file = Gate()
     /// Only the policy's `vouch` lines.
     private(set) var vouching = Gate()
     /// The options, for the command that reproduces a result.
@@ -16,8 +16,8 @@ package struct DiffGate {
     package init() {}
 
     package init(failOn: [String], accept: [String], policy: String?) throws {
-        let file = try Gate(nil, file: policy)
-        (accepted, vouching.vouched, failsOnWorse) = (file.accepted, file.vouched, policy != nil && failOn.isEmpty)
+        file = try Gate(nil, file: policy)
+        (vouching.vouched, failsOnWorse) = (file.vouched, policy != nil && failOn.isEmpty)
         var limits = file.conditions.filter { $0.kind == .rollingRestart }.compactMap(\.limit)
         for part in failOn.flatMap({ $0.split(separator: /,(?![0-9])/, omittingEmptySubsequences: false) }) {
             let word = part.filter { !$0.isWhitespace }.replacing(",", with: ".")
@@ -27,28 +27,31 @@ package struct DiffGate {
                 limits.append(limit)
             } else {
                 throw UsageError(
-                    "--fail-on \(PrintableText.line(of: String(part))): write worse, a limit such as rollout:5s, or "
-                        + "both with a comma between them")
+                    "--fail-on \(PrintableText.line(of: String(part))): write worse, a limit such as rollout:5s or "
+                        + "rollout:2min, or both with a comma between them")
             }
         }
         limit = limits.min().map { Double($0) / 1e9 }
         for text in accept {
             let risk = try AcceptedRisk(text, at: .start(of: "--accept"), needsReason: false)
-            accepted[risk.kind] = risk.reason
+            file.accept(risk)
         }
         arguments = accept.flatMap { ["--accept", $0] } + (policy.map { ["--policy", $0] } ?? [])
     }
 
     /// Nil if the risk of that event is not accepted.
     func reason(forAccepting id: String) -> String? {
-        FaultKind(rawValue: id).flatMap { accepted[$0] }.map { $0.isEmpty ? "--accept \(id)" : $0 }
+        let reason = id == "rollout" ? file.acceptedRollout : FaultKind(rawValue: id).flatMap { file.accepted[$0] }
+        return reason.map { $0.isEmpty ? "--accept \(id)" : $0 }
     }
 
-    /// The risk of a rolling restart covers the data that restarts lose, but not a cluster that stays broken.
+    /// Lost data can be accepted, but not a cluster that stays broken. A standing acceptance of rolling restarts does
+    /// not hide a harm that is new.
     func accepting(_ rollout: RolloutResult) -> RolloutResult {
         var rollout = rollout
         for (index, harm) in rollout.harms.enumerated() where [.lostKeys, .emptiedReplicas].contains(harm.id) {
-            rollout.harms[index].accepted = harm.accepted ?? reason(forAccepting: FaultKind.rollingRestart.rawValue)
+            let usual = harm.ofAnyRestart ? reason(forAccepting: FaultKind.rollingRestart.rawValue) : nil
+            rollout.harms[index].accepted = harm.accepted ?? reason(forAccepting: "rollout") ?? usual
         }
         return rollout
     }

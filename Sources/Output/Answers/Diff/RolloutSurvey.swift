@@ -39,7 +39,7 @@ struct RolloutSurvey {
                 continue
             }
             let ends = try endStates(of: today, overrides)
-            reporter.warn(today.warnings + ends.new.warnings)
+            reporter.warn(today.warnings + (plan == nil ? ends.new.warnings : []))
             let study = change.summary == nil ? nil : MergeStudy(from: today, to: ends.new)
             var (cluster, before, after) = try compare(ends, study, sets: sets)
             if survey.makesPlan, let study {
@@ -96,8 +96,12 @@ struct RolloutSurvey {
         if let rollout { addRisks(of: rollout, to: &diff, since: ends.old, baseline: baseline) }
         if let planned {
             (diff.affectsServers, diff.rollout) = (true, planned.cost)
+            diff.unknown += study?.doubtsAboutAnyOrder ?? []
         } else {
             try diff.addMerge(study, effort)
+        }
+        if let secret = change.changedSecret(of: ends.new) {
+            diff.unknown.append("The rollout may do harm: \(secret).")
         }
         return (diff.result, before, after)
     }
@@ -117,6 +121,9 @@ struct RolloutSurvey {
     }
 
     private func describe(_ rollout: Rollout?, of applied: LoadedModel, in diff: inout ClusterDiff) {
+        if change.isOldOutdated {
+            diff.notes.append("The cluster does not run the old manifests, so the new ones are compared with the dump.")
+        }
         diff.notes += [change.summary].compactMap(\.self)
         guard let deployment = ClusterState(applied.model).kubernetes else { return }
         if let rollout {

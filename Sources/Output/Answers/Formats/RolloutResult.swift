@@ -9,6 +9,8 @@ package struct RolloutResult: Codable, Sendable {
         package var id: Name
         /// A predicate, such as "loses all keys of 3 shards".
         package var words: String
+        /// A rolling restart without the change does this kind of harm too.
+        package var ofAnyRestart: Bool = false
         /// The reason why it does not fail the gate; nil if it does.
         @OmittedIfNil package var accepted: String?
     }
@@ -25,7 +27,8 @@ package struct RolloutResult: Codable, Sendable {
     @OmittedIfNil package var reshardingSeconds: Double?
     /// The longest time in any run in which some slot takes no writes; nil if it has no end, or was not simulated.
     package var downtimeSeconds: Double?
-    /// The median time in which some shard has no replica in sync, so that one failure would be fatal.
+    /// The median time in which some shard has no replica in sync, so that one failure would be fatal; nil if it has
+    /// no end, or is not known.
     package var exposureSeconds: Double?
     /// The number of shards that lose all their keys.
     package var lostShards: Int = 0

@@ -23,6 +23,7 @@ package struct Gate: Sendable {
     /// The risks that the policy file accepts, with their reasons. They don't change the gate's own conditions.
     package private(set) var accepted: [FaultKind: String] = [:]
 
+    private(set) var acceptedRollout: String?
     /// The items that are not understood and that the policy file declares harmless, with their reasons.
     var vouched: [String: String] = [:]
 
@@ -53,17 +54,21 @@ package struct Gate: Sendable {
             let place = Place.file(file, line: index + 1, column: 1)
             if let risk = line.firstMatch(of: /^[\s"'-]*accept[:\s]\s*(.*?)(\s+#\s.*)?$/) {
                 let risk = try AcceptedRisk(String(risk.1), at: place, needsReason: true)
-                accepted[risk.kind] = risk.reason
+                accept(risk)
             } else if let entry = words.wholeMatch(of: /vouch[:\s]\s*([^\s:]*)[\s:]*(.*?)\s*/) {
                 try vouch(for: String(entry.1), because: String(entry.2), place)
             } else {
                 try add(String(words), place)
             }
         }
-        if count == before, accepted.isEmpty, vouched.isEmpty {
+        if count == before, accepted.isEmpty, acceptedRollout == nil, vouched.isEmpty {
             throw UsageError(
                 "--policy \(file): the file has no condition; write one per line, as in lose-worker: 15s")
         }
+    }
+
+    mutating func accept(_ risk: AcceptedRisk) {
+        if risk.isRollout { acceptedRollout = risk.reason } else { accepted[risk.kind] = risk.reason }
     }
 
     private mutating func vouch(for id: String, because reason: String, _ place: Place) throws {

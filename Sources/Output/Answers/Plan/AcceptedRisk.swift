@@ -7,6 +7,8 @@ package import Survival
 package struct AcceptedRisk {
     package let kind: FaultKind
     package let reason: String
+    /// It names the rollout of a change, which only `diff` judges.
+    let isRollout: Bool
 
     /// The word that begins such a line of a policy file.
     static let keyword = "accept"
@@ -15,6 +17,7 @@ package struct AcceptedRisk {
         let trimmed = text.trimmingCharacters(in: .whitespaces.union(["\"", "'"]))
         let name = trimmed.prefix { !$0.isWhitespace && !":=,".contains($0) }
         kind = try Gate.kind(named: String(name), place, among: [])
+        isRollout = name == "rollout"
         let rest = trimmed.dropFirst(name.count).drop { $0.isWhitespace || ":=,\"'".contains($0) }
         reason = PrintableText.line(of: String(rest))
         guard needsReason, reason.isEmpty else { return }

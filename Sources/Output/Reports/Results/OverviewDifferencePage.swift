@@ -29,8 +29,10 @@ extension DiffResult: Reportable {
             harm.accepted.map { "Not counted as worse: it \(harm.words) (\($0))." }
         }
         let hasCost = cluster.rollout.map { !$0.harms.isEmpty || $0.downtimeSeconds ?? 0 >= 1 } == true
-        let hint = hasCost ? "To look for a safer order, add --patch FOLDER, with a dump as --on." : nil
-        let plan = cluster.plan?.summary ?? cluster.noPlan.map { "There is no safe plan: \($0)." } ?? hint
+        let hint =
+            hasCost && cluster.rollout?.reshardingSeconds == nil
+            ? "To look for a safer order, add --patch FOLDER." : nil
+        let plan = cluster.plan?.summary ?? cluster.noPlan.map { "No plan was written: \($0)." } ?? hint
         return [cluster.rollout?.summary].compactMap(\.self) + accepted + [plan].compactMap(\.self)
     }
 

@@ -190,6 +190,7 @@ extension SizeSections {
         let lines: [(String, (CapacityCure) -> String)] = [
             ("order", \.order), ("added memory", { Phrase.bytes($0.addedMemory) }),
             ("time", { RolloutResult.time($0.seconds) }), ("risk", \.risk),
+            ("safe plan", { $0.id == .moreMemory ? "capacity --in TIME --patch" : "more pods, then diff --patch" }),
             (
                 "full again",
                 { $0.date ?? $0.months.map { "in \(Digits.shortest($0, 1)) months" } ?? "not at this growth" }

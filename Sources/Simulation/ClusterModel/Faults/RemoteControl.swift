@@ -62,7 +62,7 @@ package final class RemoteControl {
         if isExposed { exposedSeconds += seconds }
     }
 
-    private var isExposed: Bool {
+    package var isExposed: Bool {
         let running = (0..<simulation.count).filter { simulation.processes[$0].state == .running }
         return slotCount(of: Set(running.compactMap(simulation.source))) < SlotLayout.slotCount
     }
@@ -193,6 +193,12 @@ package final class RemoteControl {
         guard let world = simulation.pods, world.pods.allSatisfy(\.isOutdated) else { return useTemplates(old: false) }
         world.hasOldTemplates = false
         perform(.rollingRestart(inTurn: false))
+    }
+
+    /// Every worker has the templates' images, so no pod waits for a pull.
+    package func cacheImages() {
+        guard let world = simulation.pods else { return }
+        for worker in world.workers.indices { world.workers[worker].hasImage = world.templates.map { _ in true } }
     }
 
     /// The last step of a move: the source's lowest slots change their owner.

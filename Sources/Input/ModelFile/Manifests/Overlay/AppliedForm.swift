@@ -37,7 +37,7 @@ enum AppliedForm {
         return value.isBlank
     }
 
-    private static func isSame(_ one: YAMLNode, _ other: YAMLNode) -> Bool {
+    static func isSame(_ one: YAMLNode, _ other: YAMLNode) -> Bool {
         if let first = one.entries, let second = other.entries {
             return Set((first + second).map(\.key)).allSatisfy { isSame($0, in: one, other) }
         }

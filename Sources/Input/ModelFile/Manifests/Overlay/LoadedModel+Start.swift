@@ -16,6 +16,33 @@ extension LoadedModel {
         return Set(changed.map(\.name))
     }
 
+    /// The servers' workloads name that object.
+    package func uses(_ key: ObjectKey) -> Bool {
+        editable.workloads.contains { $0.node["spec"]?.mentions(key.name) == true }
+    }
+
+    /// Whether a lasting volume of the older version's servers is now mounted elsewhere, or has another source.
+    package func movesVolumes(since old: LoadedModel) -> Bool {
+        func entries(_ workload: EditableObjects.Workload) -> [YAMLNode] {
+            let pod = workload.node.value(at: EditableObjects.podPath)
+            let volumes = (pod?["volumes"]?.elements ?? []).filter {
+                $0["persistentVolumeClaim"] ?? $0["hostPath"] ?? $0["nfs"] != nil
+            }
+            let claims = (workload.node["spec"]?["volumeClaimTemplates"]?.elements ?? []).compactMap { $0["metadata"] }
+            let server = pod?["containers"]?.elements?.first { $0["name"]?.text == workload.container }
+            return volumes
+                + (server?["volumeMounts"]?.elements ?? []).filter { mount in
+                    (volumes + claims).contains { $0["name"]?.text == mount["name"]?.text }
+                }
+        }
+        return old.editable.workloads.contains { before in
+            guard let after = editable.workloads.first(where: { $0.name == before.name }).map(entries) else {
+                return false
+            }
+            return !entries(before).allSatisfy { entry in after.contains { AppliedForm.isSame(entry, $0) } }
+        }
+    }
+
     /// Both are dumps from different times, so any rollout between them is over.
     package func isOtherDump(than other: LoadedModel) -> Bool {
         let versions = [self, other].compactMap {
@@ -48,7 +75,7 @@ extension LoadedModel {
     private func hasSameData(as other: LoadedModel) -> Bool {
         let used = editable.listed.filter { object in
             ["ConfigMap", "Secret"].contains(object.key.kind)
-                && editable.workloads.contains { $0.node["spec"]?.mentions(object.key.name) == true }
+                && uses(object.key)
         }
         return used.allSatisfy { object in
             guard let twin = other.editable.listed.last(where: { $0.key.matches(object.key) }) else {

@@ -5,7 +5,7 @@ package struct ObjectKey: Hashable {
     package let kind: String
     /// Nil if the manifest leaves it to `kubectl -n`, and for kinds that have none.
     var namespace: String?
-    let name: String
+    package let name: String
 
     private static let clusterScoped: Set<String> = [
         "Node", "PersistentVolume", "StorageClass", "Namespace", "PriorityClass", "ClusterRole", "ClusterRoleBinding",

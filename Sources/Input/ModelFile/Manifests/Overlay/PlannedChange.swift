@@ -19,6 +19,9 @@ package struct PlannedChange {
     private let shared: ModelInput
     /// The objects of the new manifests that are changed or added.
     package let changedObjects: [ListedObject]
+    private let changedSecrets: [ObjectKey]
+    /// The cluster does not run the old manifests, so the change is compared with the dump instead.
+    package let isOldOutdated: Bool
     /// See `ReadingContext.ignoresServers`.
     package var ignoresServers: Bool = false
 
@@ -42,7 +45,9 @@ package struct PlannedChange {
             return !object.key.isState && policy != "keep" && !keys.contains(where: object.key.matches)
         }.map(\.key)
         obstacles = after.obstacles
-        let known = before.objects + (try Side(live, in: files).objects)
+        let running = try Side(live, in: files).objects
+        isOldOutdated = running.contains { Self.hasDrifted($0, from: before, to: after) }
+        let known = isOldOutdated ? running + before.objects : before.objects + running
         let pairs = after.objects.filter { !$0.key.isState }.map { object in
             (new: object, old: known.first { $0.key.matches(object.key) })
         }
@@ -53,13 +58,41 @@ package struct PlannedChange {
         changes = pairs.compactMap { pair in
             pair.old.map { ManifestOverlay.Replacement(key: $0.key, live: $0.node, written: pair.new.node) }
         }.filter(\.changesAnything)
-        changedObjects = pairs.filter { [changes] pair in
-            pair.old == nil || changes.contains { $0.key == pair.old?.key }
-        }.map(\.new)
+        changedSecrets = pairs.filter { new, old in
+            new.key.kind == "Secret" && old != nil
+                && ["data", "stringData"].contains { field in
+                    (new.node[field]?.entries ?? []).contains {
+                        !$0.key.hasSuffix(".conf") && $0.value.text != old?.node[field]?[$0.key]?.text
+                    }
+                }
+        }.map(\.new.key)
+        let volumes = after.objects.filter { object in
+            object.key.kind.hasPrefix("PersistentVolume") && !known.contains { $0.key.matches(object.key) }
+        }
+        changedObjects =
+            volumes
+            + pairs.filter { [changes] pair in
+                pair.old == nil || changes.contains { $0.key == pair.old?.key }
+            }.map(\.new)
+    }
+
+    /// A live workload has other images or another size than in the old manifests, or has the new template already.
+    private static func hasDrifted(_ live: ListedObject, from old: Side, to new: Side) -> Bool {
+        guard live.key.isWorkload else { return false }
+        let written = [old, new].compactMap { $0.objects.first { $0.key.matches(live.key) }?.node }
+        guard written.count == 2 else { return false }
+        let images = [live.node, written[0]].map { workload in
+            (workload.value(at: EditableObjects.podPath + ["containers"])?.elements ?? []).map {
+                $0["image"]?.text?.prefix { $0 != "@" }.split(separator: "/").last
+            }
+        }
+        let applied = written.map { ManifestOverlay.Replacement(key: live.key, live: live.node, written: $0) }
+        return images[0] != images[1] || applied[0].scaling != nil
+            || applied[0].changesTemplate && !applied[1].changesTemplate
     }
 
     package func before(overrides: [String]) throws(ModelError) -> LoadedModel {
-        try read(old, removing: [], overrides: overrides)
+        try read(isOldOutdated ? [] : old, removing: [], overrides: overrides)
     }
 
     package func after(overrides: [String]) throws(ModelError) -> LoadedModel {
@@ -81,6 +114,14 @@ package struct PlannedChange {
         let parts = [("changes", changes.map(\.key)), ("adds", added), ("deletes", removed)].filter { !$0.1.isEmpty }
         let clauses = parts.map { verb, keys in "\(verb) \(keys.map(\.reference).joined(separator: ", "))" }
         return clauses.isEmpty ? nil : "Applying the new manifests \(clauses.joined(separator: "; "))."
+    }
+
+    /// A clause if a Secret of the servers changes. Charts generate passwords in each rendering, so theirs don't count.
+    package func changedSecret(of loaded: LoadedModel) -> String? {
+        if case .chart = loaded.owner { return nil }
+        return changedSecrets.first(where: loaded.uses).map {
+            "\($0.reference) changes, so a restarted server may be unable to log in to the others"
+        }
     }
 
     /// Whether the content of a ConfigMap or a Secret changes.
