@@ -183,7 +183,7 @@ struct EngineTests {
         #expect(untold.model.engine == .early("redis:7.2.4"))
         #expect(
             untold.assumed.contains {
-                $0.text == "redis:7.2.7, which covers releases up to that one, according to image redis:7.2.4-alpine"
+                $0.text == "redis:7.2.4, according to image redis:7.2.4-alpine"
             })
         #expect(!untold.findings.contains { $0.sentence.contains("its image contains") })
     }

@@ -110,9 +110,8 @@ package struct ModelDirectory {
         if let file = Self.demandPath(in: path).flatMap({ source(at: $0, log) }) {
             demands.add(file, file.path, .usual)
         }
-        unread.removeAll {
-            files[$0.first.file ?? ""] != nil || PatchIndex.ownFiles.contains(Self.name(of: $0.first.file ?? ""))
-        }
+        let own = PatchIndex.ownFiles.map { "\(path)/\($0)" }
+        unread.removeAll { files[$0.first.file ?? ""] != nil || own.contains($0.first.file ?? "") }
         listScenarios(log)
     }
 

@@ -91,7 +91,7 @@ package final class RemoteControl {
 
     package var unownedSlots: Int { max(0, SlotLayout.slotCount - slotCount(of: 0..<simulation.count)) }
 
-    package var emptiedReplicas: Int { (0..<simulation.count).count { simulation.links[$0].wasEmptied } }
+    package var emptiedReplicas: Int { (0..<simulation.count).count(where: simulation.wasEmptied) }
 
     /// It is a master with slots or a replica in sync, and its cluster_state is ok.
     package func isInService(_ p: Int) -> Bool { simulation.servesAgain(p) }

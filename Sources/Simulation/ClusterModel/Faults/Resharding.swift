@@ -24,7 +24,7 @@ extension ClusterSimulation {
         if let wanted, wanted > total { note(-1, "only \(total) slots move: their masters have no more") }
         for (index, amount) in ReshardTable.amounts(wanted, of: sizes) where amount > 0 {
             let source = sources[index]
-            if amount == sizes[index], holdsShard(source) { links[Int(links[source].dataset)].hadDataset = false }
+            if amount == sizes[index], holdsShard(source) { retireShard(of: source) }
             let others = (0..<count).filter { $0 != target && $0 != source && ownsSlotsNow($0) }
             // If the last slot moved with all the others, a server that must not migrate would follow their new owner
             // (clusterUpdateSlotsConfigWith).

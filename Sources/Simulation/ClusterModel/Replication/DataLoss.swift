@@ -30,6 +30,24 @@ extension ClusterSimulation {
         links[p].history.begin(newReplicationID())
     }
 
+    func hadDataset(_ p: Int) -> Bool { links[p].hadDataset }
+
+    /// All keys of its shard move to other shards, so their absence here is no loss.
+    func retireShard(of p: Int) { links[Int(links[p].dataset)].hadDataset = false }
+
+    /// A sync that it could not load has left it without its keys.
+    func wasEmptied(_ r: Int) -> Bool { links[r].wasEmptied }
+
+    /// readSyncBulkPayload with an RDB of an unknown version. The replica tries again, and fails each time.
+    func failSync(_ r: Int) {
+        note(r, "can't read the RDB of its master's version")
+        if !traits[r].format.keepsKeysIfSyncFails {
+            links[r].wasEmptied = links[r].wasEmptied || holdsShard(r)
+            dropData(of: r)
+        }
+        loseSource(r, at: now)
+    }
+
     // MARK: Losses at a failover
 
     /// From now on the winner's history is the shard's. Any other writes that the deposed master has acknowledged, or
