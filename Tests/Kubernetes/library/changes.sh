@@ -40,13 +40,18 @@ promote_last_pods() {
     wait_until "the cluster is healthy" is_healthy 6
 }
 
+save_dump() {
+    kube get nodes,storageclasses,pv,pvc,pods,statefulsets,services,configmaps -o yaml >state.yaml
+    redis 0 CLUSTER NODES >nodes.txt
+}
+
 # propose EDIT [OPTION...]: edits the StatefulSet in "manifests", and writes the forecast and the plan of that change.
+# The variable "edited" names another file.
 propose() {
     rm -rf old fix
     cp -r manifests old
-    sed -i "$1" manifests/statefulset.yaml
-    kube get nodes,storageclasses,pv,pvc,pods,statefulsets,services,configmaps -o yaml >state.yaml
-    redis 0 CLUSTER NODES >nodes.txt
+    sed -i "$1" "manifests/${edited:-statefulset}.yaml"
+    save_dump
     # The lab's workers have the images already.
     ask rehearse diff old manifests --on state.yaml --on nodes.txt --set "demand.keys=$keys" --runs 1 --patch fix \
         --set environment.kubernetesTimings.imagePull=0s "${@:2}"
@@ -83,8 +88,8 @@ merge_upgrade() {
     expect_all_keys
 }
 
-# finish_plan PODS SHARDS [DOWNTIME]: runs the plan to its end. Merging the manifests must then change nothing.
-finish_plan() {
+# run_plan PODS SHARDS [DOWNTIME]: runs the plan to its end.
+run_plan() {
     start_apply "${apply_options[@]:?}"
     finish_apply 0
     echo "$fault: took $(seconds_since_fault) s, the plan forecasts $(plan .cost.seconds) s" | tee -a summary
@@ -95,6 +100,11 @@ finish_plan() {
     expect_writes_kept
     expect_all_keys
     check "no replica is on its master's worker" replicas_are_elsewhere
+}
+
+# Like run_plan. Merging the manifests must then change nothing.
+finish_plan() {
+    run_plan "$@"
     check "a merge would change nothing" kubectl diff -f manifests
     kubectl apply -f manifests
 }
