@@ -90,6 +90,19 @@ extension RolloutController {
         return awaitHealth()
     }
 
+    /// Since Redis 7.2, servers gossip a CLUSTER FORGET for a minute. So a server that an undo has removed may be
+    /// dropped again after it has rejoined.
+    func meetForgotten() -> RolloutDecision? {
+        guard let master = cluster.shards.first?.master else { return nil }
+        let forgotten = members.first { server in
+            guard progress.joined.contains(server.name), let own = server.status, !own.peers.isEmpty else {
+                return false
+            }
+            return members.allSatisfy { $0.status != nil && $0.status?.peer(own.id) == nil }
+        }
+        return forgotten.map { .perform(.meet([$0.name], other: master)) }
+    }
+
     /// A Redis replica that has learnt its master's new address by gossip tries the old one for ever. That happens if
     /// both get new addresses at about the same time. CLUSTER REPLICATE resets it.
     func resetOldAddress() -> RolloutDecision? {

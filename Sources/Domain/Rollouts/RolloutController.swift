@@ -194,7 +194,7 @@ package struct RolloutController: Sendable {
         guard plan.unverifiable == nil else {
             return members.first { $0.pod?.isReady != true }.map { .wait("\($0.name) is not Ready") }
         }
-        return ObservedCluster.problem(among: members).map { resetOldAddress() ?? .wait($0) }
+        return ObservedCluster.problem(among: members).map { resetOldAddress() ?? meetForgotten() ?? .wait($0) }
     }
 
     private mutating func noteChangedRoles() {

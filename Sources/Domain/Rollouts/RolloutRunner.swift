@@ -38,6 +38,8 @@ package struct RolloutRunner {
     /// An action that has succeeded gets this long to show its effect, before it is tried again; s.
     private static let effectSeconds: Double = 15
     private static let maxAttempts = 4
+    /// Enough to outlast the minute for which CLUSTER FORGET bans a server.
+    private static let maxMeetings: Int = 8
 
     package private(set) var controller: RolloutController
     private let driver: any RolloutDriver
@@ -119,8 +121,9 @@ package struct RolloutRunner {
         if driver.now < earlier.lastSuccess + Self.effectSeconds {
             return .wait("no effect yet of: \(action.summary)")
         }
-        if earlier.successes >= Self.maxAttempts {
-            return .stop("this had no lasting effect in \(Self.maxAttempts) attempts: \(action.summary)")
+        let limit = if case .meet = action { Self.maxMeetings } else { Self.maxAttempts }
+        if earlier.successes >= limit {
+            return .stop("this had no lasting effect in \(limit) attempts: \(action.summary)")
         }
         return try action.obstacle(reading: driver.status).map(RolloutDecision.wait)
     }

@@ -196,9 +196,13 @@ final class KubernetesCluster: ServerConnection {
     }
 
     func manage(_ words: [String], from server: String) throws(CallFailure) {
-        try client.start(
-            exec(in: server) + target(of: server).clusterManager + ["--cluster"] + words, timeout: patience
-        ).output()
+        var command = target(of: server).clusterManager + ["--cluster"] + words
+        // A resharding flushes its progress after every ten keys. Streaming that through the kubelet and the API
+        // server costs as much CPU as the move, so a shell collects it, if the image has one.
+        if words.first == "reshard", (try? client.run(exec(in: server) + ["sh", "-c", ":"])) != nil {
+            command = ["sh", "-c", #"text=$("$@"); status=$?; echo "$text"; exit $status"#, "sh"] + command
+        }
+        try client.start(exec(in: server) + command, timeout: patience).output()
     }
 
     // MARK: Changes

@@ -11,4 +11,5 @@ on_manual_step() {
 apply_patch 6
 drain node1 "$(answer .bestChange.outage)"
 wait_until "the drained pods run again" is_healthy 6
-check "they are on the spare worker" [ "$(worker_of 0) $(worker_of 5)" = "spare spare" ]
+# The plan's rollout has let the scheduler choose which ones.
+check "two pods are on the spare worker" [ "$(for pod in {0..5}; do worker_of "$pod" | xargs; done | grep -cx spare)" = 2 ]
