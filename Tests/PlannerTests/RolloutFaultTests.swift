@@ -58,6 +58,11 @@ struct RolloutFaultTests {
         #expect(try RolloutTrial(DrawnRollout(seed: 2), run: 89, fault: (.lostWorker, 8)).problems == [])
     }
 
+    @Test("An undo in the middle of an exchange of replicas stops no master without a handover")
+    func halfExchanged() throws {
+        #expect(try RolloutTrial(DrawnRollout(seed: 8), run: 195, fault: (.crashBefore, 19)).problems == [])
+    }
+
     @Test("Servers that get claims are replaced without downtime, and keep their keys", arguments: [false, true])
     func claims(isOrdered: Bool) throws {
         var cluster = DrawnCluster(seed: 3)

@@ -51,6 +51,7 @@ extension RolloutController {
         for (name, role) in actual where progress.roles[name] == nil {
             progress.roles[name] = ShardRole(shard: role.shard, isMaster: role.isMaster && keepsMasters)
         }
+        if keepsMasters, progress.isUndoing, !plan.movesSlots { returnSpareReplicas() }
         // A start script may reset a replica, which then looks like a healthy master without slots.
         for server in members where actual[server.name] == nil {
             guard let master = progress.roles[server.name].flatMap({ Self.master(of: $0.shard, actual) }) else {
@@ -88,6 +89,19 @@ extension RolloutController {
 
     private static func size(of shard: Int?, _ roles: [String: ShardRole]) -> Int {
         roles.values.count { $0.shard == shard }
+    }
+
+    /// An undo may begin halfway through an exchange of replicas. The master that has none then needs one before its
+    /// pod can be replaced.
+    private mutating func returnSpareReplicas() {
+        let original = progress.original.roles
+        for shard in Set(original.values.map(\.shard)).sorted() {
+            let roles = progress.roles
+            guard Self.size(of: shard, roles) == 1, Self.size(of: shard, original) > 1 else { continue }
+            let spares = roles.filter { !$0.value.isMaster && Self.size(of: $0.value.shard, roles) > 2 }.keys.sorted()
+            guard let spare = spares.first(where: { original[$0]?.shard == shard }) ?? spares.first else { continue }
+            progress.roles[spare]?.shard = shard
+        }
     }
 
     /// Of the servers that are in the wrong shard, one from the largest shard. In a chain of moves that is the shard
