@@ -190,10 +190,12 @@ capacity-checks: dependencies static-libraries
 	.build/release/measure-capacity redis-server $(SERVERS) >$(RESULTS)/MeasuredOn.swift
 	mv $(RESULTS)/MeasuredOn.swift Sources/Analysis/Capacity/Checks/MeasuredOn.swift
 
-## Checks the forecasts of `capacity --from` on this machine's redis-server and on SERVERS from 7.0 on. Needs
-## root and cgroup v1. REHEARSE=PATH tests that program instead of building one, and WORKLOADS=small runs only that one.
+## Checks the forecasts of `capacity` on this machine's redis-server and on SERVERS from 7.0 on. Needs root and cgroup v1.
+## REHEARSE=PATH tests that program instead of building one, and WORKLOADS=streams runs only that one.
+## WORKLOADS=clusters runs those that need neither cgroups nor an idle machine (four minutes per server).
 sizing-test: $(if $(filter file,$(origin REHEARSE)),build) package-dependencies
 	@command -v redis-server >/dev/null || $(MAKE) --no-print-directory system-packages PACKAGES=redis-server
+	@command -v tc >/dev/null || $(MAKE) --no-print-directory system-packages PACKAGES=iproute2
 	python3 -B Tests/Sizing/run.py "$(REHEARSE)" redis-server $(filter-out .build/servers/redis-server=6.%,$(SERVERS)) \
 		$(if $(WORKLOADS),--workloads $(WORKLOADS))
 

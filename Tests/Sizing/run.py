@@ -1,14 +1,13 @@
 #!/usr/bin/env python3
-"""Compares the forecasts of `rehearse capacity --from` with real servers. See "Data and load" in docs/accuracy.md.
+"""Compares the forecasts of `rehearse capacity` with real servers. See "Data and load" in docs/accuracy.md.
 
-Prints each trial, and Markdown tables at the end. Exits with 1 if a forecast is on the unsafe side.
+Prints each trial, and Markdown tables at the end. Exits with 1 if a forecast misses its goal.
 """
 import argparse
 import contextlib
 import json
 import math
 import os
-import re
 import shutil
 import signal
 import subprocess
@@ -18,8 +17,9 @@ from pathlib import Path
 from typing import Any
 
 import latency
+import matrix
 from failure_points import BUFFER, MIB, breaking_rate, fatal_limit, prepare_for_memory_trials
-from servers import own_cgroup
+from servers import own_cgroup, server_name
 from shard import Shard, Workload
 
 HERE = Path(__file__).resolve().parent
@@ -35,12 +35,11 @@ HEADERS = {
 
 
 class Study:
-    """All trials of one server program."""
+    """The trials of one server program on a single shard. They need an idle host."""
 
     def __init__(self, rehearse: str, program: str):
         self.rehearse, self.program = rehearse, program
-        version = subprocess.run([program, "--version"], check=True, capture_output=True, text=True).stdout
-        self.name = " ".join(re.findall(r"(\w+) server v=(\d+\.\d+)", version)[0])
+        self.name = server_name(program)
         self.is_safe = True
 
     def forecast(self, shard: Shard, label: str, *arguments: str) -> Any:
@@ -103,33 +102,48 @@ class Study:
         return f"| {' | '.join(cells)} |"
 
 
-def main() -> int:
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("rehearse", help="the program to ask")
-    parser.add_argument("servers", nargs="+", help="redis-server or valkey-server, 7.0 or later")
-    names = [*WORKLOADS, "latency"]
-    parser.add_argument("--workloads", nargs="+", choices=names, default=names)
-    options = parser.parse_args()
-    cgroup = own_cgroup()
-    if not cgroup or not os.access(cgroup, os.W_OK):
-        sys.exit("The sizing test needs root and cgroup v1: boot with systemd.unified_cgroup_hierarchy=0.")
-    for program in (options.rehearse, *options.servers):
-        if not shutil.which(program):
-            sys.exit(f"{program} is not a program.")
-    # Exiting this way stops the servers and removes their cgroups.
-    for number in (signal.SIGTERM, signal.SIGHUP):
-        signal.signal(number, lambda number, _: sys.exit(128 + number))
-    FILES.mkdir(parents=True, exist_ok=True)
-    studies = [Study(options.rehearse, os.path.abspath(shutil.which(server) or server)) for server in options.servers]
+def run_studies(rehearse: str, programs: list[str], names: list[str]) -> bool:
+    """Returns whether all forecasts are on the safe side."""
+    studies = [Study(rehearse, program) for program in programs]
     tables = {name: [header, "|---|---|---|---|---|"] for name, header in HEADERS.items()}
     for study in studies:
-        for name in options.workloads:
+        for name in names:
             row = study.latency() if name == "latency" else study.sizes(WORKLOADS[name])
             print(row, flush=True)
             tables["latency" if name == "latency" else "sizes"].append(row)
     for lines in tables.values():
         print("", *lines, sep="\n")
-    return 0 if all(study.is_safe for study in studies) else 1
+    return all(study.is_safe for study in studies)
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("rehearse", help="the program to ask")
+    parser.add_argument("servers", nargs="+", help="redis-server or valkey-server, 7.0 or later")
+    shard_names = [*WORKLOADS, "latency"]
+    names = [*shard_names, *matrix.NAMES, "clusters"]
+    parser.add_argument(
+        "--workloads", nargs="+", choices=names, default=names, help="'clusters' selects all trials with six servers")
+    parser.add_argument("--jobs", type=int, default=6, help="how many clusters run at a time")
+    options = parser.parse_args()
+    on_shard = [name for name in shard_names if name in options.workloads]
+    on_cluster = [name for name in matrix.NAMES if name in options.workloads or "clusters" in options.workloads]
+    if os.geteuid() != 0:
+        sys.exit("The sizing test needs root.")
+    cgroup = own_cgroup()
+    if on_shard and not (cgroup and os.access(cgroup, os.W_OK)):
+        sys.exit("Only the workloads 'clusters' run without cgroup v1: boot with systemd.unified_cgroup_hierarchy=0.")
+    rehearse, *programs = (
+        os.path.abspath(shutil.which(program) or sys.exit(f"{program} is not a program."))
+        for program in (options.rehearse, *options.servers))
+    # Exiting this way stops the servers and removes their cgroups.
+    for number in (signal.SIGTERM, signal.SIGHUP):
+        signal.signal(number, lambda number, _: sys.exit(128 + number))
+    FILES.mkdir(parents=True, exist_ok=True)
+    passed = matrix.run(rehearse, programs, on_cluster, FILES, options.jobs)
+    if on_shard:
+        passed &= run_studies(rehearse, programs, on_shard)
+    return 0 if passed else 1
 
 
 if __name__ == "__main__":

@@ -2,11 +2,14 @@
 import contextlib
 import errno
 import os
+import re
 import signal
 import socket
 import subprocess
 import time
+from collections.abc import Sequence
 from pathlib import Path
+from typing import Any
 
 TIMEOUT = 120
 
@@ -23,29 +26,46 @@ class ErrorReply(Exception):
     pass
 
 
+def server_name(program: str) -> str:
+    """Returns a name such as "Redis 7.0"."""
+    version = subprocess.run([program, "--version"], check=True, capture_output=True, text=True).stdout
+    return " ".join(re.findall(r"(\w+) server v=(\d+\.\d+)", version)[0])
+
+
 def encode(*words):
     words = [word if isinstance(word, bytes) else str(word).encode() for word in words]
     return b"*%d\r\n" % len(words) + b"".join(b"$%d\r\n%b\r\n" % (len(word), word) for word in words)
 
 
 class Connection:
-    def __init__(self, port):
-        self.socket = socket.create_connection(("127.0.0.1", port), TIMEOUT)
+    def __init__(self, port: int, host: str = "127.0.0.1"):
+        self.socket = socket.create_connection((host, port), TIMEOUT)
         self.replies = self.socket.makefile("rb")
 
-    def call(self, *words):
-        """Returns the reply as text. It must not be an array."""
+    def call(self, *words: object) -> Any:
         self.socket.sendall(encode(*words))
         return self.reply()
 
-    def reply(self):
+    def pipeline(self, commands: Sequence[Sequence[object]]) -> list[Any]:
+        self.socket.sendall(b"".join(encode(*command) for command in commands))
+        return [self.reply() for _ in commands]
+
+    def info(self) -> dict[str, str]:
+        return dict(line.split(":", 1) for line in self.call("INFO").splitlines() if ":" in line)
+
+    def reply(self) -> Any:
+        """Returns text, a list of replies, or None."""
         line = self.replies.readline()
         if not line:
             raise ConnectionError("the server closed the connection")
         if line.startswith(b"-"):
             raise ErrorReply(line[1:].decode().strip())
+        if line.startswith(b"*"):
+            return [self.reply() for _ in range(int(line[1:]))]
+        if line.startswith(b"$-1"):
+            return None
         if line.startswith(b"$"):
-            return self.replies.read(int(line[1:]) + 2)[:-2].decode()
+            return self.replies.read(int(line[1:]) + 2)[:-2].decode("latin-1")
         return line[1:].decode().strip()
 
     def close(self):
@@ -136,7 +156,7 @@ class Server:
         return self.connection.call(*words)
 
     def info(self):
-        return dict(line.split(":", 1) for line in self.call("INFO").splitlines() if ":" in line)
+        return self.connection.info()
 
     def kill(self):
         """Kills the server and its child, which share a process group."""
