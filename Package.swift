@@ -167,8 +167,8 @@ let package = Package(
                 "ModelFile", "Scenarios", "SavedText", "Survival", "Wording", "SystemModel", "Kubernetes",
                 "DiscreteEvent", "RedisCluster", "Randomness",
             ]),
-        // Derives the times to load and copy the dataset from a model's workload.
-        seldom("Dataset", ["ModelFile", "Capacity", "SystemModel"]),
+        // Measures a workload from the servers' replies, and derives the times to load and copy its dataset.
+        seldom("Dataset", ["ModelFile", "Capacity", "SystemModel", "RedisCluster", "DiscreteEvent"]),
         // The simulation of processes, network, storage and control plane.
         hot(
             "ClusterModel",
@@ -201,7 +201,7 @@ let package = Package(
             "Availability",
             [
                 "Assessment", "ClusterModel", "Survival", "SystemModel", "Statistics", "DiscreteEvent", "RedisCluster",
-                "Kubernetes", "Randomness", "Parallelism",
+                "Kubernetes", "Randomness", "Parallelism", "Capacity",
             ]),
         // Advice: what to change, which timeout to use, and when clients recover. It inspects each run, which costs
         // `losses` a second; optimising it would add half a minute to the build.
@@ -232,13 +232,13 @@ let package = Package(
         seldom(
             "LiveCapacity",
             [
-                "LiveCluster", "RedisClient", "RESP", "RedisCluster", "ModelFile", "SystemModel", "DiscreteEvent",
-                "Capacity",
+                "LiveCluster", "RedisClient", "RESP", "RedisCluster", "SystemModel", "Dataset",
             ]),
         // Writes a live cluster as the files of a model.
         seldom(
             "LiveModel",
             [
+                "Dataset",
                 "LiveCluster", "LiveCapacity", "ModelFile", "SavedText", "RedisClient", "RESP", "RedisCluster",
                 "SystemModel", "DiscreteEvent",
             ]),

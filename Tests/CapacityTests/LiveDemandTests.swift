@@ -1,10 +1,11 @@
+import RedisCluster
 import ModelFile
 import RedisClient
-import RedisCluster
 import SavedText
 import SystemModel
 import Testing
 
+@testable import Dataset
 @testable import LiveCapacity
 
 @Suite("The measured workload of a live cluster, and the user's overrides")
@@ -26,11 +27,11 @@ struct LiveDemandTests {
             cmdstat_type:calls=200,usec=200\r
             \(lines.joined(separator: "\r\n"))
             """
-        let sampled = ServerReading.SampledKey(nameLength: 12, type: "string", bytes: 250, length: 100)
+        let sampled = SampledKey(nameLength: 12, type: "string", bytes: 250, length: 100)
         let server = ServerReading(
             address: ServerAddress(host: "127.0.0.1", port: 6379), before: InfoReply(before),
             after: InfoReply(after), seconds: 10, configuration: [:],
-            keys: [ServerReading.SampledKey](repeating: sampled, count: 20))
+            keys: [SampledKey](repeating: sampled, count: 20))
         return ClusterReading(servers: [server], problems: [])
     }
 

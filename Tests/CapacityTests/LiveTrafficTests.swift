@@ -1,11 +1,12 @@
+import RedisCluster
 import ScratchModels
 import ModelFile
 import RedisClient
-import RedisCluster
 import SystemModel
 import Testing
 
 @testable import Capacity
+@testable import Dataset
 @testable import LiveCapacity
 
 /// Traffic is measured from INFO's counters, and snapshot size from sampled values.
@@ -13,7 +14,7 @@ import Testing
 struct LiveTrafficTests {
     /// A server that was read twice, 10 s apart.
     private static func server(
-        _ role: String, _ lines: String..., keys: [ServerReading.SampledKey] = []
+        _ role: String, _ lines: String..., keys: [SampledKey] = []
     ) -> ServerReading {
         let names = lines.map { $0.prefix { $0 != ":" } + ":0" }
         return ServerReading(
@@ -93,11 +94,11 @@ struct LiveTrafficTests {
 
     @Test("A snapshot's size follows from the sampled values and their key names")
     func snapshot() throws {
-        var key = ServerReading.SampledKey(nameLength: 12, type: "set", bytes: 2000)
+        var key = SampledKey(nameLength: 12, type: "set", bytes: 2000)
         (key.elements, key.saved) = (20, 500)
         var large = key
         (large.bytes, large.saved) = (20_000, nil)
-        let keys = [ServerReading.SampledKey](repeating: key, count: 19) + [large]
+        let keys = [SampledKey](repeating: key, count: 19) + [large]
         let demand = try Self.demand(Self.server("master", keys: keys))
         // Nineteen values of 500 bytes, and one that is ten times as large. Each has a 13-byte name.
         #expect(demand.server.snapshotPerKey == 738)
@@ -125,7 +126,7 @@ struct LiveTrafficTests {
             var value = Demand.ValueClass()
             (value.kind, value.elements) = (kind, count)
             (value.size, value.fieldSize) = (ByteSizes(constant: size), ByteSizes(constant: size))
-            var key = ServerReading.SampledKey(
+            var key = SampledKey(
                 nameLength: 12, type: kind.rawValue, bytes: memory.collection(value) + memory.name(12))
             key.elements = count
             let found = SampledElements(layout).size(in: key, kind)

@@ -24,6 +24,18 @@ struct BusRestTests {
         }
     }
 
+    @Test("With writes to an AOF on NFS", arguments: ["redis:7.2", "valkey:9.0"])
+    func appending(engine: String) throws {
+        let overrides = ["engine=\(engine)", "environment.load=70"]
+        let loaded = try ModelReader.read(
+            directory: Self.models.appending(path: "two-nodes-six-pods").path, overrides: overrides)
+        for file in loaded.scenarioFiles {
+            #expect(
+                Self.missedChanges(loaded.model, try loaded.scenario(named: file.name, overrides: overrides)) == 0,
+                "\(file.name)")
+        }
+    }
+
     @Test("If all masters begin with the same epoch")
     func epochCollision() throws {
         let dump = URL(filePath: #filePath).appending(path: "../../FixedModels/equal-epochs").standardized

@@ -1,3 +1,4 @@
+import RedisCluster
 import Recording
 import RedisClient
 import Testing

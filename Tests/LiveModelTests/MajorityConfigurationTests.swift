@@ -1,3 +1,4 @@
+import RedisCluster
 import ModelFile
 import RedisClient
 import SystemModel

@@ -151,7 +151,9 @@ struct NamedCountsTests {
         #expect(loaded.model.environment.network.betweenHosts.mean == 9_000_000)
         #expect(loaded.firstScenario == "twice")
         #expect(try loaded.scenario(named: "twice").timeline.count == 1)
-        #expect(try loaded.demand(changedBy: [])?.keys.value == 2000)
-        #expect(try loaded.demand(changedBy: ["demand.keys=3000"])?.keys.value == 3000)
+        #expect(loaded.demand?.keys.value == 2000)
+        #expect(
+            try ModelReader.read(["\(model.path)/all-in-one.yaml"], overrides: ["demand.keys=3000"]).demand?.keys.value
+                == 3000)
     }
 }

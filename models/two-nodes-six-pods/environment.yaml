@@ -106,4 +106,5 @@ spec:
     networkLossesPerMonth: {value: 2, source: "guess, of each machine"}
 
   # Writes per second and master. Under load a stalled NFS server freezes the servers; idle ones don't notice it.
+  # The writes of demand.yaml are higher, so they count. To repeat the drill, add --set environment.load=0.
   load: {value: 0, source: the reference was idle during its drill}

@@ -1,3 +1,4 @@
+package import Capacity
 package import ClusterModel
 import Parallelism
 import RedisCluster
@@ -18,6 +19,8 @@ package final class Assessment: Sendable {
     /// The stores of other models, for the faults on which the difference has no effect.
     private let sharedStores: [FaultKind: TrialStore]
     private let knownClasses = Memo<FaultKind, [FaultClass]>()
+    private let knownOverload = Once<Overload?>()
+    let knownCeiling = Once<WorkloadCeiling?>()
     /// The most runs that a gate has used, by the event and the faults of their class.
     let judgedRuns = Mutex<[FaultKind: [[Fault]: Int]]>([:])
 
@@ -31,10 +34,14 @@ package final class Assessment: Sendable {
 
     package var model: SystemModel { state.model }
 
+    /// Nil if the workload is within all hard limits.
+    package var overload: Overload? { knownOverload.value { Overload(model) } }
+
     /// The assessment of a changed model, with the same random numbers.
     package func assessing(_ changed: SystemModel, sharingRunsWith others: [FaultKind: Assessment] = [:]) -> Assessment
     {
-        let state = ClusterState(changed.vouching(for: model.evidence.vouched), isStrict: state.isStrict)
+        let declared = changed.vouching(for: model.evidence.vouched, acceptingLostKeys: model.evidence.acceptsLostKeys)
+        let state = ClusterState(declared, isStrict: state.isStrict)
         return Assessment(state, effort, sharingRunsWith: others)
     }
 
@@ -140,13 +147,21 @@ package final class Assessment: Sendable {
 
     /// The worst verdict of some faults, given their runs.
     func verdict(of faults: [Fault], _ simulated: SimulatedResult) -> Verdict {
-        Verdict.worst(of: faults.map { state.verdict(of: $0, simulated: simulated) })
+        var simulated = simulated
+        switch (simulated, overload) {
+        case (_, nil): break
+        case (_, let overload?) where overload.isCertain: simulated = .failed(.doesNotFit)
+        case (.failed, _): break
+        case (.passed, _), (.tooClose, _), (.failsIfFull, _), (.mayNotFit, _): simulated = .mayNotFit
+        }
+        return Verdict.worst(of: faults.map { state.verdict(of: $0, simulated: simulated) })
             ?? .undecided(needs: [.moreRuns])
     }
 
     /// Like `separate`, but an unknown dataset is also tried as full as it can be.
     private func separateWithFullest(_ faults: FaultClass, _ trials: [Trial]) throws(Interrupted) -> [FaultResult] {
         var results = separate(faults, trials)
+        guard overload == nil else { return results }
         for (index, result) in results.enumerated() where result.verdict.harm == nil {
             let test = LoadTest(result.trials, defaultLimit: defaultLimit(of: result.kind))
             guard let failure = try failureIfFull(faults, test, runs: SampleSize(model).pilotRuns),

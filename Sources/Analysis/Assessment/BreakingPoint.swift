@@ -8,8 +8,8 @@ package struct BreakingPoint: Sendable {
     package enum Cause: Sendable, Equatable {
         case resync(ResyncFailure)
         case harm(Harm)
-        /// The event is survived until the workload no longer fits at all.
-        case overflow(WorkloadModel.Overflow)
+        /// The event is survived until the workload reaches a hard limit.
+        case limit(LimitUse)
 
         package init(_ trial: Trial) { self = trial.resyncFailure.map(Cause.resync) ?? .harm(trial.harm ?? .tooSlow) }
     }
@@ -29,14 +29,20 @@ extension Assessment {
     /// The nearest breaking point of some results of one kind. Nil if the event fails whatever the workload is, if
     /// nothing limits it, or if an unknown size does not change its verdict.
     package func breakingPoint(of results: [FaultResult]) throws(Interrupted) -> BreakingPoint? {
-        let failsAnyway = results.contains { ($0.verdict.harm ?? $0.trials.harm) != nil && $0.resyncFailure == nil }
+        let failsAnyway = results.contains { result in
+            result.resyncFailure == nil
+                && (result.trials.harm != nil || ![nil, .doesNotFit].contains(result.verdict.harm))
+        }
         let subject = results.first { $0.resyncFailure != nil || $0.failureIfFull != nil } ?? results.worst
         guard !failsAnyway, let subject, let scale = WorkloadModel(model) else { return nil }
         let test =
             subject.resyncFailure == nil
             ? LoadTest(subject.trials, defaultLimit: defaultLimit(of: subject.kind))
             : LoadTest(resyncsOf: subject.trials)
-        return try BreakingPointSearch(scale: scale, test: test, size: SampleSize(model), effort: effort).run(subject)
+        return try BreakingPointSearch(
+            scale: scale, ceiling: scale.workload.isSizeKnown ? ceiling : nil, test: test, size: SampleSize(model),
+            effort: effort
+        ).run(subject)
     }
 }
 
@@ -44,6 +50,7 @@ extension Assessment {
 /// simulation finds anything that fails before that.
 private struct BreakingPointSearch {
     let scale: WorkloadModel
+    let ceiling: WorkloadCeiling?
     let test: LoadTest
     let size: SampleSize
     let effort: Effort
@@ -58,23 +65,22 @@ private struct BreakingPointSearch {
         let path: (Double) -> Demand
         let point: Point?
         if let failure = result.failureIfFull, let fullest = scale.fullest {
-            path = { factor in
-                var amounts = fullest
-                amounts.keys.value *= factor
-                return amounts
-            }
+            path = { fullest.holding(keys: fullest.keys.value * $0) }
             point = try simulate(path, in: Self.smallest...1, within: 1.25) ?? (1, BreakingPoint.Cause(failure))
         } else {
             guard scale.workload.isSizeKnown, today.keys.value > 0 else { return nil }
             path = today.scaled
-            let failsToday = result.resyncFailure != nil || scale.overflow(at: today) != nil
-            point = try search(path, in: failsToday ? Self.smallest...1 : 1...1000, passesAtStart: !failsToday)
+            let failsToday = result.resyncFailure != nil || ceiling?.factor ?? 1 < 1
+            point = try search(
+                path, in: failsToday ? Self.smallest...1 : 1...1000, ceilingAt: ceiling?.factor,
+                passesAtStart: !failsToday)
         }
         guard let (position, cause) = point else { return nil }
         return BreakingPoint(
             kind: result.kind, factor: position > Self.smallest ? position : 0,
             usedMemory: scale.usedMemory(at: path(position)),
-            months: scale.workload.isSizeKnown ? try months(until: position) : nil, cause: cause)
+            months: scale.workload.isSizeKnown
+                ? try months(until: position).map { min($0, ceiling?.months ?? $0) } : nil, cause: cause)
     }
 
     private func months(until factor: Double) throws(Interrupted) -> Double? {
@@ -83,9 +89,14 @@ private struct BreakingPointSearch {
         guard today.grows else { return nil }
         // The search needs positive numbers, so today is 1 and each year adds 1.
         let (years, months) = (1.0...11, { (position: Double) in 12 * (position - 1) })
-        let growsAlike = [today.reads, today.writes].allSatisfy { $0.value == 0 || $0.growth == today.keys.growth }
+        let growsAlike = [today.newKeys, today.reads, today.writes].allSatisfy {
+            $0.value == 0 || $0.growth == today.keys.growth
+        }
         guard growsAlike, case .compound = today.keys.growth else {
-            return try search({ today.after(months: months($0)) }, in: years, passesAtStart: true).map {
+            return try search(
+                { today.after(months: months($0)) }, in: years, ceilingAt: ceiling?.months.map { 1 + $0 / 12 },
+                passesAtStart: true
+            ).map {
                 months($0.position)
             }
         }
@@ -96,18 +107,16 @@ private struct BreakingPointSearch {
     }
 
     /// The last position on a path of growing workloads at which the event is survived.
-    private func search(_ path: (Double) -> Demand, in range: ClosedRange<Double>, passesAtStart: Bool)
-        throws(Interrupted) -> Point?
-    {
+    private func search(
+        _ path: (Double) -> Demand, in range: ClosedRange<Double>, ceilingAt limit: Double?, passesAtStart: Bool
+    ) throws(Interrupted) -> Point? {
         func first(_ holds: (Demand) -> Bool) -> Double? {
             Bisection.first(in: range, within: 1.001) { holds(path($0)) }
         }
         // Larger servers take hours of simulated time, and `capacity` advises more shards long before.
         let largest = max(SizeBounds.serverMemory, 2 * scale.usedMemory(at: scale.workload.demand))
-        let end =
-            first {
-                scale.overflow(at: $0) != nil || scale.usedMemory(at: $0) > largest || scale.isTooLargeToSimulate($0)
-            } ?? range.upperBound
+        let last = first { scale.usedMemory(at: $0) > largest || scale.isTooLargeToSimulate($0) } ?? range.upperBound
+        let end = max(range.lowerBound, min(last, limit ?? last))
         var stops = [end]
         if let lone = first({ model(at: $0).shardLoad.resyncFailure != nil }), lone * 1.002 < end {
             stops = [lone / 1.002, lone * 1.002, end].filter { $0 > range.lowerBound }
@@ -120,7 +129,7 @@ private struct BreakingPointSearch {
             }
             low = high
         }
-        return scale.overflow(at: path(end)).map { (end, .overflow($0)) }
+        return limit ?? .infinity <= last ? ceiling.map { (end, .limit($0.limit)) } : nil
     }
 
     private func simulate(

@@ -1,3 +1,4 @@
+import Quantities
 package import SystemModel
 package import ClusterModel
 package import Statistics
@@ -36,6 +37,9 @@ package struct FaultResult: Sendable {
 
     /// No run of a drain or a rolling restart finished.
     package var hangs: Bool { trials.allSatisfy { !$0.isDone } }
+
+    /// The most shards that a run leaves without any of their keys.
+    package var emptiedShards: Int { trials.map { Int($0.outcome[.shardsEmptied]) }.max() ?? 0 }
 
     package var resyncFailure: ResyncFailure? { trials.lazy.compactMap(\.resyncFailure).first }
 

@@ -42,7 +42,7 @@ extension Assessment {
                 $0[kind, default: [:]].merge([faults.simulated: trials.count], uniquingKeysWith: max)
             }
             let (test, runs) = (LoadTest(trials, gateLimit: limit), SampleSize(model).runsWithFix)
-            let failure = withData == .passed ? try failureIfFull(faults, test, runs: runs) : nil
+            let failure = withData == .passed && overload == nil ? try failureIfFull(faults, test, runs: runs) : nil
             let simulated = failure == nil ? withData : .failsIfFull
             let members = withData == .passed ? faults.members : separate(faults, trials).worst?.faults
             let named = members ?? faults.members

@@ -21,6 +21,8 @@ package struct Trial: Sendable {
     package let situations: (first: Situation, last: Situation?)
     /// Why a server never gets back in sync: in this run, or once a server that is still away returns.
     package let resyncFailure: ResyncFailure?
+    /// Lost keys are no harm, because the user accepts them.
+    let acceptsLostKeys: Bool
 
     /// The time in which some slot had no master that accepts writes, ns; infinite if that did not end.
     package var downtime: Double { outcome.anySlotOutage }
@@ -36,7 +38,7 @@ package struct Trial: Sendable {
 
     package var harm: Harm? {
         if outcome.unservedAtHorizon { return outcome.obstacle.harm }
-        if outcome.missing.contains(.keys) { return .keysLost }
+        if outcome.missing.contains(.keys), !acceptsLostKeys { return .keysLost }
         if resyncFailure != nil { return .resyncFails }
         if !isDone { return .hangs }
         return outcome.recovered ? nil : .noRecovery

@@ -93,7 +93,7 @@ final class TrialStore: Sendable {
                     isDone: goal.replacesNoPod || goal.isReached(outcome, simulation), isFinal: true,
                     restoredAt: nil, length: watch.lastPoll, changedLate: false,
                     situations: (simulation.firstSituation, simulation.lastSituation),
-                    resyncFailure: model.resyncFailure(after: outcome))
+                    resyncFailure: model.resyncFailure(after: outcome), acceptsLostKeys: model.evidence.acceptsLostKeys)
             }
             var watch = SettlingObserver(scenarios[member], stallTimeout: stallTimeout, waitsForKubernetes: waits)
             let outcome = simulation.replicate(run, observedBy: &watch, from: 0)
@@ -101,7 +101,7 @@ final class TrialStore: Sendable {
                 fault: faults[member], outcome: outcome, isDone: true, isFinal: waits || !simulation.mayRestartServers,
                 restoredAt: watch.restoredAt, length: watch.lastPoll, changedLate: watch.hasChangedLate(outcome),
                 situations: (simulation.firstSituation, simulation.lastSituation),
-                resyncFailure: model.resyncFailure(after: outcome))
+                resyncFailure: model.resyncFailure(after: outcome), acceptsLostKeys: model.evidence.acceptsLostKeys)
         }
         guard let trials else { throw Interrupted() }
         return trials

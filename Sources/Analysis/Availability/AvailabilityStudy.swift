@@ -1,3 +1,4 @@
+import Capacity
 package import Assessment
 import DiscreteEvent
 import Parallelism
@@ -8,6 +9,7 @@ package import SystemModel
 /// A year of a cluster at its expected rates, and at the low and high ends of their ranges.
 package struct AvailabilityStudy: Sendable {
     package let state: ClusterState
+    private let isOverloaded: Bool
     package let expected: YearForecast
     package let low: YearForecast
     package let high: YearForecast
@@ -25,7 +27,7 @@ package struct AvailabilityStudy: Sendable {
         let (state, forecaster) = (assessment.state, Self.forecaster(assessment))
         let extent = Self.extent(for: state.model, years: years)
         runs = Self.runs(assessment).today
-        self.state = state
+        (self.state, isOverloaded) = (state, assessment.overload != nil)
         fullest = FullestYear(assessment)
         expected = try forecaster.forecast(extent)
         typicalYear = try forecaster.story(of: expected)
@@ -120,6 +122,7 @@ extension AvailabilityStudy {
             if state.isStrict { needs.formUnion(state.assumptions) }
         }
         if state.servers.contains(where: { $0.conf.origin == .unknown }) { needs.insert(.configuration) }
+        if isOverloaded { needs.insert(.capacity) }
         if !state.unreadItems().isEmpty { needs.insert(.notUnderstood) }
         if state.servers.contains(where: { $0.health.origin == .unknown }) { needs.insert(.replicaSync) }
         if state.servers.contains(where: { $0.writeRefusal.origin == .unknown }) { needs.insert(.writeHealth) }
@@ -166,6 +169,11 @@ extension YearForecast {
     fileprivate func downtime(of event: EventRate.Cause) -> Double {
         causes.filter { $0.cause == .brief(event) || $0.cause == .lasting(event) }.reduce(0) { $0 + $1.downtime }
     }
+}
+
+extension Assessment {
+    /// As for its state, and the workload must not be certain to break the servers.
+    package var hasYear: Bool { state.hasYear && overload?.isCertain != true }
 }
 
 extension ClusterState {

@@ -8,7 +8,7 @@ extension ClusterState {
     package func verdict(of fault: Fault, simulated: SimulatedResult? = nil) -> Verdict {
         if isDownAlready { return .fails(.downAlready) }
         if mayBeSavedByTakeover(fault) {
-            if case .failed(let harm) = simulated, [.tooSlow, .keysLost, .resyncFails].contains(harm) {
+            if case .failed(let harm) = simulated, [.tooSlow, .keysLost, .resyncFails, .doesNotFit].contains(harm) {
                 return .fails(harm)
             }
             return .undecided(needs: missingStructure(for: fault, isHarmExpected: true) + [.clusterOperator])
@@ -24,6 +24,7 @@ extension ClusterState {
             if mayBeSavedByVersion(fault) { break }
             if !isInDoubt || needs.isEmpty { return .fails(harm) }
         case .failsIfFull: needs.append(.dataset)
+        case .mayNotFit: needs.append(.capacity)
         case .tooClose: needs.append(.moreRuns)
         case .passed, nil: break
         }
@@ -81,7 +82,8 @@ extension ClusterState {
         case .master(let what, let master) where isPermanent(what):
             let masters = master.map { [$0] } ?? situation.masters
             return masters.lazy.compactMap { lost in self.harm(in: situation) { $0 == lost } }.first
-        case .restartAll where kubernetes?.isFlushedAfterFullRestart == true: return .keysLost
+        case .restartAll where kubernetes?.isFlushedAfterFullRestart == true && !model.evidence.acceptsLostKeys:
+            return .keysLost
         case .restartAll where !model.podsBlockingRestarts.isEmpty: return .noRecovery
         case .master, .drain, .upgrade, .spotInterruption, .restartAll, .rollingRestart, .storageStall: return nil
         }

@@ -36,6 +36,7 @@ extension ClusterState {
             spares += spareReplicas(among: members, keeping: needed)
         }
         if orphans > spares { harms.append(.writesRefused) }
+        if model.evidence.acceptsLostKeys { harms.removeAll { $0 == .keysLost } }
         return Harm.allCases.first(where: harms.contains)
     }
 

@@ -48,6 +48,8 @@ package enum Harm: String, Sendable, CaseIterable {
     case resyncFails
     /// Writes don't resume, or a server does not rejoin, for a reason that only the simulation finds.
     case noRecovery
+    /// The workload is beyond a limit that stops writes, kills a server or prevents every full resync.
+    case doesNotFit
     /// A drain or a rolling restart never finishes.
     case hangs
     /// The downtime exceeds the limit.
@@ -82,6 +84,8 @@ package enum MissingEvidence: String, Sendable, CaseIterable {
     case moreRuns
     /// The number of keys and writes, if the event is survived without data but not with as much as fits.
     case dataset
+    /// Whether the cluster holds a workload that is beyond a limit of its capacity.
+    case capacity
 
     // Assumed to be normal, except with `--strict`.
 
@@ -106,4 +110,6 @@ package enum SimulatedResult: Sendable, Equatable {
     case tooClose
     /// It passes without data, but the size is unknown and it fails with as much as fits.
     case failsIfFull
+    /// It passes, but the workload is beyond a limit that the runs did not reach.
+    case mayNotFit
 }

@@ -13,6 +13,8 @@ package struct Demand: Sendable {
     package var expiring = 0.0
     /// Seconds from writing a key to its expiry; nil if the file does not say.
     package var lifetime: Double?
+    /// The keys that are created per second; 0 if unknown.
+    package var newKeys = Amount(0)
     package var reads = Amount(0)
     package var writes = Amount(0)
     /// Client connections to each server.
@@ -23,6 +25,11 @@ package struct Demand: Sendable {
     /// differs.
     package var hottestShard = 1.0
     package var hottestLoad: Double?
+    /// The measured shards, in the order of their first slots. They replace the two ratios above as long as the cluster
+    /// has that many shards.
+    package var shards: [Shard] = []
+    /// The fraction of a shard's memory whose content the measurement could not see, at the worst shard.
+    package var unexplained = 0.0
     /// The fraction of reads that replicas serve.
     package var replicaReads = 0.0
     /// The commands that take far longer than `server.commandTime`.
@@ -63,6 +70,19 @@ package struct Demand: Sendable {
         case linear(perMonth: Double)
         /// A relative increase per month: 0.05 is 5 %.
         case compound(perMonth: Double)
+    }
+
+    /// The amounts of one shard, relative to those of the others.
+    package struct Shard: Sendable, Hashable {
+        package var memory: Double
+        package var snapshot: Double
+        /// By bytes of the replication stream.
+        package var writes: Double
+        package var reads: Double
+
+        package init(memory: Double, snapshot: Double, writes: Double, reads: Double) {
+            (self.memory, self.snapshot, self.writes, self.reads) = (memory, snapshot, writes, reads)
+        }
     }
 
     package struct SlowCommand: Sendable, Equatable {
@@ -115,6 +135,8 @@ package struct Demand: Sendable {
         /// Bytes of a dataset that a child writes in a second, and that a starting server loads.
         package var snapshotRate = 60e6
         package var loadRate = 100e6
+        /// The source of either rate if nobody has stated or measured it.
+        package static let defaultRateSource = "guess: a normal core; less with small keys or elements"
         /// Both rates were measured on these servers, so their CPU limit does not lower them further. They also
         /// include the margin on time, so the sizes add none.
         package var ratesIncludeCPULimit = false
@@ -155,11 +177,36 @@ package struct Demand: Sendable {
         package init() {}
     }
 
+    /// The number of keys with a TTL at which as many expire as are created; nil if either figure is unknown.
+    package var levelOfExpiringKeys: Double? {
+        lifetime.flatMap { newKeys.value > 0 && expiring > 0 ? newKeys.value * $0 : nil }
+    }
+
+    /// The keys that the cluster would come to hold if it evicted none.
+    package var wantedKeys: Double { max(keys.value, keys.value * (1 - expiring) + (levelOfExpiringKeys ?? 0)) }
+
+    /// The same traffic on exactly this many keys.
+    package func holding(keys count: Double) -> Demand {
+        var other = self
+        (other.keys.value, other.newKeys.value) = (count, 0)
+        return other
+    }
+
+    /// The source of a setting; nil if it has its default value.
+    package func source(of path: String) -> String? {
+        let line = provenance.first { $0.path == path || $0.path.hasPrefix("\(path)[") }
+        return [Environment.Provenance.defaultSource, Server.defaultRateSource].contains(line?.source)
+            ? nil : line?.source
+    }
+
     /// Everything that grows, `months` from now.
     package func after(months: Double) -> Demand {
         var later = self
-        for amount in [\Demand.keys, \.reads, \.writes, \.connections] {
+        for amount in [\Demand.keys, \.newKeys, \.reads, \.writes, \.connections] {
             later[keyPath: amount].value = self[keyPath: amount].after(months: months)
+        }
+        if let level = later.levelOfExpiringKeys, expiring == 1 {
+            later.keys.value = min(later.keys.value, max(keys.value, level))
         }
         return later
     }
@@ -167,13 +214,13 @@ package struct Demand: Sendable {
     /// A copy with `factor` times the keys, reads and writes.
     package func scaled(by factor: Double) -> Demand {
         var other = self
-        for amount in [\Demand.keys, \.reads, \.writes] { other[keyPath: amount].value *= factor }
+        for amount in [\Demand.keys, \.newKeys, \.reads, \.writes] { other[keyPath: amount].value *= factor }
         return other
     }
 
     /// True if any amount grows.
     package var grows: Bool {
-        [keys, reads, writes, connections].contains { amount in
+        [keys, newKeys, reads, writes, connections].contains { amount in
             switch amount.growth {
             case .none: false
             case .linear(let perMonth): perMonth > 0

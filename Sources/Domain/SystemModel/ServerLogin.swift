@@ -16,7 +16,7 @@ package struct ServerLogin: Sendable, Equatable {
         package var port: Int
         /// `--tls`, and the certificates that go with it.
         package var options: [String]
-        /// `tls-runNumber`: INFO replication lists replicas with this port.
+        /// `tls-replication`: INFO replication lists replicas with this port.
         package var carriesReplication: Bool
         /// `tls-cluster`: the cluster bus port is derived from this port.
         package var carriesBus: Bool

@@ -26,4 +26,12 @@ package struct SizingDirectives: Sendable, Equatable {
     package var savePoints = SavePoint.usual
 
     package init() {}
+
+    /// The fraction of the keys that a full server may evict (evict.c, performEvictions).
+    ///
+    /// - Parameter expiring: the fraction of the keys that have a TTL.
+    package static func evictableFraction(under policy: String, expiring: Double) -> Double {
+        if policy.hasPrefix("allkeys") { return 1 }
+        return policy.hasPrefix("volatile") ? expiring : 0
+    }
 }

@@ -10,12 +10,17 @@ package struct Workload: Sendable {
 
     package var demand: Demand
     package var directives: SizingDirectives
+    /// The size of each server's volume; nil if unknown.
+    package var volumeBytes: Int?
     /// False if the input does not show the number of keys.
     package var isSizeKnown: Bool
     /// The settings that the user has not stated.
     package var derived: Set<Setting>
 
-    package init(demand: Demand, directives: SizingDirectives, isSizeKnown: Bool, derived: Set<Setting>) {
+    package init(
+        demand: Demand, directives: SizingDirectives, volumeBytes: Int?, isSizeKnown: Bool, derived: Set<Setting>
+    ) {
+        self.volumeBytes = volumeBytes
         (self.demand, self.directives, self.isSizeKnown, self.derived) = (demand, directives, isSizeKnown, derived)
     }
 }
@@ -28,8 +33,8 @@ package enum ResyncFailure: String, Sendable, BitwiseCopyable {
     case replicaMemory
 }
 
-/// The sizes that decide how a shard replicates. All shards are simulated like the busiest one. Units
-/// are bytes and seconds. The defaults are those of an empty shard.
+/// The sizes that decide how a shard replicates. All shards are simulated with the most data and the most writes of
+/// any shard. Units are bytes and seconds. The defaults are those of an empty shard.
 package struct ShardLoad: Sendable, Equatable {
     /// The amounts of the replication stream, since the fork, beyond which a full resync fails. A negative amount
     /// means that it fails even without writes.

@@ -5,6 +5,9 @@ package import SystemModel
 extension LoadedModel {
     /// Derives the times, the writes and the sizes of a shard from the model's workload and the servers' CPU share.
     package var withDataset: LoadedModel {
+        if !workloadReports.isEmpty, let demand {
+            return replacingDemand(by: WorkloadMeasurement(workloadReports, of: model).replacing(demand)).withDataset
+        }
         var model = model
         model.workload = workload
         let loaded = withDerivedSettings(demand == nil ? model : model.withWorkloadApplied)

@@ -1,5 +1,5 @@
-import RedisClient
 import RedisCluster
+import RedisClient
 import Rollouts
 
 /// The commands that make two masters move slots.

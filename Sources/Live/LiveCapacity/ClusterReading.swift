@@ -1,3 +1,4 @@
+import Dataset
 import Foundation
 package import LiveCluster
 package import RedisClient
@@ -58,14 +59,13 @@ package struct ClusterReading: Sendable {
     ) async throws -> ClusterReading {
         var reading = ClusterReading(servers: [], problems: [])
         try await reading.ask(
-            contact.members.map(\.address), contact.owners, directives, options: options, watch: watch, sample: sample,
-            asksOwnLines: true)
+            contact.members.map(\.address), contact.owners, directives, options: options, watch: watch, sample: sample)
         return reading
     }
 
     private mutating func ask(
         _ nodes: [ServerAddress], _ owners: Set<ServerAddress>?, _ directives: [String], options: ConnectionOptions,
-        watch: Duration, sample: Int, asksOwnLines: Bool = false
+        watch: Duration, sample: Int
     ) async throws {
         var open: [Opened] = []
         for address in nodes {
@@ -80,18 +80,26 @@ package struct ClusterReading: Sendable {
         }
         guard !open.isEmpty else { throw Failure.noAnswer(problems) }
         try await Task.sleep(for: watch)
+        // All counters are read before any sample is taken, so that the servers are watched over the same time.
+        var watched: [(entry: Opened, after: InfoReply, seconds: Double)] = []
         for entry in open {
             do {
-                // Read the counters before sampling, so that they exclude the sample's commands.
-                let after = try await entry.queries.info()
-                let seconds = (ContinuousClock.now - entry.start) / .seconds(1)
+                watched.append(
+                    (entry, try await entry.queries.info(), (ContinuousClock.now - entry.start) / .seconds(1)))
+            } catch {
+                problems.append("\(entry.address): \(error)")
+                await entry.queries.connection.close()
+            }
+        }
+        for (entry, after, seconds) in watched {
+            do {
                 var server = ServerReading(
                     address: entry.address, before: entry.before, after: after, seconds: seconds,
                     configuration: try await entry.queries.configuration(directives), keys: [])
                 if server.configuration.isEmpty {
                     problems.append("\(entry.address): CONFIG GET is not allowed")
                 }
-                if asksOwnLines { server.ownLine = try await entry.queries.ownLine() }
+                server.ownLine = try await entry.queries.ownLine()
                 server.ownsSlots = owners?.contains(entry.address)
                 if server.isMaster { try await sampleKeys(into: &server, entry.queries, sample) }
                 // All servers are assumed to be the same build.

@@ -1,3 +1,4 @@
+package import Dataset
 import RESP
 package import RedisClient
 package import RedisCluster
@@ -15,20 +16,6 @@ package struct ServerReading: Sendable {
     /// Whether it uses the allocator bundled with Redis; nil if not asked or not permitted.
     package var hasBundledAllocator: Bool?
 
-    package struct SampledKey: Sendable, Equatable {
-        /// The length of the key's name in bytes.
-        package var nameLength: Double
-        package var type: String
-        /// From MEMORY USAGE, including the name and its entry.
-        package var bytes: Double
-        /// The length of a string value.
-        package var length: Double?
-        /// The number of fields, members or items; nil for strings, or without permission.
-        package var elements: Double?
-        /// Bytes of the value in a snapshot; nil for large values, or without permission.
-        package var saved: Double?
-    }
-
     /// Its own line of CLUSTER NODES; nil if not asked or not permitted.
     package var ownLine: ClusterView.Node?
     /// Whether the cluster lists it as a slot owner; nil without a cluster.
@@ -36,39 +23,11 @@ package struct ServerReading: Sendable {
 
     package var isMaster: Bool { after["role"] == "master" && ownsSlots != false }
 
-    /// Client bytes per second in and out, excluding replication (networking.c). Before 7.0 replication has no separate
-    /// counter, so the offset is used.
-    package var traffic: (received: Double, sent: Double)? {
-        guard let received = rate("total_net_input_bytes"), let sent = rate("total_net_output_bytes") else {
-            return nil
-        }
-        let stream = rate("master_repl_offset") ?? 0
-        let copied = isMaster ? stream * (after.number("connected_slaves") ?? 0) : 0
-        let ofReplication = (
-            received: rate("total_net_repl_input_bytes") ?? (isMaster ? 0 : stream),
-            sent: rate("total_net_repl_output_bytes") ?? copied
-        )
-        // Exclude the first of this reading's own two replies.
-        let own = Double(before.length) / seconds
-        return (max(0, received - ofReplication.received), max(0, sent - ofReplication.sent - own))
-    }
-
-    /// A field's increase per second.
-    package func rate(_ name: String) -> Double? {
-        guard let first = before.number(name), let last = after.number(name), last >= first, seconds > 0 else {
-            return nil
-        }
-        return (last - first) / seconds
-    }
-
-    /// The calls and total time in µs of the given commands between the two readings.
-    package func calls(of names: Set<String>) -> (calls: Double, microseconds: Double) {
-        let (first, last) = (before.commands, after.commands)
-        // Sorted: sums of floating point numbers depend on their order.
-        return names.sorted().reduce((0, 0)) { sum, name in
-            let (one, other) = (first[name] ?? (0, 0), last[name] ?? (0, 0))
-            return (sum.0 + max(0, other.calls - one.calls), sum.1 + max(0, other.microseconds - one.microseconds))
-        }
+    var sample: ServerSample {
+        var sample = ServerSample(before: before, after: after, seconds: seconds, isMaster: isMaster)
+        (sample.keys, sample.hasBundledAllocator) = (keys, hasBundledAllocator)
+        sample.firstSlot = ownLine?.slots.map(\.lowerBound).min()
+        return sample
     }
 }
 
@@ -117,9 +76,9 @@ struct ServerQueries {
     /// Up to `count` random keys, split among the databases in proportion to their size.
     func sample(
         _ count: Int, of databases: [InfoReply.Database]
-    ) async throws(RedisError) -> (keys: [ServerReading.SampledKey], refusal: String?) {
+    ) async throws(RedisError) -> (keys: [SampledKey], refusal: String?) {
         let total = databases.reduce(0) { $0 + $1.keys }
-        var keys: [ServerReading.SampledKey] = []
+        var keys: [SampledKey] = []
         for database in databases where database.keys > 0 {
             // A new connection starts in database 0.
             if database.number > 0 {
@@ -134,8 +93,8 @@ struct ServerQueries {
     }
 
     /// Up to `count` random keys. Skips keys that vanish meanwhile, and names that are not text.
-    private func sample(_ count: Int) async throws(RedisError) -> (keys: [ServerReading.SampledKey], refusal: String?) {
-        var keys: [ServerReading.SampledKey] = []
+    private func sample(_ count: Int) async throws(RedisError) -> (keys: [SampledKey], refusal: String?) {
+        var keys: [SampledKey] = []
         var (left, savable) = (count, Self.maxSaved)
         while left > 0 {
             let batch = min(left, Self.batch)
@@ -146,7 +105,7 @@ struct ServerQueries {
             if names.isEmpty { break }
             let answers = try await connection.pipeline(
                 names.flatMap { [["TYPE", $0], ["MEMORY", "USAGE", $0], ["STRLEN", $0]] })
-            var found: [(name: String, key: ServerReading.SampledKey)] = []
+            var found: [(name: String, key: SampledKey)] = []
             for (index, name) in names.enumerated() {
                 let answer = Array(answers[(index * 3)..<(index * 3 + 3)])
                 // If one command is refused, the sample is incomplete and must not be reported as measured.
@@ -156,7 +115,7 @@ struct ServerQueries {
                 }
                 guard let type = answer[0].text, let bytes = answer[1].integer else { continue }
                 let length = type == "string" ? answer[2].integer.map(Double.init) : nil
-                let key = ServerReading.SampledKey(
+                let key = SampledKey(
                     nameLength: Double(name.utf8.count), type: type, bytes: Double(bytes), length: length)
                 found.append((name, key))
             }
@@ -175,8 +134,8 @@ struct ServerQueries {
 
     /// Reads the values' element counts and snapshot sizes. Anything that the user may not read stays nil.
     private func measureValues(
-        into found: [(name: String, key: ServerReading.SampledKey)], _ savable: inout Double
-    ) async throws(RedisError) -> [ServerReading.SampledKey] {
+        into found: [(name: String, key: SampledKey)], _ savable: inout Double
+    ) async throws(RedisError) -> [SampledKey] {
         var queries: [[String]] = []
         var asked: [(index: Int, isCount: Bool)] = []
         for (index, entry) in found.enumerated() {

@@ -1,3 +1,4 @@
+import RedisCluster
 import RESP
 import Recording
 import RedisClient

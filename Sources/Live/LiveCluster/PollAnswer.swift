@@ -1,5 +1,6 @@
+package import RedisCluster
 import Recording
-package import RedisClient
+import RedisClient
 
 /// One server's reply, as the follower needs it.
 enum PollAnswer {

@@ -1,6 +1,6 @@
+package import RedisCluster
 import Recording
-package import RedisClient
-import RedisCluster
+import RedisClient
 
 /// The fields that are polled besides CLUSTER NODES, and recorded when they change.
 enum StatusFields {

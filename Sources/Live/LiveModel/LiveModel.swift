@@ -1,3 +1,4 @@
+import Dataset
 import Foundation
 import LiveCapacity
 import LiveCluster
@@ -140,7 +141,8 @@ package struct LiveModel: Sendable {
                 return report
             }
             report.node = server.ownLine
-            report.setInfo(server.after.names.map { ($0, server.after[$0] ?? "") })
+            // demand.yaml has the rates of the commands.
+            report.setInfo(server.after.names.filter { !$0.hasPrefix("cmdstat_") }.map { ($0, server.after[$0] ?? "") })
             guard !server.configuration.isEmpty else { return report }
             report.setConfig(server.configuration.map { ($0.key, $0.value) })
             if let common, let values = report.config {
@@ -220,12 +222,13 @@ package struct LiveModel: Sendable {
     }
 
     /// The masters' data and load as demand.yaml, and their writes per second.
-    private func demand(_ asked: ServerReplies, _ name: String) -> (text: String, writes: Double)? {
+    private mutating func demand(_ asked: ServerReplies, _ name: String) -> (text: String, writes: Double)? {
         guard asked.servers.contains(where: \.isMaster), let base = try? DemandReader.read(overrides: []) else {
             return nil
         }
         var demand = LiveDemand(ClusterReading(servers: asked.servers, problems: [])).replacing(base)
         demand.asOf = asked.day
+        remarks += [demand.unexplainedClause].compactMap(\.self)
         let heading = [
             "The cluster's data and traffic on \(asked.day). Add the expected growth for rehearse capacity."
         ]

@@ -3,6 +3,7 @@ import Foundation
 import LiveCapacity
 import ModelFile
 import RedisClient
+import RedisCluster
 import SystemModel
 
 /// The environment settings measured on a live cluster, each with its source.

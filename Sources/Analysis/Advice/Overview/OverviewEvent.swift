@@ -50,7 +50,7 @@ package struct OverviewEvent: Sendable {
 
     /// The reason why an event is DOWN or WARN, the worst first.
     package enum Problem: Sendable, Equatable {
-        case stopsWrites, losesKeys, neverResyncs, neverRecovers
+        case stopsWrites, losesKeys, neverResyncs, neverRecovers, doesNotFit
         case hangs
         /// The 99th percentile of the downtime, ns, is over the limit.
         case slow(Double)
@@ -61,8 +61,15 @@ package struct OverviewEvent: Sendable {
 
         /// The size of the dataset is unknown, and the event has this problem with as much data as fits.
         indirect case ifFull(Problem)
+        /// The workload is beyond a hard limit that the runs did not reach.
+        case mayNotFit
 
-        package var isDown: Bool { [.stopsWrites, .losesKeys, .neverResyncs, .neverRecovers].contains(self) }
+        package var isDown: Bool {
+            [.stopsWrites, .losesKeys, .neverResyncs, .neverRecovers, .doesNotFit].contains(self)
+        }
+
+        /// It is the same for every event.
+        package var isOfCapacity: Bool { self == .doesNotFit || self == .mayNotFit }
 
         /// - Parameter downtime: ns.
         init(_ harm: Harm, downtime: Double) {
@@ -71,6 +78,7 @@ package struct OverviewEvent: Sendable {
             case .keysLost: self = .losesKeys
             case .resyncFails: self = .neverResyncs
             case .noRecovery: self = .neverRecovers
+            case .doesNotFit: self = .doesNotFit
             case .hangs: self = .hangs
             case .tooSlow: self = .slow(downtime)
             }
@@ -86,6 +94,7 @@ package struct OverviewEvent: Sendable {
         if harms.contains(.keysLost) { return .losesKeys }
         if harms.contains(.resyncFails) { return .neverResyncs }
         if harms.contains(.noRecovery) { return .neverRecovers }
+        if harms.contains(.doesNotFit) { return .doesNotFit }
         if harms.contains(.hangs) { return .hangs }
         let tail = result.downtime.p99.value
         if let explicitLimit {

@@ -115,6 +115,14 @@ struct Examiner {
         try grades(of: candidate).compactMap(\.miss)
     }
 
+    /// Whether an event loses keys that the user accepts, but would rather keep if that costs nothing.
+    func losesAcceptedKeys(_ kind: FaultKind, in candidate: Candidate) throws(Interrupted) -> Bool {
+        guard baseline.assessment.model.evidence.acceptsLostKeys, kind.isPlanned, goal.events.contains(kind) else {
+            return false
+        }
+        return try candidate.events(sample(kind)).contains { $0.result.aftermath.withoutKeys.value > 0 }
+    }
+
     /// The deficit that makes a candidate worse in one check than a grade; nil if it is not worse. The rules or the
     /// first few runs often show that.
     func deficit(in check: Check, of candidate: Candidate, worseThan other: Grade) throws(Interrupted) -> Deficit? {
@@ -237,8 +245,10 @@ struct Examiner {
 
 extension OverviewEvent.Problem {
     fileprivate var severity: Severity {
-        if case .ifFull = self { return .ifFull }
-        return isDown ? .down : .warn
+        switch self {
+        case .ifFull, .mayNotFit: .ifFull
+        default: isDown ? .down : .warn
+        }
     }
 }
 

@@ -30,11 +30,13 @@ package struct PlanGoal: Sendable {
         {
             ifFull = nil
         }
+        let doubt =
+            event.verdict.needs.contains(.capacity) ? .mayNotFit : ifFull.map { OverviewEvent.Problem(ifFull: $0) }
         // A gate only asks about writes and keys.
         switch problem {
         case .drifts?, .leavesServerMissing?:
-            return gated.contains(event.kind) ? ifFull.map { .init(ifFull: $0) } : problem
-        default: return problem ?? ifFull.map { .init(ifFull: $0) }
+            return gated.contains(event.kind) ? doubt : problem
+        default: return problem ?? doubt
         }
     }
 }

@@ -28,7 +28,11 @@ struct PlanSearch {
     private static let timeouts: [Int64] = [15_000, 10_000, 5000, 3000, 2000]
 
     func run() throws(Interrupted) -> Result {
-        guard try firstDeficit(of: baseline, except: []) != nil else { return Result(candidate: baseline) }
+        if try firstDeficit(of: baseline, except: []) == nil,
+            try !examiner.losesAcceptedKeys(.rollingRestart, in: baseline)
+        {
+            return Result(candidate: baseline)
+        }
         let (best, rejected) = try bestCandidate()
         var result = try pruned(best)
         result.rejected = rejected
@@ -127,7 +131,7 @@ struct PlanSearch {
         guard case .event(let kind, let problem) = deficit else { return deficit != .unprovenPlacement }
         // The rules have found no layout that survives more.
         if candidate.sequence.layout.severity(byRulesOf: kind) != .none { return false }
-        guard kind.isPlanned, problem != .neverResyncs else { return false }
+        guard kind.isPlanned, problem != .neverResyncs, !problem.isOfCapacity else { return false }
         // The plan adds no workers for a dataset that is only assumed.
         if case .ifFull = problem { return false }
         guard case .slow = problem else { return true }
@@ -227,6 +231,13 @@ struct PlanSearch {
         }
         // A step that is needed usually shows that in the first event that it cures.
         let stages = [Array(cured.prefix(1)), Array(cured.dropFirst()), examiner.checks.filter { !cured.contains($0) }]
-        return try firstDeficit(of: smaller, in: stages, worseThan: candidate)?.1
+        if let (_, deficit) = try firstDeficit(of: smaller, in: stages, worseThan: candidate) { return deficit }
+        for event in kind.traits.cures where !kind.traits.changesLayout && kind != .moreMemory {
+            if try examiner.losesAcceptedKeys(event, in: smaller), try !examiner.losesAcceptedKeys(event, in: candidate)
+            {
+                return .event(event, .losesKeys)
+            }
+        }
+        return nil
     }
 }

@@ -26,7 +26,7 @@ package final class YearOutlook: Sendable {
     ///
     /// - Parameter other: the outlook of a cluster whose drains take the same course, so that their runs are shared.
     package init?(_ assessment: Assessment, drainingLike other: YearOutlook? = nil) {
-        guard assessment.state.hasYear, !SampleSize(assessment.model).isHuge else { return nil }
+        guard assessment.hasYear, !SampleSize(assessment.model).isHuge else { return nil }
         (self.assessment, self.other) = (assessment, other)
     }
 

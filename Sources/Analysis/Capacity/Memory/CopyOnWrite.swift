@@ -53,11 +53,25 @@ package struct CopyOnWrite: Sendable {
                 addString(length, name: name, share: value.share / Double(points.count), memory.keys)
             }
         }
+        defer { addMeasurements(of: demand) }
         guard demand.expiring > 0 else { return }
         // An expiry is removed and inserted again: an entry, and two buckets of a table that is three quarters full.
         if layout.keyspace == .entries { add(allocator.usable(24), perKey: demand.expiring, touched: demand.expiring) }
         pools.append(
             Pool(allocation: nil, bytesPerKey: 8 / 0.75 * demand.expiring, touches: 2 * demand.expiring))
+    }
+
+    /// Adds the measured memory that the values don't explain. A measured write that is several times as long as that
+    /// of one value is a batch, and touches as many keys.
+    private mutating func addMeasurements(of demand: Demand) {
+        let explained = pools.reduce(0) { $0 + $1.bytesPerKey }
+        if let measured = demand.server.bytesPerKey, measured > explained {
+            let rest = measured - explained
+            pools.append(Pool(allocation: nil, bytesPerKey: rest, touches: Self.pagesOfElement * rest / measured))
+        }
+        guard let measured = demand.server.bytesPerWrite else { return }
+        let keysPerWrite = max(1, (measured - CommandBytes.smallestHeader) / CommandBytes.perKeyInBatch(demand))
+        for index in pools.indices { pools[index].touches *= keysPerWrite }
     }
 
     private mutating func addString(_ length: Double, name: Double, share: Double, _ memory: KeyMemory) {

@@ -12,7 +12,7 @@ package struct FullResync: Sendable {
     /// The part before that, in which the replica frees the data that it loaded at its start.
     private(set) var freeingSeconds = 0.0
     /// The bytes of the stream that the replica buffers itself, because it receives them in parallel with the snapshot
-    /// (`repl-rdb-channel`, and Valkey's `dual-channel-runNumber-enabled`).
+    /// (`repl-rdb-channel`, and Valkey's `dual-channel-replication-enabled`).
     let bufferOnReplica: Double
     /// The bytes of the stream that the master buffers before it disconnects the replica.
     ///
@@ -58,7 +58,12 @@ package struct FullResync: Sendable {
         let loading = snapshot / demand.server.loadRate
         // A restarted server has loaded its files, so on-empty-db does not apply to it.
         let loadsFromSocket = conf.disklessLoad != .disabled && conf.disklessLoad != .onEmptyDatabase
-        let sending = max(snapshot / demand.hardware.workerBandwidth, loadsFromSocket ? loading : storing)
+        // A stream that is sent in parallel shares the link with the snapshot, until the replica's buffer is full.
+        // TCP leaves the snapshot at least half of the link.
+        let link = demand.hardware.workerBandwidth
+        let share = max(link - stream, link / 2)
+        let transfer = min(snapshot / share, (snapshot + bufferOnReplica) / link)
+        let sending = max(transfer, loadsFromSocket ? loading : storing)
         loadingSeconds = loadsFromSocket ? 0 : loading
         childSeconds = saving
         guard model.shape.isReplicated else { return }

@@ -64,6 +64,8 @@ package struct ServerMemory: Sendable {
     package var childSeconds: Double
     package var resync: FullResync
     package var isMaster: Bool
+    /// The states that the configuration allows, starting with the steady one.
+    var states: [MemoryState] = MemoryState.allCases
     /// The files, if they are on a memory-backed volume. Unlike the page cache, they can't be reclaimed.
     package var filesInMemory: FileUse?
 
@@ -87,7 +89,10 @@ package struct ServerMemory: Sendable {
     package var resyncBuffer: Double { streamPerSecond * resync.seconds }
 
     /// The memory breakdown for each state, starting with the steady state.
-    package var stacks: [MemoryStack] { MemoryState.allCases.map(stack) }
+    package var stacks: [MemoryStack] { states.map(stack) }
+
+    /// The most resident bytes that it regularly needs even if nothing fails.
+    var routinePeak: Double { stack(states.first { $0 == .rewrite || $0 == .snapshot } ?? .steady).resident }
 
     /// The same server, if forks and full resyncs take `factor` times as long.
     func slowed(by factor: Double) -> ServerMemory {

@@ -38,20 +38,10 @@ extension CapacityModel {
                         name: "memory.limit",
                         subject: "memory limit of \(use.server.name) (\(use.largest.state.rawValue))",
                         consequence: "the container is OOM-killed", kind: .hard, unit: .bytes,
-                        use: use.largest.resident, capacity: limit)
+                        use: use.largest.resident, capacity: limit, isFatal: use.memory.routinePeak > limit)
                 })
         }
-        if directives.maxMemory > 0 {
-            let consequence =
-                directives.maxMemoryPolicy == "noeviction"
-                ? "writes are refused with OOM" : "keys are evicted (\(directives.maxMemoryPolicy))"
-            limits += worst(
-                uses.map { use in
-                    LimitUse(
-                        name: "memory.maxmemory", subject: "maxmemory of \(use.server.name)", consequence: consequence,
-                        kind: .hard, unit: .bytes, use: use.memory.used, capacity: directives.maxMemory)
-                })
-        }
+        limits += maxMemoryLimits(uses)
         if let request = site.memoryRequest {
             limits += worst(
                 uses.map { use in
@@ -70,6 +60,33 @@ extension CapacityModel {
                     capacity: min(1, site.coreShare))
             })
         return limits + resyncLimit(uses)
+    }
+
+    /// A full server evicts the keys that its policy allows, and refuses writes if the others fill it.
+    private func maxMemoryLimits(_ uses: [ServerUse]) -> [LimitUse] {
+        guard directives.maxMemory > 0 else { return [] }
+        let policy = directives.maxMemoryPolicy
+        let refusal =
+            "writes are refused with OOM"
+            + (policy.hasPrefix("volatile") ? ", because \(policy) evicts only keys with a TTL" : "")
+        func limit(_ name: String, _ detail: String, isFatal: Bool, use: (ServerUse) -> Double) -> [LimitUse] {
+            worst(
+                uses.map {
+                    LimitUse(
+                        name: name, subject: "maxmemory of \($0.server.name)\(detail)",
+                        consequence: isFatal ? refusal : "keys are evicted (\(policy)), and writes go on",
+                        kind: isFatal ? .hard : .eviction, unit: .bytes, use: use($0), capacity: directives.maxMemory,
+                        isFatal: isFatal)
+                })
+        }
+        guard let keysOfFullCache else { return limit("memory.maxmemory", "", isFatal: true, use: \.memory.used) }
+        let bytesPerKey = directives.maxMemory / keysOfFullCache
+        let eviction = limit("memory.maxmemory", "", isFatal: false) {
+            $0.wantedKeys > $0.keys ? $0.wantedKeys * bytesPerKey : $0.memory.used
+        }
+        guard uses.contains(where: { $0.lastingKeys > 0 }) else { return eviction }
+        return eviction
+            + limit("memory.withoutTTL", " (keys without a TTL)", isFatal: true) { $0.lastingKeys * bytesPerKey }
     }
 
     /// Compares the stream that accumulates during a full resync with `client-output-buffer-limit replica`.
@@ -98,11 +115,12 @@ extension CapacityModel {
             memory += memoryLimit(
                 "memory.worker", worker, load.largest, "memory of \(worker.name), with all its \(servers) at peak")
             if let limit = worker.cores {
-                // One child that writes a snapshot takes a core of its own.
+                // One child that writes a snapshot takes a core of its own, or half of a small worker.
                 cores.append(
                     LimitUse(
                         name: "cpu.worker", subject: "CPU of \(worker.name) during one snapshot or AOF rewrite",
-                        consequence: "servers wait for a core", kind: .hard, unit: .share, use: load.threads + 1,
+                        consequence: "servers wait for a core", kind: .hard, unit: .share,
+                        use: load.threads + min(1, limit / 2),
                         capacity: limit))
             }
             wire.append(networkLimit("network.worker", "network of \(worker.name)", load))
@@ -168,22 +186,26 @@ extension CapacityModel {
         if model.conf.appendOnly, model.conf.appendFsync == .always {
             return "the master exits, because appendfsync is set to always"
         }
-        if model.conf.appendOnly || model.conf.stopsWritesOnSaveError {
+        if model.conf.appendOnly || model.conf.savePoints && model.conf.stopsWritesOnSaveError {
             return "its master refuses writes (MISCONF) and stays master: no replica takes over"
         }
+        if storesResyncs { return "a replica can't store the snapshot of a full resync, and never gets back in sync" }
         return "snapshots fail silently (stop-writes-on-bgsave-error no)"
     }
 
     private func fileLimits(_ uses: [ServerUse]) -> [LimitUse] {
         guard let volume = volumeBytes else { return [] }
+        let isFatal = model.conf.appendOnly || model.conf.stopsWritesOnSaveError || storesResyncs
+        let cause = model.conf.savePoints ? "snapshot" : "full resync"
         return worst(
             uses.map { use in
                 LimitUse(
                     name: "storage.volume",
-                    subject: "volume of \(use.server.name) (\(model.conf.appendOnly ? "AOF rewrite" : "snapshot"))",
+                    subject: "volume of \(use.server.name) (\(model.conf.appendOnly ? "AOF rewrite" : cause))",
                     consequence: site.onNFS
                         ? "the export's disk fills up, because NFS does not enforce the size" : fullDiskConsequence,
-                    kind: site.onNFS ? .agreed : .hard, unit: .bytes, use: use.files.peak, capacity: volume)
+                    kind: site.onNFS ? .agreed : .hard, unit: .bytes, use: use.files.peak, capacity: volume,
+                    isFatal: isFatal && use.files.peak.isFinite)
             })
     }
 

@@ -1,3 +1,4 @@
+import Statistics
 import RedisCluster
 package import SystemModel
 
@@ -11,6 +12,13 @@ package struct CapacityModel: Sendable {
     package let demand: Demand
     /// Per-key costs, which do not depend on the number of keys.
     package let costs: KeyCosts
+    /// The keys at which a server begins to evict; nil if it never does.
+    package private(set) var keysOfFullCache: Double?
+    let shards: [ShardFractions]
+    /// The workload with the speeds of saving and loading that its data and the servers' CPU allow.
+    package let speeds: Demand
+    /// The time to free one key with its elements, ns.
+    let nanosecondsToFreeKey: Double
     /// The workload with the speeds that a full resync gets.
     private let resyncSpeeds: Demand
     private let slotTables: SlotTables
@@ -28,7 +36,11 @@ package struct CapacityModel: Sendable {
         self.volumeBytes = volumeBytes.map(Double.init)
         self.demand = demand
         site = ClusterSite(model, placesPods: placesPods)
-        resyncSpeeds = site.resyncSpeeds(of: demand)
+        shards = ShardFractions.all(of: demand, in: model, slots: site.shardShares)
+        let work = SnapshotWork(demand, directives: directives, version: model.engine.version)
+        speeds = work.applied(to: demand).throttled(to: site.coreShare)
+        nanosecondsToFreeKey = model.engine.rules.nanosecondsToFreeKey + work.nanosecondsToFreeElements
+        resyncSpeeds = site.resyncSpeeds(of: speeds)
         let layout = StorageLayout(model.engine.version)
         costs = KeyCosts(demand, directives: directives, layout: layout)
         slotTables = SlotTables(layout, costs.allocator)
@@ -39,6 +51,39 @@ package struct CapacityModel: Sendable {
             nodes: model.shape.nodes, nodeTimeout: Double(model.conf.nodeTimeout) / 1000,
             pingInterval: Double(model.conf.pingInterval) / 1000, gossipPercentage: model.conf.gossipPercentage,
             extensionBytes: model.engine.rules.pingExtensionBytes)
+        findFullCache()
+    }
+
+    /// The model with its own workload; nil if it has none.
+    package init?(_ model: SystemModel, placesPods: Bool = true) {
+        guard let workload = model.workload else { return nil }
+        self.init(
+            model, directives: workload.directives, volumeBytes: workload.volumeBytes, demand: workload.demand,
+            placesPods: placesPods)
+    }
+
+    private var evictableFraction: Double {
+        SizingDirectives.evictableFraction(under: directives.maxMemoryPolicy, expiring: demand.expiring)
+    }
+
+    private mutating func findFullCache() {
+        keysOfFullCache = nil
+        guard directives.maxMemory > 0, evictableFraction > 0,
+            let full = filled(demand, until: { $0.memory.used > directives.maxMemory }), full.keys.value > 1
+        else { return }
+        keysOfFullCache = busiestMaster(full).keys
+    }
+
+    /// The workload with the most keys that fit; nil if any number does.
+    func filled(_ amounts: Demand, until isFull: (ServerUse) -> Bool) -> Demand? {
+        let precision = 1.001
+        return Bisection.first(in: 1...1e13, within: precision) { isFull(busiestMaster(amounts.holding(keys: $0))) }
+            .map { amounts.holding(keys: $0 / precision) }
+    }
+
+    /// A replica writes the snapshot of a full resync to its volume. With on-empty-db, so does one that has data.
+    var storesResyncs: Bool {
+        model.shape.isReplicated && [.disabled, .onEmptyDatabase].contains(model.conf.disklessLoad)
     }
 
     /// The same cluster, with a backlog and a limit for replicas' output buffers of at least these sizes.
@@ -52,40 +97,24 @@ package struct CapacityModel: Sendable {
         if directives.replicaBufferSoft > 0 {
             changed.directives.replicaBufferSoft = max(directives.replicaBufferSoft, replicaBuffer)
         }
+        changed.findFullCache()
         return changed
     }
 
-    /// Each shard's fraction of the keys: proportional to its slots, with the busiest shard scaled up as the workload
-    /// says.
-    package var shardShares: [Double] { shares(busiestBy: demand.hottestShard) }
-
-    /// Each shard's fraction of the load. A shard with more requests does not necessarily have more keys.
-    private var loadShares: [Double] { shares(busiestBy: demand.hottestLoad ?? demand.hottestShard) }
-
-    private func shares(busiestBy factor: Double) -> [Double] {
-        let shares = site.shardShares
-        // A shard that owns all slots can't take keys from others.
-        guard let busiest = shares.indices.max(by: { shares[$0] < shares[$1] }), shares[busiest] < 1 else {
-            return shares
-        }
-        let largest = min(1, shares[busiest] * factor)
-        let scale = (1 - largest) / (1 - shares[busiest])
-        return shares.indices.map { $0 == busiest ? largest : shares[$0] * scale }
-    }
+    /// Each shard's fraction of the data.
+    package var shardShares: [Double] { shards.map(\.memory) }
 
     /// Every server's resource use at the given workload, without the workers that are lost.
     package func uses(_ amounts: Demand, without lost: Set<Int> = []) -> [ServerUse] {
-        let (shares, loads) = (shardShares, loadShares)
+
         let servers = site.servers(without: lost)
-        var replicas = [Int](repeating: 0, count: shares.count)
+        var replicas = [Int](repeating: 0, count: shards.count)
         for server in servers where !server.isMaster { replicas[server.shard] += 1 }
         // Servers of one kind have the same use, so it is computed once per kind. Large clusters have few kinds.
         var known: [ServerKind: ServerUse] = [:]
         return servers.map { server in
             let kind = ServerKind(
-                share: shares[server.shard], load: loads[server.shard],
-                slots: site.shardShares[server.shard] * Double(SlotLayout.slotCount),
-                isMaster: server.isMaster, replicas: replicas[server.shard])
+                shard: shards[server.shard], isMaster: server.isMaster, replicas: replicas[server.shard])
             if var same = known[kind] {
                 same.server = server
                 return same
@@ -97,35 +126,33 @@ package struct CapacityModel: Sendable {
     }
 
     /// A master with the most keys and the most requests of any shard.
-    func busiestMaster(_ amounts: Demand) -> ServerUse {
-        let kind = ServerKind(
-            share: shardShares.max() ?? 1, load: loadShares.max() ?? 1,
-            slots: (site.shardShares.max() ?? 1) * Double(SlotLayout.slotCount), isMaster: true,
-            replicas: model.shape.replicasPerMaster)
+    func busiestMaster(_ amounts: Demand) -> ServerUse { master(of: ShardFractions(largestOf: shards), amounts) }
+
+    func master(of shard: ShardFractions, _ amounts: Demand) -> ServerUse {
+        let kind = ServerKind(shard: shard, isMaster: true, replicas: model.shape.replicasPerMaster)
         return use(ClusterSite.Server(name: "", shard: 0, isMaster: true), kind, amounts)
     }
 
     /// Everything besides the workload that a server's resource use depends on.
     private struct ServerKind: Hashable {
-        /// The server's fraction of the keys, and of reads and writes.
-        var share: Double
-        var load: Double
-        var slots: Double
+        var shard: ShardFractions
         var isMaster: Bool
         /// The number of replicas in its shard.
         var replicas: Int
     }
 
     private func use(_ server: ClusterSite.Server, _ kind: ServerKind, _ amounts: Demand) -> ServerUse {
-        let keys = amounts.keys.value * kind.share
-        let writes = amounts.writes.value * kind.load
-        let reads = reads(amounts.reads.value * kind.load, server, replicas: kind.replicas)
-        let stream = writes * bytes.stream + expiriesPerSecond(keys: keys, writes: writes) * bytes.expiry
-        let snapshot = keys * snapshotPerKey
-        let childSeconds = snapshot / demand.throttled(to: site.coreShare).server.snapshotRate
+        let wanted = amounts.wantedKeys * kind.shard.memory
+        let lasting = amounts.keys.value * kind.shard.memory * (1 - evictableFraction)
+        let keys = max(lasting, min(wanted, keysOfFullCache ?? .infinity))
+        let writes = amounts.writes.value * kind.shard.writes
+        let reads = reads(amounts.reads.value * kind.shard.reads, server, replicas: kind.replicas)
+        let stream = writes * bytes.stream + expiriesPerSecond(keys: wanted, writes: writes) * bytes.expiry
+        let snapshot = keys > 0 ? keys * snapshotPerKey * kind.shard.snapshot / kind.shard.memory : 0
+        let childSeconds = snapshot / speeds.server.snapshotRate
         let files = FileUse(
             snapshot: snapshot, stream: stream, writes: writes, conf: model.conf, directives: directives,
-            childSeconds: childSeconds, receivesCopies: model.shape.isReplicated)
+            childSeconds: childSeconds, receivesCopies: storesResyncs)
         let memory = memory(
             keys: keys, kind: kind, reads: reads, writes: writes, stream: stream,
             connections: amounts.connections.value, childSeconds: childSeconds, files: files)
@@ -142,7 +169,8 @@ package struct CapacityModel: Sendable {
             network.replicationIn = stream
         }
         return ServerUse(
-            server: server, keys: keys, reads: reads, writes: writes, memory: memory,
+            server: server, keys: keys, wantedKeys: wanted, lastingKeys: lasting, reads: reads, writes: writes,
+            memory: memory,
             steady: stacks[0].resident, largest: largest, files: files,
             thread: thread(server, reads: reads, writes: writes, connections: amounts.connections.value),
             network: network, forkPause: memory.heap / 1_073_741_824 * demand.server.forkPerGibibyte,
@@ -155,9 +183,9 @@ package struct CapacityModel: Sendable {
         return server.isMaster ? all * (1 - share) : all * share / Double(max(1, replicas))
     }
 
-    /// Keys that expire per second, limited by the rate of writes with a TTL.
+    /// Keys that expire per second, limited by the rate of writes with a TTL. A measured stream includes them.
     private func expiriesPerSecond(keys: Double, writes: Double) -> Double {
-        guard let lifetime = demand.lifetime, lifetime > 0 else { return 0 }
+        guard let lifetime = demand.lifetime, lifetime > 0, demand.server.bytesPerWrite == nil else { return 0 }
         return min(keys * demand.expiring / lifetime, writes * demand.expiring)
     }
 
@@ -165,11 +193,21 @@ package struct CapacityModel: Sendable {
         keys: Double, kind: ServerKind, reads: Double, writes: Double, stream: Double, connections: Double,
         childSeconds: Double, files: FileUse
     ) -> ServerMemory {
-        let (hasReplicas, slots) = (model.shape.isReplicated, kind.slots)
+        let (hasReplicas, slots) = (model.shape.isReplicated, kind.shard.slots * Double(SlotLayout.slotCount))
         let resync = FullResync(
             snapshot: files.snapshot, stream: stream,
-            freeing: keys * model.engine.rules.nanosecondsToFreeKey / 1e9 / min(1, max(site.coreShare, 0.001)),
+            freeing: keys * nanosecondsToFreeKey / 1e9 / min(1, max(site.coreShare, 0.001)),
             resyncSpeeds, model: model, directives: directives)
+        let states = MemoryState.allCases.filter { state in
+            switch state {
+            case .steady: true
+            // A full server does not grow its table (server.c, dictExpandAllowed).
+            case .doubling: keys != keysOfFullCache
+            case .rewrite: model.conf.appendOnly
+            case .snapshot: model.conf.appendOnly || !directives.savePoints.isEmpty
+            case .resync: hasReplicas
+            }
+        }
         return ServerMemory(
             empty: costs.layout.empty, keyspace: costs.keyspace(of: keys, in: slots),
             slotTables: slotTables.bytes(keys: keys, expiring: keys * demand.expiring, slots: slots),
@@ -178,7 +216,7 @@ package struct CapacityModel: Sendable {
             peers: Double(model.shape.nodes - 1),
             backlog: hasReplicas ? Double(model.conf.replicationBacklogBytes) : 0, keys: keys,
             copyOnWrite: copyOnWrite, writesPerSecond: writes, streamPerSecond: stream, childSeconds: childSeconds,
-            resync: resync, isMaster: kind.isMaster,
+            resync: resync, isMaster: kind.isMaster, states: states,
             filesInMemory: site.keepsFilesInMemory ? files : nil)
     }
 
@@ -207,16 +245,18 @@ package struct CapacityModel: Sendable {
 
     /// The setup for a load simulation at the busiest master.
     package func loadSetup(_ amounts: Demand, rewriting: Int = 0) -> LoadSetup? {
-        let (shares, servers) = (loadShares, site.servers)
-        let busiest = servers.filter(\.isMaster).max { shares[$0.shard] < shares[$1.shard] }
+        let servers = site.servers
+        let requests = shards.map { amounts.reads.value * $0.reads + amounts.writes.value * $0.writes }
+        let busiest = servers.filter(\.isMaster).max { requests[$0.shard] < requests[$1.shard] }
         guard let busiest else { return nil }
         let hasReplicas = servers.contains { !$0.isMaster }
         let ordered = [busiest] + servers.filter { $0 != busiest }
         let loads = ordered.map { server in
             LoadSetup.Server(
                 reads: server.isMaster
-                    ? amounts.reads.value * shares[server.shard] * (hasReplicas ? 1 - demand.replicaReads : 1) : 0,
-                writes: amounts.writes.value * shares[server.shard], host: server.worker ?? 0)
+                    ? amounts.reads.value * shards[server.shard].reads * (hasReplicas ? 1 - demand.replicaReads : 1)
+                    : 0,
+                writes: amounts.writes.value * shards[server.shard].writes, host: server.worker ?? 0)
         }
         return loadSetup(loads, connections: amounts.connections.value, rewriting: rewriting)
     }

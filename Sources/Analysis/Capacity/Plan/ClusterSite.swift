@@ -101,7 +101,7 @@ package struct ClusterSite: Sendable {
     /// The workload with the speeds of a full resync. All servers of a worker may resync over its link at once, and
     /// all replicas may share the NFS server. Without workers, a resync has both to itself.
     func resyncSpeeds(of demand: Demand) -> Demand {
-        var speeds = demand.throttled(to: coreShare)
+        var speeds = demand
         guard placesPods else { return speeds }
         let replicas = max(1, servers.count { !$0.isMaster })
         let counts = Dictionary(grouping: servers.compactMap(\.worker), by: \.self).values.map(\.count)

@@ -8,6 +8,8 @@ package struct LimitUse: Sendable, Equatable {
         /// Declared or requested, but not enforced: an NFS export does not know its volume's size, and a pod may use
         /// more memory than it requested.
         case agreed
+        /// A cache evicts keys beyond it, and goes on working.
+        case eviction
     }
 
     /// A stable identifier, such as `memory.worker`.
@@ -20,7 +22,19 @@ package struct LimitUse: Sendable, Equatable {
     package let unit: Unit
     package let use: Double
     package let capacity: Double
+    /// Exceeding it stops writes, kills a server or prevents every full resync. The other hard limits delay replies,
+    /// or need a certain event or several peaks at once.
+    package internal(set) var isFatal: Bool = false
+
+    package var isViolated: Bool { kind == .hard && ratio > 1 }
 
     /// The fraction used; 1 is full.
     package var ratio: Double { capacity > 0 ? use / capacity : .infinity }
+}
+
+extension [LimitUse] {
+    /// The hard limit that is exceeded most, a fatal one first; nil if the workload fits.
+    package var worstViolation: LimitUse? {
+        filter(\.isViolated).max { ($0.isFatal ? 1 : 0, $0.ratio) < ($1.isFatal ? 1 : 0, $1.ratio) }
+    }
 }

@@ -55,7 +55,9 @@ package struct ServerSizes: Sendable, Equatable {
         }
         let (uses, full) = (configured.uses(amounts), configured.uses(padded))
         let used = full.largest(\.memory.used)
-        maxMemory = Self.rounded(used + full.largest(\.memory.keyspace.previousTables), steps: 64)
+        let roomy = Self.rounded(used + full.largest(\.memory.keyspace.previousTables), steps: 64)
+        // A cache would fill a larger one too.
+        maxMemory = configured.evictsEnough(full) ? min(roomy, model.directives.maxMemory) : roomy
         memoryRequest = Self.rounded(uses.largest(\.largest.resident))
         let slowPeak = full.flatMap { $0.memory.slowed(by: slowdown).stacks }.map(\.resident).max() ?? 0
         memoryLimit = max(

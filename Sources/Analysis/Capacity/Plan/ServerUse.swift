@@ -2,6 +2,9 @@
 package struct ServerUse: Sendable {
     package var server: ClusterSite.Server
     package let keys: Double
+    /// The keys that it would hold without eviction, and those that it may not evict.
+    let wantedKeys: Double
+    let lastingKeys: Double
     package let reads: Double
     /// Client writes at a master, replicated writes at a replica.
     package let writes: Double

@@ -68,8 +68,9 @@ struct SizeTable {
             sizes.swapAt(0, 1)
         }
         add(
-            .maxMemory, today: directives.maxMemory > 0 ? directives.maxMemory : nil, use: uses.largest(\.memory.used),
-            wanted: min(wanted.maxMemory, limit), limits: ["memory.maxmemory"])
+            .maxMemory, today: directives.maxMemory > 0 ? directives.maxMemory : nil,
+            use: min(uses.largest(\.memory.used), resized.evictsEnough(uses) ? directives.maxMemory : .infinity),
+            wanted: min(wanted.maxMemory, limit), limits: ["memory.maxmemory", "memory.withoutTTL"])
         addReplicationSizes()
         addProcessorSizes()
         if let volume = wanted.volume {

@@ -85,14 +85,17 @@ package struct Sizing: Sendable {
 }
 
 extension LimitForecast {
-    package func isReached(within months: Double) -> Bool { self.months.map { $0 <= months } ?? false }
+    /// Eviction does not count, because a full cache needs no change.
+    package func isReached(within months: Double) -> Bool {
+        limit.kind != .eviction && self.months ?? .infinity <= months
+    }
 }
 
 extension Demand {
     /// Each amount at its largest between now and then. Some may shrink.
     package func largest(within months: Double) -> Demand {
         var largest = after(months: months)
-        for amount in [\Demand.keys, \.reads, \.writes, \.connections] {
+        for amount in [\Demand.keys, \.newKeys, \.reads, \.writes, \.connections] {
             largest[keyPath: amount].value = max(largest[keyPath: amount].value, self[keyPath: amount].value)
         }
         return largest

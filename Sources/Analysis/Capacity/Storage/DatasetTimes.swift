@@ -40,10 +40,10 @@ extension Demand {
     /// early in each period and is throttled for the remainder (see `CPUQuota`).
     func throttled(to cores: Double?) -> Demand {
         let share = min(1, cores ?? 1)
-        guard share > 0, share < 1, !server.ratesIncludeCPULimit else { return self }
+        guard share > 0, share < 1 else { return self }
         var throttled = self
-        throttled.server.loadRate *= share
-        throttled.server.snapshotRate *= share
+        if !server.ratesIncludeCPULimit || source(of: "server.loadRate") == nil { throttled.server.loadRate *= share }
+        if !server.ratesIncludeCPULimit { throttled.server.snapshotRate *= share }
         return throttled
     }
 }

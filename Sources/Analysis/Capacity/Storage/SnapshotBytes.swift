@@ -11,7 +11,7 @@ package enum SnapshotBytes {
         return (1 + key + value) * demand.server.compression + expiry * demand.expiring
     }
 
-    private static func bytes(of value: Demand.ValueClass) -> Double {
+    package static func bytes(of value: Demand.ValueClass) -> Double {
         let count = length(value.elements)
         let element = value.size.mean(of: text)
         switch value.kind {

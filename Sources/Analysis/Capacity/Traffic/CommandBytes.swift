@@ -27,6 +27,14 @@ package struct CommandBytes: Sendable, Equatable {
         expiry = Self.header(2, "DEL") + key
     }
 
+    static let smallestHeader: Double = header(3, "SET")
+
+    /// The bytes that each key adds to a command with many keys, such as MSET.
+    static func perKeyInBatch(_ demand: Demand) -> Double {
+        let key = demand.keySize.mean(of: argument)
+        return demand.values.reduce(0) { $0 + $1.share * write($1, key: key) } - smallestHeader
+    }
+
     private static func write(_ value: Demand.ValueClass, key: Double) -> Double {
         let element = value.size.mean(of: argument)
         return switch value.kind {

@@ -26,8 +26,10 @@ struct AdviseCommand: ParsableCommand {
     @OptionGroup var patch: PatchOptions
 
     func run() throws {
-        let request = try planning.request()
-        let answer = try AdviseResult.answer(options.values(), plan: request, arguments: planning.arguments)
+        let risks = try Gate().accepting(planning.accepted)
+        let request = try planning.request(gate: risks)
+        let answer = try AdviseResult.answer(
+            options.values(), plan: request, risks: risks, arguments: planning.arguments)
         try patch.write(answer.patch)
         try options.finish(answer)
     }

@@ -55,7 +55,7 @@ struct AvailabilityCommand: ParsableCommand {
 
     func run() throws {
         try options.system.refuseScenario()
-        let conditions = try gate.read()
+        let conditions = try gate.read().accepting(planning.accepted)
         let objective = slo.flatMap(AvailabilityTarget.fraction)
         let plan = try planning.request(gate: conditions, objective: objective)
         let values = try options.values()

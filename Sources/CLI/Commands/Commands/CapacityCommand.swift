@@ -84,6 +84,11 @@ struct CapacityCommand: ParsableCommand {
     @Option(name: .runs, help: ArgumentHelp("Number of runs under load, 2 to 1000.", valueName: "n"))
     var runCount = 8
 
+    @Option(
+        name: .customLong("accept"),
+        help: ArgumentHelp("Count events that only lose keys as survived, as for a cache.", valueName: "lost-keys"))
+    var accepted: [String] = []
+
     @OptionGroup var random: RandomOptions
 
     @OptionGroup var threads: ThreadOptions
@@ -104,6 +109,9 @@ struct CapacityCommand: ParsableCommand {
         if goal == nil { try system.validate() }
         if !steps.isEmpty, goal == nil || system.words.isEmpty {
             throw ValidationError("--with and --skip change a plan: add a cluster and --goal")
+        }
+        if !accepted.allSatisfy({ $0.hasPrefix(AcceptedRisk.lostKeys) }) {
+            throw ValidationError("capacity can accept only lost keys: write --accept \(AcceptedRisk.lostKeys)")
         }
         if goal == nil, work.verbose { throw ValidationError("--verbose counts the runs of a search: add --goal") }
         if goal != nil, failOn != nil { throw ValidationError("--goal is already a gate: remove --fail-on") }
@@ -133,6 +141,7 @@ struct CapacityCommand: ParsableCommand {
         var request = CapacityRequest(options)
         request.months = later.flatMap(MonthsArgument.init)?.months ?? 0
         (request.isGate, request.arguments) = (failOn != nil, workloadOptions)
+        request.risks = try Gate().accepting(accepted)
         if !from.isEmpty { request.measure = measure }
         let (answer, conditions) = try request.answer()
         var result = answer.result
@@ -168,7 +177,7 @@ struct CapacityCommand: ParsableCommand {
         let options = StudyOptions(cluster, seed: random.seed, threads: threads.count)
         defer { work.report(options) }
         var request = GoalRequest(goal, options)
-        (request.later, request.patchFolder) = (later, patch.folder)
+        (request.later, request.patchFolder, request.accepted) = (later, patch.folder, accepted)
         (request.steps, request.stepArguments) = (try steps.goal(), steps.arguments)
         request.chart = system.chartOptions.source(values: system.values)
         (request.release, request.namespace) = (system.chartOptions.release, system.chartOptions.namespace)
@@ -207,7 +216,7 @@ struct CapacityCommand: ParsableCommand {
     private var workloadOptions: [String] {
         let live = from.flatMap { ["--from", "\($0)"] }
         let sampling = from.isEmpty ? [] : ["--watch", watch.defaultValueDescription, "--sample", "\(sample)"]
-        return live + sampling + (later.map { ["--in", $0] } ?? [])
+        return live + sampling + (later.map { ["--in", $0] } ?? []) + accepted.flatMap { ["--accept", $0] }
     }
 
     private func measure(_ base: Demand) throws -> (demand: Demand, directives: [String]) {

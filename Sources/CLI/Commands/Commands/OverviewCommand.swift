@@ -78,7 +78,7 @@ struct OverviewCommand: ParsableCommand {
 
     private func survey() throws -> OverviewSurvey {
         try options.system.refuseScenario()
-        let conditions = try gate.read()
+        let conditions = try gate.read().accepting(planning.accepted)
         let objective = slo.flatMap(AvailabilityTarget.fraction)
         let request = try planning.request(gate: conditions, objective: objective)
         let scopeWithoutAdvice: OverviewSurvey.Scope = conditions.isEmpty ? .events : .gate
@@ -88,6 +88,9 @@ struct OverviewCommand: ParsableCommand {
         survey.keepsExamples = try options.output.reporting.file.map(ReportWriter.Form.init) == .html
         survey.arguments = arguments
         survey.gateArguments = (gate.policy.map { ["--policy", $0] } ?? []) + (gate.strict ? ["--strict"] : [])
+        if try Gate().accepting(planning.accepted).acceptedLostKeys != nil {
+            survey.gateArguments += ["--accept", AcceptedRisk.lostKeys]
+        }
         return survey
     }
 

@@ -2,6 +2,7 @@ import Advice
 import Answers
 import ArgumentParser
 import SavedText
+import Survival
 
 /// `--with` and `--skip`, for every command that shows a plan.
 struct StepOptions: ParsableArguments {
@@ -74,7 +75,8 @@ struct PlanOptions: ParsableArguments {
         name: .customLong("accept"),
         help: ArgumentHelp(
             "Accept the risk of an event, as in 'nfs-stall: NFS is redundant'. It leaves the headline and the plan. "
-                + "Repeatable.", valueName: "id[: reason]"))
+                + "lost-keys accepts the keys that any event loses, also in gates, but not its downtime. Repeatable.",
+            valueName: "id[: reason]"))
     var accepted: [String] = []
 
     @OptionGroup var steps: StepOptions
@@ -84,14 +86,12 @@ struct PlanOptions: ParsableArguments {
     }
 
     /// - Parameters:
-    ///   - gate: the plan meets its conditions too, and leaves out the risks that its policy file accepts.
+    ///   - gate: the plan meets its conditions too, and leaves out the risks that it accepts.
     ///   - objective: the availability of `--slo`.
-    func request(gate: Gate = Gate(), objective: Double? = nil) throws -> PlanRequest {
+    func request(gate: Gate, objective: Double? = nil) throws -> PlanRequest {
         var request = PlanRequest(goal: try steps.goal(), accepted: gate.accepted)
-        for text in accepted {
-            let risk = try AcceptedRisk(text, at: .start(of: "--accept"), needsReason: false)
-            request.accepted[risk.kind] = risk.reason
-        }
+        // Outside `diff`, --accept rollout is another name for the rolling restart.
+        if let reason = try Gate().accepting(accepted).acceptedRollout { request.accepted[.rollingRestart] = reason }
         request.goal.events.subtract(request.accepted.keys)
         if let conditions { request.replaceGoal(by: try Gate(conditions, file: nil, option: "--goal")) }
         request.require(gate, isExact: false)

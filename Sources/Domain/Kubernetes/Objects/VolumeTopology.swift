@@ -37,7 +37,7 @@ package enum VolumeTopology: Sendable, Equatable {
         }
     }
 
-    /// Google's `runNumber-type: regional-pd` and Azure's zone-redundant disks, such as `skuName: Premium_ZRS`.
+    /// Google's `replication-type: regional-pd` and Azure's zone-redundant disks, such as `skuName: Premium_ZRS`.
     private static func isRegional(_ parameters: Labels) -> Bool {
         parameters.entries.contains { $0.value == "regional-pd" || $0.value.hasSuffix("_ZRS") }
     }

@@ -16,6 +16,8 @@ package struct Evidence: Sendable, Equatable {
     package var unread: [UnreadItem] = []
     /// The user's reason for each item that they declare harmless, by ID.
     package var vouched: [String: String] = [:]
+    /// The user accepts that events lose keys, so only their downtime is judged.
+    package var acceptsLostKeys = false
     /// The change that removes the model's defect, from the finding that reports it.
     package var remedy: String?
 

@@ -25,12 +25,12 @@ package struct UnreadItem: Sendable, Equatable {
 }
 
 extension SystemModel {
-    /// A copy in which the user vouches for these items.
+    /// A copy in which the user vouches for these items, and may accept lost keys.
     ///
     /// - Parameter reasons: by ID.
-    package func vouching(for reasons: [String: String]) -> SystemModel {
+    package func vouching(for reasons: [String: String], acceptingLostKeys: Bool = false) -> SystemModel {
         var model = self
-        model.evidence.vouched = reasons
+        (model.evidence.vouched, model.evidence.acceptsLostKeys) = (reasons, acceptingLostKeys)
         return model
     }
 }

@@ -21,31 +21,38 @@ extension LoadedModel {
         var derived = Set(omittedSettings)
         guard demand != nil || derived.contains(.loading) else { return nil }
         var demand = demand ?? Demand()
-        let sources = demand.provenance.filter { $0.source != Environment.Provenance.defaultSource }
-        let isSizeKnown = sources.contains { $0.path == "keys" }
         let masters = Double(model.shape.masters)
-        var writes = sources.first { $0.path == "writes" }?.source
-        // A cluster with keys is assumed to take some writes.
-        if writes == nil, demand.keys.value > 0 {
-            (writes, demand.writes.value) = ("guess", SystemModel.defaultLoad * masters)
+        func setWrites(perMaster load: Double, from source: String) {
+            demand.writes.value = load * masters
+            demand.provenance.removeAll { $0.path == "writes" }
+            demand.provenance.append(
+                .init(path: "writes", value: QuantityUnit.plain.text(load * masters), source: source))
         }
-        if let writes, replacesLoad(demand.writes.value / masters, from: writes) {
+        switch originOfWrites(in: demand) {
+        case .workload: derived.insert(.load)
+        case .environment: setWrites(perMaster: model.environment.load, from: source(of: .load) ?? "default")
+        case .assumption:
             derived.insert(.load)
-        } else if model.environment.load > 0 {
-            demand.writes.value = model.environment.load * masters
+            setWrites(perMaster: SystemModel.defaultLoad, from: Environment.Provenance.defaultSource)
         }
         return Workload(
-            demand: demand, directives: acceptedSizingDirectives, isSizeKnown: isSizeKnown, derived: derived)
+            demand: demand, directives: acceptedSizingDirectives, volumeBytes: dataVolumeBytes,
+            isSizeKnown: demand.source(of: "keys") != nil, derived: derived)
     }
 
-    /// Whether the workload's writes count instead of `environment.load`. `--set` wins, and a declared guess never
-    /// replaces a known load. Otherwise the higher one counts.
-    private func replacesLoad(_ writesPerMaster: Double, from writes: String) -> Bool {
-        let load = source(of: .load) ?? Environment.Provenance.defaultSource
-        if load == "--set" || writes == "--set" { return load != "--set" }
-        let isLoadKnown = load != Environment.Provenance.defaultSource && !Environment.Provenance.isGuess(load)
-        let isGuess = Environment.Provenance.isGuess(writes) && writes != QuantityReader.missingSource
-        return !(isLoadKnown && isGuess) && writesPerMaster > model.environment.load
+    private enum OriginOfWrites { case workload, environment, assumption }
+
+    /// `demand.writes` and `environment.load` state the same rate. `--set` wins, and otherwise the higher one. If
+    /// neither is known, a cluster with keys is assumed to take some writes.
+    private func originOfWrites(in demand: Demand) -> OriginOfWrites {
+        let (load, loadSource) = (model.environment.load, source(of: .load) ?? Environment.Provenance.defaultSource)
+        if loadSource == "--set" { return .environment }
+        if let source = demand.source(of: "writes") {
+            return source == "--set" || demand.writes.value > load * Double(model.shape.masters)
+                ? .workload : .environment
+        }
+        let isKnown = loadSource != Environment.Provenance.defaultSource && !Environment.Provenance.isGuess(loadSource)
+        return isKnown || demand.keys.value == 0 || load >= SystemModel.defaultLoad ? .environment : .assumption
     }
 
     /// Takes a model whose settings have been derived from the workload, and records their source.

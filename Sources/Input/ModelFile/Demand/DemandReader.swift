@@ -5,6 +5,7 @@ package import SystemModel
 package enum DemandReader {
     /// The prefix of the workload's `--set` keys.
     private static let prefix = "demand."
+    private static let growingAmounts: [String] = ["keys", "newKeys", "reads", "writes", "connections"]
 
     /// Splits the `--set` options into those that change the workload and those that change the model.
     package static func split(_ overrides: [String]) -> (demand: [String], model: [String]) {
@@ -50,9 +51,14 @@ package enum DemandReader {
     package static func read(overrides: [String]) throws(ModelError) -> Demand {
         let log = DiagnosticLog()
         let place = Place.start(of: "--set")
-        let empty = YAMLNode(content: .mapping([]), place: place)
-        var root = YAMLNode(
-            content: .mapping([YAMLNode.Entry(key: "spec", keyPlace: place, value: empty)]), place: place)
+        func mapping(_ entries: [(String, YAMLNode)]) -> YAMLNode {
+            YAMLNode(
+                content: .mapping(entries.map { YAMLNode.Entry(key: $0, keyPlace: place, value: $1) }), place: place)
+        }
+        // An amount that is measured later needs an entry now, to receive its growth.
+        let unset = mapping(
+            [("value", "0"), ("source", "default")].map { ($0, YAMLNode(content: .scalar($1, .plain), place: place)) })
+        var root = mapping([("spec", mapping(growingAmounts.map { ($0, unset) }))])
         for text in growthLast(overrides) { root = apply(text, to: root, log) }
         var demand = Demand()
         if let spec = Fields(root, "the workload", log)?.section("spec", "spec") {
@@ -70,7 +76,7 @@ package enum DemandReader {
 
     /// Applies the same growth to every setting that can grow.
     private static func grow(_ root: YAMLNode, by growth: YAMLNode) -> YAMLNode {
-        ["keys", "reads", "writes", "connections"].reduce(root) { root, name in
+        growingAmounts.reduce(root) { root, name in
             guard let amount = root[alike: "spec"]?[alike: name] else { return root }
             let value = amount["value"] ?? amount
             let place = growth.place
@@ -137,7 +143,9 @@ package enum DemandReader {
 
     private static func readTraffic(_ spec: Fields, _ demand: inout Demand, _ log: DiagnosticLog, needsKeys: Bool) {
         var reader = QuantityReader(spec, prefix: "", log: log)
-        demand.keys = reader.amount("keys", UnitText.count, isRequired: needsKeys)
+        let hasLevel = spec.keys.contains("lifetime") && spec.keys.contains { $0 == "newKeys" || $0 == "writes" }
+        demand.keys = reader.amount("keys", UnitText.count, isRequired: needsKeys && !hasLevel)
+        demand.newKeys = reader.amount("newKeys", UnitText.rate, "a number of keys, such as 500/s,")
         demand.keySize = reader.sizes("keySize", standard: demand.keySize)
         demand.expiring = reader.quantity(
             "expiring", UnitText.share, "a percentage such as 20%", standard: 0, origin: "default")
@@ -151,7 +159,11 @@ package enum DemandReader {
             "hottestShard", positive, "a factor of 1 or more, such as 1.3", standard: 1, origin: "default")
         demand.hottestLoad = reader.optional("hottestLoad", positive, "a factor of 1 or more, such as 1.3")
         demand.replicaReads = reader.optional("replicaReads", UnitText.share, "a percentage such as 20%") ?? 0
-        demand.provenance += reader.provenance
+        demand.unexplained = reader.optional("unexplained", UnitText.share, "a percentage such as 20%") ?? 0
+        demand.provenance += reader.provenance.filter { $0.path != "newKeys" || demand.newKeys.value > 0 }
+        demand.completeFromLifetime()
+        demand.shards = ShardListReader.read(spec, log)
+        if ["hottestShard", "hottestLoad"].contains(where: { demand.source(of: $0) == "--set" }) { demand.shards = [] }
         if let day = spec.text("asOf") {
             let days = DateText.days(day)
             demand.asOf = days.count == 1 ? days[0] : nil
@@ -247,10 +259,10 @@ package enum DemandReader {
             origin: "redis.io, latency: 9 to 13 ms on physical machines and VMware", in: .seconds)
         server.snapshotRate = reader.quantity(
             "snapshotRate", UnitText.bandwidth, "a rate such as 60MB/s", standard: server.snapshotRate,
-            origin: "guess: the rate at which a child process writes to NFS", in: .bandwidth)
+            origin: Demand.Server.defaultRateSource, in: .bandwidth)
         server.loadRate = reader.quantity(
             "loadRate", UnitText.bandwidth, "a rate such as 100MB/s", standard: server.loadRate,
-            origin: "guess: the rate at which a starting server loads its data", in: .bandwidth)
+            origin: Demand.Server.defaultRateSource, in: .bandwidth)
         if fields?.take("ratesIncludeCPULimit") != nil {
             server.ratesIncludeCPULimit = reader.flag("ratesIncludeCPULimit", standard: false, origin: "default")
         }

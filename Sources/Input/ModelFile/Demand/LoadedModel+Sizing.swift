@@ -34,22 +34,10 @@ extension LoadedModel {
         }.min()
     }
 
-    /// The workload from the model's own demand file or the servers' INFO, with `--set demand.PATH=VALUE` applied; nil
-    /// if there is neither.
-    package func demand(changedBy overrides: [String]) throws(ModelError) -> Demand? {
-        guard let demandFile else {
-            return try reportedDemand?.demand(changedBy: overrides, masters: model.shape.masters)
-        }
-        let log = DiagnosticLog()
-        let demand = DemandReader.read(demandFile, overrides: overrides, log)
-        try log.throwIfFailed()
-        return demand
-    }
-
     /// The same files with another workload. Call it before the times are derived.
     package func replacingDemand(by demand: Demand) -> LoadedModel {
         var loaded = self
-        loaded.demand = demand
+        (loaded.demand, loaded.workloadReports) = (demand, [])
         return loaded
     }
 

@@ -16,6 +16,9 @@ package enum StarterDemand {
             switch setting.path {
             case "keySize": lines.append("  keySize: \(sizes(demand.keySize, source))")
             case "values": lines += ["  values:"] + demand.values.map { "    - \(value($0, source))" }
+            case "shards":
+                lines += ["  # Relative to the average shard, in the order of their first slots.", "  shards:"]
+                lines += demand.shards.map { "    - \(shard($0))" }
             case "slowCommands":
                 lines += ["  slowCommands:"] + demand.slowCommands.map { "    - \(command($0, source))" }
             default: lines.append("  \(setting.path): {value: \(setting.value), source: \(source)}")
@@ -38,6 +41,13 @@ package enum StarterDemand {
         let field = value.kind == .hash ? "fieldSize: \(sizes(value.fieldSize, source)), " : ""
         let share = "{value: \(QuantityUnit.share.text(value.share)), source: \(source)}"
         return "{type: \(value.kind.rawValue), share: \(share), \(elements)\(field)size: \(sizes(value.size, source))}"
+    }
+
+    private static func shard(_ shard: Demand.Shard) -> String {
+        let factors = [
+            ("memory", shard.memory), ("snapshot", shard.snapshot), ("writes", shard.writes), ("reads", shard.reads),
+        ]
+        return "{" + factors.map { "\($0): \(QuantityUnit.plain.text($1))" }.joined(separator: ", ") + "}"
     }
 
     private static func command(_ command: Demand.SlowCommand, _ source: String) -> String {

@@ -24,8 +24,9 @@ package struct LoadedModel: Sendable {
     @Indirect package internal(set) var demand: Demand?
     /// The objects of a dump that written manifests have replaced, such as `statefulset/redis`.
     package let replacedObjects: [String]
-    let demandFile: SourceFile?
-    var reportedDemand: ReportedDemand?
+
+    /// The reports from which `withDataset` has yet to measure the workload; empty if a file states it.
+    package internal(set) var workloadReports: [ServerReport] = []
     package let scenarioFiles: [ScenarioFile]
     /// The same servers spread over zones and racks, if the files put them all on one host.
     @Indirect private(set) var spread: SystemModel?
@@ -79,7 +80,7 @@ package struct LoadedModel: Sendable {
         firstScenario = given.count == 1 ? given[0].name : BuiltInScenarios.first(of: model)
         modelFiles = directory.files.values.sorted { $0.path < $1.path }
         generatedTexts = modelFiles.compactMap { directory.inputFiles.generatedText(at: $0.path) }
-        demandFile = directory.demand
+
         replacedObjects = directory.overlay.replacements.map(\.key.reference)
         (directoryPath, place) = (directory.path, directory.place)
         isDirectory = directory.isFolder

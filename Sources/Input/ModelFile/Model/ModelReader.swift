@@ -50,11 +50,9 @@ package enum ModelReader {
         let ineffective = OverrideWarnings(model: loaded.model, hasWorkload: input.isForSizing || demand != nil).all(
             of: typed)
         loaded.warnings = ineffective + loaded.warnings
-        if directory.demand == nil,
-            let reported = ReportedDemand(directory.reports, masters: loaded.model.shape.masters)
-        {
-            loaded.reportedDemand = reported
-            demand = try loaded.demand(changedBy: ofDemand)
+        if directory.demand == nil, directory.reports.contains(where: { $0.keyCount("keys") > 0 && !$0.isLoading }) {
+            loaded.workloadReports = directory.reports
+            demand = try DemandReader.read(overrides: ofDemand)
         }
         loaded.demand = demand
         return demand == nil ? loaded.withoutDemand : loaded

@@ -25,7 +25,7 @@ extension ServerReport {
     /// The replicas that a master lists as connected; nil if the report has no such list.
     var connectedReplicas: [(host: String, port: Int?, isOnline: Bool)]? {
         let listed = info.keys.filter { Self.isNumbered($0, "slave") }.sorted().map(subfields)
-        guard isMaster == true, info["connected_slaves"] == "\(listed.count)" else { return nil }
+        guard !isDocument, isMaster == true, info["connected_slaves"] == "\(listed.count)" else { return nil }
         return listed.map { ($0["ip"] ?? "", $0["port"].flatMap { Int($0) }, $0["state"] == "online") }
     }
 
@@ -47,20 +47,13 @@ extension ServerReport {
 
     /// Keys with an expiry are taken to be of average size.
     private func evictableFraction(_ policy: String) -> Double {
-        if policy.hasPrefix("allkeys") { return 1 }
-        guard policy.hasPrefix("volatile") else { return 0 }
-        return keyCount("keys") > 0 ? keyCount("expires") / keyCount("keys") : 0
+        SizingDirectives.evictableFraction(under: policy, expiring: keyCount("expires") / max(1, keyCount("keys")))
     }
 
     /// The sum of `keys` or `expires` over all databases.
     func keyCount(_ name: String) -> Double {
         let databases = info.keys.filter { Self.isNumbered($0, "db") }.map(subfields)
         return databases.reduce(0) { $0 + Double($1[name].flatMap { UInt($0) } ?? 0) }
-    }
-
-    /// Nil if the field is missing, or is not a number from 0 up.
-    func number(_ field: String) -> Double? {
-        info[field].flatMap { Double($0) }.flatMap { (0...1e18).contains($0) ? $0 : nil }
     }
 
     /// Whether a failed save stops writes (server.c, writeCommandsDeniedByDiskError); nil if INFO doesn't say.

@@ -13,6 +13,8 @@ package struct ServerReport: Sendable {
     /// Its own line of CLUSTER NODES, the only one that shows its slot migrations.
     package var node: ClusterView.Node?
     package var info: [String: String] = [:]
+    /// The same fields from a few seconds before, which show the rates; empty if INFO was sent once.
+    package private(set) var earlierInfo: [String: String] = [:]
     /// Values as CONFIG GET prints them, by the directives' current names. Nil if the command was refused or not sent.
     package var config: [String: String]?
     /// `config` has only the values that differ from the model's redis.conf.
@@ -21,7 +23,7 @@ package struct ServerReport: Sendable {
     package var error: String?
     var place: Place
     /// The report is a ServerReport document, so every server was meant to be queried.
-    var isDocument = true
+    package internal(set) var isDocument = true
 
     package init() { place = .start(of: "") }
 
@@ -34,7 +36,27 @@ package struct ServerReport: Sendable {
             "master_link_down_since_seconds", "master_sync_in_progress", "loading", "aof_enabled",
             "aof_last_write_status",
             "rdb_last_bgsave_status", "used_memory", "mem_not_counted_for_evict", "maxmemory", "maxmemory_policy",
-        ] + ReportedDemand.infoFields
+        ] + workloadFields
+
+    /// The fields from which the workload is measured, besides those of the commands (`cmdstat_get`).
+    private static let workloadFields: [String] = [
+        "run_id", "server_time_usec", "uptime_in_seconds", "cluster_enabled", "connected_clients", "connected_slaves",
+        "used_memory_rss", "used_memory_startup", "used_memory_scripts", "mem_replication_backlog",
+        "mem_clients_normal",
+        "mem_clients_slaves", "mem_aof_buffer", "mem_cluster_links", "master_repl_offset",
+        "rdb_changes_since_last_save",
+        "evicted_keys", "expired_keys", "instantaneous_ops_per_sec", "instantaneous_input_kbps",
+        "instantaneous_input_repl_kbps", "instantaneous_output_repl_kbps", "total_net_input_bytes",
+        "total_net_output_bytes", "total_net_repl_input_bytes", "total_net_repl_output_bytes", "used_cpu_user",
+        "used_cpu_sys", "latest_fork_usec", "rdb_last_bgsave_time_sec", "aof_last_rewrite_time_sec", "rdb_saves",
+        "sync_full",
+    ]
+
+    private static let infoFieldSet: Set<String> = Set(infoFields)
+
+    private static func isKept(_ name: String) -> Bool {
+        infoFieldSet.contains(name) || isNumbered(name, "db") || name.hasPrefix("cmdstat_")
+    }
 
     /// The directives that a report may hold: those that simulation or sizing uses. None is a secret.
     package static let directives = RedisDirective.all.filter { $0.use != .nothing && !$0.isOfPlace && !$0.isSecret }
@@ -50,7 +72,7 @@ package struct ServerReport: Sendable {
 
     /// Keeps the allowed fields of INFO.
     package mutating func setInfo(_ fields: [(name: String, value: String)]) {
-        for (name, value) in fields where Self.infoFields.contains(name) || Self.isNumbered(name, "db") {
+        for (name, value) in fields where Self.isKept(name) {
             info[name] = value
         }
     }
@@ -109,6 +131,9 @@ extension ServerReport {
         }
         id = readID(fields) ?? node?.id
         setInfo(Self.pairs(fields, "info") ?? [])
+        for (name, value) in Self.pairs(fields, "earlierInfo") ?? [] where Self.isKept(name) {
+            earlierInfo[name] = value
+        }
         if let values = Self.pairs(fields, "config") {
             setConfig(values)
         } else if let values = Self.pairs(fields, "configDifferences") {
@@ -184,8 +209,7 @@ extension ServerReport {
             if line.hasPrefix(addressHeading) { address = line.dropFirst(addressHeading.count).trimmed }
             guard let colon = line.firstIndex(of: ":") else { continue }
             let name = line[..<colon].trimmed
-            let isListed = infoFields.contains(name) || name == "connected_slaves"
-            guard isListed || isNumbered(name, "db") || isNumbered(name, "slave") else { continue }
+            guard isKept(name) || isNumbered(name, "slave") else { continue }
             if reports.isEmpty || address != nil || reports[reports.count - 1].info[name] != nil {
                 var report = ServerReport()
                 (report.address, report.isDocument) = (address, false)

@@ -1,3 +1,4 @@
+import Capacity
 import Availability
 import Statistics
 import Survival
@@ -15,7 +16,8 @@ struct AvailabilityGate {
     let evidence: MissingEvidenceText
 
     static func obstacle(_ state: ClusterState) -> String {
-        CurrentDowntime(state)?.clause ?? "the servers can't work as a cluster with these files"
+        if state.hasYear, let overload = Overload(state.model) { return overload.verdict }
+        return CurrentDowntime(state)?.clause ?? "the servers can't work as a cluster with these files"
     }
 
     func condition(_ target: Double) -> OverviewResult.Condition {

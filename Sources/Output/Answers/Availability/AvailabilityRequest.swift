@@ -33,8 +33,8 @@ package struct AvailabilityRequest: Sendable {
     > {
         let loaded = try options.input.loadForSimulation()
         let reader = options.input.patchReader(of: loaded, counts: counts)
-        let state = ClusterState(loaded.model(withRates: counts).vouching(for: gate.vouched), isStrict: isStrict)
-        guard state.hasYear else {
+        let state = ClusterState(gate.declared(for: loaded.model(withRates: counts)), isStrict: isStrict)
+        guard Assessment(state, options.effort()).hasYear else {
             throw NoYear(
                 condition: .init(
                     id: AvailabilityGate.id, cluster: state.model.name, verdict: .failed,

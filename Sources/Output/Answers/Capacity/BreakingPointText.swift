@@ -6,11 +6,17 @@ import SystemModel
 import Wording
 
 extension BreakingPoint.Cause {
+    /// The limits whose ID as a cause differs from their name.
+    private static let limitIDs: [String: String] = [
+        "memory.maxmemory": "maxmemory", "memory.limit": "memoryLimit", "memory.worker": "workerMemory",
+        "memory.workerLost": "workerMemory", "cpu.thread": "thread", "resync.buffer": "outputBuffer",
+    ]
+
     fileprivate var id: String {
         switch self {
         case .resync(let failure): failure.rawValue
         case .harm(let harm): harm.rawValue
-        case .overflow(let overflow): overflow.rawValue
+        case .limit(let limit): Self.limitIDs[limit.name] ?? limit.name
         }
     }
 
@@ -20,10 +26,7 @@ extension BreakingPoint.Cause {
         case .resync(let failure): failure.words
         case .harm(.tooSlow): "the downtime is over the limit"
         case .harm(let harm): harm.words
-        case .overflow(.maxmemory): "maxmemory is reached, even without a failure"
-        case .overflow(.memoryLimit): "the memory limit is reached, even without a failure"
-        case .overflow(.workerMemory): "the workers' memory is full, even without a failure"
-        case .overflow(.thread): "the main thread is overloaded, even without a failure"
+        case .limit(let limit): "\(limit.reached): \(limit.consequence)"
         }
     }
 }
@@ -44,7 +47,8 @@ extension EventLimit {
     init(_ point: BreakingPoint, in model: SystemModel) {
         self.init(
             id: point.kind.rawValue,
-            factor: model.workload?.isSizeKnown == true ? point.factor.finite(decimals: 3) : nil,
+            factor: model.workload?.isSizeKnown == true
+                ? ((point.factor * 1000).rounded(.down) / 1000).finite(decimals: 3) : nil,
             usedMemory: point.usedMemory.rounded(), months: point.months?.finite(decimals: 1),
             date: point.months.flatMap { months in model.workload?.demand.asOf.map { "\($0.adding(months: months))" } },
             cause: point.cause.id, consequence: point.cause.words)

@@ -23,7 +23,9 @@ struct CapacityCures {
     /// Nil unless the servers' memory is full by the requested time, or within a year.
     init?(_ report: CapacityReport) {
         let limits = report.plan.limits.filter { Self.limitNames.contains($0.limit.name) }
-        guard limits.contains(where: { $0.isReached(within: max(12, report.months)) }) else { return nil }
+        // A cache whose keys never expire fills any memory that it gets.
+        let curable = limits.filter { $0.limit.kind != .eviction || !$0.isExceeded || report.demand.lifetime != nil }
+        guard curable.contains(where: { $0.months ?? .infinity <= max(12, report.months) }) else { return nil }
         let (capacity, demand) = (report.plan.model, report.demand.largest(within: report.months))
         let today = capacity.shardShares.count
         let fitting = (today...max(today, Self.maxShards)).dropFirst().first { shards in

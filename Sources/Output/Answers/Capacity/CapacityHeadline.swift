@@ -1,3 +1,4 @@
+import Dataset
 import Capacity
 import SystemModel
 import Wording
@@ -28,11 +29,14 @@ struct CapacityHeadline {
         }
         if !unknown.isEmpty { return "UNKNOWN whether it fits: \(missing)." + firstLimit }
         if let first = reached.first { return "AT RISK\(months > 0 ? " within \(span)" : ""): \(sentence(first))" }
-        return "FITS \(period)." + firstLimit
+        let eviction = CacheText(plan.model, limits: plan.limits, months: months).map { " \($0.eviction)" }
+        return "FITS \(period)." + (eviction ?? "") + firstLimit
     }
 
     private var firstLimit: String {
-        plan.limitsByDate.first.map { $0.factor.isFinite ? " First limit: \(sentence($0))" : "" } ?? ""
+        plan.limitsByDate.first { $0.limit.kind != .eviction }.map {
+            $0.factor.isFinite ? " First limit: \(sentence($0))" : ""
+        } ?? ""
     }
 
     private func sentence(_ forecast: LimitForecast) -> String {
@@ -41,17 +45,13 @@ struct CapacityHeadline {
 
     private func finding(_ forecast: LimitForecast) -> String {
         let limit = forecast.limit
-        if forecast.isExceeded {
-            let amounts = [limit.use, limit.capacity].map(limit.unit.inResults.text)
-            return "the \(limit.subject) needs \(amounts[0]) of \(amounts[1])"
-        }
-        // The state in brackets is today's, and may have changed by then.
-        let subject = limit.subject.replacing(/\s\([a-zA-Z ]+\)$/, with: "")
+        if forecast.isExceeded { return limit.shortage }
+
         let date = forecast.months.map { months in
             let day = demand.asOf.map { " (\($0.adding(months: months)))" } ?? ""
             return "in \(Digits.shortest(months, 1)) months\(day), \(growsAlike ? "" : "or ")"
         }
-        return "the \(subject) is \(limit.unit == .bytes ? "full" : "reached") \(date ?? "")at "
+        return "\(limit.reached) \(date ?? "")at "
             + "\(Phrase.factor(forecast.factor)) times today's workload"
     }
 
@@ -74,6 +74,9 @@ struct CapacityHeadline {
         let guesses = [
             isGuess ? "\(Phrase.amount(demand.keys.value)) keys" : nil, values?.value,
             demand.writes.value == 0 ? "no writes" : nil,
+            demand.writes.value > 0 && demand.source(of: "writes") == nil
+                ? "\(Phrase.amount(demand.writes.value)) writes a second" : nil,
+            demand.unexplainedClause,
             months > 0 && !statesGrowth ? "no growth (set it with --set demand.growth=5%/month)" : nil,
         ].compactMap(\.self)
         return guesses.isEmpty ? "" : " Assumed: \(guesses.joined(separator: "; "))."

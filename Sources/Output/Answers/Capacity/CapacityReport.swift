@@ -1,3 +1,4 @@
+import Dataset
 import Wording
 import Assessment
 import Advice
@@ -29,7 +30,26 @@ struct CapacityReport {
 
     var eventLimits: [EventLimit] { breakingPoints.map { EventLimit($0, in: loaded.model) } }
 
-    var notes: [String] { sizing == nil ? [] : [slowCommandNote, shardNote, marginNote].compactMap(\.self) }
+    var notes: [String] { sizing == nil ? [] : [levelNote, slowCommandNote, shardNote, marginNote].compactMap(\.self) }
+
+    /// Each new key takes a write, so the writes and the TTL bound the keys that the stated growth can reach.
+    private var levelNote: String? {
+        let then = demand.largest(within: months)
+        guard let lifetime = demand.lifetime else { return nil }
+        let life = Phrase.workingTime(lifetime * 1e9)
+        if let level = then.levelOfExpiringKeys {
+            return "At \(Phrase.amount(then.newKeys.value)) new keys a second with a TTL of \(life), the keys "
+                + "that expire level off at \(Phrase.amount(level)), unless they are evicted."
+        }
+        let (later, isStated) = (
+            demand.largest(within: max(12, months)), demand.source(of: "lifetime") != WorkloadMeasurement.lifetimeSource
+        )
+        let level = later.writes.value * lifetime
+        guard isStated, later.keys.value * demand.expiring > 1.01 * level else { return nil }
+        return "At \(Phrase.amount(later.writes.value)) writes a second with a TTL of \(life), the keys level off at "
+            + "\(Phrase.amount(level)) or less. The forecast follows the stated keys and their growth beyond that. "
+            + "To stop their growth there, set demand.newKeys."
+    }
 
     private var marginNote: String {
         func percent(_ factor: Double) -> String { "\(Digits.fixed((factor - 1) * 100, 0)) %" }
@@ -39,7 +59,8 @@ struct CapacityReport {
         }
         return "The margin: \(percent(ServerSizes.memoryMargin)) more workload, and forks and resyncs that take "
             + "\(percent(ServerSizes.slowdown(demand.server))) longer than at "
-            + "\(Digits.shortest(demand.server.snapshotRate / 1e6, 1)) MB/s (demand.server.snapshotRate)."
+            + "\(Digits.shortest(plan.model.speeds.server.snapshotRate / 1e6, 1)) MB/s "
+            + "(demand.server.snapshotRate)."
     }
 
     private var shardNote: String? {

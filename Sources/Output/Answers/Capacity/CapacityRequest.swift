@@ -13,6 +13,8 @@ package struct CapacityRequest {
     /// The time to size for, in months from now.
     package var months = 0.0
     package var isGate = false
+    /// The accepted risks, for the breaking points.
+    package var risks = Gate()
     /// Measures a live cluster, and lays its figures over the stated workload.
     package var measure: ((Demand) throws -> (demand: Demand, directives: [String]))?
     /// The options that choose the workload, for the command that reproduces the result.
@@ -25,11 +27,17 @@ package struct CapacityRequest {
 
     /// The conditions are those of the gate, even if none is requested.
     package func answer() throws -> (answer: Answer<CapacityResult>, conditions: [OverviewResult.Condition]) {
-        let (loaded, wanted) = try inputs()
+        let loaded = try load()
         input.host.willSimulate(context: "It happened in capacity of \(input.name) with --seed \(options.seed).")
-        let model = CapacityModel(
-            loaded.model, directives: try loaded.sizingDirectives(), volumeBytes: loaded.dataVolumeBytes, demand: wanted
-        )
+        _ = try loaded.sizingDirectives()
+        guard let model = CapacityModel(loaded.model), loaded.model.workload?.isSizeKnown == true else {
+            throw ModelError([
+                Diagnostic(
+                    at: loaded.demandPlace, "no workload", "the number of keys, reads and writes is not set",
+                    instead: "add --set demand.keys=2M, pass a file with --demand, or measure a live cluster with "
+                        + "--from HOST:PORT")
+            ])
+        }
         let plan = CapacityPlan(
             model, seed: UInt64(options.seed), runCount: options.runCount, shouldStop: options.shouldStop)
         let sizing = Sizing(model, limits: plan.limitsByDate, months: months)
@@ -40,9 +48,10 @@ package struct CapacityRequest {
             plan: plan, months: months, sizing: sizing, modelPath: input.arguments, overrides: input.overrides,
             arguments: input.arguments + arguments + ["--runs", "\(options.runCount)", "--seed", "\(options.seed)"],
             inputs: loaded.inputFiles(scenario: nil), loaded: loaded,
-            breakingPoints: loaded.isTooLargeToSimulate ? [] : breakingPoints(of: loaded.model))
+            breakingPoints: loaded.isTooLargeToSimulate ? [] : breakingPoints(of: loaded.model, within: plan.limits))
         var result = report.result
         (result.breakingPoints, result.notes) = (report.eventLimits, report.notes)
+        result.cache = CacheText(model, limits: plan.limits, months: months)?.summary
         result.cures = CapacityCures(report)?.all
         if input.host.isInterrupted { result.interrupted = true }
         let conditions = report.headline.conditions
@@ -54,9 +63,9 @@ package struct CapacityRequest {
     }
 
     /// Empty if the command is interrupted.
-    private func breakingPoints(of model: SystemModel) -> [BreakingPoint] {
+    private func breakingPoints(of model: SystemModel, within limits: [LimitForecast]) -> [BreakingPoint] {
         let effort = options.effort(runs: SampleSize(model).comparisons, isFixed: false)
-        var study = OverviewStudy(Assessment(ClusterState(model), effort))
+        var study = OverviewStudy(Assessment(ClusterState(risks.declared(for: model)), effort).using(limits))
         try? study.simulate(study.kindsWithBreakingPoint)
         try? study.findBreakingPoints()
         return study.breakingPoints
@@ -64,34 +73,16 @@ package struct CapacityRequest {
 
     /// The model and the workload, which comes from the named file, the model's own file, or a live cluster. A live
     /// cluster's directives are treated as part of the model. The user's settings override both.
-    private func inputs() throws -> (LoadedModel, Demand) {
-        let ofDemand = DemandReader.split(input.overrides).demand
+    private func load() throws -> LoadedModel {
         var forSizing = input.forReader
         forSizing.isForSizing = true
         // Read the model first, so that typos are reported before a live cluster is queried.
         let loaded = try ModelReader.read(forSizing).withDataset
         reportWarnings(of: loaded)
-        let stated = try loaded.demand(changedBy: ofDemand)
-        func inputs(_ demand: Demand, observed: [String] = []) throws -> (LoadedModel, Demand) {
-            forSizing.observed = observed
-            return (try ModelReader.read(forSizing).replacingDemand(by: demand).withDataset, demand)
-        }
-        if let measure {
-            let live = try measure(stated ?? DemandReader.read(overrides: ofDemand))
-            return try inputs(live.demand, observed: live.directives)
-        }
-        if let stated { return try inputs(stated) }
-        // A key count is enough: the rest is estimated, and the estimates are shown.
-        if !ofDemand.isEmpty {
-            let demand = try DemandReader.read(overrides: ofDemand)
-            if demand.keys.value > 0 { return try inputs(demand) }
-        }
-        throw ModelError([
-            Diagnostic(
-                at: loaded.demandPlace, "no workload", "the number of keys, reads and writes is not set",
-                instead: "add --set demand.keys=2M, pass a file with --demand, or measure a live cluster with "
-                    + "--from HOST:PORT")
-        ])
+        guard let measure else { return loaded }
+        let live = try measure(loaded.demand ?? DemandReader.read(overrides: []))
+        forSizing.observed = live.directives
+        return try ModelReader.read(forSizing).replacingDemand(by: live.demand).withDataset
     }
 
     private func reportWarnings(of loaded: LoadedModel) {

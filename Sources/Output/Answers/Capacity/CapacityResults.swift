@@ -88,7 +88,7 @@ extension CapacityReport {
         let limit = forecast.limit
         return CapacityLimit(
             name: limit.name, subject: limit.subject, consequence: limit.consequence,
-            kind: limit.kind == .hard ? .hard : .agreed,
+            kind: CapacityLimit.Kind(rawValue: limit.kind.rawValue) ?? .hard,
             unit: limit.unit.inResults, use: Numeral(limit.use, decimals: 6),
             capacity: Numeral(limit.capacity, decimals: 6),
             exceeded: forecast.isExceeded, factor: number(forecast.factor, 6),

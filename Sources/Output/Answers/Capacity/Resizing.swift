@@ -21,16 +21,17 @@ struct Resizing {
         if rows.isEmpty { return nil }
     }
 
-    /// Only the memory and the buffers, for a plan. Nil if a full resync is far from failing, or needs more shards.
+    /// Only the memory and the buffers, for a plan. Nil if they are large enough, or if more shards are needed.
     init?(forResyncsOf cluster: SystemModel) {
         guard let scale = WorkloadModel(cluster),
             let amounts = scale.workload.isSizeKnown ? scale.workload.demand : scale.fullest
         else { return nil }
         // The formulas don't show the small delays of a simulated resync.
-        let demand = scale.afterEviction(amounts).scaled(by: 1.05)
+        let demand = amounts.scaled(by: 1.05)
         let model = CapacityModel(cluster, directives: scale.workload.directives, volumeBytes: nil, demand: demand)
         let names = ["resync.buffer"] + (scale.isSizedByMemoryLimit ? [] : ["memory.limit"])
-        guard model.limits(demand, .server).contains(where: { $0.ratio > 1 && names.contains($0.name) }),
+        let isShort = model.limits(demand, .server).contains { $0.isViolated && names.contains($0.name) }
+        guard isShort || model.limits(amounts, .server).worstViolation?.isFatal == true,
             let sizing = Sizing(model, limits: LimitForecast.all(of: model), months: 0),
             sizing[.shards]?.isShort != true
         else { return nil }

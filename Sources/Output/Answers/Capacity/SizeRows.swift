@@ -72,6 +72,7 @@ struct SizeRows {
         return switch resource {
         case .memoryRequest: "the peak (\(sizing.peak.rawValue))"
         case .memoryLimit: "the peak, with a margin"
+        case .maxMemory where model.keysOfFullCache != nil: "keys are evicted once it is full"
         case .maxMemory: "keys, clients and the backlog"
         case .backlog: "\(Int(ServerSizes.backlogSeconds)) s of writes"
         case .replicaBuffer: "writes during a full resync"

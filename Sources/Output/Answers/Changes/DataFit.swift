@@ -6,10 +6,11 @@ import Wording
 struct DataFit {
     private let before: WorkloadModel
     private let after: WorkloadModel
+    private let change: ClusterChange
 
     init?(_ change: ClusterChange) {
         guard let before = WorkloadModel(change.today), let after = WorkloadModel(change.model) else { return nil }
-        (self.before, self.after) = (before, after)
+        (self.before, self.after, self.change) = (before, after, change)
     }
 
     var isSizeKnown: Bool { before.workload.isSizeKnown }
@@ -28,20 +29,30 @@ struct DataFit {
             + "limit), and the input does not show how much it has: add --set demand.keys=N, or use rehearse import."
     }
 
-    /// A predicate for the harm of the new sizes; nil if there is none.
-    var harm: String? {
+    /// The harm of the new sizes; nil if there is none.
+    var harm: RolloutResult.Damage? {
         guard isSizeKnown else { return nil }
         let demand = before.workload.demand
-        let (stored, data) = (before.afterEviction(demand), Phrase.bytes(before.usedMemory(at: demand)))
-        let evicted = 1 - after.afterEviction(stored).keys.value / max(1, stored.keys.value)
+        let (stored, data) = (before.stored(demand), Phrase.bytes(before.usedMemory(at: demand)))
         let sizes = "a shard has \(data), and maxmemory is \(Phrase.bytes(after.workload.directives.maxMemory))"
-        if lowersMaxmemory, stored.keys.value >= 1, evicted > 0.005 {
-            return "evicts \(Digits.fixed(100 * evicted, 0)) % of the keys (\(sizes))"
+        let known = Self.fatalLimits(of: change.today, at: demand).map(\.name)
+        if let limit = Self.fatalLimits(of: change.model, at: demand).filter({ !known.contains($0.name) })
+            .worstViolation
+        {
+            let killing = "gets servers OOM-killed (the memory limit is too low for \(data))"
+            return .init(
+                id: .doesNotFit,
+                words: limit.name == "memory.limit" ? killing : "makes the masters refuse writes (\(sizes))")
         }
-        let overflow = after.overflow(at: demand)
-        guard overflow != before.overflow(at: demand) else { return nil }
-        if overflow == .maxmemory { return "makes the masters refuse writes (\(sizes))" }
-        return overflow == .memoryLimit ? "gets servers OOM-killed (the memory limit is too low for \(data))" : nil
+        let evicted = 1 - after.stored(stored).keys.value / max(1, stored.keys.value)
+        guard lowersMaxmemory, after.evicts, stored.keys.value >= 1, evicted > 0.005 else { return nil }
+        return .init(
+            id: .doesNotFit, words: "evicts \(Digits.fixed(100 * evicted, 0)) % of the keys (\(sizes))",
+            evictedFraction: evicted.rounded(decimals: 3))
+    }
+
+    private static func fatalLimits(of model: SystemModel, at demand: Demand) -> [LimitUse] {
+        CapacityModel(model, placesPods: false)?.limits(demand, .server).filter { $0.isViolated && $0.isFatal } ?? []
     }
 
     /// A predicate if a master can't hold this multiple of its data in that fraction of its room.

@@ -135,7 +135,7 @@ struct MergeStudy {
             result.add(.neverFinishes, "never finishes (\(Defect.refusedReplicas.rawValue))")
             (result.seconds, result.exposureSeconds) = (nil, nil)
         }
-        if let harm = DataFit(change)?.harm { result.add(.doesNotFit, harm) }
+        if let harm = DataFit(change)?.harm { result.harms.append(harm) }
         let losesData = result.harms.contains { [.lostKeys, .doesNotFit].contains($0.id) && $0.accepted == nil }
         result.canRollBack = oneWay != nil || losesData ? false : unknownVersion == nil ? true : nil
         if let oneWay {

@@ -31,7 +31,7 @@ struct SafeChange {
             throw Interrupted()
         }
         var cost = RolloutResult(effects, restartedPods: change.replacedPods.count, shards: change.shards)
-        if let harm = DataFit(change)?.harm { cost.add(.doesNotFit, harm) }
+        if let harm = DataFit(change)?.harm { cost.harms.append(harm) }
         cost.canRollBack = plan.oneWay != nil ? false : study.unknownVersion == nil ? true : nil
         let resharding = plan.movesSlots ? ["goes from \(change.shards) to \(effects.shards.count) shards"] : []
         let method = cost.reshardingSeconds.map { seconds in

@@ -39,7 +39,8 @@ struct GoalGate {
 
     /// Stops at the first condition that does not pass. A year that is near its target is left to the proof.
     func screen(_ model: SystemModel) throws(Interrupted) -> Shortfall? {
-        let assessment = Assessment(ClusterState(model), effort(for: model, seed: seed, runs: Self.quick.runs))
+        let assessment = Assessment(
+            ClusterState(gate.declared(for: model)), effort(for: model, seed: seed, runs: Self.quick.runs))
         let report = report(assessment.state)
         for condition in gate.conditions {
             let result = try assessment.judge(
@@ -49,7 +50,7 @@ struct GoalGate {
             }
         }
         guard let target = gate.availabilityTargets.max() else { return nil }
-        let study = assessment.state.hasYear ? try AvailabilityStudy(assessment, years: Self.quick.years) : nil
+        let study = assessment.hasYear ? try AvailabilityStudy(assessment, years: Self.quick.years) : nil
         switch study?.verdict(for: target) {
         case .tooClose?: return nil
         case .dependsOnRates? where study?.high.downtime.value ?? 0 <= (1 - target) * YearForecast.secondsPerYear:
@@ -67,8 +68,8 @@ struct GoalGate {
     }
 
     func judge(_ model: SystemModel, by gate: Gate, seed: UInt64) throws(Interrupted) -> Judgement {
-        let assessment = Assessment(ClusterState(model), effort(for: model, seed: seed))
-        let needsYear = !gate.availabilityTargets.isEmpty && assessment.state.hasYear
+        let assessment = Assessment(ClusterState(gate.declared(for: model)), effort(for: model, seed: seed))
+        let needsYear = !gate.availabilityTargets.isEmpty && assessment.hasYear
         // A year takes one thread, and leaves the others to the events.
         let parts = assessment.effort.finishedResults {
             needsYear ? try AvailabilityStudy(assessment, years: nil) : nil

@@ -14,6 +14,8 @@ package struct GoalRequest {
     /// The steps that the user has added or skipped, and the options that did so.
     package var steps = PlanGoal()
     package var stepArguments: [String] = []
+    /// The values of `--accept`.
+    package var accepted: [String] = []
     /// The folder that the instructions refer to.
     package var patchFolder: String?
     /// The chart, the name and the namespace of a new cluster.
@@ -30,10 +32,11 @@ package struct GoalRequest {
     var arguments: [String] {
         let pairs = [("--demand", input.demand), ("--in", later), ("--goal", text), ("--seed", "\(options.seed)")]
         return pairs.flatMap { name, value in value.map { [name, $0] } ?? [] } + stepArguments
+            + accepted.flatMap { ["--accept", $0] }
     }
 
     package func answer() throws -> GoalOutput {
-        let gate = GoalGate(try Gate(text, file: nil, option: "--goal"), options)
+        let gate = GoalGate(try Gate(text, file: nil, option: "--goal").accepting(accepted), options)
         input.host.willSimulate(context: "It happened in capacity --goal \(text) with --seed \(options.seed).")
         return try input.paths.isEmpty ? NewCluster(self, gate).answer() : SmallestChange(self, gate).answer()
     }
@@ -92,6 +95,7 @@ extension Gate {
         let lines =
             ["# The goal that these files were designed for. Pass this file to --policy."]
             + texts.map { $0.replacing(":", with: ": ") }
+            + (acceptedLostKeys.map { ["accept \(AcceptedRisk.lostKeys): \($0.isEmpty ? "it is a cache" : $0)"] } ?? [])
         return PatchFolder.File(path: Self.policyName, text: lines.joined(separator: "\n") + "\n")
     }
 }

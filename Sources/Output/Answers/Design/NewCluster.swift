@@ -179,14 +179,14 @@ private struct FileEvaluator: DesignEvaluator {
     var last: (design: ClusterDesign, written: DesignWriter.Written)?
 
     mutating func screen(_ design: ClusterDesign) throws -> Shortfall? {
-        let model = try files(of: design).loaded.modelWithWorkload
+        let model = try files(of: design).loaded.model
         return try gate.screen(model)
     }
 
     mutating func prove(_ design: ClusterDesign) throws -> Shortfall? {
         screened = design
         let written = try files(of: design)
-        let judgement = try gate.prove(written.loaded.modelWithWorkload, policy: written.policy)
+        let judgement = try gate.prove(written.loaded.model, policy: written.policy)
         if judgement.shortfall == nil { proofs.append(Proof(design: design, written: written, judgement: judgement)) }
         screened = nil
         return judgement.shortfall

@@ -32,7 +32,7 @@ struct SmallestChange {
     }
 
     func answer() throws -> GoalOutput {
-        var (answer, gate, model) = (GoalOutput(gate), gate, loaded.modelWithWorkload)
+        var (answer, gate, model) = (GoalOutput(gate), gate, loaded.model)
         answer.result.header = envelope.header
         answer.result.header.format = DesignResult.format
         answer.result.provenance = envelope.provenance
@@ -70,7 +70,7 @@ struct SmallestChange {
     private func plan(for model: SystemModel) throws -> PlanReport? {
         var wishes = PlanRequest(goal: request.steps)
         wishes.replaceGoal(by: gate.gate)
-        let today = Assessment(ClusterState(model), gate.effort(for: model, seed: gate.seed))
+        let today = Assessment(ClusterState(gate.gate.declared(for: model)), gate.effort(for: model, seed: gate.seed))
         let reader = input.patchReader(of: loaded)
         let plan = try Planner(today, goal: wishes.goal, reader: reader).plan()
         return plan.steps.isEmpty ? nil : PlanReport(plan: plan, today: today, reader: reader)
@@ -100,7 +100,7 @@ struct SmallestChange {
             }
             return try input.replacing(paths: input.paths + [folder]).read(with: texts)
         }
-        let proof = try gate.prove(changed.modelWithWorkload)
+        let proof = try gate.prove(changed.model)
         guard proof.shortfall == nil else { return proof.shortfall }
         answer.accept(proof)
         answer.result.answer =

@@ -8,7 +8,7 @@ package struct DiffGate {
     /// The most downtime that the rollout may have, s.
     private var limit: Double?
     private var file = Gate()
-    /// Only the policy's `vouch` lines.
+    /// Only the policy's `vouch` lines, and the acceptance of lost keys.
     private(set) var vouching = Gate()
     /// The options, for the command that reproduces a result.
     private(set) var arguments: [String] = []
@@ -16,7 +16,8 @@ package struct DiffGate {
     package init() {}
 
     package init(failOn: [String], accept: [String], policy: String?) throws {
-        file = try Gate(nil, file: policy)
+        file = try Gate(nil, file: policy).accepting(accept)
+        vouching.acceptedLostKeys = file.acceptedLostKeys
         (vouching.vouched, failsOnWorse) = (file.vouched, policy != nil && failOn.isEmpty)
         var limits = file.conditions.filter { $0.kind == .rollingRestart }.compactMap(\.limit)
         for part in failOn.flatMap({ $0.split(separator: /,(?![0-9])/, omittingEmptySubsequences: false) }) {
@@ -32,16 +33,18 @@ package struct DiffGate {
             }
         }
         limit = limits.min().map { Double($0) / 1e9 }
-        for text in accept {
-            let risk = try AcceptedRisk(text, at: .start(of: "--accept"), needsReason: false)
-            file.accept(risk)
-        }
+
         arguments = accept.flatMap { ["--accept", $0] } + (policy.map { ["--policy", $0] } ?? [])
     }
 
     /// Nil if the risk of that event is not accepted.
     func reason(forAccepting id: String) -> String? {
-        let reason = id == "rollout" ? file.acceptedRollout : FaultKind(rawValue: id).flatMap { file.accepted[$0] }
+        let reason: String? =
+            switch id {
+            case "rollout": file.acceptedRollout
+            case AcceptedRisk.lostKeys: file.acceptedLostKeys
+            default: FaultKind(rawValue: id).flatMap { file.accepted[$0] }
+            }
         return reason.map { $0.isEmpty ? "--accept \(id)" : $0 }
     }
 
@@ -49,6 +52,9 @@ package struct DiffGate {
     /// not hide a harm that is new.
     func accepting(_ rollout: RolloutResult) -> RolloutResult {
         var rollout = rollout
+        for (index, harm) in rollout.harms.enumerated() where harm.id == .lostKeys || harm.evictedFraction != nil {
+            rollout.harms[index].accepted = harm.accepted ?? reason(forAccepting: AcceptedRisk.lostKeys)
+        }
         for (index, harm) in rollout.harms.enumerated() where [.lostKeys, .emptiedReplicas].contains(harm.id) {
             let usual = harm.ofAnyRestart ? reason(forAccepting: FaultKind.rollingRestart.rawValue) : nil
             rollout.harms[index].accepted = harm.accepted ?? reason(forAccepting: "rollout") ?? usual
@@ -78,7 +84,7 @@ package struct DiffGate {
         guard let downtime = rollout.downtimeSeconds else {
             return (rollout.harms.isEmpty ? .undecided : .failed, rollout.summary)
         }
-        let isBroken = rollout.harms.contains { $0.id == .neverFinishes || $0.id == .doesNotFit }
+        let isBroken = rollout.harms.contains { $0.id == .neverFinishes || $0.id == .doesNotFit && $0.accepted == nil }
         let isInDoubt = cluster.unknown?.isEmpty == false
         return (downtime > limit || isBroken ? .failed : isInDoubt ? .undecided : .passed, rollout.summary)
     }

@@ -95,7 +95,7 @@ package struct RunRequest {
             && !events.isEmpty && !SampleSize(loaded.model).isHuge
         guard hasProblem || isPatchWanted || goal != nil else { return }
         let reader = FilePatchReader(loaded, input.rereader()) { [name = scenario.name] in
-            $0.withLayout(forScenario: name).modelWithWorkload
+            $0.withLayout(forScenario: name).model
         }
         guard
             let part = PartialPlan(for: events, reader, goal: goal ?? PlanGoal(), isWritten: isPatchWanted, effort)

@@ -163,6 +163,8 @@ package struct CapacityResult: CommandResult {
     @OmittedIfNil package var breakingPoints: [EventLimit]?
     /// More memory and more shards; nil unless the servers' memory is full by the requested time, or within a year.
     @OmittedIfNil package var cures: [CapacityCure]?
+    /// The answers for a cache; nil if the servers evict no keys.
+    @OmittedIfNil package var cache: CacheSummary?
     /// Sentences on the margins, on cheaper numbers of shards, and on slow commands.
     @OmittedIfNil package var notes: [String]?
     /// The result of `--fail-on`, if it was given.

@@ -54,6 +54,8 @@ package struct ClusterOverview: Codable, Sendable {
         package var withoutPod: ShareValue
         /// The runs that lose some shard's keys, whether or not the cluster recovers.
         package var withoutKeys: ShareValue?
+        /// The most shards that lose all their keys in a run; nil if none does.
+        @OmittedIfNil package var lostShards: Int?
         /// True if other roles could change the verdict.
         package var dependsOnRoles: Bool
         package var then: OperatorAction?
@@ -147,6 +149,8 @@ package struct ClusterOverview: Codable, Sendable {
         package var months: Double?
         /// The kind of limit, such as `memory`.
         @OmittedIfNil package var resource: String?
+        /// False if nothing enforces the limit, as with a memory request or the size of an NFS volume.
+        @OmittedIfNil package var enforced: Bool?
     }
 
     /// The cluster's name.
@@ -197,6 +201,10 @@ package struct ClusterOverview: Codable, Sendable {
     /// The workload up to which each event is survived, the nearest first.
     @OmittedIfNil package var breakingPoints: [EventLimit]?
     @OmittedIfNil package var plan: PlanSummary?
+    /// Sentences for the owner of a cache; nil for other clusters.
+    @OmittedIfNil package var cache: String?
+    /// The reason, which may be empty, if lost keys are accepted.
+    @OmittedIfNil package var acceptedLostKeys: String?
     /// The command that keeps the cluster green in CI; nil unless nothing is left to fix.
     @OmittedIfNil package var keepGreen: String?
 }

@@ -11,6 +11,8 @@ package struct RolloutResult: Codable, Sendable {
         package var words: String
         /// A rolling restart without the change does this kind of harm too.
         package var ofAnyRestart: Bool = false
+        /// The fraction of the keys that a smaller `maxmemory` evicts, if that is the whole harm.
+        @OmittedIfNil package var evictedFraction: Double?
         /// The reason why it does not fail the gate; nil if it does.
         @OmittedIfNil package var accepted: String?
     }

@@ -1,10 +1,10 @@
+import SystemModel
 import Advice
 import Assessment
 import Foundation
 import ModelFile
 import SavedText
 package import Survival
-import SystemModel
 
 /// The faults that must be survived, and their downtime limits: `--fail-on` and policy files.
 package struct Gate: Sendable {
@@ -23,7 +23,9 @@ package struct Gate: Sendable {
     /// The risks that the policy file accepts, with their reasons. They don't change the gate's own conditions.
     package private(set) var accepted: [FaultKind: String] = [:]
 
-    private(set) var acceptedRollout: String?
+    package private(set) var acceptedRollout: String?
+    /// The reason if lost keys are accepted. Unlike an accepted event, this does change the conditions.
+    package internal(set) var acceptedLostKeys: String?
     /// The items that are not understood and that the policy file declares harmless, with their reasons.
     var vouched: [String: String] = [:]
 
@@ -61,14 +63,30 @@ package struct Gate: Sendable {
                 try add(String(words), place)
             }
         }
-        if count == before, accepted.isEmpty, acceptedRollout == nil, vouched.isEmpty {
+        if count == before, accepted.isEmpty, acceptedRollout == nil, acceptedLostKeys == nil, vouched.isEmpty {
             throw UsageError(
                 "--policy \(file): the file has no condition; write one per line, as in lose-worker: 15s")
         }
     }
 
-    mutating func accept(_ risk: AcceptedRisk) {
-        if risk.isRollout { acceptedRollout = risk.reason } else { accepted[risk.kind] = risk.reason }
+    private mutating func accept(_ risk: AcceptedRisk) {
+        switch risk.subject {
+        case .event(let kind): accepted[kind] = risk.reason
+        case .rollout: acceptedRollout = risk.reason
+        case .lostKeys: acceptedLostKeys = risk.reason
+        }
+    }
+
+    /// The gate with the values of `--accept`.
+    package func accepting(_ texts: [String]) throws -> Gate {
+        var gate = self
+        for text in texts { gate.accept(try AcceptedRisk(text, at: .start(of: "--accept"), needsReason: false)) }
+        return gate
+    }
+
+    /// The model with the user's declarations that change verdicts.
+    func declared(for model: SystemModel) -> SystemModel {
+        model.vouching(for: vouched, acceptingLostKeys: acceptedLostKeys != nil)
     }
 
     private mutating func vouch(for id: String, because reason: String, _ place: Place) throws {

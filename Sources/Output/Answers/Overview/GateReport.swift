@@ -84,13 +84,14 @@ struct GateReport {
             names.isEmpty
             ? "" : " (\(names.count > 3 ? "\(names[0]) and \(names.count - 1) more" : Phrase.list(names, "or")))"
         switch requirement.verdict {
+        case .survives where result.aftermath.withoutKeys.value > 0:
+            return "\(downtime); \(result.lostKeysClause(in: state.model)), as accepted"
         case .survives: return downtime
         case .fails(.tooSlow): return downtime + subject
         case .fails(let harm):
             return
-                (reason(for: result.kind, state) ?? (harm == .resyncFails ? result.resyncFailure?.words : nil)
-                    ?? harm.words)
-                + subject
+                (reason(for: result.kind, state) ?? result.clause(for: harm, in: state.model))
+                + (harm == .doesNotFit ? "" : subject)
         case .undecided(let needs):
             guard needs == [.moreRuns] else { return unknown }
             return closeCall(requirement, runs: result.trials.count) ?? "\(downtime), too close to the limit"

@@ -1,3 +1,4 @@
+import Capacity
 import Assessment
 import Advice
 import Kubernetes
@@ -73,11 +74,8 @@ struct MissingEvidenceText {
         case .dataset: "the number of keys and writes, since the result is worse with as much data as fits"
         case .settings: "the servers' settings"
         case .replicaSync: "whether the replicas are in sync"
-        case .writeHealth:
-            model.serverOverflow.map {
-                "whether the servers hold this workload (by estimate, \(BreakingPoint.Cause.overflow($0).words))"
-            }
-                ?? "whether a server is out of memory or can't save"
+        case .capacity: "whether the servers hold their workload" + (Overload(model).map { " (\($0.clause))" } ?? "")
+        case .writeHealth: "whether a server is out of memory or can't save"
         case .slotMigrations: "whether a slot is being migrated"
         case .separateHosts: "whether each address is a separate host"
         case .clusterOperator: unknownOperator
@@ -104,7 +102,7 @@ struct MissingEvidenceText {
         case .separateHosts: "each address is a separate host"
         case .clusterOperator: "the operator runs, and acts like its version \(release?.simulatedTag ?? "")"
         case .roles, .replicaCount, .placement, .zones, .configuration, .restartProcedure, .storage, .manifests,
-            .moreRuns, .notUnderstood, .dataset:
+            .moreRuns, .notUnderstood, .dataset, .capacity:
             nil
         }
     }
@@ -121,9 +119,9 @@ struct MissingEvidenceText {
         case .placement where state.kubernetes != nil, .manifests: kubernetesQuery
         case .storage: "kubectl get storageclass,pv -o yaml > storage.yaml    # and pass that file too"
         case .zones: addingZones
-        case .writeHealth where model.serverOverflow != nil:
+        case .capacity where model.workload?.isSizeKnown == true:
             "rehearse capacity CLUSTER    # lists the sizes that it needs"
-        case .dataset: "\(askingServers)    # or add --set demand.keys=2M --set demand.writes=5k"
+        case .dataset, .capacity: "\(askingServers)    # or add --set demand.keys=2M --set demand.writes=5k"
         case .notUnderstood:
             state.unreadItems(affecting: kind).first.map { item in
                 "echo \(Phrase.shellQuoted("vouch \(item.id): REASON")) >> rehearse.policy"
@@ -175,6 +173,7 @@ extension Harm {
         case .keysLost: "keys are lost"
         case .resyncFails: "a server never gets back in sync"
         case .noRecovery: "the cluster does not always recover"
+        case .doesNotFit: "the workload does not fit"
         case .hangs: "it never finishes"
         case .tooSlow: "the downtime is too long"
         }

@@ -1,5 +1,6 @@
 import Advice
 import Assessment
+import Capacity
 import ClusterModel
 import RedisCluster
 import Statistics
@@ -26,6 +27,7 @@ struct OverviewHeadline {
     /// A headline that could be the title of a ticket.
     var text: String {
         if let outage = CurrentDowntime(state) { return outage.clause }
+        if let overload = study.assessment.overload, overload.isCertain { return overload.verdict }
         if !pending.isEmpty, events.first?.status != .down {
             return "interrupted, with \(Phrase.count(pending.count, "kind")) of event not simulated"
         }
@@ -60,7 +62,8 @@ struct OverviewHeadline {
         let prefix = events.lazy.map(condition).first { !$0.isEmpty } ?? ""
         let zones = placementCaveat
         guard let warning = events.first(where: { $0.status == .warn }), let problem = warning.problem() else {
-            return "\(prefix)survives \(count)\(zones)"
+            let losesKeys = events.contains { $0.result.aftermath.withoutKeys.value > 0 }
+            return "\(prefix)survives \(count)\(losesKeys ? ", apart from the accepted loss of keys" : "")\(zones)"
         }
         return
             "\(prefix)recovers by itself from \(count), but "
@@ -79,7 +82,8 @@ struct OverviewHeadline {
 
     /// The rules find a harm in some of the scheduler's placements that no run has sampled.
     private func failure(_ event: OverviewEvent, _ harm: Harm) -> String {
-        harm.stopsWrites && !state.situations.isKnown ? "\(harm.words) with some placements" : harm.words
+        harm.stopsWrites && !state.situations.isKnown
+            ? "\(harm.words) with some placements" : event.result.clause(for: harm, in: state.model)
     }
 
     private func condition(_ event: OverviewEvent) -> String {
@@ -115,6 +119,7 @@ struct OverviewHeadline {
     /// The state that an event leaves, or the action that ends it; nil if there is nothing to say.
     func consequence(of event: OverviewEvent) -> String? {
         let (result, aftermath) = (event.result, event.result.aftermath)
+        if event.verdict.harm == .doesNotFit, !result.isDown { return Harm.doesNotFit.words }
         if let failure = result.resyncFailure { return failure.words }
         if let trial = result.failureIfFull {
             return study.breakingPoints.first { $0.kind == event.kind }?.sizeClause
@@ -122,7 +127,10 @@ struct OverviewHeadline {
         }
         if !result.isDown, result.endless > 0 { return "\(Phrase.percent(result.endless)) of runs never recover" }
         if let title = event.rescue?.title { return title.prefix(1).lowercased() + title.dropFirst() }
-        if aftermath.withoutKeys.value > 0 { return ResidualRiskText.withoutKeys }
+        let isAccepted = state.model.evidence.acceptsLostKeys
+        if aftermath.withoutKeys.value > 0, !isAccepted || result.trials.harm == nil {
+            return result.lostKeysClause(in: state.model) + (isAccepted ? ", as accepted" : "")
+        }
         if result.hangs, event.kind == .upgradeWorkers, study.assessment.model.upgradeStrategy == .surge,
             study.assessment.state.kubernetes?.keepsFilesOnWorkers == true
         {

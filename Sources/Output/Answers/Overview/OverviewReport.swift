@@ -1,3 +1,4 @@
+import Dataset
 import Advice
 import Assessment
 import Availability
@@ -27,6 +28,7 @@ struct OverviewReport {
     @Indirect var plan: PlanReport?
     /// The user's reason for each accepted risk.
     var accepted: [FaultKind: String] = [:]
+    var acceptedLostKeys: String?
     /// The command for this cluster, without options.
     var command = ""
     /// The commands that replay its runs.
@@ -91,11 +93,23 @@ struct OverviewReport {
         let points = study.breakingPoints.map { EventLimit($0, in: model) }
         overview.breakingPoints = points.isEmpty ? nil : points
         overview.plan = plan?.summary
+        (overview.cache, overview.acceptedLostKeys) = (cacheNote, acceptedLostKeys)
         if isGreen(overview) {
             overview.headline = "nothing left to fix: \(overview.headline)"
             overview.keepGreen = gateCommand
         }
         return overview
+    }
+
+    private var cacheNote: String? {
+        let text = CapacityModel(model, placesPods: false).flatMap { CacheText($0, limits: limits, months: 0) }
+        let losesKeys = study.events.contains { $0.result.aftermath.withoutKeys.value > 0 }
+        let advice =
+            "The servers evict any key and save nothing. If you can afford to lose the keys, add "
+            + "--accept \(AcceptedRisk.lostKeys): downtime is then still judged and cured."
+        let isAdvised = model.looksLikeCache && losesKeys && acceptedLostKeys == nil
+        let sentences = [text?.eviction, isAdvised ? advice : nil].compactMap(\.self)
+        return sentences.isEmpty ? nil : sentences.joined(separator: " ")
     }
 
     /// Everything was simulated and decided, and neither the events, the input nor a goal asks for a change.
@@ -123,7 +137,8 @@ struct OverviewReport {
 
     /// The user's reason if a risk is accepted. An outage that has already begun can't be accepted.
     private func acceptance(of kind: FaultKind, _ status: ClusterOverview.Status?) -> String? {
-        [.down, .warn, .unknown].contains(status) && !state.isDownAlready ? accepted[kind] : nil
+        [.down, .warn, .unknown].contains(status) && !state.isDownAlready
+            && study.assessment.overload?.isCertain != true ? accepted[kind] : nil
     }
 
     private func judge(objective target: Double) -> ClusterOverview.Objective {
@@ -185,6 +200,7 @@ struct OverviewReport {
             notSimulated: event.notSimulated > 0 ? event.notSimulated : nil,
             consequence: headline.consequence(of: event), drift: event.drift.map { RoleDrift($0, model) })
         line.accepted = acceptance(of: event.kind, line.status)
+        line.lostShards = result.emptiedShards > 0 ? result.emptiedShards : nil
         return line
     }
 
@@ -194,9 +210,12 @@ struct OverviewReport {
 
     /// With `--strict` nothing is assumed: the same facts are listed as missing.
     private var assumptions: [EvidenceGap] {
-        return (state.isStrict ? [] : state.assumptions.map(evidence.assumption)) + evidence.vouched
+        let assumed = state.assumptions.filter { $0 != .writeHealth || study.assessment.overload == nil }
+        return (state.isStrict ? [] : assumed.map(evidence.assumption)) + evidence.vouched
             + PlatformAssumptions(model).all
-            + [datasetAssumption].compactMap { $0.map { EvidenceGap(id: "dataset", text: $0, command: nil) } }
+            + [datasetAssumption, model.workload?.demand.unexplainedClause].compactMap {
+                $0.map { EvidenceGap(id: "dataset", text: $0, command: nil) }
+            }
     }
 
     private var datasetAssumption: String? {
@@ -250,7 +269,8 @@ extension ClusterOverview.Growth {
     fileprivate init(_ forecast: LimitForecast) {
         self.init(
             what: forecast.limit.subject, factor: forecast.factor.finite(decimals: 3),
-            months: forecast.months?.finite(decimals: 1), resource: Self.resource(ofLimit: forecast.limit.name))
+            months: forecast.months?.finite(decimals: 1), resource: Self.resource(ofLimit: forecast.limit.name),
+            enforced: forecast.limit.kind == .hard)
     }
 
     /// The label of `watch`'s metric. It names no server, so that a series survives changes of roles.

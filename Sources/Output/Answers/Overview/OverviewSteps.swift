@@ -94,7 +94,7 @@ extension OverviewSurvey {
         let today = early.study.assessment
         switch step {
         case .availability:
-            let study = today.state.hasYear ? try AvailabilityStudy(today, years: nil) : nil
+            let study = today.hasYear ? try AvailabilityStudy(today, years: nil) : nil
             return { [targets = gate.availabilityTargets, objective] report in
                 (report.availability, report.year) = ((targets, study), study?.expected)
                 report.objective = objective ?? targets.max()

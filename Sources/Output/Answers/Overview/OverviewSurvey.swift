@@ -95,7 +95,7 @@ package struct OverviewSurvey: Sendable {
     {
         let overrides = overrides(choosing: sets)
         let limits = loaded.capacityLimits
-        let state = ClusterState(loaded.model(withRates: counts).vouching(for: gate.vouched), isStrict: isStrict)
+        let state = ClusterState(gate.declared(for: loaded.model(withRates: counts)), isStrict: isStrict)
         let size = SampleSize(loaded.model)
         let options = options.withDefaultRuns(to: loaded.model)
         options.host.show(
@@ -105,8 +105,8 @@ package struct OverviewSurvey: Sendable {
         return options.study(total: nil) { effort in
             var report = OverviewReport(
                 loaded: loaded, envelope: envelope, limits: limits,
-                study: OverviewStudy(Assessment(state, effort)))
-            report.accepted = request.accepted
+                study: OverviewStudy(Assessment(state, effort).using(limits)))
+            (report.accepted, report.acceptedLostKeys) = (request.accepted, gate.acceptedLostKeys)
             report.command = ResultEnvelope.next("overview", options.input.arguments + gateArguments, overrides)
             report.replay = RunReplay(options.input.replacing(overrides: overrides), seed: options.seed)
             report.isGateOnly = scope == .gate

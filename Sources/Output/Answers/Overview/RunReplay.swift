@@ -30,7 +30,7 @@ extension TimelineResult {
     package static func answer(_ options: StudyOptions, event: String, subject: String?, run: Int) throws -> Self {
         let kind = try Gate.kind(named: event, .start(of: "--event"), among: [])
         let loaded = try options.input.loadForSimulation()
-        let assessment = Assessment(ClusterState(loaded.modelWithWorkload), options.effort())
+        let assessment = Assessment(ClusterState(loaded.model), options.effort())
         let (state, faults) = (assessment.state, assessment.faults(of: kind, inRun: run))
         guard !faults.isEmpty else { throw UsageError("--event \(kind.rawValue) does not apply to this cluster") }
         let matching = faults.filter { subject == nil || state.subject(of: $0) == subject }

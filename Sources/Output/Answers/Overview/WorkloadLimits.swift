@@ -6,20 +6,16 @@ import SystemModel
 
 extension LoadedModel {
     /// Empty if no workload is given.
-    var capacityLimits: [LimitForecast] { capacityModel.map(LimitForecast.all) ?? [] }
-
-    private var capacityModel: CapacityModel? {
-        guard let demand, model.workload?.isSizeKnown == true, let directives = try? sizingDirectives() else {
-            return nil
-        }
-        return CapacityModel(model, directives: directives, volumeBytes: dataVolumeBytes, demand: demand)
+    var capacityLimits: [LimitForecast] {
+        guard model.workload?.isSizeKnown == true else { return [] }
+        return CapacityModel(model).map(LimitForecast.all) ?? []
     }
 
     /// The hard limits that are exceeded here, and by clearly more than in another model. A dataset of unknown size
     /// counts as full, but only for its files.
     func limitsExceeded(moreThanIn other: LoadedModel) -> [String] {
         let fullest = WorkloadModel(other.model)?.fullest
-        guard let amounts = fullest ?? demand else { return [] }
+        guard let amounts = fullest ?? (demand == nil ? nil : model.workload?.demand) else { return [] }
         func limits(of loaded: LoadedModel) -> [LimitUse] {
             CapacityModel(
                 loaded.model, directives: loaded.acceptedSizingDirectives, volumeBytes: loaded.dataVolumeBytes,
@@ -29,26 +25,12 @@ extension LoadedModel {
         }
         guard fullest == nil || model.conf.appendOnly != other.model.conf.appendOnly else { return [] }
         let exceeded = limits(of: self).filter {
-            $0.kind == .hard && $0.ratio > 1 && (fullest == nil || $0.name == "storage.volume")
+            $0.isViolated && (fullest == nil || $0.name == "storage.volume")
         }
         let before = exceeded.isEmpty ? [] : limits(of: other)
         return exceeded.filter { limit in
             !before.contains { $0.name == limit.name && $0.ratio > 1 && 1.1 * $0.ratio > limit.ratio }
         }.map { "the \($0.subject) is too small (see rehearse capacity)" }
-    }
-
-    /// A workload that does not fit into a server contradicts the assumption that the servers accept writes. Their own
-    /// reports count for today's workload, but not for one from `--set`.
-    var modelWithWorkload: SystemModel {
-        guard model.serverOverflow != nil else { return model }
-        let isHypothetical = demand?.provenance.contains { $0.source == "--set" } == true
-        var model = model
-        for server in 0..<model.shape.nodes where model.servers[server].writeRefusal.value == nil {
-            if isHypothetical || model.servers[server].writeRefusal.origin == .assumed {
-                model.servers[server].writeRefusal.origin = .unknown
-            }
-        }
-        return model
     }
 
     var isTooLargeToSimulate: Bool { demand.flatMap { WorkloadModel(model)?.isTooLargeToSimulate($0) } == true }
@@ -66,21 +48,33 @@ extension LoadedModel {
     }
 }
 
-extension SystemModel {
-    /// Why a server can't hold the stated workload even if nothing fails.
-    var serverOverflow: WorkloadModel.Overflow? {
-        guard let workload, workload.isSizeKnown else { return nil }
-        return WorkloadModel(self)?.overflow(at: workload.demand).flatMap { $0 == .workerMemory ? nil : $0 }
+extension LimitUse {
+    /// "the volume of redis-0 needs 2.00Gi of 1.00Gi"
+    var shortage: String { "the \(subject) needs \(unit.inResults.text(use)) of \(unit.inResults.text(capacity))" }
+
+    /// "the volume of redis-0 is full". The state in brackets is left out, because it may have changed by then.
+    var reached: String {
+        "the \(subject.replacing(/\s\([a-zA-Z ]+\)$/, with: "")) is \(unit == .bytes ? "full" : "reached")"
+    }
+}
+
+extension Overload {
+    var verdict: String { "the workload does not fit: \(clause)" }
+
+    var clause: String {
+        "\(isAssumed ? "once maxmemory is full, " : "")\(limit.shortage), and then \(limit.consequence)"
     }
 }
 
 extension [LimitForecast] {
+    /// The nearest first. A cache is meant to reach its `maxmemory`, so that is left out.
+    private var ordered: [LimitForecast] { filter { $0.limit.kind != .eviction }.sorted { $0.factor < $1.factor } }
+
     /// The few limits that growth reaches first.
-    var nearest: [LimitForecast] { Array(filter(\.factor.isFinite).sorted { $0.factor < $1.factor }.prefix(5)) }
+    var nearest: [LimitForecast] { Array(ordered.filter(\.factor.isFinite).prefix(5)) }
 
     /// An enforced limit that is already exceeded, or else the nearest one.
     var mostUrgent: LimitForecast? {
-        let ordered = sorted { $0.factor < $1.factor }
-        return ordered.first { $0.isExceeded && $0.limit.kind == .hard } ?? ordered.first
+        ordered.first { $0.isExceeded && $0.limit.kind == .hard } ?? ordered.first
     }
 }

@@ -28,11 +28,11 @@ enum SimulatorLimitations {
             + "busyNeighbours affects the limits, but not the latencies.",
         "Hot keys within a shard: writes are assumed to be spread evenly. Hot keys would cause less copy-on-write "
             + "during a fork.",
-        "Modules, Lua, Pub/Sub, streams, transactions, client-side caching and TLS.",
+        "Lua, Pub/Sub, client-side caching and TLS. Streams and modules' types count only with their measured bytes.",
         "Fragmentation that grows over months: the ratio is constant.",
         "The page cache and socket buffers of the kernel, which count against a container's limit but can be reclaimed "
             + "or are small.",
-        "Slot migration, eviction of keys under maxmemory, and lazy freeing.",
+        "Slot migration, lazy freeing, and the hit rate of a cache.",
     ]
 
     static func evidence(for model: SystemModel) -> [String] {

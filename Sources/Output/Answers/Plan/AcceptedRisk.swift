@@ -1,14 +1,22 @@
 import Foundation
 import ModelFile
 package import SavedText
-package import Survival
+import Survival
 
-/// An event whose risk the user accepts: `nfs-stall: the NFS server is redundant`.
+/// A risk that the user accepts: `nfs-stall: the NFS server is redundant`.
 package struct AcceptedRisk {
-    package let kind: FaultKind
-    package let reason: String
-    /// It names the rollout of a change, which only `diff` judges.
-    let isRollout: Bool
+    enum Subject {
+        case event(FaultKind)
+        /// The rollout of a change, which only `diff` judges.
+        case rollout
+        /// The keys that any event loses, but not its downtime.
+        case lostKeys
+    }
+
+    let subject: Subject
+    let reason: String
+
+    package static let lostKeys = "lost-keys"
 
     /// The word that begins such a line of a policy file.
     static let keyword = "accept"
@@ -16,8 +24,12 @@ package struct AcceptedRisk {
     package init(_ text: String, at place: Place, needsReason: Bool) throws {
         let trimmed = text.trimmingCharacters(in: .whitespaces.union(["\"", "'"]))
         let name = trimmed.prefix { !$0.isWhitespace && !":=,".contains($0) }
-        kind = try Gate.kind(named: String(name), place, among: [])
-        isRollout = name == "rollout"
+        subject =
+            switch String(name) {
+            case "rollout": .rollout
+            case Self.lostKeys: .lostKeys
+            default: .event(try Gate.kind(named: String(name), place, among: [Self.lostKeys]))
+            }
         let rest = trimmed.dropFirst(name.count).drop { $0.isWhitespace || ":=,\"'".contains($0) }
         reason = PrintableText.line(of: String(rest))
         guard needsReason, reason.isEmpty else { return }

@@ -9,6 +9,7 @@ struct DeficitText {
 
     func clause(_ deficit: Deficit) -> String {
         switch deficit {
+        case .event(_, let problem) where problem.isOfCapacity: consequence(problem)
         case .event(let kind, let problem): "\(consequence(problem)) if \(kind.words(in: state))"
         case .unprovenPlacement: "nothing keeps the scheduler from putting too many pods on one worker"
         case .slower(let kind, let old, let new):
@@ -33,6 +34,8 @@ struct DeficitText {
         case .neverRecovers: "the cluster does not always recover"
         case .neverResyncs: "a server never gets back in sync"
         case .ifFull(let problem): "with as much data as fits, \(consequence(problem))"
+        case .doesNotFit: "the workload does not fit"
+        case .mayNotFit: "the workload may not fit"
         case .hangs: "kubectl hangs"
         case .slow(let tail): "writes stop for up to \(tail < 10e9 ? Phrase.duration(tail) : Phrase.workingTime(tail))"
         case .leavesServerMissing: "a replica stays missing"
@@ -50,9 +53,11 @@ extension Deficit {
     /// The ID of the condition that it misses.
     var id: String { kind?.rawValue ?? AvailabilityGate.id }
 
+    var isOfCapacity: Bool { if case .event(_, let problem) = self { problem.isOfCapacity } else { false } }
+
     var status: ClusterOverview.Status {
         switch self {
-        case .event(_, .ifFull): .unknown
+        case .event(_, .ifFull), .event(_, .mayNotFit): .unknown
         case .event(_, let problem): problem.isDown ? .down : .warn
         case .unprovenPlacement, .availability(_, atHighRates: true): .unknown
         case .availability, .slower, .moreDowntime, .moreExposure, .finding: .warn

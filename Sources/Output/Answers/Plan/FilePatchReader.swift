@@ -122,8 +122,8 @@ extension ClusterInput {
 }
 
 extension LoadedModel {
-    /// The model with its workload, and with the failure rates that `watch` has counted.
+    /// The model with the failure rates that `watch` has counted.
     func model(withRates counts: EventCounts?) -> SystemModel {
-        counts.map(modelWithWorkload.withRates) ?? modelWithWorkload
+        counts.map(model.withRates) ?? model
     }
 }

@@ -13,7 +13,7 @@ struct PartialPlan {
     ///
     /// - Parameter isWritten: the plan is confirmed with as many runs as the overview's, which takes longer.
     init?(for events: Set<FaultKind>, _ reader: FilePatchReader, goal: PlanGoal, isWritten: Bool, _ effort: Effort) {
-        let model = reader.loaded.modelWithWorkload
+        let model = reader.loaded.model
         let size = SampleSize(model)
         let today = Assessment(
             ClusterState(model), effort.adaptive(upTo: isWritten ? size.runCount : size.comparisons))

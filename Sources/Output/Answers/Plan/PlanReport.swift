@@ -1,6 +1,7 @@
 import Advice
 import Assessment
 import Availability
+import Capacity
 import ModelFile
 import RedisCluster
 import Rollouts
@@ -69,7 +70,9 @@ struct PlanReport {
 
     var summary: PlanSummary {
         var summary = PlanSummary()
-        (summary.goal, summary.left) = (conditions, plan.left.map(leftover) + placesLeft)
+        (summary.goal, summary.left) = (
+            conditions, capacityLeft + plan.left.filter { !$0.deficit.isOfCapacity }.map(leftover) + placesLeft
+        )
         summary.meetsGoal = summary.left.isEmpty
         summary.notes = plan.inapplicable.map {
             "--with \($0.traits.id) does not apply: the cluster has it, or can't take it."
@@ -109,6 +112,21 @@ struct PlanReport {
         return .init(
             id: left.deficit.id, status: left.deficit.status, finding: text.clause(left.deficit),
             reason: reason)
+    }
+
+    /// An exceeded limit is left over for every event, and is listed once.
+    private var capacityLeft: [PlanSummary.Leftover] {
+        guard let left = plan.left.first(where: \.deficit.isOfCapacity), let overload = plan.after.overload else {
+            return []
+        }
+        let reason =
+            overload.isAssumed
+            ? "Lower maxmemory, or state the workload." : "rehearse capacity lists the sizes that it needs."
+        return [
+            .init(
+                id: MissingEvidence.capacity.rawValue, status: left.deficit.status, finding: overload.clause,
+                reason: reason)
+        ]
     }
 
     /// The change that would help, although no patch can make it.

@@ -208,14 +208,16 @@ extension AdviceReport {
 
 extension AdviseResult {
     /// - Parameter arguments: the options of the plan, for the command that reproduces the result.
-    package static func answer(_ options: StudyOptions, plan request: PlanRequest, arguments: [String] = []) throws
+    package static func answer(
+        _ options: StudyOptions, plan request: PlanRequest, risks: Gate = Gate(), arguments: [String] = []
+    ) throws
         -> Answer<Self>
     {
         let loaded = try options.input.loadForSimulation()
         let options = options.withDefaultRuns(to: loaded.model)
         let reader = options.input.patchReader(of: loaded)
         let (study, today) = options.study(total: nil) { effort in
-            let today = Assessment(ClusterState(loaded.modelWithWorkload), effort)
+            let today = Assessment(ClusterState(risks.declared(for: loaded.model)), effort)
             return (AdviceStudy(Planner(today, goal: request.goal, reader: reader)), today)
         }
         let plan = study.plan.map { PlanReport(plan: $0, today: today, reader: reader, conditions: request.conditions) }

@@ -22,7 +22,9 @@ struct CapacityDashboard {
 
     /// The earliest first. Limits without a date keep their order, which is by workload.
     private var limits: [CapacityLimit] {
-        result.limits.filter { $0.exceeded || $0.factor != nil }.sorted { monthsLeft($0) < monthsLeft($1) }
+        result.limits.filter { $0.kind != .eviction && ($0.exceeded || $0.factor != nil) }.sorted {
+            monthsLeft($0) < monthsLeft($1)
+        }
     }
 
     private func monthsLeft(_ limit: CapacityLimit) -> Double { limit.exceeded ? 0 : limit.months ?? .infinity }

@@ -58,7 +58,9 @@ struct OverviewDashboard {
                 marks: [.bar(1 / (limit.factor ?? .infinity))])
         }
         let note = "Each bar is today's workload as a part of the workload that reaches the limit."
-        return cluster.loadNotes.map { Markup.text("p", $0) } + [BarChart(rows: rows, note: note, end: 1).markup]
+        return ([cluster.cache].compactMap(\.self) + cluster.loadNotes).map { Markup.text("p", $0) } + [
+            BarChart(rows: rows, note: note, end: 1).markup
+        ]
     }
 
     private var method: [String] {

@@ -86,7 +86,9 @@ extension ClusterOverview {
         guard let growth else {
             return Note(status: .unknown, text: "capacity: the number of keys is unknown; add --set demand.keys=2M")
         }
-        return Note(status: growth.status, text: "capacity: the first limit is the \(growth.what), \(growth.distance)")
+        let caveat = growth.enforced == false ? "; it is not enforced" : ""
+        return Note(
+            status: growth.status, text: "capacity: the first limit is the \(growth.what), \(growth.distance)\(caveat)")
     }
 
     /// The workload up to which the events are survived.

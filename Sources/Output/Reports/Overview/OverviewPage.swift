@@ -43,7 +43,7 @@ extension OverviewResult: Reportable {
             + cluster.sharedNotes.map { "Note on \($0)." }
             + [
                 cluster.yearNote.map { "In a year: \($0)" }, cluster.slo.map { "The SLO of \($0.sentence)" },
-                cluster.applicationNote, cluster.problemNote,
+                cluster.cache, cluster.applicationNote, cluster.problemNote,
             ].compactMap(\.self)
         let method = [cluster.assumptionNote?.text, cluster.methodNote].compactMap(\.self)
         let table = Report.Block.table(

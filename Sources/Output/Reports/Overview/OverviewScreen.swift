@@ -71,7 +71,8 @@ package struct OverviewScreen {
         let clients = cluster.applicationNote.map { labelled(StyledLine("APP", .strong), $0) }
         let problems = cluster.problemNote.map { labelled(StyledLine("CHECK", .warning), $0) }
         let load = cluster.loadNotes.flatMap { labelled(StyledLine("LOAD", .strong), $0) }
-        return [problems, load, year, objective, clients].flatMap { $0 ?? [] }
+        let cache = cluster.cache.map { labelled(StyledLine("CACHE", .strong), $0) }
+        return [problems, cache, load, year, objective, clients].flatMap { $0 ?? [] }
     }
 
     private var fixes: [StyledLine] {

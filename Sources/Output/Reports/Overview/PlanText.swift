@@ -18,7 +18,8 @@ extension PlanSummary {
     var remarks: [String] {
         let leftovers = left.enumerated().map { index, point in
             let isRepeated = index > 0 && left[index - 1].reason == point.reason
-            let acceptance = point.id == "availability" ? "" : " To accept the risk: --accept \(point.id)"
+            let acceptance =
+                ["availability", "capacity"].contains(point.id) ? "" : " To accept the risk: --accept \(point.id)"
             let reason = isRepeated ? ", for the same reason." : ". \(point.reason)"
             return "Left (\(point.status.label)): \(point.finding)\(reason)\(acceptance)"
         }

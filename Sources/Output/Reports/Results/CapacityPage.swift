@@ -25,11 +25,14 @@ struct CapacityPage {
         report.opening = [Report.Section(report.title, [.paragraph(verdict), .paragraph(demand)])]
         let sizes = SizeSections(result: result)
         let events = BreakingPointSection(result.breakingPoints).section(withChart: room == .file)
+        let cacheLines = (result.cache?.sentences ?? []).filter { !result.verdict.contains($0) }
+        let cache = Report.Section("The cache", cacheLines.isEmpty ? [] : [.list(cacheLines)])
         let notes = Report.Section("Notes", (result.notes ?? []).map { .paragraph($0) })
         guard room != .narrow else {
             // Results of earlier releases have no sizes, and show their nearest limits instead.
-            report.sections = [events, sizes.table, sizes.cures, notes, result.sizes == nil ? reached : unsolved].filter
-            {
+            report.sections = [
+                cache, events, sizes.table, sizes.cures, notes, result.sizes == nil ? reached : unsolved,
+            ].filter {
                 !$0.isEmpty
             }
             if result.sizes != nil { report.change = [] }
@@ -39,7 +42,8 @@ struct CapacityPage {
             return report
         }
         let answer =
-            [events, sizes.table, sizes.cures, notes, unsolved] + (room == .file ? [sizes.trends] : []) + sizes.losses
+            [cache, events, sizes.table, sizes.cures, notes, unsolved] + (room == .file ? [sizes.trends] : [])
+            + sizes.losses
         let details = [reached, memory, largest, workers, files, answers, network, fit, checks]
         report.sections = (answer + details).filter { !$0.isEmpty }
         report.showsAssumptions = true
@@ -89,10 +93,11 @@ struct CapacityPage {
             }
             let name = limit.subject + (limit.kind == .agreed ? " *" : "")
             let use = [limit.use, limit.capacity].map { CapacityPage.amount($0?.value, limit.unit) }
-            let factor = isExceeded ? "exceeded" : Phrase.factor(limit.factor ?? .infinity)
+            let beyond = limit.kind == .eviction ? "evicts" : "exceeded"
+            let factor = isExceeded ? beyond : Phrase.factor(limit.factor ?? .infinity)
             guard room != .narrow else { return [name] + use + [factor, when(limit)] }
             return [name] + use + [
-                isExceeded ? "exceeded" : Phrase.use((limit.headroomPercent ?? .infinity) / 100),
+                isExceeded ? beyond : Phrase.use((limit.headroomPercent ?? .infinity) / 100),
                 Phrase.factor(limit.factor ?? .infinity) + (interval ?? ""), load(at: limit), when(limit),
             ]
         }

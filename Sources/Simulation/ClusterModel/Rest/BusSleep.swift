@@ -29,7 +29,7 @@ struct BusSleep {
 
 extension ClusterSimulation {
     /// Pings could fail by themselves if servers are slow, and an AOF on slow storage is flushed in every tick.
-    var canSleep: Bool { costs.isPrompt && cronPeriods.cluster == 1 && !storage.appends }
+    var canSleep: Bool { costs.isPrompt && cronPeriods.cluster == 1 && !storage.appendsSlowly }
 
     /// Call before anything that a server could notice: it wakes the bus, and keeps it awake for a while.
     @inline(__always)
@@ -88,6 +88,7 @@ extension ClusterSimulation {
     private func isAtRest(_ p: Int) -> Bool {
         nodes[p].isAtRest && (nodes[p].todo.isEmpty || isLoadingRDB(p)) && !processes[p].shutdownRequested
             && max(processes[p].busyUntil, processes[p].stalledUntil) <= now + Self.longWait
+            && !storage.mayDelayAppend(p, at: now)
     }
 
     /// - Parameter time: the instant to which the servers' pong times refer.

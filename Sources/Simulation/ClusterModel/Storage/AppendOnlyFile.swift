@@ -66,6 +66,13 @@ extension Storage {
     @inline(__always)
     func isWritePostponed(_ p: Int) -> Bool { logs[p].postponedUntil != 0 }
 
+    /// An outage or its backlog may hold up the next flush.
+    func mayDelayAppend(_ p: Int, at time: Int64) -> Bool {
+        appends
+            && (logs[p].fsyncEnds > time + Self.second / 2
+                || server.outages.contains { $0.hits[p] && time < $0.resumes })
+    }
+
     /// flushAppendOnlyFile, at the end of a loop iteration and, for a postponed write, in serverCron.
     ///
     /// - Parameter isWritten: whether the server receives writes, from clients or from its master.

@@ -17,6 +17,9 @@ struct Storage {
     /// True if the AOF grows while the cluster runs and its fsyncs can take long enough to matter: on NFS, and wherever
     /// the main thread waits for each of them.
     let appends: Bool
+    /// The main thread may wait for the AOF even without an outage: for each fsync, or for one in the background that
+    /// takes a second or more, if that happens more than once in a million times.
+    let appendsSlowly: Bool
     let appendFsync: RedisConf.AppendFsync
     /// Writes per second.
     let load: Double
@@ -57,6 +60,11 @@ struct Storage {
         server = NFSServer(settings: model.environment.nfs)
         disk = model.environment.disk
         let count = model.shape.nodes
+        let nfs = model.environment.nfs
+        let queue = Double(count) * (nfs.commit.mean + bytesPerNanosecond * 1e9 * NFSServer.nanosecondsPerByte)
+        let roundTrips = 2 + bytesPerNanosecond * 1e9 / Double(NFSServer.windowBytes)
+        let slowest = nfs.commit.quantile(1 - 1e-6) + roundTrips * (nfs.rtt.quantile(1 - 1e-6) + nfs.service.mean)
+        appendsSlowly = appends && (appendFsync == .always || queue + slowest >= 1e9)
         nodesConf = Array(repeating: SavedConfig(), count: count)
         volumes = Array(repeating: Volume(), count: count)
         logs = Array(repeating: AppendOnlyFile(), count: count)

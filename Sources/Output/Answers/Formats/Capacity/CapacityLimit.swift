@@ -4,6 +4,8 @@ package struct CapacityLimit: Codable, Sendable {
         case hard
         /// A limit that is not enforced.
         case agreed
+        /// A limit at which a cache evicts keys.
+        case eviction
     }
 
     package enum Unit: String, CaseIterable, Codable, Sendable { case bytes, bytesPerSecond, share, seconds }
@@ -14,7 +16,7 @@ package struct CapacityLimit: Codable, Sendable {
     package var subject: String
     /// The effect of exceeding the limit.
     package var consequence: String
-    /// `hard`, or `agreed` if nothing enforces the limit.
+    /// `hard`; `agreed` if nothing enforces the limit; or `eviction` if a cache evicts keys there.
     package var kind: Kind
     /// The unit of `use` and `capacity`. A `share` is a fraction.
     package var unit: Unit

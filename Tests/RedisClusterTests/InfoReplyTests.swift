@@ -1,4 +1,4 @@
-import RedisClient
+import RedisCluster
 import Testing
 
 struct InfoReplyTests {

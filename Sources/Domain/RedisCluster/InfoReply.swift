@@ -6,6 +6,8 @@ package struct InfoReply: Sendable {
 
     package init(_ text: String) { self.init(bytes: Array(text.utf8)) }
 
+    package init(fields: [String: String]) { (values, length) = (fields, 0) }
+
     /// - Parameter wanted: the fields to keep; nil keeps all.
     package init(bytes: [UInt8], keeping wanted: Set<String>? = nil) {
         length = bytes.count

@@ -1,11 +1,11 @@
 import ModelFile
-import RedisClient
+import RedisCluster
 import SystemModel
 
 /// The time that requests take on the masters' threads, from INFO commandstats. Slow commands are kept apart, because a
 /// mean over all commands hides the wait that they cause.
 struct CommandTimes {
-    let masters: [ServerReading]
+    let masters: [ServerSample]
 
     /// From this mean time in µs, a command takes several times as long as the network I/O of a request.
     private static let slowMicroseconds = 50.0
@@ -42,12 +42,10 @@ struct CommandTimes {
         draft.setMeasured("server.requestTime", \.server.requestTime, max(0, otherSeconds / calls), .seconds)
     }
 
-    private func slowCommands(of master: ServerReading, among requests: Double) -> [Demand.SlowCommand] {
+    private func slowCommands(of master: ServerSample, among requests: Double) -> [Demand.SlowCommand] {
         guard requests > 0 else { return [] }
-        let (before, after) = (master.before.commands, master.after.commands)
-        return after.sorted { $0.key < $1.key }.compactMap { name, total in
-            let calls = total.calls - (before[name]?.calls ?? 0)
-            let microseconds = total.microseconds - (before[name]?.microseconds ?? 0)
+        return master.commands.sorted { $0.key < $1.key }.compactMap { name, total in
+            let (calls, microseconds) = total
             guard calls > 0, microseconds >= calls * Self.slowMicroseconds, !Self.ignored.contains(name) else {
                 return nil
             }

@@ -29,6 +29,16 @@ enum CommandNames {
         zpopmin zrangestore zrem zremrangebylex zremrangebyrank zremrangebyscore zunionstore
         """)
 
+    /// Commands without keys of their own. Any command in none of the three sets is newer, or belongs to a module.
+    static let others = names(
+        """
+        acl asking auth bgrewriteaof bgsave client cluster command commandlog config dbsize debug discard
+        echo eval eval_ro evalsha evalsha_ro exec fcall fcall_ro function hello info lastsave latency
+        module monitor multi ping psubscribe psync publish pubsub punsubscribe quit readonly readwrite
+        replconf reset role save script select slowlog spublish ssubscribe subscribe sunsubscribe sync
+        time unsubscribe unwatch wait waitaof watch
+        """)
+
     private static func names(_ text: String) -> Set<String> {
         Set(text.split(whereSeparator: \.isWhitespace).map(String.init))
     }

@@ -10,11 +10,10 @@ struct DemandDraft {
     /// - Parameter source: the default source, for numbers that name no other.
     init(_ base: Demand, source: String) {
         demand = base
+        // These belong to an earlier measurement, and a new one sets them only if they apply.
+        (demand.shards, demand.unexplained) = ([], 0)
         self.source = source
     }
-
-    /// The fraction of keys that expire, as known so far.
-    var expiring: Double { demand.expiring }
 
     /// Whether the user has set one of these paths, or a path below them.
     func isSet(_ paths: String...) -> Bool {

@@ -1,0 +1,43 @@
+package import SystemModel
+
+/// The behaviour of the largest shard of a cluster that evicts keys.
+package struct CacheForecast: Sendable {
+    /// The keys that a full server holds.
+    package let keysWhenFull: Double
+    package let isFull: Bool
+    /// The mean seconds from a key's creation until it is evicted or expires; nil if the rate of new keys is unknown.
+    ///
+    /// By Little's law this is the keys held divided by the new keys per second, whichever keys the policy picks.
+    package let lifetime: Double?
+    /// The most resident bytes of a full server, and the state in which it needs them.
+    package let peakWhenFull: MemoryStack
+    /// The hard limit of a server or its volume that a full cache exceeds; nil if there is none.
+    package let violationWhenFull: LimitUse?
+
+    /// Nil if the servers never evict.
+    package init?(_ model: CapacityModel, at amounts: Demand) {
+        guard let capacity = model.keysOfFullCache, let fraction = model.shardShares.max(), fraction > 0 else {
+            return nil
+        }
+        let master = model.busiestMaster(amounts)
+        let full = amounts.holding(keys: capacity / fraction * 1.001)
+        guard let peak = model.uses(full).map(\.largest).max(by: { $0.resident < $1.resident }),
+            master.lastingKeys < capacity
+        else { return nil }
+        (keysWhenFull, isFull, peakWhenFull) = (capacity, master.wantedKeys >= capacity, peak)
+        violationWhenFull = (model.limits(full, .server) + model.limits(full, .storage)).worstViolation
+
+        let expiring = amounts.wantedKeys - amounts.keys.value * (1 - amounts.expiring)
+        let timeToLive = amounts.expiring > 0 ? amounts.lifetime : nil
+        let newKeys = amounts.newKeys.value > 0 ? amounts.newKeys.value : timeToLive.map { expiring / $0 } ?? 0
+        lifetime =
+            newKeys > 0 ? min(timeToLive ?? .infinity, (capacity - master.lastingKeys) / (newKeys * fraction)) : nil
+    }
+}
+
+extension CapacityModel {
+    /// Eviction keeps these servers at their `maxmemory`.
+    func evictsEnough(_ uses: [ServerUse]) -> Bool {
+        keysOfFullCache.map { uses.largest(\.lastingKeys) <= $0 } ?? false
+    }
+}

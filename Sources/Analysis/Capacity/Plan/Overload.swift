@@ -1,0 +1,22 @@
+package import SystemModel
+
+/// A hard limit that a cluster's workload exceeds. With one, no event counts as survived.
+package struct Overload: Sendable, Equatable {
+    package let limit: LimitUse
+    /// The size of the dataset is unknown, and the limit is exceeded with as much data as `maxmemory` allows.
+    package let isAssumed: Bool
+
+    /// The cluster fails, and is not merely in doubt.
+    package var isCertain: Bool { limit.isFatal && !isAssumed }
+
+    /// Nil if the workload fits, or if the model has none.
+    package init?(_ model: SystemModel) {
+        guard let workload = model.workload else { return nil }
+        let limits =
+            workload.isSizeKnown
+            ? CapacityModel(model)?.limits(workload.demand)
+            : WorkloadModel(model).flatMap { $0.fullest.map($0.limitsOfAssumedDataset) }
+        guard let worst = limits?.worstViolation else { return nil }
+        (limit, isAssumed) = (worst, !workload.isSizeKnown)
+    }
+}

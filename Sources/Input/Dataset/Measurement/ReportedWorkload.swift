@@ -1,0 +1,35 @@
+import ModelFile
+import RedisCluster
+import SystemModel
+
+extension WorkloadMeasurement {
+    /// Measures saved reports. Of several INFO replies with the same `run_id`, the first and the last give the rates.
+    init(_ reports: [ServerReport], of model: SystemModel) {
+        var series: [[ServerReport]] = []
+        var indices: [String: Int] = [:]
+        for report in reports where !report.info.isEmpty && report.info["loading"] != "1" {
+            let index = report.info["run_id"].flatMap { indices[$0] } ?? series.count
+            if index == series.count { series.append([]) }
+            if let id = report.info["run_id"] { indices[id] = index }
+            series[index].append(report)
+        }
+        let shardCount = (0..<model.shape.masters).count { model.initialState.part(ofMaster: $0) != nil }
+        self.init(
+            series.compactMap(ServerSample.init), shardCount: shardCount, version: model.engine.version,
+            source: "INFO of the servers")
+        isBrief = true
+    }
+}
+
+extension ServerSample {
+    /// Nil for a server that holds no shard, and for pasted sections that don't show the keys.
+    fileprivate init?(_ reports: [ServerReport]) {
+        let replies = reports.flatMap { [$0.earlierInfo, $0.info] }.filter { !$0.isEmpty }.map(InfoReply.init(fields:))
+        let ordered = replies.sorted { $0.amount("uptime_in_seconds") ?? 0 < $1.amount("uptime_in_seconds") ?? 0 }
+        guard let first = ordered.first, let last = ordered.last, let report = reports.last else { return nil }
+        self.init(before: first, after: last, isMaster: last["role"] == "master")
+        firstSlot = report.node?.slots.map(\.lowerBound).min()
+        let isEmptyShard = isMaster && report.isDocument && report.node?.slots.isEmpty != true
+        guard keyCount > 0 || isEmptyShard else { return nil }
+    }
+}

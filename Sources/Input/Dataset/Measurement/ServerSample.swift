@@ -1,0 +1,78 @@
+package import RedisCluster
+
+/// One or two replies of a server to INFO, and some of its keys.
+package struct ServerSample: Sendable {
+    let after: InfoReply
+    /// Seconds between the two replies; 0 if there is only one.
+    let seconds: Double
+    let isMaster: Bool
+    let databases: [InfoReply.Database]
+    /// The calls and total time in µs of each command between the two replies.
+    let commands: [String: (calls: Double, microseconds: Double)]
+    package var keys: [SampledKey] = []
+    /// Whether it uses the allocator bundled with Redis; nil if unknown.
+    package var hasBundledAllocator: Bool?
+    /// The lowest slot that it owns; nil if unknown.
+    package var firstSlot: Int?
+    private let before: InfoReply
+
+    /// - Parameter seconds: the time between the replies, for a server that does not report its own clock.
+    package init(before: InfoReply, after: InfoReply, seconds: Double? = nil, isMaster: Bool) {
+        func elapsed(_ clock: String) -> Double? { Self.increase(of: clock, from: before, to: after) }
+        let window = elapsed("server_time_usec").map { $0 / 1e6 } ?? seconds ?? elapsed("uptime_in_seconds") ?? 0
+        // A restart resets the counters.
+        self.seconds = window >= 0.5 && before["run_id"] == after["run_id"] ? window : 0
+        (self.before, self.after, self.isMaster, databases) = (before, after, isMaster, after.databases)
+        let earlier = before.commands
+        commands = (self.seconds > 0 ? after.commands : [:]).reduce(into: [:]) { commands, total in
+            let start = earlier[total.key] ?? (0, 0)
+            commands[total.key] = (
+                max(0, total.value.calls - start.calls), max(0, total.value.microseconds - start.microseconds)
+            )
+        }
+    }
+
+    private static func increase(of name: String, from before: InfoReply, to after: InfoReply) -> Double? {
+        guard let first = before.amount(name), let last = after.amount(name), last >= first else { return nil }
+        return last - first
+    }
+
+    /// A field's increase per second.
+    func rate(_ name: String) -> Double? {
+        seconds > 0 ? Self.increase(of: name, from: before, to: after).map { $0 / seconds } : nil
+    }
+
+    /// The calls and total time in µs of the given commands between the two replies.
+    func calls(of names: Set<String>) -> (calls: Double, microseconds: Double) {
+        // These are whole numbers, so the order of the sum does not matter.
+        commands.filter { names.contains($0.key) }.values.reduce((0, 0)) { ($0.0 + $1.calls, $0.1 + $1.microseconds) }
+    }
+
+    var keyCount: Double { databases.reduce(0) { $0 + $1.keys } }
+    var expiringCount: Double { databases.reduce(0) { $0 + $1.expires } }
+
+    /// The keys that are created per second, apart from those that clients delete again.
+    var newKeys: Double {
+        guard seconds > 0 else { return 0 }
+        let growth = (keyCount - before.databases.reduce(0) { $0 + $1.keys }) / seconds
+        return max(0, growth + (rate("evicted_keys") ?? 0) + (rate("expired_keys") ?? 0))
+    }
+
+    /// Client bytes per second in and out, excluding replication (networking.c). Before 7.0 replication has no separate
+    /// counter, so the offset is used.
+    var traffic: (received: Double, sent: Double)? {
+        guard let received = rate("total_net_input_bytes"), let sent = rate("total_net_output_bytes") else {
+            return nil
+        }
+        let stream = rate("master_repl_offset") ?? 0
+        let copied = isMaster ? stream * (after.amount("connected_slaves") ?? 0) : 0
+        let ofReplication = (
+            received: rate("total_net_repl_input_bytes") ?? (isMaster ? 0 : stream),
+            sent: rate("total_net_repl_output_bytes") ?? copied
+        )
+        // Exclude the first of this reading's own two replies.
+        let own = Double(before.length) / seconds
+        return (max(0, received - ofReplication.received), max(0, sent - ofReplication.sent - own))
+    }
+
+}

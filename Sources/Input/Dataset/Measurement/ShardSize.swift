@@ -1,0 +1,61 @@
+import Capacity
+import RedisCluster
+import SystemModel
+
+/// The bytes of one server's data. They come from its `used_memory`, and a sample of keys only refines the snapshot.
+struct ShardSize {
+    let keys: Double
+    /// The memory of the keys, without buffers, scripts and the empty server.
+    let memory: Double
+    let snapshot: Double
+    /// The memory that the sample does not explain, which counts in full in the snapshot.
+    let unexplained: Double
+
+    /// In a smaller server, much of the memory belongs to histograms, scripts and tables that it allocates after its
+    /// start. These were about 0.2 MB on Redis 7.0.15.
+    static let smallestMeasurable: Double = 2e6
+
+    /// - Parameter shards: the number of shards in the cluster.
+    init(_ server: ServerSample, among shards: Int, values: SampledValues) {
+        keys = server.keyCount
+        memory =
+            keys > 0 ? max(0, Self.keyspaceBytes(server.after) - Self.slotTables(server, shards, values.layout)) : 0
+        let expiries = SnapshotBytes.expiry * server.expiringCount
+        guard !server.keys.isEmpty else {
+            // Each key has at least an object header and a table entry, which are not saved.
+            (snapshot, unexplained) = (max(memory / 4, memory - 32 * keys), memory)
+            return
+        }
+        let scale = keys / Double(server.keys.count)
+        // MEMORY USAGE leaves out the buckets of the tables, and the entries of expiry times.
+        let sampled = scale * server.keys.reduce(0) { $0 + $1.bytes }
+        let tables = 32 * keys + 48 * server.expiringCount
+        let saved = scale * server.keys.reduce(0) { $0 + (values.snapshotBytes(of: $1) ?? $1.bytes) }
+        guard memory >= Self.smallestMeasurable, sampled > 0 else {
+            (snapshot, unexplained) = (saved + expiries, 0)
+            return
+        }
+        // A sample that has hit a big key overstates the shard, and one that has missed it understates it.
+        let (correction, missed) = (min(1, memory / sampled), max(0, memory - sampled - tables))
+        let opaque = scale * server.keys.reduce(0) { $0 + (SampledValues.isOpaque($1) ? $1.bytes : 0) }
+        (snapshot, unexplained) = (saved * correction + missed + expiries, opaque * correction + missed)
+    }
+
+    private static func keyspaceBytes(_ info: InfoReply) -> Double {
+        func sum(_ names: String...) -> Double { names.compactMap(info.amount).reduce(0, +) }
+        let buffers = sum(
+            "mem_clients_slaves", "mem_aof_buffer", "mem_replica_full_sync_buffer", "mem_cluster_slot_import",
+            "mem_cluster_slot_export")
+        return sum("used_memory") - (info["mem_clients_slaves"] == nil ? sum("mem_not_counted_for_evict") : buffers)
+            - sum(
+                "used_memory_startup", "mem_clients_normal", "mem_replication_backlog", "mem_cluster_links",
+                "used_memory_scripts")
+    }
+
+    /// The per-slot overhead, which does not grow with more keys. Each database has its own tables.
+    private static func slotTables(_ server: ServerSample, _ shards: Int, _ layout: StorageLayout) -> Double {
+        guard server.after["cluster_enabled"] == "1" else { return 0 }
+        let (tables, slots) = (SlotTables(layout, .bundled), Double(SlotLayout.slotCount) / Double(max(1, shards)))
+        return server.databases.reduce(0) { $0 + tables.bytes(keys: $1.keys, expiring: $1.expires, slots: slots) }
+    }
+}

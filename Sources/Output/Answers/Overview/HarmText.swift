@@ -1,0 +1,33 @@
+import Assessment
+import Capacity
+import RedisCluster
+import Statistics
+import Survival
+import SystemModel
+
+extension FaultResult {
+    /// A harm of this result as a clause, with its cause or its extent.
+    func clause(for harm: Harm, in model: SystemModel) -> String {
+        switch harm {
+        case .resyncFails: resyncFailure?.words ?? harm.words
+        case .doesNotFit: Overload(model)?.verdict ?? harm.words
+        case .keysLost: lostKeysClause(in: model)
+        default: harm.words
+        }
+    }
+
+    /// The most keys that a run loses.
+    func lostKeysClause(in model: SystemModel) -> String {
+        guard aftermath.withoutKeys.value > 0 else { return Harm.keysLost.words }
+        if emptiedShards == 0 { return "recently written keys are lost" }
+        let shards = (0..<model.shape.masters).count { model.initialState.part(ofMaster: $0) != nil }
+        return emptiedShards >= shards ? "all keys are lost" : "keys are lost (\(emptiedShards) of \(shards) shards)"
+    }
+}
+
+extension SystemModel {
+    /// It evicts any key and saves none, so its owner may well accept lost keys.
+    var looksLikeCache: Bool {
+        workload?.directives.maxMemoryPolicy.hasPrefix("allkeys") == true && !conf.appendOnly && !conf.savePoints
+    }
+}
