@@ -71,6 +71,17 @@ struct OperatorReleaseTests {
         #expect(vouched.verdict(of: deletion, simulated: .failed(.tooSlow)) == .fails(.tooSlow))
     }
 
+    @Test(arguments: [true, false])
+    func aLimitThatNeedsNoHandoverNeedsNoVersion(isRedis: Bool) throws {
+        let resource =
+            isRedis
+            ? Resource.redisCluster(Resource.storage)
+            : Resource.valkeyCluster(["persistence: {size: 1Gi}", "config: {appendonly: 'yes'}"])
+        let assessment = Assessment(ClusterState(try Resource.model(resource).read().model), .forTests)
+        #expect(try assessment.judgeForAnyOperator(.deletePod, within: 300e9).verdict.isSurvival)
+        #expect(try assessment.judgeForAnyOperator(.deletePod, within: 1e9).verdict.needs == [.clusterOperator])
+    }
+
     @Test func theProbeLogsInAndHasNoStandIn() throws {
         let fixes = try WrittenFixes(
             .dataBeforeNext,
