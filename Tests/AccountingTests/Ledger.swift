@@ -11,6 +11,8 @@ struct Ledger {
     var image = "redis:7.4.2"
     /// Fields of the server's container, in YAML's flow style.
     var container: [String] = []
+    /// A field of the pod's spec.
+    var pod = ""
     var command: String?
     var sidecar: String?
     var objects: [String] = []
@@ -50,6 +52,7 @@ struct Ledger {
                   affinity: {podAntiAffinity: {requiredDuringSchedulingIgnoredDuringExecution: [
                     {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: ledger}}}]}}
                   volumes: [{name: conf, configMap: {name: ledger}}]
+                  \(pod)
                   containers:
                     - {name: server, image: "\(image)", \(fields.joined(separator: ", ")),
                        volumeMounts: [{name: conf, mountPath: \(folder)}, {name: data, mountPath: /data}]}

@@ -7,6 +7,7 @@ extension ClusterState {
     ///   zones unless the simulation finds something worse.
     package func verdict(of fault: Fault, simulated: SimulatedResult? = nil) -> Verdict {
         if isDownAlready { return .fails(.downAlready) }
+        if model.defect == .noStart || model.defect == .noCreation { return .fails(.noRecovery) }
         if mayBeSavedByTakeover(fault) {
             if case .failed(let harm) = simulated, [.tooSlow, .keysLost, .resyncFails, .doesNotFit].contains(harm) {
                 return .fails(harm)
@@ -40,6 +41,7 @@ extension ClusterState {
     /// The verdict for a kind of fault that can't happen to this cluster as the input describes it.
     private func verdictWithoutFaults(of kind: FaultKind) -> Verdict {
         if isDownAlready { return .fails(.downAlready) }
+        if model.defect?.separatesServers == true { return .fails(.noRecovery) }
         if kind == .storageStall, kubernetes?.hasUnknownStorage == true { return .undecided(needs: [.storage]) }
         // No worker can take a pod, so it is unknown where they run, if they run at all.
         if kubernetes != nil, kind.dependsOnPlacement, occupiedWorkers.isEmpty || !knowsPlacement {

@@ -10,6 +10,10 @@ package struct ClientCall {
     package private(set) var trustsServer = false
     private(set) var password: String?
     package private(set) var asksForPassword = false
+    /// Only the pod knows the value of `-u`, which may have a password.
+    package private(set) var hasUnknownURI = false
+    /// It joins the password to its option, as in `--pass=VALUE`. redis-cli refuses that.
+    package private(set) var hasJoinedPassword = false
     package private(set) var usesTLS = false
     /// The arguments after `--cluster`: `create HOST:PORT...`.
     package private(set) var manager: [String] = []
@@ -80,6 +84,7 @@ package struct ClientCall {
         case "-u":
             // redis://USER:PASSWORD@HOST:PORT
             let address = rest.popFirst() ?? ""
+            hasUnknownURI = address.hasPrefix("$")
             usesTLS = usesTLS || address.hasPrefix("rediss:")
             let parts = address.split(separator: "//").last?.split(separator: "@") ?? []
             if parts.count > 1 {
@@ -98,6 +103,7 @@ package struct ClientCall {
         case "--cluster-master-id", "--cluster-primary-id", "--master-id":
             masterID = rest.popFirst()
             addsReplica = true
+        case _ where ["-a", "--pass=", "--password="].contains(where: option.hasPrefix): hasJoinedPassword = true
         default: if Self.optionsWithValue.contains(option) { rest = rest.dropFirst() }
         }
     }

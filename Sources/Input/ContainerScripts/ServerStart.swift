@@ -88,8 +88,7 @@ package struct ServerStartReader {
         files.startsEmpty = startsEmpty
         let words = (container.command + container.arguments).map(variables.substituted)
         guard let first = words.first else { return ServerStart(unseen: "the image's own command") }
-        // The entrypoint of the official images puts redis-server before arguments that begin with a file or an option.
-        if container.command.isEmpty, first.hasPrefix("-") || first.hasSuffix(".conf") {
+        if Self.impliesServer(container, words) {
             var start = Self.server(words, pid1Shell: nil)
             start.hasShell = false
             return start
@@ -116,6 +115,11 @@ package struct ServerStartReader {
         return start
     }
 
+    /// The entrypoint of the official images puts redis-server before arguments that begin with a file or an option.
+    static func impliesServer(_ container: Container, _ words: [String]) -> Bool {
+        container.command.isEmpty && words.prefix(1).contains { $0.hasPrefix("-") || $0.hasSuffix(".conf") }
+    }
+
     /// Whether a command keeps running, such as `tail -f /dev/null` or `sleep infinity`.
     private static func lasts(_ command: ShellRun.Command) -> Bool {
         switch command.name {
@@ -127,7 +131,7 @@ package struct ServerStartReader {
     }
 
     /// The index of the server's name in a command that starts it.
-    private static func server(in command: ShellRun.Command) -> Int? {
+    static func server(in command: ShellRun.Command) -> Int? {
         others.contains(command.name) ? nil : command.words.firstIndex(where: ServerStart.isServer)
     }
 
@@ -164,6 +168,15 @@ struct ShellCall {
     private(set) var script: String?
     private(set) var file: String?
     private(set) var arguments: [String] = []
+    /// `-e` or `+e`; nil if it has neither.
+    private(set) var exitsOnError: Bool?
+    /// The same for `-u`.
+    private(set) var exitsOnUnset: Bool?
+
+    init(shebangOf script: String) {
+        let words = ShellText.split(script.hasPrefix("#!") ? String(script.prefix { $0 != "\n" }) : "")
+        self.init(Array(words.drop { Shell($0, image: "") == nil }))
+    }
 
     init(_ words: [String]) {
         var rest = words.dropFirst()
@@ -173,6 +186,8 @@ struct ShellCall {
             if word == "--" { break }
             guard !word.hasPrefix("--") else { continue }
             if word.contains("c") { isCommand = true }
+            if word.contains("e") || word.hasSuffix("o") && rest.first == "errexit" { exitsOnError = word.first == "-" }
+            if word.contains("u") || word.hasSuffix("o") && rest.first == "nounset" { exitsOnUnset = word.first == "-" }
             // `-o pipefail`
             if word.hasSuffix("o") || word.hasSuffix("O") { rest = rest.dropFirst() }
         }

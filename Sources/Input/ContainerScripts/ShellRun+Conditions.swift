@@ -10,7 +10,8 @@ extension ShellRun {
         var ways = BranchMerger(process)
         for arm in arms {
             asksForReplica = false
-            let exitStatus = ways.areOpen ? conditionally { $0.run(arm.condition) } : inside { $0.run(arm.condition) }
+            let test = { (run: inout Self) in run.testing { $0.run(arm.condition) } }
+            let exitStatus = ways.areOpen ? conditionally(test) : inside(test)
             guard canContinue() else { return exitStatus }
             switch exitStatus {
             case .failure: continue
@@ -110,7 +111,7 @@ extension ShellRun {
         let mayLeave = ShellScript.leaves(body)
         for _ in 0..<Self.maxRounds {
             let commandsBefore = commands.count
-            let exitStatus = inside { $0.run(condition) }
+            let exitStatus = inside { $0.testing { $0.run(condition) } }
             guard canContinue() else { return .other }
             let canContinue = isUntil ? exitStatus.inverted : exitStatus
             if canContinue == .failure { return .success }

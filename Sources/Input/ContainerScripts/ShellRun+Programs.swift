@@ -34,6 +34,9 @@ extension ShellRun {
         }
         call.redirections = command.redirections.map { expanded($0) }
         call.isSilent = command.redirections.contains(.elsewhere)
+        for case .output(let file, _) in call.redirections where refuses([.file(file)], of: "a redirection") {
+            return .failure
+        }
         guard call.words.isEmpty else { return self.call(call) }
         for (name, value) in call.variables { assign(name, value) }
         if !call.redirections.isEmpty { emit(call) }
@@ -103,6 +106,7 @@ extension ShellRun {
         if let function = process.functions[first] { return run(function, call) }
         if let exitStatus = control(first, call) ?? state(first, call) { return exitStatus }
         if let rest = ShellRunners.rest(of: call.words) {
+            if ShellRunners.userSwitches.contains(Self.name(of: first)) { switchesUser = true }
             call.words = rest.words
             call.variables = rest.variables
             call.isExec = call.isExec || first == "exec"
@@ -160,6 +164,7 @@ extension ShellRun {
 
     mutating func control(_ name: String, _ call: Call) -> ExitStatus? {
         switch name {
+        case "exit" where call.arguments.first != "0": exitWithError(isCertain: !call.arguments.isEmpty)
         case "exit": leave(.process)
         case "return": leave(.function)
         case "break": leave(.loop)
@@ -186,6 +191,7 @@ extension ShellRun {
             let count = call.arguments.first.flatMap { Int($0) } ?? 1
             process.arguments = Array(process.arguments.dropFirst(max(0, count)))
         case "set":
+            process.apply(ShellCall(Array(call.words)))
             guard let end = call.arguments.firstIndex(of: "--") else { return .success }
             process.arguments = Array(call.words[(end + 1)...])
         case "read":
@@ -255,6 +261,9 @@ extension ShellRun {
         emit(call)
         show(call)
         let name = Self.name(of: call.words.first ?? "")
+        if refusals.obstacle != nil, refuses(FileWrite.all(by: name, Array(call.arguments)), of: name) {
+            return .failure
+        }
         if matchesNonMasterRole(name, call) { asksForReplica = true }
         switch name {
         case "true", ":": return .success
@@ -342,6 +351,8 @@ enum ShellRunners {
         "tini": (0, ["-e", "-p"]), "dumb-init": (0, []), "catatonit": (0, []), "docker-entrypoint.sh": (0, []),
         "runuser": (0, ["-u"]),
     ]
+
+    static let userSwitches: Set<String> = ["gosu", "su-exec", "setpriv", "runuser", "docker-entrypoint.sh"]
 
     /// The wrapped command; nil if the program is not a wrapper.
     static func rest(

@@ -4,25 +4,28 @@ extension ShellRun {
     mutating func lead(_ first: String, _ call: Call) -> ExitStatus? {
         if !context.isConditional, process.pod == nil, let denial = denial(of: first) {
             self.denial = self.denial ?? denial
+            refuse("\(denial.program) can't be run (\(denial.why))", path: nil, isCertain: true)
             return .failure
         }
         if let shell = Shell(first, image: image) {
             let line = ShellCall(Array(call.words))
             let name = ShellText.plain(line.file.map(path) ?? "")
             if let text = line.script ?? (line.file == nil ? input(of: call)?.text : nil) {
-                return start(ShellText.plain(text), shell, line.arguments, call, isFile: false)
+                return start(ShellText.plain(text), shell, line.arguments, call, isFile: false, options: line)
             }
             guard line.file != nil, let found = script(name) else { return nil }
-            return start(found.text, shell, line.arguments, call, isFile: true)
+            return start(found.text, shell, line.arguments, call, isFile: true, options: line)
         }
         if first.contains("/"), ShellText.isKnown(first), let found = script(ShellText.plain(path(first))) {
             let shell = Shell(interpreterOf: found.text, image: image)
-            return start(found.text, shell, Array(call.arguments), call, isFile: true)
+            let options = ShellCall(shebangOf: found.text)
+            return start(found.text, shell, Array(call.arguments), call, isFile: true, options: options)
         }
         switch Self.name(of: first) {
         case "kubectl", "oc": return runInPod(call)
         case "xargs": return runWithInput(call)
         case "su":
+            switchesUser = true
             guard let option = call.words.firstIndex(of: "-c"), option + 1 < call.words.endIndex else { return nil }
             return start(ShellText.plain(call.words[option + 1]), .dash, [], call, isFile: false)
         default: return nil
@@ -56,7 +59,7 @@ extension ShellRun {
     }
 
     mutating func start(
-        _ text: String, _ shell: Shell, _ arguments: [String], _ call: Call, isFile: Bool
+        _ text: String, _ shell: Shell, _ arguments: [String], _ call: Call, isFile: Bool, options: ShellCall? = nil
     ) -> ExitStatus {
         let pid1Shell = pid1Shell(of: call)
         guard depth < 30 else {
@@ -70,6 +73,7 @@ extension ShellRun {
         inner.execsLastCommand = !isFile && shell.execsLastCommand(forLastOf: script)
         inner.handlesTermination = script.handlesTermination
         inner.documents = script.documents
+        if let options { inner.apply(options) }
         inner.arguments = arguments
         inner.exported = process.exported
         inner.variables = process.variables.filter { process.exported.contains($0.key) }
@@ -79,13 +83,13 @@ extension ShellRun {
         inner.mayHaveExited = process.mayHaveExited
         let outer = (process, context)
         process = inner
-        context.isInner = false
+        (context.isInner, context.isTested) = (false, false)
         context.uncertain = (false, false, false)
         redirectAll(call)
         let exitStatus = run(script.statements)
-        (process, context) = outer
+        defer { (process, context) = outer }
         exit = nil
-        return exitStatus
+        return process.hasFailed ? .failure : exitStatus
     }
 
     /// `kubectl exec POD -- COMMAND`

@@ -139,6 +139,7 @@ extension ShellRun {
             }
             // `$?`, `$@`
             if index == start + 1 { index += 1 }
+            if process.exitsOnUnset { require(part((start + 1)..<index)) }
             return variable(part((start + 1)..<index)) ?? .text(ShellText.unknown(part(start..<index)))
         }
     }
@@ -248,6 +249,7 @@ extension ShellRun {
             let position = index < 0 ? elements.count + index : index
             return .text(elements.indices.contains(position) ? elements[position] : "")
         }
+        if rest.isEmpty, process.exitsOnUnset { require(name) }
         guard let operation = rest.popFirst() else { return variable(name) ?? asWritten }
         let found: String? = if case .text(let value) = variable(name) { value } else { nil }
         return applyingOperator(operation, String(rest), name, found).map { .text($0) } ?? asWritten
@@ -299,7 +301,9 @@ extension ShellRun {
         let text = ShellLexer.quoted(rest.filter { $0 != "\"" && $0 != "'" })
         switch kind {
         case "+": return isThere == true ? self.value(of: text) : ""
-        case "?": return value
+        case "?":
+            require(name)
+            return value
         default:
             if value != nil || isThere == true { return value }
             let other = self.value(of: text)

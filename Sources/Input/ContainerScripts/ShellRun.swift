@@ -1,4 +1,3 @@
-import Glibc
 import Kubernetes
 
 /// Traces what a container runs: the commands that its scripts reach, in order, with their words as far as they are
@@ -93,6 +92,12 @@ package struct ShellRun {
         var mayHaveExited = false
         /// It has sourced scripts that the manifests don't show, which may set any variable.
         var readsUnseenScripts = false
+        /// `set -e`
+        var exitsOnError = false
+        /// `set -u`
+        var exitsOnUnset = false
+        /// It has exited with an error after a refused command.
+        var hasFailed = false
         var pod: String?
     }
 
@@ -106,6 +111,8 @@ package struct ShellRun {
         var isInBackground = false
         /// Not at the script's top level, where the last command may replace the shell.
         var isInner = false
+        /// The script tests the exit status, so `set -e` does not apply.
+        var isTested = false
         var isSubstituted = false
         var input: Input?
         /// The file that all output goes to.
@@ -152,6 +159,9 @@ package struct ShellRun {
     ]
     /// The variables for an image's scripts that the traced scripts set. A conditional value counts as unknown.
     var assignedVariables: [String: String] = [:]
+    var refusals = Refusals()
+    /// A program such as gosu runs a command as another user.
+    var switchesUser = false
     var process = Process()
     var context = Context()
     var exit: Exit?
@@ -215,16 +225,17 @@ package struct ShellRun {
         defer { depth -= 1 }
         guard depth <= Self.maxDepth else { return .other }
         switch statement {
-        case .command(let command): return run(command)
+        case .command(let command): return exitingOnError { $0.run(command) }
         case .pipeline(let parts): return pipe(parts)
         case .chain(let first, let rest): return chain(first, rest)
-        case .negation(let inner): return run(inner).inverted
+        case .negation(let inner): return testing { $0.run(inner) }.inverted
         case .background(let inner):
             let before = context.isInBackground
             context.isInBackground = true
             defer { context.isInBackground = before }
-            return run(inner)
-        case .group(let body, let isSubshell): return isSubshell ? apart { $0.run(body) } : inside { $0.run(body) }
+            return testing { $0.run(inner) }
+        case .group(let body, isSubshell: true): return exitingOnError { $0.apart { $0.run(body) } }
+        case .group(let body, isSubshell: false): return inside { $0.run(body) }
         case .branch(let arms, let otherwise): return branch(arms, otherwise)
         case .loop(let condition, let isUntil, let body): return loop(condition, isUntil, body)
         case .list(let name, let words, let body): return list(name, words, body)
@@ -277,18 +288,19 @@ package struct ShellRun {
     mutating func chain(
         _ first: ShellScript.Statement, _ rest: [(onSuccess: Bool, statement: ShellScript.Statement)]
     ) -> ExitStatus {
-        var exitStatus = run(first)
-        for (onSuccess, statement) in rest {
+        var exitStatus = testing(if: !rest.isEmpty) { $0.run(first) }
+        for (index, (onSuccess, statement)) in rest.enumerated() {
+            let next = { (run: inout Self) in run.testing(if: index < rest.count - 1) { $0.run(statement) } }
             guard canContinue() else { break }
             // `redis-cli ... && break` implies that the command may fail.
             if onSuccess, exitStatus == .done || exitStatus == .other, ShellScript.isExitStatement(statement) {
                 exitStatus = .question
             }
             switch (exitStatus, onSuccess) {
-            case (.success, true), (.done, true), (.other, true), (.failure, false): exitStatus = run(statement)
+            case (.success, true), (.done, true), (.other, true), (.failure, false): exitStatus = next(&self)
             case (.success, false), (.done, false), (.failure, true): continue
             case (.question, _), (.other, false):
-                _ = conditionally { $0.run(statement) }
+                _ = conditionally(next)
                 exitStatus = .question
             }
         }
@@ -328,6 +340,10 @@ package struct ShellRun {
         for redirection in redirections.map({ expanded($0) }) {
             switch redirection {
             case .output(let file, let appends):
+                if exitingOnError({ $0.refuses([.file(file)], of: "a redirection") ? .failure : .success }) == .failure
+                {
+                    return .failure
+                }
                 // Later output is appended to the file.
                 if !appends { add(Command(words: [":"], redirections: [redirection])) }
                 context.output = file
@@ -348,52 +364,5 @@ extension ShellRun.ExitStatus {
         case .failure: .success
         default: .question
         }
-    }
-}
-
-extension ShellScript {
-    /// Whether a statement may end its enclosing loop.
-    static func leaves(_ statements: [Statement]) -> Bool {
-        contains(statements) { ["break", "exit", "return", "exec"].contains($0.words.first?.text) }
-    }
-
-    static func isExitStatement(_ statement: Statement) -> Bool {
-        contains([statement]) { ["break", "continue", "exit", "return"].contains($0.words.first?.text) }
-    }
-
-    static func hasVariables(_ statements: [Statement]) -> Bool {
-        contains(statements) { $0.words.contains { !ShellText.isKnown($0.text) } }
-    }
-
-    static func contains(_ statements: [Statement], _ holds: (Command) -> Bool) -> Bool {
-        statements.contains { statement in
-            switch statement {
-            case .command(let command): holds(command)
-            case .pipeline(let parts): contains(parts, holds)
-            case .chain(let first, let rest): contains([first] + rest.map(\.statement), holds)
-            case .negation(let inner), .background(let inner), .redirected(let inner, _): contains([inner], holds)
-            case .group(let body, _), .loop(_, _, let body), .list(_, _, let body), .count(_, let body):
-                contains(body, holds)
-            case .branch(let arms, let otherwise):
-                contains(otherwise, holds) || arms.contains { contains($0.condition + $0.body, holds) }
-            case .choice(_, let arms): arms.contains { contains($0.body, holds) }
-            case .function: false
-            case .arithmetic: holds(Command(number: 0, words: [Word(text: "$")]))
-            }
-        }
-    }
-}
-
-/// Patterns of `case`, of `${NAME%PATTERN}` and of files.
-package enum ShellPattern {
-    /// Whether a text contains wildcards.
-    package static func isOne(_ text: String) -> Bool { text.contains { "*?[".contains($0) } }
-
-    /// Nil if only the pod knows.
-    static func matches(_ text: String, _ pattern: String) -> Bool? {
-        guard ShellText.isKnown(text), ShellText.isKnown(pattern) else { return nil }
-        let (text, pattern) = (ShellText.plain(text), ShellText.plain(pattern))
-        guard ShellPattern.isOne(pattern) else { return text == pattern }
-        return text.utf8.count <= 1000 && pattern.utf8.count <= 100 ? fnmatch(pattern, text, 0) == 0 : nil
     }
 }

@@ -26,21 +26,19 @@ struct Repair {
 extension Defect {
     fileprivate var remedy: String? {
         switch self {
-        case .noStart: "Run the start script with a shell"
         case .daemon: "Keep the server in the foreground"
         case .oneAddress, .unreachableAddress: "Make each server announce its own pod IP"
         case .oneDirectory: "Give each pod its own PersistentVolumeClaim"
         case .loopback: "Bind the servers to an address that other pods can reach"
         case .protectedMode: "Turn off protected mode, or set a password"
         // These have several causes, and their finding names the remedy.
-        case .refusedReplicas, .refusedConfiguration, .closedPort, .failingProbe, .neverReady: nil
+        case .noStart, .noCreation, .refusedReplicas, .refusedConfiguration, .closedPort, .failingProbe, .neverReady:
+            nil
         }
     }
 
     fileprivate var lines: [String] {
         switch self {
-        case .noStart:
-            ["command: [sh, /path/of/the/script]", "# or on its volume: configMap: {name: ..., defaultMode: 0755}"]
         case .daemon: ["# redis.conf", "daemonize no"]
         case .oneAddress, .unreachableAddress:
             [
@@ -56,7 +54,7 @@ extension Defect {
             ]
         case .loopback: ["# redis.conf", "bind 0.0.0.0"]
         case .protectedMode: ["# redis.conf; or set a password with requirepass and masterauth", "protected-mode no"]
-        case .refusedReplicas, .refusedConfiguration, .closedPort, .failingProbe, .neverReady: []
+        case .noStart, .noCreation, .refusedReplicas, .refusedConfiguration, .closedPort, .failingProbe, .neverReady: []
         }
     }
 }

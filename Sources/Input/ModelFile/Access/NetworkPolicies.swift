@@ -17,11 +17,13 @@ struct NetworkPolicies {
 
     private let policies: [ListedObject]
     private let deployment: KubernetesDeployment
+    private let namespace: String
 
-    init(_ objects: [ListedObject], _ deployment: KubernetesDeployment) {
-        let namespace = deployment.roster.namespace
-        policies = objects.filter { Self.isOne($0) && $0.key.namespace ?? namespace == namespace }
-        self.deployment = deployment
+    /// - Parameter other: the namespace of a client, in place of the servers'.
+    init(_ objects: [ListedObject], _ deployment: KubernetesDeployment, in other: String? = nil) {
+        let own = deployment.roster.namespace
+        policies = objects.filter { Self.isOne($0) && $0.key.namespace ?? own == other ?? own }
+        (self.deployment, namespace) = (deployment, other ?? own)
     }
 
     /// Calico and Antrea have other objects of the same kind.
@@ -99,6 +101,34 @@ struct NetworkPolicies {
         return (enters ? [] : [.ingress]) + (leaves ? [] : [.egress])
     }
 
+    /// Whether a client's pod reaches every server.
+    ///
+    /// - Parameter home: the policies of the client's namespace.
+    func route(from client: Labels, under home: NetworkPolicies, port: Int?, needsDNS: Bool) -> AccessResult {
+        let servers = deployment.serverLabels
+        let resolves = !needsDNS || home.crossesNamespace(.egress, client, port: 53, over: "UDP")
+        let answers: [(traffic: String, answers: [Answer])] = [
+            (
+                "ingress from its pod to the servers",
+                servers.map { answer(.ingress, of: $0, peer: client, in: home.namespace, port: port) }
+            ),
+            (
+                "egress from its pod to the servers",
+                servers.map { home.answer(.egress, of: client, peer: $0, in: namespace, port: port) }
+            ),
+            ("its pod to use DNS", [resolves ? .open : .unknown]),
+        ]
+        return .all(
+            answers.map { traffic, answers in
+                switch answers.min() ?? .open {
+                case .open: .works
+                case .unknown: .unknown("the NetworkPolicies may not allow \(traffic)")
+                case .closed:
+                    .fails("no NetworkPolicy allows \(traffic)", advice: "allow \(traffic) in a NetworkPolicy")
+                }
+            })
+    }
+
     /// The servers' labels, without those that no policy mentions and without repetitions.
     private var distinctServers: [Labels] {
         func words(_ node: YAMLNode) -> [String] {
@@ -130,11 +160,14 @@ struct NetworkPolicies {
         return own.isEmpty ? nil : own.flatMap { $0.node["spec"]?[direction.rawValue]?.elements ?? [] }
     }
 
-    private func answer(_ direction: Direction, of pod: Labels, peer: Labels, port: Int?) -> Answer {
+    private func answer(_ direction: Direction, of pod: Labels, peer: Labels, in other: String? = nil, port: Int?)
+        -> Answer
+    {
         guard let rules = rules(direction, of: pod) else { return .open }
         return rules.map { rule in
             let peers = rule[direction.peers]?.elements ?? []
-            return min(admits(port, over: "TCP", rule), peers.map { admits(peer, $0) }.max() ?? .open)
+            return min(
+                admits(port, over: "TCP", rule), peers.map { admits(peer, in: other ?? namespace, $0) }.max() ?? .open)
         }.max() ?? .closed
     }
 
@@ -157,12 +190,14 @@ struct NetworkPolicies {
         }.max() ?? .open
     }
 
-    private func admits(_ pod: Labels, _ peer: YAMLNode) -> Answer {
+    private func admits(_ pod: Labels, in name: String, _ peer: YAMLNode) -> Answer {
         // Network plugins differ in whether an ipBlock matches pods.
         if peer["ipBlock"] != nil { return .unknown }
         guard peer["podSelector"].map({ LabelSelector($0).matches(pod) }) ?? true else { return .closed }
-        guard let selector = peer["namespaceSelector"].map({ LabelSelector($0) }) else { return .open }
-        let (name, nameKey) = (deployment.roster.namespace, "kubernetes.io/metadata.name")
+        guard let selector = peer["namespaceSelector"].map({ LabelSelector($0) }) else {
+            return name == self.namespace ? .open : .closed
+        }
+        let nameKey = "kubernetes.io/metadata.name"
         let namespace = deployment.objects.namespaces.first { $0.name == name }
         let keys = selector.matchLabels.entries.map(\.key) + selector.matchExpressions.map(\.key)
         guard namespace != nil || keys.allSatisfy({ $0 == nameKey }) else { return .unknown }

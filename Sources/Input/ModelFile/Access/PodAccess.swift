@@ -38,19 +38,14 @@ extension PodConfigurationReader {
         return owners?.elements?.lazy.compactMap(OperatorResource.Kind.init(groupOf:)).first
     }
 
-    /// The image is known to have no configuration, certificates or scripts of the user's.
-    var hasOfficialImage: Bool {
-        let name = container.image.prefix { $0 != "@" }.replacing(/:[^\/]*$/, with: "")
-        return ["redis", "docker.io/redis"].contains(name)
-            || ["library/redis", "valkey/valkey"].contains(where: name.hasSuffix)
-    }
+    var hasOfficialImage: Bool { container.hasOfficialImage }
 
-    /// A password variable that no visible configuration uses, and that the entrypoint of an unofficial image may.
+    /// The source of a password that no visible configuration uses, and that the entrypoint of an unofficial image may.
     var entrypointPassword: String? {
-        guard container.command.isEmpty, start.unseen == nil, !hasOfficialImage, access.isOpen == true else {
-            return nil
-        }
+        let runsEntrypoint = container.command.isEmpty || container.words.contains { $0.contains("entrypoint") }
+        guard runsEntrypoint, start.unseen == nil, !hasOfficialImage, access.isOpen == true else { return nil }
         return ClientAccess.imagePasswordVariables.first { variables.isSet($0) || variables.isSet("\($0)_FILE") }
+            ?? (probeLogins.isEmpty ? nil : "the password of the probes")
     }
 
     /// Whether these servers start, and can reach and replicate those of all sets.

@@ -140,6 +140,7 @@ struct ServerAccess {
 
     /// If this fails, redis-cli exits with 1.
     func connection(of call: ClientCall) -> AccessResult {
+        if call.hasJoinedPassword { return .unknown("redis-cli needs a space between -a or --pass and the password") }
         guard knowsPorts, !call.hasUnknownOptions else { return .works }
         if call.usesSocket {
             return settings["unixsocket"] != nil

@@ -8,7 +8,9 @@ extension KubernetesModelReader {
     ///
     /// - Returns: the failback job, if there is one that works.
     mutating func account(
-        for pods: [PodConfigurationReader], _ deployment: inout KubernetesDeployment, isReplicated: Bool
+        for pods: [PodConfigurationReader], _ deployment: inout KubernetesDeployment,
+        createdBy creation: ClusterCreation?,
+        isReplicated: Bool
     ) -> FailbackJob? {
         for (set, address) in zip(pods, deployment.announced) {
             notes += set.linkNotes(among: pods, announcing: address, isReplicated: isReplicated)
@@ -19,11 +21,19 @@ extension KubernetesModelReader {
         notes += SelectingObjects(objects, deployment).notes
         doubtUnrenderedReleases(among: objects, deployment)
         doubtSpotUpgrades(deployment)
+        for change in directory.unwrittenChanges {
+            notes.doubt(
+                "patch", "the patch is incomplete: \(change.text ?? "a change") must be set by hand",
+                of: pods[0].set.reference, at: change.place)
+        }
         let jobs = HookJobReader(objects, deployment)
         deployment.hookJobs = jobs.pods
         notes += jobs.notes
         deployment.login.client.isOnOpenShift = objects.contains(where: \.isFromOpenShift)
+        for set in pods { notes += ServerStartup(set, isOnOpenShift: deployment.login.client.isOnOpenShift).notes }
         notes += policies.notes(pods[0].access, isReplicated: isReplicated)
+        let creators = CreationJobs(pods: pods[0], deployment: deployment, policies: policies, objects: objects)
+        notes += creators.notes(for: creation?.scripts ?? [])
         if let policy = policies.blockingDNS {
             deployment.login.unavailableCommands["getent"] = "\(policy.key.reference) keeps the servers from DNS"
         }

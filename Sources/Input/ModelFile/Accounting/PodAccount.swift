@@ -33,8 +33,8 @@ struct PodAccount {
         self.pods = pods
         guard pods.set.replicas > 0 else { return }
         notes = DirectiveAccount(conf: pods.conf, object: object).notes
+        notes.findings += [pods.unexpandedPassword].compactMap(\.self)
         readBind()
-        readPaths()
         readInitContainers()
         readSidecars()
         readInjection()
@@ -61,35 +61,6 @@ struct PodAccount {
         notes.doubt(
             "directive/bind", "bind names an address that the pods may not have", of: object, at: line.place,
             settledBy: .replicasInSync)
-    }
-
-    /// A server exits if it can't read its certificates and modules, or write its log and nodes.conf.
-    private mutating func readPaths() {
-        let conf = pods.conf.conf
-        let identity =
-            conf.clusterConfigFile.hasPrefix("/")
-            ? conf.clusterConfigFile : "\(conf.directory)/\(conf.clusterConfigFile)"
-        if pods.choice.configuration(at: identity, in: pods.container, of: pods.set) != nil {
-            notes.findings.append(
-                Finding(
-                    .problem, object,
-                    "no server starts: nodes.conf would be in a ConfigMap or Secret, which is read-only",
-                    advice: "put cluster-config-file on the data volume", causing: .refusedConfiguration, "start"))
-        }
-        // A script may create any file.
-        guard pods.hasOfficialImage, !pods.start.hasShell, pods.operatorKind == nil else { return }
-        let existing = ["/data/", "/tmp/", "/dev/", "/proc/", "/etc/ssl/", "/usr/local/lib/redis/"]
-        let certificates = pods.access.tlsPort == nil ? [] : ["tls-cert-file", "tls-key-file", "tls-ca-cert-file"]
-        for name in certificates + ["logfile", "loadmodule"] {
-            guard let line = pods.conf.settings[name], let path = line.arguments.first, path.hasPrefix("/"),
-                !existing.contains(where: path.hasPrefix),
-                RedisSetFinder.innermostMount(over: path, in: pods.container) == nil
-            else { continue }
-            notes.doubt(
-                "directive/\(name)", "no volume provides the path of \(name), without which no server starts",
-                of: object,
-                at: line.place, settledBy: .readyPods)
-        }
     }
 
     /// An image's own command may do anything to the files that it shares with the server.

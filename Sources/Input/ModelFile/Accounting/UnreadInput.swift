@@ -75,7 +75,8 @@ struct InputAccount {
         switch defect {
         case .refusedReplicas, .closedPort, .refusedConfiguration: proofs.contains(.replicasInSync)
         case .failingProbe, .neverReady: proofs.contains(.readyPods)
-        case .noStart, .daemon, .oneAddress, .unreachableAddress, .oneDirectory, .loopback, .protectedMode: false
+        case .noStart: !proofs.isEmpty
+        case .noCreation, .daemon, .oneAddress, .unreachableAddress, .oneDirectory, .loopback, .protectedMode: false
         }
     }
 

@@ -53,10 +53,15 @@ struct ClientAccess {
         let counts = logins.map { login in Self.commands.count { access.running($0, as: login.user) == .works } }
         if let best = counts.max().flatMap(counts.firstIndex) { (login.user, login.password) = logins[best] }
         guard login.password == nil else { return }
-        if isUnknown || asksForPassword || pods.entrypointPassword != nil, let password = suggestedPassword {
-            (asksForPassword, login.password) = (true, password)
+        let probes = pods.probeLogins
+        let mayHavePassword = isUnknown || asksForPassword || pods.entrypointPassword != nil
+        if mayHavePassword || !probes.isEmpty, let password = suggestedPassword(probes) {
+            (asksForPassword, login.password) = (mayHavePassword, password)
         } else if asksForPassword {
             login.obstacle = "no variable or file in the container is known to have the servers' password"
+        } else if !probes.isEmpty {
+            asksForPassword = mayHavePassword
+            login.obstacle = "a probe logs in, and no variable or file in the container is known to have its password"
         } else if isUnknown, !isSeenWithoutPassword {
             login.obstacle = "the input does not show whether the servers have a password"
         }
@@ -88,18 +93,16 @@ struct ClientAccess {
                 ? pods.container.variables.first { works("$\($0.name)") }.map { .variable($0.name) } : nil)
     }
 
-    private var probeCalls: [ShellRun.Command] {
-        ["livenessProbe", "readinessProbe", "startupProbe"].flatMap { name -> [ShellRun.Command] in
-            let words = pods.choice.node(of: pods.container, in: pods.set)?[name]?["exec"]?["command"]?.elements
-            return pods.trace(words?.compactMap(\.text) ?? []).commands.filter { $0.clientCall != nil }
-        }
-    }
-
     /// The password of the container's own probes, or else a variable that images and redis-cli use for it.
-    private var suggestedPassword: ServerLogin.Password? {
-        let ofProbes = probeCalls.filter { $0.clientCall?.user == nil }.compactMap(\.password)
-        let usual = (Self.imagePasswordVariables + ["REDISCLI_AUTH", "VALKEYCLI_AUTH"]).map { "$\($0)" }
-        return (ofProbes + usual).lazy.filter { text in
+    private func suggestedPassword(_ probes: [ProbeLogin]) -> ServerLogin.Password? {
+        let usual = Self.imagePasswordVariables + ["REDISCLI_AUTH", "VALKEYCLI_AUTH"]
+        let ofProbes = probes.filter { $0.user == nil }.compactMap(\.password).map { text in
+            // The trace has replaced each variable whose value is known.
+            let names = usual + pods.container.variables.map(\.name)
+            return names.first { pods.variables[$0] == ShellText.plain(text) }.map { "$\($0)" } ?? text
+        }
+        let others = probes.isEmpty || asksForPassword ? usual.map { "$\($0)" } : []
+        return (ofProbes + others).lazy.filter { text in
             !asksForPassword || !access.login(user: nil, password: pods.credential(text)).isFailure
         }.compactMap { Self.source(of: $0, pods.variables) }.first
     }

@@ -16,6 +16,8 @@ struct ClusterCreation {
     }
 
     private(set) var steps: [Step] = []
+    /// The scripts that have the steps.
+    private(set) var scripts: [ManifestScripts.Script] = []
     /// The location of the first command.
     private(set) var place: Place
     /// The option, variable or script that the commands come from.
@@ -53,6 +55,7 @@ struct ClusterCreation {
                 found?.isUnused = script.unusedName != nil
             }
             found?.steps += steps
+            found?.scripts.append(script)
         }
         // A Job that adds replicas may be described before the one that creates the cluster.
         guard var creation = found, creation.steps.contains(where: \.isCreation) || found?.isUnused == false else {

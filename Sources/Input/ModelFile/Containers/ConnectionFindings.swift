@@ -16,20 +16,12 @@ struct ConnectionFindings {
 
     var all: [Finding] {
         guard pods.set.replicas > 0 else { return [] }
-        if let denied = pods.start.denied { return [dead(denied)] }
         return isConfigKnown ? [daemon ?? loopback ?? protected].compactMap(\.self) : []
     }
 
     private var access: ClientAccess { ClientAccess(pods) }
 
     private var object: String { "\(pods.set.controller.rawValue.lowercased())/\(pods.set.name)" }
-
-    private func dead(_ denied: ShellRun.Denial) -> Finding {
-        Finding(
-            .problem, object,
-            "\(PrintableText.line(of: denied.program)) can't be run (\(denied.why)): no server ever starts",
-            advice: "run it with sh, or give its volume defaultMode: 0755", causing: .noStart)
-    }
 
     /// The container ends with its first process.
     private var daemon: Finding? {

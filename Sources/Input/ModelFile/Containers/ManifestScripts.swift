@@ -13,6 +13,18 @@ struct ManifestScripts {
         var place: Place
         /// The name of a script that no container runs, such as `create.sh of ConfigMap scripts`; otherwise nil.
         var unusedName: String?
+        var owner: Owner?
+    }
+
+    /// The object and the container that run a script.
+    struct Owner {
+        let key: ObjectKey
+        let status: YAMLNode?
+        let template: YAMLNode
+        let container: Container
+        let containerNode: YAMLNode
+        /// The mounted scripts, with their real modes.
+        let script: (String) -> MountedScript?
     }
 
     private struct Object {
@@ -94,12 +106,18 @@ struct ManifestScripts {
         }
         let isMentioned = isAbout(node) || mountsScripts(spec, object.namespace)
         guard isMentioned else { return [] }
+        let owner = Owner(
+            key: ObjectKey(object.kind, object.node["metadata"]?["namespace"]?.text, object.name),
+            status: object.node["status"], template: Self.template(of: object) ?? object.node, container: container,
+            containerNode: node
+        ) { file(at: $0, in: container, spec, object.namespace) }
         func script(_ words: [String], _ place: Place, hostname: String?) -> Script {
             var run = ShellRun(image: container.image, variables: variables, hostname: hostname) { path in
-                file(at: path, in: container, spec, object.namespace)
+                // A script shows the intended cluster even if it can't be run.
+                owner.script(path).map { MountedScript(name: $0.name, text: $0.text) }
             }
             run.run(container: words.map(variables.substituted))
-            return Script(run: run, place: place)
+            return Script(run: run, place: place, owner: owner)
         }
         let own = (container.command + container.arguments, (node["args"] ?? node["command"] ?? node).place)
         let hook = node["lifecycle"]?["postStart"]?["exec"]?["command"]
@@ -128,7 +146,8 @@ struct ManifestScripts {
         for map in MountedMap.all(of: volume) {
             let key = map.key(ofFile: name)
             guard let text = configMap(map.name, namespace)?[key]?.text else { continue }
-            return MountedScript(name: "\(key) of ConfigMap \(map.name)", text: text)
+            return MountedScript(
+                name: "\(key) of ConfigMap \(map.name)", text: text, isExecutable: map.isExecutable(name))
         }
         return nil
     }

@@ -18,7 +18,7 @@ extension RedisSetFinder {
         var object: String { "\(isSecret ? "Secret" : "ConfigMap") \(map)" }
     }
 
-    private func podSpec(of set: StatefulSet) -> YAMLNode? {
+    func podSpec(of set: StatefulSet) -> YAMLNode? {
         manifests.source("StatefulSet", set.namespace, set.name)?.node["spec"]?["template"]?["spec"]
     }
 

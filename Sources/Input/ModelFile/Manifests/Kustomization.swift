@@ -12,12 +12,12 @@ struct Kustomization {
     /// True if the rendered objects differ from those in the files.
     let needsRendering: Bool
 
-    /// Fields that don't affect the model: all objects are in one namespace with or without them.
+    /// Fields that need no rendering. `applyKustomizedNamespaces` applies the namespace.
     private static let ignorable = [
         "apiVersion", "kind", "metadata", "namespace", "commonLabels", "labels", "commonAnnotations", "buildMetadata",
         "sortOptions", "generatorOptions", "openapi", "crds",
     ]
-    private static let objects = ["resources", "bases"]
+    static let objects = ["resources", "bases"]
 
     init(_ node: YAMLNode?, at file: String, _ tree: FileTree) {
         self.file = file

@@ -67,8 +67,14 @@ extension ModelDirectory {
     private mutating func readKustomizations(_ tree: FileTree, _ log: DiagnosticLog) -> Set<String> {
         var all: [Kustomization] = []
         for file in tree.files where Kustomization.names.contains(Self.name(of: file).lowercased()) {
-            all.append(Kustomization(documents(at: tree.path(file), log).first, at: file, tree))
-            recordSkipped(tree.path(file))
+            let path = tree.path(file)
+            let (node, source) = (documents(at: path, log).first, files[path])
+            let kustomization = Kustomization(node, at: file, tree)
+            all.append(kustomization)
+            recordSkipped(path)
+            guard let node, !kustomization.needsRendering else { continue }
+            plainKustomizations.append((node, path))
+            files[path] = source
         }
         let toRender = all.filter(\.needsRendering)
         // A kustomization that is included by one that needs rendering can't be read as it is either.

@@ -89,7 +89,7 @@ struct KubernetesModelReader {
         describe(&deployment, pods)
         deployment.hasRejoinHook = pods.allSatisfy { $0.hasRejoinHook(&notes) }
         readOperator(&deployment)
-        let job = account(for: pods, &deployment, isReplicated: shape.isReplicated)
+        let job = account(for: pods, &deployment, createdBy: reader.creation, isReplicated: shape.isReplicated)
         if file.environment.operations.failback == nil { file.environment.operations.failback = job }
         notes.findings += deployment.sharedAddresses
         notes.findings += SharedDirectories(deployment: deployment, conf: conf.conf).findings

@@ -38,7 +38,9 @@ extension LoadedModel {
 
     /// There is a kustomization among the manifests. It may give them a namespace and labels.
     package var isKustomized: Bool {
-        ignored.contains { Kustomization.names.contains(ModelDirectory.name(of: $0.first.file ?? "").lowercased()) }
+        (ignored.compactMap(\.first.file) + modelFiles.map(\.path)).contains {
+            Kustomization.names.contains(ModelDirectory.name(of: $0).lowercased())
+        }
     }
 
     /// Whether the input states the servers' namespace. If not, the user chooses it with `kubectl -n`.

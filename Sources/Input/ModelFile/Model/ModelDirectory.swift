@@ -47,6 +47,8 @@ package struct ModelDirectory {
     /// ServerReport documents that have yet to be read.
     var reportDocuments: [YAMLNode] = []
     var kustomizations: [(node: YAMLNode, path: String)] = []
+    /// The kustomizations in the directory whose manifests are read without rendering.
+    var plainKustomizations: [(node: YAMLNode, path: String)] = []
     var composed: [ComposeCluster] = []
     /// The compose file that the model is made from.
     var compose: ComposeCluster?
@@ -65,6 +67,8 @@ package struct ModelDirectory {
 
     /// The patch folders that are applied on top of the files, and the effects of their commands.
     var patchFolders: [String] = []
+    /// The names of the changes that these folders leave to a person.
+    var unwrittenChanges: [YAMLNode] = []
     var outcomes: [PatchOutcome] = []
 
     /// The first of the files that were named one by one; nil for a directory.

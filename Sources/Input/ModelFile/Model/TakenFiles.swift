@@ -101,6 +101,7 @@ extension ModelDirectory {
         choose("demand", demands, log)
         chooseConfiguration(log)
         resolveListing(log)
+        applyKustomizedNamespaces(log)
         applyOverlay(log)
         refuseLoneInfo(log)
         refuseKustomizations(log)

@@ -150,6 +150,7 @@ struct ValkeyClusterObjects {
             [
                 ("containers", .list(YAMLDraft.each(containers.all))), ("volumes", .list(volumes)),
                 ("terminationGracePeriodSeconds", .number(grace)),
+                ("securityContext", .taken(spec.node["podSecurityContext"])),
             ], shard: shard, node: node, at: resource.node.place)
         let isSet = workloadType == .statefulSet
         let workload: YAMLDraft = [

@@ -26,6 +26,8 @@ package struct PatchIndex {
     package var hasValues = false
     /// See `ChangedFiles.equivalents`.
     package var equivalents: (patches: [Fragment], objects: [Fragment]) = ([], [])
+    /// The parts of the change that no file of the folder has.
+    package var unwritten: [String] = []
     package var outcome: PatchOutcome
 
     package init(outcome: PatchOutcome) { self.outcome = outcome }
@@ -34,6 +36,7 @@ package struct PatchIndex {
         let lists: [(String, [Fragment])] = [
             ("objects", objectFiles.map(Fragment.string)), ("patches", patchFiles.map(Fragment.string)),
             ("equivalentObjects", equivalents.objects), ("equivalentPatches", equivalents.patches),
+            ("unwritten", unwritten.map(Fragment.string)),
         ]
         var index: Fragment = ["apiVersion": .string(FileHeader.apiVersion), "kind": "Patch"]
         index[at: ["madeFor"]] = outcome.madeFor
@@ -100,6 +103,7 @@ extension ModelDirectory {
         patch.areEquivalentsOfValues = fields.take("values") != nil
         patch.equivalentObjects = PatchIndex.list("equivalentObjects", in: fields, log)
         patch.equivalentPatches = PatchIndex.list("equivalentPatches", in: fields, log)
+        unwrittenChanges += PatchIndex.list("unwritten", in: fields, log)
         patch.outcome = PatchOutcome(fields, log)
         if patch.areEquivalentsOfValues, !SourceFile.exists("\(folder)/\(PatchIndex.valuesName)") {
             log.error(

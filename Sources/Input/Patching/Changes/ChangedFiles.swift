@@ -214,15 +214,24 @@ package struct ChangedFiles: Sendable {
         let changed = direct.changed
         var files =
             changed.compactMap { ownFile(of: $0.node) } + (direct.added.isEmpty ? [] : [home].compactMap(\.self))
+        var hasNewObjects = false
         while let file = files.first {
             files.removeAll { $0.path == file.path }
-            texts[file.path] = try EditedManifest.text(
-                of: file, patches: changed.filter { $0.node.place.file == file.path }.map(\.patch),
-                adding: file.path == home?.path ? direct.added : [], beside: first.flatMap { ObjectKey($0) })
+            var own = changed.filter { $0.node.place.file == file.path }.map(\.patch)
+            // The namespace may be the kustomization's, and not the file's.
+            for index in own.indices where loaded.isKustomized { own[index][at: ["metadata", "namespace"]] = nil }
+            let neighbour = first.flatMap { ObjectKey($0) }
+            if file.path == home?.path,
+                let text = try? EditedManifest.text(of: file, patches: own, adding: direct.added, beside: neighbour)
+            {
+                (texts[file.path], hasNewObjects) = (text, isApplicable(file))
+            } else {
+                texts[file.path] = try EditedManifest.text(of: file, patches: own, adding: [], beside: nil)
+            }
             if isApplicable(file) { applicable.append(file.path) }
         }
         patches = changed.filter { !applicable.contains($0.node.place.file ?? "") }.map(\.patch)
-        objects = applicable.contains(home?.path ?? "") ? [] : direct.added
+        objects = hasNewObjects ? [] : direct.added
         guard !patches.contains(where: \.hasLiteralPassword) else {
             throw UnsafeEdit("a patch would have to repeat a password that is written next to it")
         }

@@ -11,8 +11,8 @@ enum EditedManifest {
     static func text(
         of file: SourceFile, patches: [Fragment], adding objects: [Fragment], beside neighbour: ObjectKey?
     ) throws(UnsafeEdit) -> String {
-        let unsafe = UnsafeEdit(
-            "\(file.path) can't be edited safely there, for example because it shares a YAML anchor")
+        let example = file.text.contains(": &") ? ", for example because it shares a YAML anchor" : ""
+        let unsafe = UnsafeEdit("\(file.path) can't be edited safely there\(example)")
         guard let documents = try? YAMLReader.manifests(of: file) else { throw unsafe }
         let listed = ListedObject.all(in: ModelDirectory.apart(documents))
         let targets = listed.map { object in

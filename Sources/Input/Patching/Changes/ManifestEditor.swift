@@ -168,10 +168,18 @@ struct ManifestEditor {
         return (indent, patch.end(ofKeyAt: .init(line: position.line, column: indent + 2)))
     }
 
-    /// Appends a document.
+    /// Appends a document. If the last line is not ended, the document goes before the last one, because a new line
+    /// break would become part of a block scalar.
     mutating func add(document: Fragment) {
         let isJSON = patch.lines.first { !$0.allSatisfy(\.isWhitespace) }?.first { $0 != " " } == "{"
-        patch.insert(lines: ["---"] + (isJSON ? [document.json] : document.yaml()), before: patch.lines.count + 1)
+        let lines = isJSON ? [document.json] : document.yaml()
+        if isJSON || patch.lines.last?.isEmpty ?? true {
+            patch.insert(lines: ["---"] + lines, before: patch.lines.count + 1)
+        } else if let separator = patch.lines.lastIndex(where: { $0.hasPrefix("---") }) {
+            patch.insert(lines: ["---"] + lines, before: separator + 1)
+        } else {
+            patch.insert(lines: lines + ["---"], before: 1)
+        }
     }
 
     // MARK: Scalars

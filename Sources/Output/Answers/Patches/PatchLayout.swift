@@ -44,6 +44,7 @@ struct PatchLayout {
             index.hasValues = true
         }
         for (name, text) in changed.added.sorted(by: { $0.key < $1.key }) { add(text, at: name) }
+        index.unwritten = changed.omissions.map(\.what)
         index.equivalents = changed.equivalentsWithoutPasswords
         files.append(.init(path: PatchIndex.fileName, text: index.text))
     }

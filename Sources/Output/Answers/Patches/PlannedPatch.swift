@@ -61,6 +61,9 @@ package struct PlannedPatch {
                     + (input.chart == nil ? " With --chart, Rehearse tries the usual keys." : ""))
         }
         lines += files.omissions.map { "Set by hand: \($0.what), because \($0.why)." }
+        if !files.omissions.isEmpty, reader.loaded.model.kubernetes != nil {
+            lines.append("The patch is incomplete without that, so its preview passes no gate.")
+        }
         lines += [steps.sentence(cost: reader.cost(of: fixes))].compactMap(\.self)
         let forecast =
             input.arguments.contains(where: SourceFile.isPiped)

@@ -108,11 +108,13 @@ package struct DataVolume {
 }
 
 /// The paths of a server's files in its container, and the volumes mounted there.
-private struct ServerPaths {
+struct ServerPaths {
     let identity: String
     let dataset: String
     let identityMount: VolumeMount?
     let datasetMount: VolumeMount?
+    /// False if only the image knows the server's working directory.
+    let knowsDirectory: Bool
 
     init(of container: Container?, _ set: StatefulSet, _ conf: RedisConf) {
         let mounts = container?.mounts ?? []
@@ -121,6 +123,7 @@ private struct ServerPaths {
         identity = ServerPaths.joined(dataset, conf.clusterConfigFile)
         // An unknown image is assumed to work in the pod's own volume.
         let isUnknown = start == nil && !conf.directory.hasPrefix("/")
+        knowsDirectory = !isUnknown
         let own =
             isUnknown ? mounts.first { mount in set.volumeClaimTemplates.contains { $0.name == mount.volume } } : nil
         datasetMount = ServerPaths.mount(at: dataset, mounts) ?? own
@@ -139,7 +142,7 @@ private struct ServerPaths {
     }
 
     /// Resolves a path against a directory, as the server does.
-    private static func joined(_ directory: String, _ path: String) -> String {
+    static func joined(_ directory: String, _ path: String) -> String {
         var parts: [Substring] = []
         for part in (path.hasPrefix("/") ? path : directory + "/" + path).split(separator: "/") where part != "." {
             if part == ".." { _ = parts.popLast() } else { parts.append(part) }

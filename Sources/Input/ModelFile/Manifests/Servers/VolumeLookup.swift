@@ -37,7 +37,7 @@ struct VolumeLookup {
         }
     }
 
-    private func storageClass(_ name: String?) -> StorageClass? {
+    func storageClass(_ name: String?) -> StorageClass? {
         claim(name).flatMap { VolumeBinder.storageClass(of: $0, in: objects) }
     }
 

@@ -7,7 +7,7 @@ import SystemModel
 struct ShapeReader {
     private let file: EnvironmentFile
     private let directory: ModelDirectory
-    private var creation: ClusterCreation?
+    private(set) var creation: ClusterCreation?
     /// The Pod objects of the manifests.
     private let pods: [Pod]
     /// The addresses of each pod, by name.

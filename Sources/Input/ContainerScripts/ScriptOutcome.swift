@@ -1,0 +1,44 @@
+package import Kubernetes
+
+/// Whether a container's command does its work, although some paths can't be written and some programs can't be run.
+package struct ScriptOutcome {
+    /// The refused command that ends the script, or keeps it from starting its server.
+    package private(set) var fatal: ShellRun.Refusal?
+    package let refusals: [ShellRun.Refusal]
+    package let switchesUser: Bool
+    package let commands: [ShellRun.Command]
+
+    package init(
+        of container: Container, variables: ContainerVariables, script: @escaping (String) -> MountedScript?,
+        obstacle: @escaping (FileWrite) -> WriteObstacle?
+    ) {
+        var words = (container.command + container.arguments).map(variables.substituted)
+        if ServerStartReader.impliesServer(container, words) { words.insert("redis-server", at: 0) }
+        var intended = ShellRun(image: container.image, variables: variables, script: script)
+        intended.process.directory = container.workingDirectory ?? ""
+        var actual = intended
+        actual.refusals.obstacle = obstacle
+        let hasFailed = actual.call(ShellRun.Call(words: words[...])) == .failure
+        (refusals, switchesUser, commands) = (actual.refusals.all, actual.switchesUser, actual.commands)
+        guard let last = refusals.last else { return }
+        // An unknown status, as in `exit $?`, is a failure in both traces.
+        let failsAnyway = intended.call(ShellRun.Call(words: words[...])) == .failure && intended.denial == nil
+        let (wanted, started) = (intended.serverStarts, actual.serverStarts)
+        // A program that can't be run may be the one that has the server.
+        let lacksProgram = wanted == 0 && actual.denial != nil
+        if started == 0, hasFailed && !failsAnyway || wanted > 0 {
+            fatal = last
+        } else if hasFailed || lacksProgram || started < wanted
+            || actual.refusals.errorExits > intended.refusals.errorExits
+        {
+            fatal = last
+            fatal?.isCertain = false
+        }
+    }
+}
+
+extension ShellRun {
+    fileprivate var serverStarts: Int {
+        commands.count { !$0.isSubstituted && $0.pod == nil && ServerStartReader.server(in: $0) != nil }
+    }
+}

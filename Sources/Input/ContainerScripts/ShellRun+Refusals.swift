@@ -1,0 +1,123 @@
+/// A change that a command makes to a file system.
+package struct FileWrite {
+    package enum Kind {
+        /// It creates or changes the file.
+        case file
+        /// `mkdir` and `rm`, which may have nothing to do.
+        case directory, removal
+        case owner
+    }
+
+    package let kind: Kind
+    package let path: String
+
+    package static func file(_ path: String) -> FileWrite { FileWrite(kind: .file, path: path) }
+
+    static func all(by program: String, _ arguments: [String]) -> [FileWrite] {
+        let operands = arguments.filter { !$0.hasPrefix("-") }
+        func writes(_ kind: Kind, _ paths: some Sequence<String>) -> [FileWrite] {
+            paths.map { FileWrite(kind: kind, path: $0) }
+        }
+        switch program {
+        case "sed":
+            let sed = SedCall(arguments.map { $0.hasPrefix("--in-place") ? "-i" : $0 })
+            return sed.isInPlace ? sed.files.map(file) : []
+        case "tee", "touch": return operands.map(file)
+        case "cp", "ln", "install":
+            return writes(.file, arguments.contains("-t") ? operands.prefix(1) : operands.dropFirst().suffix(1))
+        case "mv": return writes(.file, operands.suffix(1)) + writes(.removal, operands.dropLast())
+        case "chmod", "chgrp": return operands.dropFirst().map(file)
+        case "chown": return writes(.owner, operands.dropFirst())
+        case "mkdir": return writes(.directory, operands.filter { Int($0) == nil })
+        case "rm": return writes(.removal, operands)
+        case "sysctl": return operands.contains { $0.contains("=") } ? [file("/proc/sys")] : []
+        default: return []
+        }
+    }
+}
+
+/// The reason why a path can't be written.
+package struct WriteObstacle {
+    package let clause: String
+    package let isCertain: Bool
+
+    package init(_ clause: String, isCertain: Bool = true) { (self.clause, self.isCertain) = (clause, isCertain) }
+}
+
+/// Commands that the container refuses, and their effect on the script.
+extension ShellRun {
+    package struct Refusal {
+        package let clause: String
+        /// The path that can't be written; nil if the cause is another.
+        package let path: String?
+        package var isCertain: Bool
+    }
+
+    struct Refusals {
+        /// Nil traces the script as its author meant it: every write succeeds, and `set -e` has no effect.
+        var obstacle: ((FileWrite) -> WriteObstacle?)?
+        var all: [Refusal] = []
+        /// The exits with an error that the trace has reached, including conditional ones.
+        var errorExits = 0
+    }
+
+    mutating func refuses(_ writes: [FileWrite], of program: String) -> Bool {
+        guard let obstacle = refusals.obstacle, process.pod == nil else { return false }
+        for write in writes {
+            let path = ShellText.plain(path(write.path))
+            guard let found = obstacle(FileWrite(kind: write.kind, path: path)) else { continue }
+            // Some versions of sysctl ignore the error.
+            let isCertain = found.isCertain && ShellText.isKnown(path) && program != "sysctl"
+            refuse("\(program) can't write \(path) (\(found.clause))", path: path, isCertain: isCertain)
+            return true
+        }
+        return false
+    }
+
+    mutating func refuse(_ clause: String, path: String?, isCertain: Bool) {
+        guard refusals.obstacle != nil else { return }
+        let isReached = !context.isConditional && !process.mayHaveExited && context.loops == 0
+        refusals.all.append(Refusal(clause: clause, path: path, isCertain: isCertain && isReached))
+    }
+
+    private static let shellVariables = ["BASH", "IFS", "SECONDS", "UID", "EUID", "PPID", "LINENO", "OPT", "REPLY"]
+
+    /// The shell exits unless this variable is set. That is never certain, because the image may set it.
+    mutating func require(_ name: String) {
+        guard refusals.obstacle != nil, !context.isConditional, ShellScript.isName(name), known(name) == nil,
+            isSet(name) == false, !Self.shellVariables.contains(where: name.hasPrefix)
+        else { return }
+        refuse("its script needs the variable \(name), which is not set", path: nil, isCertain: false)
+        refusals.errorExits += 1
+    }
+
+    /// Applies `set -e` to a command that fails because it was refused.
+    mutating func exitingOnError(_ body: (inout Self) -> ExitStatus) -> ExitStatus {
+        let before = refusals.all.count
+        let exitStatus = body(&self)
+        if exitStatus == .failure, refusals.all.count > before, process.exitsOnError, !context.isTested {
+            exitWithError()
+        }
+        return exitStatus
+    }
+
+    mutating func exitWithError(isCertain: Bool = true) {
+        refusals.errorExits += 1
+        leave(.process)
+        if isCertain, exit == .process, !refusals.all.isEmpty { process.hasFailed = true }
+    }
+
+    mutating func testing(if isTested: Bool = true, _ body: (inout Self) -> ExitStatus) -> ExitStatus {
+        let before = context.isTested
+        context.isTested = before || isTested
+        defer { context.isTested = before }
+        return body(&self)
+    }
+}
+
+extension ShellRun.Process {
+    mutating func apply(_ options: ShellCall) {
+        exitsOnError = options.exitsOnError ?? exitsOnError
+        exitsOnUnset = options.exitsOnUnset ?? exitsOnUnset
+    }
+}
