@@ -174,7 +174,7 @@ struct Examiner {
     /// A gate takes hundreds of runs, so it is only asked once few have passed.
     private func gateProblem(_ kind: FaultKind, _ candidate: Candidate) throws(Interrupted) -> OverviewEvent.Problem? {
         guard goal.gated.contains(kind), thorough.contains(kind) else { return nil }
-        let result = try candidate.assessment.judge(kind, within: goal.limits[kind])
+        let result = try candidate.assessment.judgeForAnyOperator(kind, within: goal.limits[kind])
         let tail = result.worst?.downtime.p99.value ?? result.limit
         if let harm = result.verdict.harm { return OverviewEvent.Problem(harm, downtime: tail) }
         if result.verdict.needs.contains(.moreRuns) { return .slow(tail) }

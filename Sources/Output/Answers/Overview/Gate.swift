@@ -155,7 +155,7 @@ package struct Gate: Sendable {
     /// - Parameter maxRuns: a condition that is not decided after this many runs of a fault is left undecided.
     func judge(_ assessment: Assessment, maxRuns: Int = .max) throws(Interrupted) -> [RequirementResult] {
         try assessment.effort.concurrently(conditions) {
-            try assessment.judge($0.kind, within: $0.limit.map(Double.init), maxRuns: maxRuns)
+            try assessment.judgeForAnyOperator($0.kind, within: $0.limit.map(Double.init), maxRuns: maxRuns)
         }
     }
 }
