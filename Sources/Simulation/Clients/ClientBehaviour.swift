@@ -101,7 +101,8 @@ package struct ClientBehaviour: Sendable, Equatable {
     }
 
     package static let presets: [ClientBehaviour] =
-        lettuce + [jedis] + goRedis + redisPy + [ioredis, nodeRedis, stackExchange, redisson, valkeyGlide]
+        lettuce + [jedis] + goRedis + redisPy
+        + [ioredis, ioredisWithTimeout, nodeRedis, stackExchange, redisson, valkeyGlide]
 
     package static func preset(named name: String) -> ClientBehaviour? { presets.first { $0.name == name } }
 }

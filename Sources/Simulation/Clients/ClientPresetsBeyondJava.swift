@@ -74,6 +74,15 @@ extension ClientBehaviour {
         return client
     }
 
+    static var ioredisWithTimeout: ClientBehaviour {
+        var client = ioredis
+        client.name = "ioredis-2s"
+        client.summary = "ioredis with redisOptions.socketTimeout of 2000 ms; blocking commands must wait for less"
+        client.source = "as ioredis; Redis.setSocketTimeout closes a connection whose commands get no reply"
+        client.answerTimeout = 2 * second
+        return client
+    }
+
     static var nodeRedis: ClientBehaviour {
         var client = ClientBehaviour(
             name: "node-redis",
