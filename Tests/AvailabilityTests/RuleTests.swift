@@ -22,7 +22,7 @@ struct RuleTests {
                 },
                 masters: site.shards.map { $0[random.below(2)] },
                 isAway: (0..<workers).map { _ in random.chance(0.03) },
-                isStopped: (0..<2 * shards).map { _ in false })
+                shards: site.shards)
             guard !layout.isDown(site) else { continue }
             let byRules = (0..<workers).contains { worker in
                 site.state.harm(in: layout.situation(site)) {

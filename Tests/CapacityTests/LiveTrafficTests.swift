@@ -100,10 +100,10 @@ struct LiveTrafficTests {
         (large.bytes, large.saved) = (20_000, nil)
         let keys = [SampledKey](repeating: key, count: 19) + [large]
         let demand = try Self.demand(Self.server("master", keys: keys))
-        // Nineteen values of 500 bytes, and one that is ten times as large. Each has a 13-byte name.
-        #expect(demand.server.snapshotPerKey == 738)
+        // Nineteen values of 500 bytes. The one that was too large to inspect counts without compression.
+        #expect((1300...1488).contains(try #require(demand.server.snapshotPerKey)))
         #expect(SnapshotBytes.perKey(demand) == demand.server.snapshotPerKey)
-        // If most values were not inspected, the formula is used.
+        // So do all values, if none was inspected.
         let unseen = try Self.demand(
             Self.server(
                 "master",
@@ -112,7 +112,7 @@ struct LiveTrafficTests {
                     unseen.saved = nil
                     return unseen
                 }))
-        #expect(unseen.server.snapshotPerKey == nil)
+        #expect(try #require(unseen.server.snapshotPerKey) > 1500)
     }
 
     /// The estimate recovers the original element size from the memory use.

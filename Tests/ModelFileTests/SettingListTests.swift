@@ -11,7 +11,8 @@ import Testing
 struct SettingListTests {
     /// Lists and mappings, which only a file can hold, and sections whose keys have shorter names.
     private static let onlyInFiles: Set = [
-        "demand.values", "demand.slowCommands", "environment.hosts", "environment.redisConf", "environment.engine",
+        "demand.values", "demand.shards", "demand.slowCommands", "environment.hosts", "environment.redisConf",
+        "environment.engine",
         "environment.kubernetes", "environment.cluster",
     ]
 

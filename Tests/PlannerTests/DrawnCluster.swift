@@ -23,6 +23,13 @@ struct DrawnCluster: CustomStringConvertible {
     /// The worker of each pod of a dump.
     private let placement: [Int]
 
+    static var seeds: ClosedRange<Int> {
+        let ends = (ProcessInfo.processInfo.environment["PLAN_SEEDS"] ?? "").split(separator: "-").compactMap {
+            Int($0)
+        }
+        return (ends.count == 2 ? ends[0] : 1)...(ends.last ?? 3)
+    }
+
     /// Any three consecutive seeds have all forms.
     init(seed: Int, shards: Int = 3, replicas: Int = 1) {
         self.shards = shards

@@ -9,9 +9,7 @@ import Testing
 /// `PLAN_SEEDS=30` draws more clusters.
 @Suite("Every plan ends green or says why not, and does no harm")
 struct PlanPropertyTests {
-    private static let seeds = 1...(ProcessInfo.processInfo.environment["PLAN_SEEDS"].flatMap(Int.init) ?? 3)
-
-    @Test(arguments: seeds)
+    @Test(arguments: DrawnCluster.seeds)
     func plan(seed: Int) throws {
         let folder = FileManager.default.temporaryDirectory.appending(path: "rehearse-plan-\(UUID().uuidString)")
         try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
@@ -27,10 +25,14 @@ struct PlanPropertyTests {
         // No manifest shows the order in which masters and replicas restart.
         let needRoles = study.cluster.form == .dump ? [] : ["rolling-restart", "upgrade-workers"]
         let undecided = Set(after.events.filter { $0.status == .unknown }.map(\.id))
-        #expect(undecided.isSubset(of: needRoles + summary.left.map(\.id)), context)
+        #expect(
+            study.plan.recipe.kinds.contains(.safeRoles) || undecided.isSubset(of: needRoles + summary.left.map(\.id)),
+            context)
         #expect(summary.meetsGoal == summary.left.isEmpty && summary.left.allSatisfy { !$0.reason.isEmpty }, context)
-        #expect(after.exceeding(study.before) == [], context)
-        #expect(try study.isAcceptedByDiff(patch), context)
+        // A layout that is fatal today can't become so, and has no such warning.
+        let drifting = after.events.filter { $0.onlyDrifts == true }.map(\.id)
+        #expect(after.exceeding(study.before).allSatisfy(drifting.contains), context)
+        #expect(try !study.plan.trades.isEmpty || study.isAcceptedByDiff(patch), context)
 
         for kind in study.plan.recipe.kinds {
             let smaller = try study.write(study.fixes(without: kind), as: "without-\(kind)")
@@ -86,10 +88,13 @@ private struct PlanStudy {
 }
 
 extension ClusterOverview {
-    /// The severity of each kind of event that is not green: 2 for DOWN, 1 for WARN.
+    /// The severity of each kind of event that is not green: 3 for DOWN, 2 for WARN, and 1 for mere drift.
     fileprivate var misses: [String: Int] {
-        let severities: [Status: Int] = [.down: 2, .warn: 1]
-        return Dictionary(events.compactMap { event in severities[event.status].map { (event.id, $0) } }) {
+        let severities: [Status: Int] = [.down: 3, .warn: 2]
+        return Dictionary(
+            events.compactMap { event in severities[event.status].map { (event.id, event.onlyDrifts == true ? 1 : $0) }
+            }
+        ) {
             max($0, $1)
         }
     }

@@ -211,7 +211,7 @@ extension KubernetesDeployment {
 
 extension MaintenanceStudy {
     /// The events of the overview that the study is about.
-    package static let events: Set<FaultKind> = [.deletePod, .rollingRestart, .drain, .upgradeWorkers]
+    package static let events: Set<FaultKind> = Set(FaultKind.allCases.filter(\.isPlanned))
 
     /// The downtime of a rolling restart before and after a plan or, if that stays the same, of the worst other work.
     package func effect(of plan: Plan, _ effort: Effort) -> Measure? {

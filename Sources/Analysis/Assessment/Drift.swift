@@ -24,16 +24,16 @@ package struct Drift: Sendable {
     /// The runs that still end that way after the failback job has run, or `share` if there is no such job.
     package let lasting: Share
 
-    /// It happens in enough runs to be worth a warning, and no job undoes it.
-    package var isLasting: Bool { lasting.value >= Self.notableFraction }
+    /// In some run, no job undoes it.
+    package var isLasting: Bool { lasting.count > 0 }
 
     private static let notableFraction = 0.2
 
-    /// Nil if hardly any run leaves a new fatal place.
+    /// Nil if few runs leave a new fatal worker or zone, and a job repairs all of them.
     package init?(_ runs: [(first: Situation, last: Situation?)], in state: ClusterState) {
         let found = [FaultKind.loseWorker, .loseZone].compactMap { Drift(runs, of: $0, in: state) }
         guard let worst = found.max(by: { ($0.lasting.count, $0.share.count) < ($1.lasting.count, $1.share.count) }),
-            worst.share.value >= Self.notableFraction
+            worst.isLasting || worst.share.value >= Self.notableFraction
         else { return nil }
         self = worst
     }
@@ -77,10 +77,12 @@ extension Drift.Reason {
 
 extension ClusterState {
     /// The roles once the failback job has run. They are unchanged without one, or while a server is missing.
-    package func afterFailback(_ situation: Situation) -> Situation {
-        guard model.environment.operations.failback != nil, allowsFailback else { return situation }
-        let indices = situation.workers.map { $0.flatMap(workers.firstIndex) ?? -1 }
-        guard situation.masters.allSatisfy({ indices[$0] >= 0 }) else { return situation }
+    package func afterFailback(_ drifted: Situation) -> Situation {
+        guard model.environment.operations.failback != nil, allowsFailback else { return drifted }
+        let indices = drifted.workers.map { $0.flatMap(workers.firstIndex) ?? -1 }
+        guard drifted.masters.allSatisfy({ indices[$0] >= 0 }) else { return drifted }
+        let apart = model.reassignsReplicas ? Rearrangement(separating: drifted, domains: zones) : nil
+        let situation = apart?.result ?? drifted
         func canFailOver(_ replica: Int) -> Bool {
             indices[replica] >= 0 && !servers[replica].conf.value.replicaNoFailover
         }

@@ -19,10 +19,8 @@ final class FixedTopology {
     let zoneOfWorker: [Int]
     /// Like `zoneOfWorker`, but -1 for workers without a known zone, as the failback job sees them.
     let labelledZoneOfWorker: [Int]
-    /// The servers of each shard.
+    /// The servers of each shard at the start of a year.
     let shards: [[Int]]
-    /// By server; -1 for a master without slots.
-    let shardOfServer: [Int]
     /// By server: it is not permanently down.
     let isAlive: [Bool]
     /// By server: it can be elected without an operator.
@@ -45,6 +43,7 @@ final class FixedTopology {
     let operations: Operations
     let isKubernetes: Bool
     let allowsFailback: Bool
+    let reassignsReplicas: Bool
 
     var knowsZones: Bool { state.workersWithoutZone.isEmpty }
 
@@ -68,7 +67,7 @@ final class FixedTopology {
         labelledZoneOfWorker = Self.groupOfMember(labelled, count: names.count)
 
         shards = state.situations.likeliest.shards.map { $0.sorted() }
-        shardOfServer = Self.groupOfMember(shards, count: servers.count)
+        reassignsReplicas = model.reassignsReplicas
         quorum = Quorum(of: shards.count).size
         isAlive = servers.map { $0.health.value != .down }
         isElectable = servers.map { $0.health.value == .ready && !$0.conf.value.replicaNoFailover }
@@ -89,7 +88,7 @@ final class FixedTopology {
         restartOrder = seats.indices.sorted { (seats[$0].ordinal, $0) > (seats[$1].ordinal, $1) }
     }
 
-    private static func groupOfMember(_ groups: [[Int]], count: Int) -> [Int] {
+    static func groupOfMember(_ groups: [[Int]], count: Int) -> [Int] {
         var result = Array(repeating: -1, count: count)
         for (index, group) in groups.enumerated() { for member in group { result[member] = index } }
         return result

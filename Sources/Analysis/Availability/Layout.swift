@@ -12,14 +12,40 @@ struct Layout {
     /// By server: it crashed and has no Kubernetes to restart it, or it is a replica that has lost its master's
     /// address.
     var isStopped: [Bool]
+    /// The servers of each shard.
+    private(set) var shards: [[Int]] = []
+    /// By server; -1 for a master without slots.
+    private(set) var shardOfServer: [Int] = []
+
+    init(workerOfServer: [Int], masters: [Int], isAway: [Bool], shards: [[Int]]) {
+        (self.workerOfServer, self.masters, self.isAway) = (workerOfServer, masters, isAway)
+        isStopped = workerOfServer.map { _ in false }
+        assign(shards)
+    }
+
+    private mutating func assign(_ members: [[Int]]) {
+        shards = members.map { $0.sorted() }
+        shardOfServer = FixedTopology.groupOfMember(shards, count: workerOfServer.count)
+    }
+
+    /// Exchanges replicas as the failback job does, and returns whether any has moved. Every server must have a worker.
+    mutating func separateShards(_ site: FixedTopology) -> Bool {
+        let (workers, hasZones) = (workerOfServer, site.state.zones.count > 1)
+        func location(_ server: Int) -> Int { hasZones ? site.zoneOfWorker[workers[server]] : workers[server] }
+        guard shards.contains(where: { shard in shard.allSatisfy { location($0) == location(shard[0]) } }),
+            let apart = Rearrangement(separating: situation(site), domains: site.state.zones)
+        else { return false }
+        assign(apart.result.shards)
+        return true
+    }
 
     func isRunning(_ server: Int, _ site: borrowing FixedTopology) -> Bool {
         let worker = workerOfServer[server]
         return worker >= 0 && !isAway[worker] && !isStopped[server] && site.isAlive[server]
     }
 
-    func isMaster(_ server: Int, _ site: borrowing FixedTopology) -> Bool {
-        site.shardOfServer[server] >= 0 && masters[site.shardOfServer[server]] == server
+    func isMaster(_ server: Int) -> Bool {
+        shardOfServer[server] >= 0 && masters[shardOfServer[server]] == server
     }
 
     func runningMasters(_ site: borrowing FixedTopology) -> Int { masters.count { isRunning($0, site) } }
@@ -47,7 +73,7 @@ struct Layout {
             for shard in masters.indices {
                 let own = group(of: masters[shard])
                 held[own] += 1
-                let hasSuccessor = site.shards[shard].contains {
+                let hasSuccessor = shards[shard].contains {
                     site.isElectable[$0] && isRunning($0, site) && group(of: $0) != own
                 }
                 if !hasSuccessor || masters.count - held[own] < site.quorum { return true }
@@ -59,10 +85,10 @@ struct Layout {
     /// Servers that can't take over have no worker, as in every situation.
     func situation(_ site: borrowing FixedTopology) -> Situation {
         let workers = workerOfServer.indices.map { server -> String? in
-            let counts = site.state.servers[server].health.value == .ready || isMaster(server, site)
+            let counts = site.state.servers[server].health.value == .ready || isMaster(server)
             return counts && workerOfServer[server] >= 0 ? site.workerNames[workerOfServer[server]] : nil
         }
-        let shards = zip(masters, site.shards).map { master, servers in [master] + servers.filter { $0 != master } }
-        return Situation(workers: workers, shards: shards)
+        let ordered = zip(masters, shards).map { master, servers in [master] + servers.filter { $0 != master } }
+        return Situation(workers: workers, shards: ordered)
     }
 }

@@ -18,8 +18,6 @@ final class PodPlacer {
     private let isCordonedToday: [Bool]
     /// A PodDisruptionBudget lets pods leave a worker only one at a time.
     private let evictsOneAtATime: Bool
-    /// By pod: the servers of its shard.
-    private let shardPeers: [[Int]]
     private var scheduler: Rescheduler?
     private let starts: [Start]
     private var current = 0
@@ -34,7 +32,6 @@ final class PodPlacer {
         isCordonedToday = kubernetes?.objects.nodes.map(\.unschedulable) ?? site.workerNames.map { _ in false }
         isClosed = isCordonedToday
         evictsOneAtATime = kubernetes?.hasPDB ?? false
-        shardPeers = site.shardOfServer.map { $0 < 0 ? [] : site.shards[$0] }
         let scheduler = kubernetes.map { Rescheduler(objects: $0.objects, roster: $0.roster, version: $0.version) }
         self.scheduler = scheduler
         starts = Self.sample(state.situations, count: SampleSize(state.model).isLarge ? 4 : 32).map { situation in
@@ -42,7 +39,7 @@ final class PodPlacer {
             let layout = Layout(
                 workerOfServer: workers.map { $0.flatMap(site.workerNames.firstIndex) ?? -1 },
                 masters: situation.masters, isAway: site.workerNames.map { _ in false },
-                isStopped: workers.map { _ in false })
+                shards: site.shards)
             return Start(layout: layout, volumes: scheduler?.volumes(placedAt: workers))
         }
     }
@@ -81,7 +78,8 @@ final class PodPlacer {
 
     /// The restart of a pod makes the replicas of its shard look for their master again.
     func relink(_ pod: Int, in layout: inout Layout) {
-        if starts[current].volumes != nil { for server in shardPeers[pod] { layout.isStopped[server] = false } }
+        guard starts[current].volumes != nil, layout.shardOfServer[pod] >= 0 else { return }
+        for server in layout.shards[layout.shardOfServer[pod]] { layout.isStopped[server] = false }
     }
 
     /// Evicts a worker's pods in random order, and returns whether one of them stays Pending.

@@ -36,7 +36,7 @@ extension YearSimulation {
     ///
     /// No election follows when a quorum returns later, because the replicas' data is too old by then.
     func elect(_ event: CostedEvent, _ cause: EventRate.Cause, blame: DowntimeCause) throws(Interrupted) {
-        if !site.survivesPowerLoss, site.shards.contains(where: { $0.allSatisfy { !layout.isRunning($0, site) } }) {
+        if !site.survivesPowerLoss, layout.shards.contains(where: { $0.allSatisfy { !layout.isRunning($0, site) } }) {
             noteDamage(1)
         }
         var hasElected = false
@@ -58,9 +58,9 @@ extension YearSimulation {
             schedule(.serverIsRestarted(server), after: responseTime())
             return try elect(.masterCrash, .serverCrash, blame: blame)
         }
-        guard layout.isMaster(server, site), !isDown else { return changed(blaming: .secondFault) }
+        guard layout.isMaster(server), !isDown else { return changed(blaming: .secondFault) }
         let cost = try cost(of: .masterCrash)
-        if random.chance(cost.promotion) { promoteReplica(of: site.shardOfServer[server]) { site.isElectable[$0] } }
+        if random.chance(cost.promotion) { promoteReplica(of: layout.shardOfServer[server]) { site.isElectable[$0] } }
         changed(blaming: .lasting(.serverCrash))
         charge(cost, to: .brief(.serverCrash))
     }

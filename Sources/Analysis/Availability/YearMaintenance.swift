@@ -108,19 +108,19 @@ extension YearSimulation {
         let evacuation = CostedEvent.Evacuation(
             isSpot: cause == .spotInterruption, masters: min(stopped.count, 3),
             losesQuorum: layout.masters.count - stopped.count < site.quorum,
-            losesWholeShard: stopped.contains { !site.shards[$0].contains(where: isElsewhere) },
+            losesWholeShard: stopped.contains { !layout.shards[$0].contains(where: isElsewhere) },
             losesAllServers: before.workerOfServer.allSatisfy { $0 == worker || $0 < 0 }, strandsPod: strandsPod)
         let cost = try cost(of: .evacuation(evacuation), on: worker, in: before)
         for shard in stopped {
-            if site.shards[shard].contains(where: isElsewhere) {
+            if layout.shards[shard].contains(where: isElsewhere) {
                 if random.chance(cost.promotion) { promoteReplica(of: shard, where: isElsewhere) }
             } else if random.chance(cost.promotionAlongside) {
                 promoteReplica(of: shard) { site.isInSync[$0] }
             }
         }
-        let together = stopped.first { !site.shards[$0].contains(where: isElsewhere) }
+        let together = stopped.first { !layout.shards[$0].contains(where: isElsewhere) }
         if let together, !strandsPod, random.chance(cost.stranding) {
-            for server in site.shards[together] where server != layout.masters[together] {
+            for server in layout.shards[together] where server != layout.masters[together] {
                 layout.isStopped[server] = true
             }
         }
@@ -139,8 +139,8 @@ extension YearSimulation {
         let total = try cost(of: .rollingRestart)
         let promotion = site.isKubernetes ? try cost(of: .podDeletion).promotion : total.promotion
         for server in site.isKubernetes ? site.restartOrder : layout.masters where site.isAlive[server] {
-            if layout.isMaster(server, site), random.chance(promotion) {
-                promoteReplica(of: site.shardOfServer[server]) { site.isInSync[$0] }
+            if layout.isMaster(server), random.chance(promotion) {
+                promoteReplica(of: layout.shardOfServer[server]) { site.isInSync[$0] }
             }
             placer.place(server, in: &layout, random: &random)
         }

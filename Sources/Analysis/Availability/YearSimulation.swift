@@ -187,8 +187,8 @@ final class YearSimulation {
     /// The replicas of one shard stay out of sync until their pods restart, so the next failure finds none.
     private func loseReplicas() {
         guard site.isKubernetes else { return }
-        let shard = random.below(site.shards.count)
-        for server in site.shards[shard] where server != layout.masters[shard] { layout.isStopped[server] = true }
+        let shard = random.below(layout.shards.count)
+        for server in layout.shards[shard] where server != layout.masters[shard] { layout.isStopped[server] = true }
         changed(blaming: .secondFault)
     }
 
@@ -219,7 +219,7 @@ final class YearSimulation {
     @discardableResult
     func promoteReplica(of shard: Int, where isEligible: (Int) -> Bool) -> Bool {
         var (chosen, found) = (-1, 0)
-        for server in site.shards[shard]
+        for server in layout.shards[shard]
         where server != layout.masters[shard] && layout.isRunning(server, site) && isEligible(server) {
             found += 1
             if found == 1 || random.below(found) == 0 { chosen = server }
@@ -234,12 +234,13 @@ final class YearSimulation {
             layout.isRunning(server, site) && !placer.isClosed[layout.workerOfServer[server]]
         }
         guard isHealthy, !isDown, site.allowsFailback else { return }
+        if site.reassignsReplicas, layout.separateShards(site) { exposure = nil }
         let plan = FailbackPlan(
-            shards: zip(site.shards, layout.masters).map { servers, master in
+            shards: zip(layout.shards, layout.masters).map { servers, master in
                 servers.filter { $0 == master || site.isElectable[$0] }
             }, masters: layout.masters, workerOfServer: layout.workerOfServer, zoneOfWorker: site.labelledZoneOfWorker)
         for server in plan.promotions {
-            layout.masters[site.shardOfServer[server]] = server
+            layout.masters[layout.shardOfServer[server]] = server
             exposure = nil
             charge(try cost(of: .manualFailover), to: .failback)
         }

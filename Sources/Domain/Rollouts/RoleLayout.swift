@@ -5,7 +5,6 @@ struct RoleLayout {
     private let names: [String]
     /// The first slot of each shard of `situation`.
     private let shards: [Int]
-    private let workers: [String]
     private let zones: [FaultDomain]
     private var situation: Situation
 
@@ -20,7 +19,6 @@ struct RoleLayout {
             }
         }
         situation = Situation(workers: servers.map { $0.pod?.worker }, shards: members)
-        workers = Set(servers.compactMap { $0.pod?.worker }).sorted()
         zones = Set(coversZones ? cluster.workers.compactMap(\.zone) : []).sorted().map { zone in
             FaultDomain(key: "zone", name: zone, workers: cluster.workers.filter { $0.zone == zone }.map(\.name))
         }
@@ -34,11 +32,7 @@ struct RoleLayout {
         return roles
     }
 
-    private var fatalLosses: Int {
-        workers.count { !situation.losing(worker: $0).recovers } + zones.count { !situation.losing($0).recovers }
-    }
-
-    var isSafe: Bool { fatalLosses == 0 }
+    var isSafe: Bool { situation.fatalLosses(domains: zones) == 0 }
 
     private func replacing(_ new: Situation?) -> RoleLayout {
         var layout = self
@@ -48,14 +42,7 @@ struct RoleLayout {
 
     var withSeparateReplicas: RoleLayout { replacing(Rearrangement(separating: situation, domains: zones)?.result) }
 
-    private var withSpreadMasters: RoleLayout {
-        replacing(Promotions(spreading: situation, workers: workers, domains: zones)?.result)
-    }
-
-    /// Handovers are preferred, because a reassignment costs a full resync.
     func secured(keepsShards: Bool) -> RoleLayout {
-        guard !isSafe else { return self }
-        let options = [withSpreadMasters] + (keepsShards ? [] : [withSeparateReplicas.withSpreadMasters])
-        return options.min { $0.fatalLosses < $1.fatalLosses } ?? self
+        replacing(situation.withSafeRoles(domains: zones, keepsShards: keepsShards))
     }
 }

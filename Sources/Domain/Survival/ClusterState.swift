@@ -115,6 +115,9 @@ package final class ClusterState: Sendable {
         return occupiedWorkers.filter { !labelled.contains($0) }
     }
 
+    /// The input shows the workers of Kubernetes, and none has a zone, as is usual in a single data centre.
+    package var hasNoZones: Bool { kubernetes != nil && model.evidence.workers.isKnown && zones.isEmpty }
+
     /// The facts that the input can't show, and that are assumed to be normal.
     package var assumptions: [MissingEvidence] {
         let running = servers.filter { $0.health.value != .down }

@@ -1,9 +1,11 @@
+package import SystemModel
+
 /// The properties of a kind of fault, for every command that simulates or describes it.
 package struct FaultFacts: Sendable {
     package struct Traits: OptionSet, Sendable {
-        package let rawValue: UInt8
+        package let rawValue: UInt16
 
-        package init(rawValue: UInt8) { self.rawValue = rawValue }
+        package init(rawValue: UInt16) { self.rawValue = rawValue }
 
         /// Maintenance, which should cause almost no downtime.
         package static let planned = Traits(rawValue: 1)
@@ -15,35 +17,48 @@ package struct FaultFacts: Sendable {
         package static let needsWrites = Traits(rawValue: 16)
         /// Its downtime is the sum over several masters that stop in turn.
         package static let sumsHandovers = Traits(rawValue: 32)
+        /// It evicts the pods of workers, so PodDisruptionBudgets apply.
+        package static let evictsPods = Traits(rawValue: 64)
+        /// A server may be missing afterwards, because it is frozen, its worker is gone, or nothing restarts it.
+        package static let takesServers = Traits(rawValue: 128)
+        /// It replaces every pod in turn, so its runs are long.
+        package static let visitsEveryPod = Traits(rawValue: 256)
     }
 
     /// Together they describe any event of this kind: "a worker", "is drained".
     package let subject: String
     package let verb: String
     package let traits: Traits
+    /// The planner checks the lowest first: the faults that are quick to simulate, and that candidates often fail.
+    package let relativeCost: Int
+    /// If set, the overview has this fault only for clusters in which that cause has a rate.
+    package let rate: EventRate.Cause?
 
-    fileprivate init(_ subject: String, _ verb: String, _ traits: Traits) {
-        (self.subject, self.verb, self.traits) = (subject, verb, traits)
+    fileprivate init(_ subject: String, _ verb: String, _ traits: Traits, cost: Int, rate: EventRate.Cause? = nil) {
+        (self.subject, self.verb, self.traits, relativeCost, self.rate) = (subject, verb, traits, cost, rate)
     }
 }
 
 extension FaultKind {
     package var facts: FaultFacts {
-        let eviction: FaultFacts.Traits = [.planned, .needsKubernetes, .dependsOnPlacement, .sumsHandovers]
+        let loss: FaultFacts.Traits = [.lasting, .takesServers]
+        let stop: FaultFacts.Traits = [.planned, .needsKubernetes]
+        let eviction: FaultFacts.Traits = [stop, .dependsOnPlacement, .sumsHandovers, .evictsPods]
         return switch self {
-        case .loseZone: FaultFacts("a zone", "dies", [.lasting, .dependsOnPlacement])
-        case .loseWorker: FaultFacts("a worker", "dies", [.lasting, .dependsOnPlacement])
-        case .restartAll: FaultFacts("all pods", "restart at once", .needsKubernetes)
+        case .loseZone: FaultFacts("a zone", "dies", [loss, .dependsOnPlacement], cost: 8)
+        case .loseWorker: FaultFacts("a worker", "dies", [loss, .dependsOnPlacement], cost: 7)
+        case .restartAll: FaultFacts("all pods", "restart at once", .needsKubernetes, cost: 4)
         case .rollingRestart:
-            FaultFacts("the pods", "restart one by one", [.planned, .needsKubernetes, .sumsHandovers])
-        case .storageStall: FaultFacts("NFS", "hangs", .needsWrites)
-        case .drain: FaultFacts("a worker", "is drained", eviction)
-        case .upgradeWorkers: FaultFacts("the workers", "are upgraded", eviction)
-        case .spotInterruption: FaultFacts("a spot worker", "is reclaimed", eviction)
-        case .deletePod: FaultFacts("a master's pod", "is deleted", [.planned, .needsKubernetes])
-        case .freeze: FaultFacts("a master", "hangs", .lasting)
-        case .crash: FaultFacts("a master", "crashes", [])
-        case .outOfMemory: FaultFacts("a master", "is OOM-killed", .needsKubernetes)
+            FaultFacts("the pods", "restart one by one", [stop, .sumsHandovers, .visitsEveryPod], cost: 3)
+        case .storageStall: FaultFacts("NFS", "hangs", .needsWrites, cost: 12)
+        case .drain: FaultFacts("a worker", "is drained", eviction, cost: 2)
+        case .upgradeWorkers: FaultFacts("the workers", "are upgraded", [eviction, .visitsEveryPod], cost: 6)
+        case .spotInterruption:
+            FaultFacts("a spot worker", "is reclaimed", [eviction, .takesServers], cost: 5, rate: .spotInterruption)
+        case .deletePod: FaultFacts("a master's pod", "is deleted", stop, cost: 1)
+        case .freeze: FaultFacts("a master", "hangs", loss, cost: 9)
+        case .crash: FaultFacts("a master", "crashes", .takesServers, cost: 10)
+        case .outOfMemory: FaultFacts("a master", "is OOM-killed", .needsKubernetes, cost: 11)
         }
     }
 
@@ -53,4 +68,11 @@ extension FaultKind {
     package var dependsOnPlacement: Bool { facts.traits.contains(.dependsOnPlacement) }
     package var needsWrites: Bool { facts.traits.contains(.needsWrites) }
     package var sumsHandovers: Bool { facts.traits.contains(.sumsHandovers) }
+    package var evictsPods: Bool { facts.traits.contains(.evictsPods) }
+    package var takesServers: Bool { facts.traits.contains(.takesServers) }
+    package var visitsEveryPod: Bool { facts.traits.contains(.visitsEveryPod) }
+
+    package static let quickestFirst: [FaultKind] = allCases.sorted { $0.facts.relativeCost < $1.facts.relativeCost }
+
+    package func isExpected(in model: SystemModel) -> Bool { facts.rate.map { model.rate(of: $0).value > 0 } ?? true }
 }

@@ -4,6 +4,13 @@ package struct EventRate: Sendable, Equatable {
     package enum Cause: String, Sendable, CaseIterable {
         case workerFailure, zoneFailure, workerUpgrade, rollingRestart, serverCrash, spotInterruption
 
+        package var isPlanned: Bool {
+            switch self {
+            case .workerUpgrade, .rollingRestart, .spotInterruption: true
+            case .workerFailure, .zoneFailure, .serverCrash: false
+            }
+        }
+
         /// The thing that the rate is counted for.
         package var unit: String {
             switch self {

@@ -41,13 +41,15 @@ package struct FailbackJob: Sendable, Equatable {
     package var quietTime: Int64
     /// The longest time between two runs.
     package var interval: Int64
+    /// It also exchanges replicas between shards, if a shard is confined to one worker or zone.
+    package var reassignsReplicas: Bool = false
 
     package init(quietTime: Int64, interval: Int64) { (self.quietTime, self.interval) = (quietTime, interval) }
 
     /// The settings of the job that Rehearse advises.
     package static let advised = FailbackJob(quietTime: 1_800_000_000_000, interval: 600_000_000_000)
-    /// The line of its script by which the job is recognised.
-    package static let marker = "# rehearse-failback v1"
+    /// The line of its script by which the job is recognised, without the version.
+    package static let marker = "# rehearse-failback v"
     /// The value of its label `app.kubernetes.io/component`, by which it is listed.
     package static let component = "rehearse-failback"
 }
@@ -67,5 +69,19 @@ extension KubernetesDeployment {
             || (claims + roster.sets.flatMap(\.volumeClaimTemplates)).contains {
                 VolumeBinder.storageClass(of: $0, in: objects)?.reach == .node
             }
+    }
+}
+
+extension SystemModel {
+    /// Whether a failback job can give replicas other masters without stopping writes.
+    package var allowsReassignment: Bool {
+        guard let kubernetes, !hasFixedShards, impairedReplicas.isEmpty else { return false }
+        return conf.minReplicasToWrite < shape.replicasPerMaster
+            && kubernetes.login.obstacle(toRunning: ["cluster|replicate", "config|get", "config|set"]) == nil
+    }
+
+    /// A failback job keeps the servers of each shard apart.
+    package var reassignsReplicas: Bool {
+        environment.operations.failback?.reassignsReplicas == true && allowsReassignment
     }
 }

@@ -34,8 +34,10 @@ package struct IncidentSummary: Sendable, Equatable {
         failovers = history.elections + history.manualFailovers
     }
 
-    /// - Parameter forecast: the forecast range for a replica's promotion, in seconds after the fault.
-    package func sentence(forecast: (low: Double, high: Double)?) -> String {
+    /// - Parameters:
+    ///   - forecast: the forecast range for the first promotion of a replica, in seconds after the fault.
+    ///   - agrees: the replay found that the servers' transitions agree with the simulation.
+    package func sentence(forecast: (low: Double, high: Double)?, agrees: Bool = false) -> String {
         guard let worst = outages.first else { return "no shard was seen to refuse writes" }
         func seconds(_ microseconds: Int64) -> String { IncidentSummary.tenths(Double(microseconds) / 1e6) }
         // A fault that begins while polling is slow is dated only to within a second.
@@ -46,7 +48,14 @@ package struct IncidentSummary: Sendable, Equatable {
         var text = "shard \(worst.shard): \(length) s without writes" + (isOver ? "" : " so far")
         if let error = worst.error { text += " (\(error.rawValue))" }
         if let forecast {
-            text += ", forecast \(IncidentSummary.tenths(forecast.low)) to \(IncidentSummary.tenths(forecast.high)) s"
+            // With several faults in one incident, the first promotion says nothing about the total downtime.
+            let overlaps =
+                Double(worst.length - worst.margin) / 1e6 <= forecast.high
+                && Double(worst.length + worst.margin) / 1e6 >= forecast.low
+            text +=
+                agrees && !overlaps
+                ? "; the servers' transitions were compared with the forecast, but this total was not"
+                : ", forecast \(Self.tenths(forecast.low)) to \(Self.tenths(forecast.high)) s"
         }
         guard outages.count > 1 else { return text }
         let others = outages.count == 2 ? "another shard" : "\(outages.count - 1) other shards"

@@ -107,7 +107,7 @@ enum KeptFields {
 
     private static let cronJob: AllowList = [
         "spec": "schedule suspend" + ["jobTemplate": ["spec": ["template": template]]],
-        "status": "lastScheduleTime lastSuccessfulTime",
+        "status": "active lastScheduleTime lastSuccessfulTime", "metadata": metadata + "creationTimestamp",
     ]
 
     private static let service: AllowList = [

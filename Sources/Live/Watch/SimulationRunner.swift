@@ -192,10 +192,17 @@ final class SimulationRunner: Sendable {
             let answer = SavedResultFile(stem + ".json")
             let words = ["agrees": "agrees", "disagrees": "disagrees"]
             verdict.word = answer?["verdict"].text.flatMap { words[$0] } ?? "undecided"
-            verdict.sentence = account?.sentence(forecast: SimulationRunner.promotion(in: answer)) ?? ""
+            verdict.sentence =
+                account?.sentence(forecast: Self.promotion(in: answer), agrees: verdict.word == "agrees") ?? ""
+            if verdict.word == "undecided" {
+                verdict.sentence +=
+                    "; " + (answer?["reasons"].list.first?.text ?? "there is too little data to compare")
+            }
             try page(of: stem, &spent)
         } catch let refusal as Refusal {
-            if refusal.wasKilled { verdict.sentence += "; " + refusal.description }
+            if refusal.wasKilled || verdict.word == "undecided" {
+                verdict.sentence += "; " + refusal.description.prefix { !$0.isNewline }
+            }
             log.say(.info, "no forecast for an incident", ("recording", name), ("reason", refusal.description))
         }
         try? Data((verdict.word + "\n" + verdict.sentence + "\n").utf8).write(to: URL(filePath: stem + ".txt"))

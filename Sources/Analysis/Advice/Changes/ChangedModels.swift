@@ -22,25 +22,9 @@ extension SystemModel {
         return model
     }
 
-    /// A copy with one more worker, modelled on one that the set's pods can run on, in the zone with the fewest
-    /// workers.
-    ///
-    /// - Parameter label: the topology key for which the worker gets a new domain; nil keeps it with the others.
+    /// A copy with one more worker; see `KubernetesDeployment.addWorker`.
     package func withAnotherWorker(named name: String, alone label: String? = nil) -> SystemModel {
-        scheduled { kubernetes in
-            let usable = kubernetes.usableWorkers
-            let workers = kubernetes.objects.nodes.filter { usable.contains($0.name) }
-            let ordinary = workers.filter { !$0.isControlPlane }
-            let fewest = (ordinary.isEmpty ? workers : ordinary).min { one, other in
-                workers.count { $0.zone == one.zone } < workers.count { $0.zone == other.zone }
-            }
-            guard var node = fewest else { return }
-            node.name = name
-            node.labels["kubernetes.io/hostname"] = name
-            if let label { node.labels[label] = "another" }
-            node.podCIDR = "10.244.\(min(200 + kubernetes.objects.nodes.count, 254)).0/24"
-            kubernetes.objects.nodes.append(node)
-        }
+        scheduled { $0.addWorker(named: name, alone: label) }
     }
 
     /// A copy with one more replica per master, with the additional pods and volumes like the existing ones.

@@ -9,18 +9,25 @@ import Wording
 extension Proposals {
     private static let hostname = "kubernetes.io/hostname"
 
-    /// A drained pod waits for its own worker, because that worker counts as the emptiest even while it is cordoned.
+    /// Without a constraint, a round of drains in place leaves the last worker empty, and the failback job can't put a
+    /// master there. `nodeTaintsPolicy: Honor` would have the same effect, because it ignores cordoned workers.
     ///
-    /// Without the constraint, a round of drains in place leaves the last worker empty, and the failback job can't put
-    /// a master there.
+    /// So cordoned, tainted and dead workers all count as empty, and `maxSkew` is then the most pods on any worker. It is
+    /// set to a worker's even share, with which every pod can always restart on its own worker. A preference keeps the
+    /// pods even within that limit.
     var hostnameSpread: Proposal? {
         guard let roster, let deployment = faults.model.kubernetes, deployment.version == .current,
             !isSpread(roster, over: Self.hostname), state.usableWorkers.count > 2
         else { return nil }
+        let (pods, workers) = (model.shape.nodes, state.usableWorkers.count)
+        let podsPerWorker = (pods + workers - 1) / workers
         let constraint = TopologySpreadConstraint(
-            maxSkew: 1, topologyKey: Self.hostname, labelSelector: deployment.serverSelector)
+            maxSkew: podsPerWorker, topologyKey: Self.hostname, labelSelector: deployment.serverSelector)
         var edits = [FileChange.Edit.podItem("topologySpreadConstraints", constraint.fragment)]
-        // A tainted control plane node would count as an empty worker for ever, and block all pods but one per worker.
+        let needsPreference = podsPerWorker > 1 && roster.sets.allSatisfy(\.template.spec.affinity.podAnti.isEmpty)
+        let apart = PodAffinityTerm(labelSelector: deployment.serverSelector, topologyKey: Self.hostname)
+        if needsPreference { edits.append(.pod([.init("affinity", Self.preferred(apart))])) }
+        // A control plane node would count as empty for ever, so that no pod could leave a worker that was deleted.
         let roles = ["node-role.kubernetes.io/control-plane", "node-role.kubernetes.io/master"].filter { role in
             deployment.objects.nodes.contains { $0.labels[role] != nil && !state.usableWorkers.contains($0.name) }
         }
@@ -33,13 +40,18 @@ extension Proposals {
         }
         let changed = model.changingSets { set in
             set.template.spec.topologySpreadConstraints.append(constraint)
+            if needsPreference { set.template.spec.affinity.podAnti.preferred = [.init(weight: 100, term: apart)] }
             if !exclusion.isEmpty {
                 set.template.spec.affinity.node.required = [NodeSelectorTerm(matchExpressions: exclusion)]
             }
         }
+        let waiting =
+            "The pods of a drained or dead worker wait until it is back, replaced or deleted, and their replicas serve "
+            + "meanwhile."
         return Proposal(
-            kind: .hostnameSpread, title: "Keep pods on their workers with a topology spread constraint",
-            layout: changed.rolledOut, files: FileChange(edits))
+            kind: .hostnameSpread, title: "Spread the pods evenly over the workers (topologySpreadConstraints)",
+            layout: changed.rolledOut, files: FileChange(edits),
+            condition: podsPerWorker * (workers - 1) < pods ? waiting : nil)
     }
 
     /// With one pod per worker, no assignment of roles makes a worker fatal.
@@ -72,6 +84,7 @@ extension TopologySpreadConstraint {
             .init("whenUnsatisfiable", .string(whenUnsatisfiable.rawValue)),
             .init("labelSelector", (labelSelector ?? LabelSelector()).fragment),
         ]
+        if nodeTaintsPolicy == .honor { entries.append(.init("nodeTaintsPolicy", "Honor")) }
         if !matchLabelKeys.isEmpty {
             entries.append(.init("matchLabelKeys", .list(matchLabelKeys.map(Fragment.string))))
         }

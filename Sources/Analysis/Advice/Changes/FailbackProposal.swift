@@ -9,14 +9,20 @@ struct FailbackProposal {
     private let files: FileChange
     private let steps: [Step]
     private var settings: [String] = []
+    private var condition: String = "It acts once the cluster has been stable for 30 min."
 
-    private static let words = "failback job that moves masters back once the cluster has been stable for 30 min"
+    private var title: String = "Add a failback job that makes the roles safe again after failovers"
 
     /// Nil if there is such a job already, or if it would never find the cluster healthy.
     init?(_ state: ClusterState) {
         let model = state.model
-        guard model.environment.operations.failback == nil, model.shape.isReplicated, state.allowsFailback else {
-            return nil
+        guard model.shape.isReplicated, state.allowsFailback else { return nil }
+        if let job = model.environment.operations.failback {
+            guard !job.reassignsReplicas, model.allowsReassignment else { return nil }
+            title = "Update the failback job, so that it also keeps the servers of each shard apart"
+        }
+        if model.allowsReassignment {
+            condition += " If a shard is on one worker, it exchanges two replicas, which costs two full resyncs."
         }
         guard let deployment = state.kubernetes else {
             files = FileChange([
@@ -36,12 +42,13 @@ struct FailbackProposal {
             return
         }
         let manifests = FailbackManifests(model, deployment)
-        files = FileChange(manifests.objects.map(FileChange.Edit.object))
+        let isUpdate = model.environment.operations.failback != nil
+        files = FileChange((isUpdate ? [manifests.cronJob] : manifests.objects).map(FileChange.Edit.object))
         steps = manifests.manualSteps
     }
 
     var proposal: Proposal {
-        var proposal = Proposal(kind: .failback, title: "Add a \(Self.words)", files: files, steps: steps)
+        var proposal = Proposal(kind: .failback, title: title, files: files, steps: steps, condition: condition)
         proposal.settings = settings
         return proposal
     }

@@ -2,6 +2,23 @@ package import Survival
 
 /// Everything that the planner knows about a kind of fix, besides the fix itself.
 package struct FixTraits: Sendable {
+    /// The part of the search that tries a fix.
+    enum Stage {
+        /// Every candidate has it, if it applies.
+        case repair
+        /// `LayoutSearch` combines these, the cheapest first.
+        case layout
+        /// Added to a layout if fewer losses are then fatal.
+        case roles
+        /// Added to every layout, and removed again if it is not needed.
+        case setting
+        /// Tried against a particular deficit.
+        case variant
+        /// It has a trade-off, so only the user chooses it.
+        case offer
+    }
+
+    let stage: Stage
     /// Its name for `--with` and `--skip`.
     package let id: String
     /// The events that it is meant to help with.
@@ -13,17 +30,20 @@ package struct FixTraits: Sendable {
     /// It saves downtime in maintenance, and not after failures.
     let helpsMaintenance: Bool
 
-    private static let losses: [FaultKind] = [.loseWorker, .loseZone]
-    private static let evictions: [FaultKind] = [.drain, .upgradeWorkers, .spotInterruption]
-    private static let stops: [FaultKind] = [.deletePod, .rollingRestart] + evictions
+    private static let losses: [FaultKind] = FaultKind.quickestFirst.filter { $0.isLasting && $0.dependsOnPlacement }
+    private static let evictions: [FaultKind] = FaultKind.allCases.filter(\.evictsPods)
+    private static let stops: [FaultKind] =
+        FaultKind.quickestFirst.filter { $0.isPlanned && !$0.evictsPods } + evictions
 
-    private init(layout id: String, cures: [FaultKind]) {
+    private init(layout id: String, _ stage: Stage = .layout, cures: [FaultKind]) {
+        self.stage = stage
         (self.id, self.cures, affects, changesLayout, helpsMaintenance) = (id, cures, nil, true, false)
     }
 
-    private init(_ id: String, cures: [FaultKind], affects: [FaultKind]?, helpsMaintenance: Bool = true) {
+    private init(_ id: String, _ stage: Stage, cures: [FaultKind], affects: [FaultKind]?, helpsMaintenance: Bool = true)
+    {
         (self.id, self.cures, self.affects, changesLayout) = (id, cures, affects, false)
-        self.helpsMaintenance = helpsMaintenance
+        (self.stage, self.helpsMaintenance) = (stage, helpsMaintenance)
     }
 
     /// One line for each kind of fix.
@@ -31,7 +51,7 @@ package struct FixTraits: Sendable {
         let (losses, evictions, stops) = (Self.losses, Self.evictions, Self.stops)
         self =
             switch kind {
-            case .connection: Self(layout: "repair", cures: FaultKind.allCases)
+            case .connection: Self(layout: "repair", .repair, cures: FaultKind.allCases)
             case .anotherReplica: Self(layout: "add-replica", cures: losses + [.freeze, .crash, .outOfMemory] + stops)
             case .anotherWorker: Self(layout: "add-worker", cures: losses + evictions)
             case .spareWorker: Self(layout: "spare-worker", cures: evictions)
@@ -40,32 +60,41 @@ package struct FixTraits: Sendable {
             case .requiredAntiAffinity: Self(layout: "anti-affinity", cures: losses + evictions + [.rollingRestart])
             case .workerPerPod: Self(layout: "worker-per-pod", cures: losses + evictions)
             case .hostnameSpread: Self(layout: "worker-spread", cures: losses + evictions)
-            case .replicasElsewhere: Self(layout: "replicate", cures: losses + evictions)
-            case .mastersElsewhere: Self(layout: "failover", cures: losses + evictions)
-            case .ownClaims: Self(layout: "claims", cures: stops + [.restartAll, .crash, .outOfMemory])
+            case .replicasElsewhere: Self(layout: "replicate", .roles, cures: losses + evictions)
+            case .mastersElsewhere: Self(layout: "failover", .roles, cures: losses + evictions)
+            case .safeRoles: Self(layout: "roles", .roles, cures: losses + evictions)
+            case .ownClaims: Self(layout: "claims", .repair, cures: stops + [.restartAll, .crash, .outOfMemory])
             case .nodeTimeout:
                 Self(
-                    "node-timeout", cures: losses + [.freeze, .crash, .outOfMemory], affects: nil,
+                    "node-timeout", .variant, cures: losses + [.freeze, .crash, .outOfMemory], affects: nil,
                     helpsMaintenance: false)
-            case .minReplicas: Self("min-replicas", cures: losses + [.freeze] + stops, affects: nil)
-            case .lazyFlush: Self("lazy-flush", cures: stops, affects: nil)
-            case .shutdownFailover: Self("shutdown-failover", cures: stops, affects: stops + [.restartAll])
-            case .failoverFirst: Self("failover-first", cures: [], affects: [])
-            case .handOver: Self("hook", cures: stops, affects: stops + [.restartAll])
-            case .dataBeforeNext: Self("probe", cures: [.rollingRestart] + evictions, affects: stops + [.restartAll])
-            case .disruptionBudget: Self("pdb", cures: evictions, affects: evictions)
-            case .rejoin: Self("rejoin", cures: [.restartAll] + evictions, affects: [.restartAll] + evictions)
-            case .moreProcessor: Self("more-cpu", cures: [.crash, .outOfMemory, .restartAll, .deletePod], affects: nil)
-            case .failback: Self("failback", cures: [], affects: [], helpsMaintenance: false)
-            case .moreMemory: Self("sizes", cures: FaultKind.allCases, affects: nil)
+            case .minReplicas: Self("min-replicas", .offer, cures: losses + [.freeze] + stops, affects: nil)
+            case .lazyFlush: Self("lazy-flush", .setting, cures: stops, affects: nil)
+            case .shutdownFailover: Self("shutdown-failover", .setting, cures: stops, affects: stops + [.restartAll])
+            case .failoverFirst: Self("failover-first", .setting, cures: [], affects: [])
+            case .handOver: Self("hook", .variant, cures: stops, affects: stops + [.restartAll])
+            case .dataBeforeNext:
+                Self("probe", .setting, cures: [.rollingRestart] + evictions, affects: stops + [.restartAll])
+            case .disruptionBudget: Self("pdb", .setting, cures: evictions, affects: evictions)
+            case .rejoin: Self("rejoin", .setting, cures: [.restartAll] + evictions, affects: [.restartAll] + evictions)
+            case .moreProcessor:
+                Self("more-cpu", .variant, cures: [.crash, .outOfMemory, .restartAll, .deletePod], affects: nil)
+            case .failback: Self("failback", .setting, cures: [], affects: [], helpsMaintenance: false)
+            case .moreMemory: Self("sizes", .setting, cures: FaultKind.allCases, affects: nil)
             case .appendOnly:
-                Self("aof", cures: [.crash, .outOfMemory, .restartAll], affects: nil, helpsMaintenance: false)
+                Self(
+                    "aof", .variant, cures: [.crash, .outOfMemory, .restartAll], affects: nil, helpsMaintenance: false)
             }
     }
 }
 
 extension Proposal.Kind {
     package var traits: FixTraits { FixTraits(self) }
+
+    static func all(in stage: FixTraits.Stage) -> [Self] { allCases.filter { $0.traits.stage == stage } }
+
+    /// The fixes that it may need in order to do no harm: an AOF rewrite takes memory.
+    var companions: [Self] { self == .appendOnly ? [.moreMemory] : [] }
 
     /// The commands that its hook, probe or steps run in the servers' containers.
     var commands: [String] {
@@ -74,7 +103,7 @@ extension Proposal.Kind {
         case .dataBeforeNext: ["info", "cluster|nodes"]
         case .rejoin: ["info", "cluster|nodes", "cluster|myid", "cluster|meet", "cluster|replicate", "getent"]
         case .failback, .mastersElsewhere: Self.handoverCommands
-        case .replicasElsewhere, .anotherReplica, .anotherWorker, .ownClaims:
+        case .safeRoles, .replicasElsewhere, .anotherReplica, .anotherWorker, .ownClaims:
             Self.handoverCommands + ["cluster|replicate"]
         case .nodeTimeout, .minReplicas, .lazyFlush, .shutdownFailover, .moreMemory: ["config|set"]
         case .appendOnly: ["config|set", "info"]

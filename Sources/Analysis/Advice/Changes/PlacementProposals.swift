@@ -35,31 +35,33 @@ extension Proposals {
     }
 
     static func required(_ term: PodAffinityTerm) -> Fragment {
-        let selector = (term.labelSelector ?? LabelSelector()).fragment
-        let rule: Fragment = ["topologyKey": .string(term.topologyKey), "labelSelector": selector]
-        return ["podAntiAffinity": ["requiredDuringSchedulingIgnoredDuringExecution": [rule]]]
+        ["podAntiAffinity": ["requiredDuringSchedulingIgnoredDuringExecution": [fragment(of: term)]]]
+    }
+
+    static func preferred(_ term: PodAffinityTerm) -> Fragment {
+        let rule: Fragment = ["weight": 100, "podAffinityTerm": fragment(of: term)]
+        return ["podAntiAffinity": ["preferredDuringSchedulingIgnoredDuringExecution": [rule]]]
+    }
+
+    private static func fragment(of term: PodAffinityTerm) -> Fragment {
+        ["topologyKey": .string(term.topologyKey), "labelSelector": (term.labelSelector ?? LabelSelector()).fragment]
     }
 }
 
 extension ClusterState {
     /// The input has neither workers nor pods.
-    var assumesWorkers: Bool { !situations.isKnown && !model.evidence.workers.isKnown }
+    var assumesWorkers: Bool {
+        (!situations.isKnown || model.evidence.hasChosenRoles && !knowsPlacement) && !model.evidence.workers.isKnown
+    }
 }
 
 extension SystemModel {
     /// The model after the rollout that a template change causes. The scheduler places each set's pods again, from the
     /// last to the first. Unchanged if the placement is unknown.
     var rolledOut: SystemModel {
-        guard case .kubernetes(var kubernetes) = deployment, let placement = kubernetes.placement else { return self }
-        let (study, roster) = (kubernetes.placementStudy, kubernetes.roster)
-        var places = placement.map { node in node.map { Placement.node($0) } ?? .notCreated }
-        let last = roster.seats.indices.sorted { roster.seats[$0].ordinal > roster.seats[$1].ordinal }
-        for pod in last {
-            let decision = study.recreate(pod: pod, given: places)
-            // Any of the tied nodes would do; take the first.
-            places[pod] = decision.tied.first.map { .node($0) } ?? .pending(reason: decision.unschedulableReason ?? "")
-        }
-        kubernetes.placement = places.map(\.node)
+        guard case .kubernetes(var kubernetes) = deployment else { return self }
+        let seats = kubernetes.roster.seats
+        kubernetes.reschedule(seats.indices.sorted { seats[$0].ordinal > seats[$1].ordinal })
         return configured { $0.deployment = .kubernetes(kubernetes) }
     }
 }

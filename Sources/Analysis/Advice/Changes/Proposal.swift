@@ -12,7 +12,7 @@ package struct Proposal: Sendable {
         case moreMemory, appendOnly
         case anotherReplica, anotherWorker, spareWorker
         case shardSpread, zoneSpread, requiredAntiAffinity, workerPerPod, hostnameSpread
-        case replicasElsewhere, mastersElsewhere, ownClaims
+        case replicasElsewhere, mastersElsewhere, safeRoles, ownClaims
         case nodeTimeout, minReplicas, lazyFlush, shutdownFailover, failoverFirst
         case handOver, dataBeforeNext, disruptionBudget, rejoin, moreProcessor, failback
     }

@@ -34,6 +34,7 @@ struct Proposals {
         case .hostnameSpread: hostnameSpread
         case .replicasElsewhere: replicasElsewhere
         case .mastersElsewhere: mastersElsewhere
+        case .safeRoles: safeRoles
         case .ownClaims: PerPodClaims(model, homes)?.proposal
         case .minReplicas: minReplicas
         case .lazyFlush: lazyFlush

@@ -19,9 +19,13 @@ extension Proposals {
             return running(
                 broken, in: repaired, steps: [.manual("fix the errors logged by \(displayName(broken)); \(next)")])
         }
-        let queries = broken.map { shell.command("describe pod", [faults.name(of: $0)]) }
-        return running(
-            broken, in: repaired, steps: [.manual("fix the errors in the pod events; \(next)", details: queries)])
+        let lost = LostWorkers(model, servers: broken)
+        let queries = broken.filter { !lost.servers.contains($0) }.map {
+            shell.command("describe pod", [faults.name(of: $0)])
+        }
+        let others: [Step] =
+            queries.isEmpty ? [] : [.manual("fix the errors in the pod events; \(next)", details: queries)]
+        return running(broken, in: repaired, steps: lost.steps + others)
     }
 
     /// A master that was replaced comes back as a replica. If several could replace it, the worst one is assumed.

@@ -9,8 +9,15 @@ extension Proposals {
         guard let roster, let deployment = faults.model.kubernetes, deployment.version == .current,
             let first = faults.domains.first, !isSpread(roster, over: first.key)
         else { return nil }
-        let constraint = TopologySpreadConstraint(
+        var constraint = TopologySpreadConstraint(
             maxSkew: 1, topologyKey: first.key, labelSelector: deployment.serverSelector)
+        // A dead zone, or one with only tainted workers, must not count as empty. But if a zone has a single worker, its
+        // drain would then move the pods to other zones for good.
+        if deployment.simulatedRelease >= KubernetesRelease(major: 1, minor: 26),
+            faults.domains.allSatisfy({ $0.key != first.key || $0.workers.count > 1 })
+        {
+            constraint.nodeTaintsPolicy = .honor
+        }
         return Proposal(
             kind: .zoneSpread, title: "Spread the pods evenly over the \(first.kind)s",
             layout: model.changingSets { $0.template.spec.topologySpreadConstraints.append(constraint) }.rolledOut,

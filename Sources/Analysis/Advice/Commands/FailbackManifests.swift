@@ -92,7 +92,7 @@ struct FailbackManifests {
         ]
     }
 
-    private var cronJob: Fragment {
+    var cronJob: Fragment {
         // The servers' selector, Services and PodDisruptionBudget must not match the job's pods.
         let template: Fragment = ["metadata": mesh.metadata(name: name), "spec": pod]
         let spec: Fragment = [
@@ -148,6 +148,7 @@ struct FailbackManifests {
             variable("FAILBACK_PORT", "\(cli.port())"),
             variable("FAILBACK_QUIET_SECONDS", "\(FailbackJob.advised.quietTime / 1_000_000_000)"),
             variable("FAILBACK_DRY_RUN", "false"),
+            variable("FAILBACK_REASSIGN", "\(model.allowsReassignment)"),
             // The next run reads this from the status of the finished pod.
             variable("FAILBACK_STATE", "/dev/termination-log"),
         ]

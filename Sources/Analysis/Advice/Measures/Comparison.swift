@@ -10,14 +10,9 @@ struct Comparison {
     let after: Assessment
     let runs: Int
 
-    /// The kinds of fault that have measures.
-    private static let kinds: [FaultKind] = [
-        .loseWorker, .loseZone, .deletePod, .freeze, .crash, .restartAll, .rollingRestart, .drain, .upgradeWorkers,
-    ]
-
     func measures(of kinds: [FaultKind]) throws(Interrupted) -> [Measure] {
         var measures = exactMeasures(of: kinds)
-        for kind in Self.kinds where kinds.contains(kind) && isDistinct(kind) {
+        for kind in FaultKind.allCases where kinds.contains(kind) && isDistinct(kind) {
             let (now, then) = (try before.results(of: kind, runs: runs), try after.results(of: kind, runs: runs))
             guard !now.isEmpty, !then.isEmpty else { continue }
             switch kind {
@@ -25,7 +20,8 @@ struct Comparison {
             case .rollingRestart: measures += restartMeasures(now[0], then[0])
             case .upgradeWorkers: measures += upgradeMeasures(now[0], then[0])
             case .drain: measures += drainMeasures(now, then)
-            default: measures += masterMeasures(kind, now, then)
+            case .deletePod, .freeze, .crash, .restartAll: measures += masterMeasures(kind, now, then)
+            case .storageStall, .spotInterruption, .outOfMemory: break
             }
         }
         return measures
@@ -38,6 +34,7 @@ struct Comparison {
         case .loseZone: hasDomains
         case .crash: isKubernetes
         case .upgradeWorkers: !SampleSize(before.model).isLarge
+        case .storageStall, .spotInterruption, .outOfMemory: false
         default: true
         }
     }

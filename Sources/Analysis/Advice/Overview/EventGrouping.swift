@@ -19,8 +19,7 @@ struct EventGrouping {
         case .loseWorker: isKubernetes || state.workers.count > 1
         // An upgrade of a huge cluster takes minutes to simulate.
         case .upgradeWorkers: !SampleSize(state.model).isHuge
-        case .spotInterruption: state.model.rate(of: .spotInterruption).value > 0
-        default: true
+        default: kind.isExpected(in: state.model)
         }
     }
 
@@ -66,7 +65,7 @@ struct EventGrouping {
         case .storageStall: return "NFS hangs for 30 s"
         case .master(let what, _): return words(what, faults, total: total, isLast: isLast)
         case .loseDomain(let domain): return words(domain.kind, "dies", faults, total: total, isLast: isLast)
-        case .loseWorker, .loseWorkerOfMaster, .loseUnknownZone, .drain, .spotInterruption:
+        default:
             let (noun, verb) = (isKubernetes ? "worker" : "host", worst.kind.facts.verb)
             guard state.situations.isKnown || total == 1 else {
                 return worst.trials[0].fault == .loseWorkerOfMaster ? "a master's \(noun) \(verb)" : "a \(noun) \(verb)"

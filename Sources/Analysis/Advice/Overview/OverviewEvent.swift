@@ -103,8 +103,7 @@ package struct OverviewEvent: Sendable {
             return .slow(tail)
         }
         if leavesServerMissing { return .leavesServerMissing }
-        // Failures can't be avoided, but maintenance should leave the cluster as safe as it was.
-        if kind.isPlanned, let drift, drift.isLasting { return .drifts(drift.kind) }
+        if let drift, drift.isLasting { return .drifts(drift.kind) }
         return nil
     }
 
@@ -113,17 +112,13 @@ package struct OverviewEvent: Sendable {
         result.downtime.p99.value > limit && result.trials.allSatisfy { $0.avoidableDowntime <= limit }
     }
 
-    /// A server is expected to be missing while it is frozen, while its worker is away, or if nothing restarts it.
     private var leavesServerMissing: Bool {
         let (lacksReplica, lacksPod) = (
             result.aftermath.withoutReplica.value > 0.5, result.aftermath.withoutPod.value > 0.5
         )
-        switch kind {
-        case .loseWorker, .loseZone, .freeze, .spotInterruption, .crash: return false
-        case .drain: return lacksReplica && !lacksPod
-        case .restartAll, .rollingRestart, .storageStall, .upgradeWorkers, .deletePod, .outOfMemory:
-            return lacksReplica || lacksPod
-        }
+        if kind.takesServers { return false }
+        // A pod may wait for its drained worker.
+        return kind == .drain ? lacksReplica && !lacksPod : lacksReplica || lacksPod
     }
 
     package var status: Status {

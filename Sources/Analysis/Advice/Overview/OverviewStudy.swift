@@ -50,8 +50,7 @@ package struct OverviewStudy: Sendable {
     /// A search for the others would take too long in a large cluster.
     package var kindsWithBreakingPoint: [FaultKind] {
         let size = SampleSize(assessment.model)
-        let skipped: [FaultKind] = size.isLarge ? [.rollingRestart, .upgradeWorkers] : []
-        return size.isHuge ? [.crash] : FaultKind.allCases.filter { !skipped.contains($0) }
+        return size.isHuge ? [.crash] : FaultKind.allCases.filter { !(size.isLarge && $0.visitsEveryPod) }
     }
 
     /// The workloads up to which these kinds of event are survived, if they were simulated.
@@ -75,7 +74,9 @@ package struct OverviewStudy: Sendable {
     package mutating func findInterventions() throws(Interrupted) {
         let rescues = try assessment.effort.concurrently(events) { [assessment] event -> Intervention? in
             let (result, faults) = (event.result, StandardFaults(assessment.model))
-            guard result.isDown, !result.hangs, result.resyncFailure == nil, event.kind != .upgradeWorkers else {
+            guard result.isDown, !result.hangs, result.resyncFailure == nil,
+                !(event.kind.evictsPods && event.kind.visitsEveryPod)
+            else {
                 return nil
             }
             let scenario = faults.scenario(of: result.trials[0].fault, horizon: 2 * faults.horizon)

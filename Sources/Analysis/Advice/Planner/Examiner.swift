@@ -17,6 +17,8 @@ struct Grade {
     var miss: Deficit?
     /// The way in which it is worse than the cluster today.
     var harm: Deficit?
+    /// A small regression that is acceptable, because the candidate ends a DOWN.
+    var tradeOff: Deficit?
 
     var deficit: Deficit? { miss ?? harm }
 
@@ -45,12 +47,7 @@ struct Examiner {
     init(_ goal: PlanGoal, baseline: Candidate, thorough: Set<FaultKind> = []) {
         (self.goal, self.baseline, self.thorough) = (goal, baseline, thorough)
         size = SampleSize(baseline.sequence.layout.model)
-        // The quickest first.
-        let kinds: [FaultKind] = [
-            .deletePod, .drain, .rollingRestart, .restartAll, .spotInterruption, .upgradeWorkers, .loseWorker,
-            .loseZone, .freeze, .crash, .outOfMemory, .storageStall,
-        ]
-        checks = kinds.map(Check.event) + [.year, .findings]
+        checks = FaultKind.quickestFirst.map(Check.event) + [.year, .findings]
     }
 
     func sample(_ kind: FaultKind) -> Candidate.Sample {
@@ -164,7 +161,23 @@ struct Examiner {
         }
         guard candidate !== baseline, !events.isEmpty else { return grade }
         grade.harm = try harm(kind, events, of: candidate, sample)
+        guard case .slower(_, let old, let new)? = grade.harm, new <= max(2 * old, events[0].limit),
+            try endsDown(candidate)
+        else { return grade }
+        // The check of the year rules the candidate out if the trade does not pay.
+        (grade.tradeOff, grade.harm) = (grade.harm, nil)
         return grade
+    }
+
+    /// Whether some event of the goal is DOWN today, and is not with the candidate.
+    private func endsDown(_ candidate: Candidate) throws(Interrupted) -> Bool {
+        func isDown(_ kind: FaultKind, _ cluster: Candidate) throws(Interrupted) -> Bool {
+            try cluster.events(sample(kind)).contains { $0.status == .down }
+        }
+        for kind in FaultKind.quickestFirst where goal.events.contains(kind) {
+            if try isDown(kind, baseline), try !isDown(kind, candidate) { return true }
+        }
+        return false
     }
 
     private static func worst(of problems: [OverviewEvent.Problem]) -> OverviewEvent.Problem? {
@@ -188,7 +201,10 @@ struct Examiner {
         let (now, then) = (
             Self.worst(of: before.compactMap { $0.problem() }), Self.worst(of: events.compactMap { $0.problem() })
         )
-        if let then, then.severity > now.severity || then == .hangs && now != .hangs && now?.isDown != true {
+        // Drift is compared as the exposure in a year, because a cluster whose layout is fatal already has none.
+        if let then, then.severity != .drifts,
+            then.severity > now.severity || then == .hangs && now != .hangs && now?.isDown != true
+        {
             return .event(kind, then)
         }
         if then == .losesKeys, now == .neverRecovers { return .event(kind, .losesKeys) }
@@ -199,12 +215,9 @@ struct Examiner {
         guard now?.isDown != true, now != .hangs, let old = before.first?.result.downtime.p50,
             let new = events.first?.result.downtime.p50
         else { return nil }
-        // Any graceful stop adds seconds to a restart of all pods, which `diff` also allows within the event's limit.
-        if kind == .restartAll, new.value <= events[0].limit { return nil }
-        let isSlower = new.value - old.value > max(1e9, 0.1 * new.value)
-        // The medians of few runs differ by chance.
-        let isProven = new.interval.low > old.interval.high || new.value > 1.5 * old.value
-        return isSlower && isProven ? .slower(kind, from: old.value, to: new.value) : nil
+        let isSlower = SampledFigure(new, scale: 1e-9).isWorse(
+            than: SampledFigure(old, scale: 1e-9), as: .downtime(of: kind, limit: events[0].limit / 1e9))
+        return isSlower ? .slower(kind, from: old.value, to: new.value) : nil
     }
 
     /// A worker or zone that is safe to lose today, and is not with the candidate. It counts only if there are more
@@ -247,6 +260,7 @@ extension OverviewEvent.Problem {
     fileprivate var severity: Severity {
         switch self {
         case .ifFull, .mayNotFit: .ifFull
+        case .drifts: .drifts
         default: isDown ? .down : .warn
         }
     }

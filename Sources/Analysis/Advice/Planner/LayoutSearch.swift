@@ -20,18 +20,18 @@ struct LayoutSearch {
     private var hasFoundOne = false
     private var hasFoundSafeOne = false
     private let unplacedPods: Double
+    private let mostWorkers: Int
 
-    private static let kinds: [Proposal.Kind] = [
-        .anotherReplica, .anotherWorker, .spareWorker, .shardSpread, .zoneSpread, .requiredAntiAffinity, .workerPerPod,
-        .hostnameSpread,
-    ]
+    private static let kinds: [Proposal.Kind] = Proposal.Kind.all(in: .layout)
     /// A layout has at most one fix of each of these groups.
     private static let alternatives: [Set<Proposal.Kind>] = [
         [.requiredAntiAffinity, .workerPerPod, .hostnameSpread], Proposal.Kind.addingWorkers,
     ]
 
-    /// - Parameter base: the steps that every layout has.
-    init(from base: Recipe, _ builder: FixBuilder, _ goal: PlanGoal, _ effort: Effort) {
+    /// - Parameter start: the steps that every layout has, besides repairs.
+    init(from start: Recipe, _ builder: FixBuilder, _ goal: PlanGoal, _ effort: Effort) {
+        let base = start.adding(Proposal.Kind.all(in: .repair).filter { !goal.skipped.contains($0) })
+        mostWorkers = goal.maxNewWorkers.map { builder.sequence(base).cost.workers + $0 } ?? .max
         (self.builder, self.goal, self.effort) = (builder, goal, effort)
         (frontier, seen) = ([base], [base])
         unplacedPods = builder.sequence(base).layout.unplacedProbability
@@ -71,7 +71,7 @@ struct LayoutSearch {
         if let latest { extend(latest) }
         latest = nil
         let costs = frontier.map { builder.sequence($0).cost }
-        guard let index = costs.indices.min(by: { costs[$0].lexicographicallyPrecedes(costs[$1]) }) else { return nil }
+        guard let index = costs.indices.min(by: { costs[$0] < costs[$1] }) else { return nil }
         latest = frontier.remove(at: index)
         return latest
     }
@@ -83,7 +83,7 @@ struct LayoutSearch {
             else { continue }
             let sequence = builder.sequence(child)
             let applies = child.kinds.intersection(Self.kinds).subtracting(goal.forced).isSubset(of: sequence.kinds)
-            guard goal.allowsNewWorkers || sequence.cost[0] == builder.sequence(parent).cost[0] else { continue }
+            guard sequence.cost.workers <= mostWorkers else { continue }
             if applies, sequence.layout.unplacedProbability <= unplacedPods + 1e-9 { frontier.append(child) }
         }
     }
@@ -92,7 +92,7 @@ struct LayoutSearch {
     private func withBestRoles(_ recipe: Recipe) -> (recipe: Recipe, risk: Int) {
         var best = (recipe: recipe, risk: risk(of: builder.sequence(recipe).layout))
         let choices: [[Proposal.Kind]] = [
-            [.mastersElsewhere], [.replicasElsewhere], [.replicasElsewhere, .mastersElsewhere],
+            [.safeRoles], [.mastersElsewhere], [.replicasElsewhere], [.replicasElsewhere, .mastersElsewhere],
         ]
         for commands in choices where best.risk > 0 && goal.skipped.isDisjoint(with: commands) {
             let changed = recipe.adding(commands)
@@ -104,7 +104,7 @@ struct LayoutSearch {
 
     /// A worker fails far more often than a zone.
     private func risk(of state: ClusterState) -> Int {
-        let weights: [(FaultKind, Int)] = [(.freeze, 16), (.loseWorker, 4), (.loseZone, 1)]
+        let weights: [(FaultKind, Int)] = [(.freeze, 36), (.loseWorker, 6), (.loseZone, 1)]
         return weights.filter { goal.events.contains($0.0) || goal.availability != nil }
             .reduce(0) { $0 + $1.1 * state.severity(byRulesOf: $1.0).rawValue }
     }
@@ -115,6 +115,8 @@ enum Severity: Int, Comparable {
     case none
     /// Only with more data than the input shows.
     case ifFull
+    /// The event itself goes well, but leaves a layout in which another would be fatal.
+    case drifts
     case warn, down
     /// Down, with a placement that no change of roles makes safe.
     case downWithAnyRoles
@@ -135,18 +137,8 @@ extension ClusterState {
         }
         // The roles of a cluster that has no pods yet can be corrected later, but its disks can't leave their zones.
         guard kind == .loseZone, !situations.isKnown else { return .down }
-        let isCorrectable = situations.all.prefix(Self.checkedPlacements).allSatisfy { weighted in
-            let best = withBestRoles(weighted.situation)
-            return domains.allSatisfy { best.losing($0).recovers }
-        }
-        return isCorrectable ? .down : .downWithAnyRoles
-    }
-
-    private static let checkedPlacements = 64
-
-    private func withBestRoles(_ situation: Situation) -> Situation {
-        let paired = model.separation(of: situation, domains: domains)?.result ?? situation
-        return Promotions(spreading: paired, workers: workers, domains: domains)?.result ?? paired
+        let best = model.worstPlacementWithSafeRoles
+        return domains.allSatisfy { best.losing($0).recovers } ? .down : .downWithAnyRoles
     }
 
     /// Exposure below this fraction of the year is not worth a change.
@@ -154,7 +146,9 @@ extension ClusterState {
 
     /// Whether the losses that are survived today stay so for most of a year, if a failback job runs.
     fileprivate func staysSafe(_ effort: Effort) throws(Interrupted) -> Bool {
-        let withJob = ClusterState(model.configured { $0.environment.operations.failback = .advised })
+        var job = FailbackJob.advised
+        job.reassignsReplicas = true
+        let withJob = ClusterState(model.configured { $0.environment.operations.failback = job })
         guard let year = try withJob.yearByRules(effort) else { return true }
         let exposures: [(FaultKind, Estimate?)] = [
             (.loseWorker, year.workerExposure), (.loseZone, domains.isEmpty ? nil : year.zoneExposure),

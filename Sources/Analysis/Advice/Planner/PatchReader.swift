@@ -18,8 +18,8 @@ package protocol PatchReader: Sendable {
     /// A CPU limit that lets servers load faster, if there is one.
     var processor: CPUProposal? { get }
 
-    /// The buffers and the memory with which a full resync finishes, if today's are too small.
-    var sizes: Proposal? { get }
+    /// The buffers and the memory with which a full resync finishes, if those after some fixes are too small.
+    func sizes(after fixes: [Proposal]) -> Proposal?
 
     /// Nil if the result can't be read.
     func read(_ fixes: [Proposal]) -> PatchedModel?

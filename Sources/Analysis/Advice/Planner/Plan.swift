@@ -23,11 +23,25 @@ package struct Plan: Sendable {
             case needsWorkers
             /// The files can't take a fix, for this reason.
             case unwritable(String)
+            /// More workers would meet it, and are only offered.
+            case moreWorkers(WorkerOffer)
+            /// This step would meet it without harm, but costs more than a plan spends unasked, or misses something else.
+            case optional(Proposal.Kind)
             case noFix
         }
 
         package let deficit: Deficit
         package let cause: Cause
+    }
+
+    /// New workers that only remove warnings.
+    package struct WorkerOffer: Sendable {
+        package let kind: Proposal.Kind
+        package let count: Int
+        /// The downtime per year that they save, s; nil if that is within the sampling error.
+        package let saving: Double?
+        /// The events that they improve.
+        let events: [FaultKind]
     }
 
     package struct Saving {
@@ -43,7 +57,9 @@ package struct Plan: Sendable {
     package let after: Assessment
     /// Its quick forecast; nil if it has none.
     package let year: YearForecast?
-    package internal(set) var steps: [Step] = []
+    package internal(set) var stepsAsApplied: [Step] = []
+    /// The small regressions that the plan accepts in order to end a DOWN.
+    package internal(set) var trades: [Deficit] = []
     /// The events afterwards. The worst of each kind comes first.
     package internal(set) var events: [OverviewEvent] = []
     package internal(set) var left: [Leftover] = []
@@ -63,7 +79,17 @@ package struct Plan: Sendable {
         (self.goal, self.recipe, self.after, self.year) = (goal, recipe, after, year)
     }
 
-    package var fixes: [Proposal] { steps.map(\.fix) }
+    /// In the order in which they are applied.
+    package var fixes: [Proposal] { stepsAsApplied.map(\.fix) }
+
+    /// The free steps first. Those that add workers or pods follow, with the layout that depends on them.
+    package var steps: [Step] {
+        let costly = Proposal.Kind.addingWorkers.union([.anotherReplica])
+        let first = stepsAsApplied.firstIndex { costly.contains($0.fix.kind) } ?? stepsAsApplied.count
+        let later = stepsAsApplied[first...]
+        return Array(stepsAsApplied[..<first]) + later.filter { !$0.fix.kind.traits.changesLayout }
+            + later.filter(\.fix.kind.traits.changesLayout)
+    }
 
     /// The number of the step that helps most with an event, from 1.
     package func step(curing kind: FaultKind) -> Int? {
@@ -78,7 +104,7 @@ package struct Plan: Sendable {
     /// maintenance no longer causes, and the others share the rest.
     package func savings(from before: YearForecast, to after: YearForecast) -> [Saving] {
         func maintenance(_ year: YearForecast) -> Double {
-            let planned: [EventRate.Cause] = [.workerUpgrade, .rollingRestart, .spotInterruption]
+            let planned = EventRate.Cause.allCases.filter(\.isPlanned)
             // Maintenance stops writes for long only if it takes too many servers at once.
             let isLayoutFixed = steps.contains(where: \.fix.kind.traits.changesLayout)
             let causes = planned.map(DowntimeCause.brief) + (isLayoutFixed ? [] : planned.map(DowntimeCause.lasting))

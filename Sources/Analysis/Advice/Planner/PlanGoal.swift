@@ -16,9 +16,28 @@ package struct PlanGoal: Sendable {
     /// Steps that the plan must have, and steps that it must not have.
     package var forced: Set<Proposal.Kind> = []
     package var skipped: Set<Proposal.Kind> = []
-    package var allowsNewWorkers = true
+    /// The events that the user has named in a gate or a goal.
+    package var required: Set<FaultKind> = []
+    /// Nil allows as many as a DOWN or the user's own conditions need.
+    package var maxNewWorkers: Int?
 
     package init() {}
+
+    /// These fixes, and those that they need and that the user has not skipped.
+    func withCompanions(_ kinds: Set<Proposal.Kind>) -> Set<Proposal.Kind> {
+        kinds.union(kinds.flatMap(\.companions).filter { !skipped.contains($0) })
+    }
+
+    /// Whether a miss is worth new workers: it is DOWN, or it fails a condition of the user's own.
+    func isEssential(_ miss: Deficit) -> Bool {
+        switch miss {
+        case .event(_, .drifts), .event(_, .leavesServerMissing): false
+        case .event(let kind, let problem): problem.isDown || required.contains(kind)
+        case .availability: true
+        case .unprovenPlacement: required.contains(.loseWorker)
+        case .slower, .moreDowntime, .moreExposure, .finding: false
+        }
+    }
 
     /// The way in which an event misses the goal; nil if it does not.
     package func problem(of event: OverviewEvent) -> OverviewEvent.Problem? {

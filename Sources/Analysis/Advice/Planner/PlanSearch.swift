@@ -44,7 +44,7 @@ struct PlanSearch {
     /// The best candidate before pruning.
     func bestCandidate() throws(Interrupted) -> (Candidate, rejected: (Candidate, Deficit)?) {
         let effort = baseline.assessment.effort
-        var layouts = LayoutSearch(from: withClaims(baseline.recipe), pool.builder, goal, effort)
+        var layouts = LayoutSearch(from: baseline.recipe, pool.builder, goal, effort)
         var tried: [Candidate] = []
         for _ in 0..<(SampleSize(baseline.assessment.model).isLarge ? 2 : 4) {
             guard let layout = try layouts.next() else { break }
@@ -68,16 +68,9 @@ struct PlanSearch {
         return try bestCompromise(among: tried)
     }
 
-    private func withClaims(_ recipe: Recipe) -> Recipe {
-        recipe.adding([.ownClaims].filter { !goal.skipped.contains($0) })
-    }
-
     /// Adds the fixes that cost no worker and no pod, and that have no trade-off.
     private func withSettings(_ layout: Recipe) -> Recipe {
-        let usual: Set<Proposal.Kind> = [
-            .moreMemory, .lazyFlush, .shutdownFailover, .failoverFirst, .dataBeforeNext, .disruptionBudget, .rejoin,
-            .failback,
-        ]
+        let usual = Set(Proposal.Kind.all(in: .setting))
         var recipe = layout.adding(usual.subtracting(goal.skipped))
         // Pods that wait for their own worker would keep a PodDisruptionBudget from ever allowing the next eviction.
         let state = pool.builder.sequence(layout).layout
@@ -98,7 +91,7 @@ struct PlanSearch {
         switch deficit {
         case .event(let kind, .ifFull(let problem)): return variant(of: candidate, against: .event(kind, problem))
         case .event(_, .losesKeys) where isFree(.appendOnly) && pool[recipe.adding([.appendOnly])] !== candidate:
-            variants = [recipe.adding([.appendOnly])]
+            variants = [recipe.adding(goal.withCompanions([.appendOnly]))]
         case .event(_, .hangs): if isFree(.disruptionBudget) { variants = [recipe.removing(.disruptionBudget)] }
         case .event(_, .drifts): break
         case .event(let kind, let problem):
@@ -127,10 +120,11 @@ struct PlanSearch {
     }
 
     /// Whether a costlier layout could remove a deficit.
-    private func dependsOnLayout(_ deficit: Deficit, _ candidate: Candidate) throws(Interrupted) -> Bool {
+    func dependsOnLayout(_ deficit: Deficit, _ candidate: Candidate) throws(Interrupted) -> Bool {
         guard case .event(let kind, let problem) = deficit else { return deficit != .unprovenPlacement }
         // The rules have found no layout that survives more.
         if candidate.sequence.layout.severity(byRulesOf: kind) != .none { return false }
+        if case .drifts = problem { return true }
         guard kind.isPlanned, problem != .neverResyncs, !problem.isOfCapacity else { return false }
         // The plan adds no workers for a dataset that is only assumed.
         if case .ifFull = problem { return false }
@@ -175,7 +169,7 @@ struct PlanSearch {
         guard let harm = reach.harms.first else { return (furthest, nil) }
         let repaired = [try withoutHarm(furthest, &board), try withoutHarm(tried[0], &board)]
         let best = try board.best(of: [baseline] + tried + repaired, countingHarm: true)
-        let getsFurther = reach.misses.lexicographicallyPrecedes(try board.score(of: best).misses)
+        let getsFurther = try reach.misses < board.score(of: best).misses
         return (best, getsFurther ? (furthest, harm) : nil)
     }
 

@@ -8,7 +8,7 @@ import SystemModel
 /// Makes the plan for a cluster. Every command that recommends a fix asks it.
 package final class Planner: Sendable {
     package let today: Assessment
-    private let goal: PlanGoal
+    let goal: PlanGoal
     let pool: CandidatePool
 
     /// - Parameter year: today's year, if the caller has one already.
@@ -19,27 +19,29 @@ package final class Planner: Sendable {
 
     /// The cheapest steps that meet the goal, as far as that is possible without harm.
     package func plan() throws(Interrupted) -> Plan {
-        let (search, result, withoutNewWorkers) = try cheapestSearch()
-        var plan = try plan(of: result, search)
-        plan.withoutNewWorkers = withoutNewWorkers
-        if withoutNewWorkers != nil { plan.commandsFirst = rolesThatSurviveWorkerLoss }
-        plan.safer = try saferStep(than: result.candidate)
+        let choice = try choose()
+        var plan = try plan(of: choice.result, choice.search, offer: choice.offer)
+        plan.withoutNewWorkers = try missesWithoutNewWorkers(choice)
+        if plan.withoutNewWorkers != nil { plan.commandsFirst = rolesThatSurviveWorkerLoss }
+        plan.safer = try saferStep(than: choice.result.candidate)
         return plan
     }
 
     /// The steps of the plan that some events need.
     package func plan(for events: Set<FaultKind>) throws(Interrupted) -> Plan {
-        let (whole, result, _) = try cheapestSearch()
+        let choice = try choose()
+        let (whole, result) = (choice.search, choice.result)
         var narrow = goal
         (narrow.events, narrow.availability) = (goal.events.intersection(events), nil)
         let (search, pruned) = try confirmed(narrow, from: whole.examiner.baseline, thorough: whole.examiner.thorough) {
             search throws(Interrupted) in try search.pruned(result.candidate)
         }
-        return try plan(of: pruned, search)
+        return try plan(of: pruned, search, offer: choice.offer)
     }
 
-    private func confirmedSearch(for goal: PlanGoal) throws(Interrupted) -> (PlanSearch, PlanSearch.Result) {
-        try confirmed(goal, from: pool[try baseRecipe()], thorough: []) { search throws(Interrupted) in try search.run()
+    func confirmedSearch(for goal: PlanGoal) throws(Interrupted) -> (PlanSearch, PlanSearch.Result) {
+        try confirmed(goal, from: pool[try baseRecipe(goal)], thorough: []) { search throws(Interrupted) in
+            try search.run()
         }
     }
 
@@ -67,8 +69,8 @@ package final class Planner: Sendable {
     }
 
     /// The repairs, and the steps that the user insists on.
-    private func baseRecipe() throws(Interrupted) -> Recipe {
-        var recipe = Recipe(kinds: goal.forced.union([.connection]).subtracting(goal.skipped))
+    func baseRecipe(_ goal: PlanGoal) throws(Interrupted) -> Recipe {
+        var recipe = Recipe(kinds: goal.withCompanions(goal.forced).union([.connection]).subtracting(goal.skipped))
         if goal.forced.contains(.nodeTimeout) { recipe.nodeTimeout = try bestTimeout()?.timeout }
         return recipe
     }
@@ -87,19 +89,22 @@ package final class Planner: Sendable {
 
     // MARK: The plan
 
-    private func plan(of result: PlanSearch.Result, _ search: PlanSearch) throws(Interrupted) -> Plan {
+    private func plan(of result: PlanSearch.Result, _ search: PlanSearch, offer: Plan.WorkerOffer?) throws(Interrupted)
+        -> Plan
+    {
         let candidate = result.candidate
         let examiner = Examiner(
             search.examiner.goal, baseline: search.examiner.baseline, thorough: Set(FaultKind.allCases))
         var plan = Plan(
             goal: examiner.goal, recipe: candidate.recipe, after: candidate.assessment,
             year: try candidate.year?.forecast())
-        plan.steps = candidate.sequence.fixes.map { Plan.Step(fix: $0, reason: result.reasons[$0.kind]) }
+        plan.stepsAsApplied = candidate.sequence.fixes.map { Plan.Step(fix: $0, reason: result.reasons[$0.kind]) }
         for (check, grade) in zip(examiner.checks, try examiner.grades(of: candidate)) {
             if case .event(let kind) = check { plan.events += try candidate.events(examiner.sample(kind)) }
-            if let miss = grade.miss {
-                plan.left.append(Plan.Leftover(deficit: miss, cause: cause(of: miss, result)))
-            }
+            if let trade = grade.tradeOff { plan.trades.append(trade) }
+            guard let miss = grade.miss else { continue }
+            let causes = LeftoverCauses(goal: goal, search: search, result: result, offer: offer)
+            plan.left.append(Plan.Leftover(deficit: miss, cause: try causes.cause(of: miss, in: check)))
         }
         plan.inapplicable = Proposal.Kind.allCases.filter {
             goal.forced.subtracting(candidate.recipe.kinds).contains($0)
@@ -111,20 +116,7 @@ package final class Planner: Sendable {
 
     private func harm(ofForcedStepsIn candidate: Candidate) throws(Interrupted) -> Deficit? {
         let examiner = Examiner(goal, baseline: pool[Recipe(kinds: [.connection])])
-        return try examiner.grades(of: candidate).lazy.compactMap(\.harm).first
-    }
-
-    private func cause(of miss: Deficit, _ result: PlanSearch.Result) -> Plan.Leftover.Cause {
-        func cures(_ kind: Proposal.Kind) -> Bool { miss.kind.map(kind.traits.cures.contains) ?? true }
-        if let (candidate, harm) = result.rejected {
-            let more = candidate.sequence.fixes.map(\.kind).filter { !result.candidate.recipe.kinds.contains($0) }
-            if more.contains(where: cures) { return .harmful(more.filter(cures), harm) }
-        }
-        let skipped = Proposal.Kind.allCases.filter { goal.skipped.contains($0) && cures($0) }
-        if !skipped.isEmpty { return .skipped(skipped) }
-        let blocked = Proposal.Kind.allCases.lazy.filter(cures).compactMap { self.pool.builder.obstacle(to: $0) }.last
-        if let blocked { return .unwritable(blocked) }
-        return !goal.allowsNewWorkers && Proposal.Kind.addingWorkers.contains(where: cures) ? .needsWorkers : .noFix
+        return try examiner.grades(of: candidate).lazy.compactMap { $0.harm ?? $0.tradeOff }.first
     }
 
     /// Changes that the goal does not need, and that the user may want.
@@ -139,31 +131,7 @@ package final class Planner: Sendable {
         return pool.builder.sequence(candidate.recipe.adding(kinds)).fixes.filter { kinds.contains($0.kind) }
     }
 
-    // MARK: Cheaper and safer plans
-
-    /// A search tries only a few settings with each layout, so a result with new workers gets a search without.
-    ///
-    /// - Returns: also the misses that are left on today's workers; nil if the result adds no worker.
-    private func cheapestSearch() throws(Interrupted) -> (PlanSearch, PlanSearch.Result, [Deficit]?) {
-        let (search, result) = try confirmedSearch(for: goal)
-        let baseline = search.examiner.baseline
-        guard result.candidate.sequence.cost[0] > baseline.sequence.cost[0] else { return (search, result, nil) }
-        var limited = goal
-        limited.allowsNewWorkers = false
-        let unavoidable = try search.examiner.misses(of: result.candidate).map(\.kind)
-        let examiner = Examiner(limited, baseline: baseline, thorough: search.examiner.thorough)
-        var misses = try examiner.misses(of: PlanSearch(pool: pool, examiner: examiner).bestCandidate().0)
-        guard misses.allSatisfy({ unavoidable.contains($0.kind) }) else { return (search, result, misses) }
-        let (cheaper, found) = try confirmedSearch(for: limited)
-        misses = try cheaper.examiner.misses(of: found.candidate)
-        for check in examiner.checks {
-            let grade = try cheaper.examiner.grade(check, of: found.candidate)
-            if grade.missesMore(than: try search.examiner.grade(check, of: result.candidate)) {
-                return (search, result, misses)
-            }
-        }
-        return (cheaper, found, nil)
-    }
+    // MARK: Quicker and safer plans
 
     /// Nil if the loss of a worker is safe already, or if no change of roles makes it so.
     var rolesThatSurviveWorkerLoss: [Proposal]? {

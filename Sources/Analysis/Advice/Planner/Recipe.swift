@@ -51,12 +51,25 @@ struct FixSequence {
         if schedulesPods, layout.kubernetes?.placement != before { followsRollout = true }
     }
 
-    /// New workers, then new pods, then changes of files, then commands. Compare it lexicographically.
-    var cost: [Int] {
+    var cost: PlanCost {
         let workers = layout.kubernetes?.objects.nodes.count ?? layout.workers.count
-        return [
-            layout.assumesWorkers ? 0 : workers, layout.servers.count, fixes.count { !$0.files.isEmpty }, fixes.count,
-        ]
+        return PlanCost(
+            workers: layout.assumesWorkers ? 0 : workers, pods: layout.servers.count,
+            fileChanges: fixes.count { !$0.files.isEmpty }, steps: fixes.count)
+    }
+}
+
+/// The size of a cluster after a plan, and the size of the plan. Each field outweighs all later ones.
+struct PlanCost: Comparable {
+    let workers: Int
+    let pods: Int
+    let fileChanges: Int
+    let steps: Int
+
+    static func < (one: Self, other: Self) -> Bool {
+        (one.workers, one.pods, one.fileChanges, one.steps) < (
+            other.workers, other.pods, other.fileChanges, other.steps
+        )
     }
 }
 
@@ -79,6 +92,13 @@ final class FixBuilder: Sendable {
         if let sequence = known.withLock({ $0[recipe] }) { return sequence }
         guard let last = Proposal.Kind.allCases.last(where: recipe.kinds.contains) else { return FixSequence(today) }
         var sequence = sequence(recipe.removing(last))
+        if last.companions.contains(.moreMemory), recipe.kinds.contains(.moreMemory), today.model.defect == nil {
+            // The sizes are applied first, but must be those that the cluster needs afterwards.
+            let unsized = recipe.removing(.moreMemory)
+            sequence = self.sequence(unsized.removing(last))
+            let sizes = reader.sizes(after: self.sequence(unsized).fixes)
+            if let sizes = sizes.flatMap(ifPossible) { sequence.append(sizes, reader) }
+        }
         for _ in 0..<(last == .connection ? Self.mostRepairs : 1) {
             // Only a person can remove a defect from the files, and nothing else can be judged before that.
             guard today.model.defect == nil || last == .connection && sequence.fixes.isEmpty,
@@ -96,10 +116,15 @@ final class FixBuilder: Sendable {
         let found: Proposal? =
             switch kind {
             case .nodeTimeout: nodeTimeout.map(proposals.nodeTimeout)
-            case .moreMemory: reader.sizes
+            case .moreMemory: reader.sizes(after: [])
             default: proposals.proposal(kind)
             }
-        guard let fix = found else { return nil }
+        return found.flatMap(ifPossible)
+    }
+
+    /// Nil, with the obstacle noted, if the files or the servers can't take the fix.
+    private func ifPossible(_ fix: Proposal) -> Proposal? {
+        let kind = fix.kind
         let blocksRollout = today.model.restartsPods(for: fix.files) && !today.model.crossedReplicas.isEmpty
         let crossed =
             blocksRollout ? "the operator can't restart pods while replicas follow other shards' masters" : nil

@@ -9,11 +9,24 @@ struct Scoreboard {
     struct Score {
         /// In the order of the checks.
         let harms: [Deficit]
-        /// The events that are down, then the other misses. Compare it lexicographically.
-        let misses: [Int]
+        let misses: Misses
+    }
 
-        /// Harms come before misses. Compare it lexicographically.
-        var rank: [Int] { [harms.count] + misses }
+    /// The number of checks that fail in each way. Each field outweighs all later ones.
+    struct Misses: Comparable {
+        /// Only counted when candidates are ranked.
+        var harms: Int = 0
+        /// An event that no change of roles can save counts one and a half times.
+        let down: Double
+        let warn: Int
+        let drifts: Int
+        let ifFull: Int
+
+        static func < (one: Self, other: Self) -> Bool {
+            (one.harms, one.down, one.warn, one.drifts, one.ifFull) < (
+                other.harms, other.down, other.warn, other.drifts, other.ifFull
+            )
+        }
     }
 
     private let examiner: Examiner
@@ -32,8 +45,12 @@ struct Scoreboard {
     /// - Parameter candidates: at least one.
     mutating func best(of candidates: [Candidate], countingHarm: Bool) throws(Interrupted) -> Candidate {
         while true {
-            let ranks = candidates.map { countingHarm ? scoreSoFar($0).rank : scoreSoFar($0).misses }
-            let lowest = ranks.min { $0.lexicographicallyPrecedes($1) }
+            let ranks = candidates.map(scoreSoFar).map { score in
+                var rank = score.misses
+                if countingHarm { rank.harms = score.harms.count }
+                return rank
+            }
+            let lowest = ranks.min()
             let leaders = candidates.indices.filter { ranks[$0] == lowest }.map { candidates[$0] }
             // A check that others have failed is the likeliest to rule a candidate out.
             let likelyFailures = (countingHarm ? checks { $0.harm != nil } : []) + checks { $0.miss != nil }
@@ -62,9 +79,10 @@ struct Scoreboard {
 
     private func scoreSoFar(_ candidate: Candidate) -> Score {
         let known = examiner.checks.compactMap { grades[candidate.recipe]?[$0] }
-        let downs = known.filter { $0.severity >= .down }.reduce(0) { $0 + ($1.severity == .down ? 2 : 3) }
+        func count(_ severity: Severity) -> Int { known.count { $0.severity == severity } }
+        let down = Double(count(.down)) + 1.5 * Double(count(.downWithAnyRoles))
         return Score(
             harms: known.compactMap(\.harm),
-            misses: [downs, known.count { $0.severity == .warn }, known.count { $0.severity == .ifFull }])
+            misses: Misses(down: down, warn: count(.warn), drifts: count(.drifts), ifFull: count(.ifFull)))
     }
 }

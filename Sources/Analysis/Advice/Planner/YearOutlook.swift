@@ -61,14 +61,13 @@ package final class YearOutlook: Sendable {
 }
 
 extension YearForecast {
-    /// The first figure that is worse than in another year. The thresholds are a little stricter than those of `diff`.
+    /// The first figure that is worse than in another year.
     func regression(since before: YearForecast) -> Deficit? {
-        func rises(_ old: Estimate?, _ new: Estimate?, by minimum: Double) -> Bool {
+        func rises(_ old: Estimate?, _ new: Estimate?, as kind: SampledFigure.Kind) -> Bool {
             guard let old, let new else { return false }
-            let noise = (old.interval.high - old.interval.low + new.interval.high - new.interval.low) / 2
-            return new.value - old.value > 0.9 * max(noise, 0.1 * new.value, minimum)
+            return SampledFigure(new).isWorse(than: SampledFigure(old), as: kind)
         }
-        if rises(before.downtime, downtime, by: 30) {
+        if rises(before.downtime, downtime, as: .yearlyDowntime) {
             return .moreDowntime(from: before.downtime.value, to: downtime.value)
         }
         let exposures =
@@ -76,7 +75,7 @@ extension YearForecast {
                 (FaultKind.loseWorker, before.workerExposure, workerExposure),
                 (.loseZone, before.zoneExposure, zoneExposure),
             ] as [(FaultKind, Estimate?, Estimate?)]
-        return exposures.first { rises($1, $2, by: 0.005) }.map {
+        return exposures.first { rises($1, $2, as: .fraction) }.map {
             .moreExposure($0, from: $1?.value ?? 0, to: $2?.value ?? 0)
         }
     }

@@ -1,16 +1,19 @@
 #!/bin/sh
-# rehearse-failback v1
+# rehearse-failback v2
 # Spreads the masters of a Redis or Valkey cluster over workers and zones with CLUSTER FAILOVER.
+# If all servers of a shard share a worker or zone, it can first exchange a replica with another shard.
 # Exits with 0 if it is done or has to wait, and with 1 if a person is needed.
 #   FAILBACK_PLACES         file with one "ADDRESS WORKER ZONE" line per server; ZONE is "-" if there is none
 #   FAILBACK_PORT           port for addresses without one (6379)
 #   FAILBACK_CLI_OPTIONS    extra redis-cli options, such as "--tls --cacert /tls/ca.crt" or "--user failback"
 #   FAILBACK_QUIET_SECONDS  how long the cluster must have been unchanged (1800; at least 4 node timeouts)
 #   FAILBACK_DRY_RUN        "true" (or the argument --dry-run) prints the plan and changes nothing
+#   FAILBACK_REASSIGN       "true" allows those exchanges, which cost two full resyncs each
 #   FAILBACK_MAX_WAIT_SECONDS  a run fails if the runs have had to wait for this long (86400)
 #   FAILBACK_STATE          file that keeps the start of that wait (FAILBACK_PLACES with the suffix .state)
 #   REDISCLI_AUTH           the password
 # Minimal ACL: +info +client|list +cluster|info +cluster|nodes +cluster|failover
+# To reassign: +cluster|replicate +config|get +config|set
 set -fu
 fail() { echo "error: $*" >&2; exit 1; }
 postpone() {
@@ -27,6 +30,8 @@ case $quiet in *[!0-9]*) fail "FAILBACK_QUIET_SECONDS must be a whole number" ;;
 max_wait=${FAILBACK_MAX_WAIT_SECONDS:-86400} state_file=${FAILBACK_STATE:-${FAILBACK_PLACES:-}.state}
 case $max_wait in *[!0-9]*) fail "FAILBACK_MAX_WAIT_SECONDS must be a whole number" ;; esac
 case $dry_run in true | false) ;; *) fail "FAILBACK_DRY_RUN must be true or false" ;; esac
+reassign=${FAILBACK_REASSIGN:-false} started=$(date +%s)
+case $reassign in true | false) ;; *) fail "FAILBACK_REASSIGN must be true or false" ;; esac
 case $* in --dry-run) dry_run=true ;; ?*) fail "the only argument is --dry-run" ;; esac
 case $0 in --dry-run) dry_run=true ;; esac # as in: sh -c SCRIPT --dry-run
 case " $options " in *" -a "* | *" --pass "*) fail "put the password in REDISCLI_AUTH" ;; esac
@@ -37,10 +42,9 @@ places=$(tr -d '\r' <"${FAILBACK_PLACES:-}") || fail "cannot read the file that 
 since=$({ echo "$places"; cat "$state_file"; } 2>/dev/null | sed -n 's/.*waiting-since=\([1-9][0-9]*\).*/\1/p' | head -n 1)
 remember "waiting-since=${since:=$(date +%s)}"
 reason=$(echo "$places" | sed -n 's/^# wait: //p' | head -n 1) # places.sh writes this during maintenance
-[ -z "$reason" ] || postpone "$reason"
 places=$(echo "$places" | awk 'NF && $1 !~ /^#/ { print $1, $2, $3; if (NF != 3) exit 1 }') ||
   fail "each line of $FAILBACK_PLACES must be: ADDRESS WORKER ZONE"
-[ -n "$places" ] || fail "$FAILBACK_PLACES lists no servers"
+[ -n "$places$reason" ] || fail "$FAILBACK_PLACES lists no servers"
 
 # ask ADDRESS COMMAND...: prints the replies and any errors. An IPv6 address needs a port or brackets.
 ask() {
@@ -52,14 +56,34 @@ ask() {
   printf '%s\n' "$@" | timeout 5 "$cli" $options -h "${host%\]}" -p "$port" 2>&1 | tr -d '\r'
 } 2>/dev/null
 
+# Until its full resync ends, a reassigned replica has the keys of its old shard, so it must not win an election.
+# Its slave-priority, which a cluster does not use, is raised by this mark. A later run can then end the ban.
+mark=1000000000
+ban() {
+  priority=$(ask "$1" 'INFO replication' | sed -n 's/^slave_priority://p')
+  [ "$(ask "$1" "CONFIG SET slave-priority $((${priority:-100} % mark + mark))")" = OK ] &&
+    [ "$(ask "$1" 'CONFIG SET cluster-slave-no-failover yes')" = OK ]
+}
+# end_bans ADDRESS...: lets the banned replicas that are in sync take part in elections again.
+end_bans() {
+  for server; do
+    info=$(ask "$server" 'INFO replication')
+    priority=$(echo "$info" | sed -n 's/^slave_priority://p')
+    case $info in *master_link_status:up*) [ "${priority:-0}" -ge $mark ] || continue ;; *) continue ;; esac
+    [ "$(ask "$server" 'CONFIG SET cluster-slave-no-failover no')" = OK ] || fail "CONFIG SET failed on $server"
+    ask "$server" "CONFIG SET slave-priority $((priority - mark))" >/dev/null
+  done
+}
+
 # survey QUIET_SECONDS: prints "error: REASON", "waiting: REASON", or "healthy ROLES" followed by the plan.
 # ROLES has one letter per server. Each step of the plan is "REPLICA MASTER ROLES_AFTERWARDS DESCRIPTION".
+# An exchange is planned alone, as "exchange REPLICA NEW_MASTER_ID OTHER_REPLICA NEW_MASTER_ID REPLICAS_THAT_STAY".
 survey() {
   survey_end=$(($(date +%s) + 120)) # Each silent server costs 5 s.
   echo "$places" | while read -r place; do
     echo "@server $place"
     [ "$(date +%s)" -gt "$survey_end" ] || ask "${place%% *}" 'CLUSTER NODES' 'CLUSTER INFO' INFO 'CLIENT LIST TYPE master'
-  done | awk -v quiet="$1" '
+  done | awk -v quiet="$1" -v reassign="$reassign" '
     function stop(text) { print text; exit }
     function wait(text) { stop("waiting: " text) }
     function note(text) { if (!problem) problem = address[n] " " text }
@@ -95,6 +119,24 @@ survey() {
       for (s = 1; s <= n; s++) if (s == old || parent[s] == old) parent[s] = new
       parent[new] = 0
       print address[new], address[old], roles(), address[new], "on", worker[new], "replaces master", address[old], "on", worker[old]
+    }
+
+    function replicas(m,  s, found) { for (s = 1; s <= n; s++) found += parent[s] == m; return found }
+    # 1 if the shard of master m is on one worker, plus 1 if it is in one zone.
+    function confined(m,  s, oneWorker, oneZone) {
+      oneWorker = 1; oneZone = zone[m] != "-"
+      for (s = 1; s <= n; s++) if (parent[s] == m) {
+        if (worker[s] != worker[m]) oneWorker = 0
+        if (zone[s] != zone[m]) oneZone = 0
+      }
+      return oneWorker + oneZone
+    }
+    function exchange(a, b,  p, q, before) {
+      p = parent[a]; q = parent[b]; before = confined(p) + confined(q)
+      parent[a] = q; parent[b] = p
+      if (confined(p) + confined(q) < before)
+        stop("exchange " address[a] " " id[q] " " address[b] " " id[p] " " (replicas(replicas(p) < replicas(q) ? p : q) - 1))
+      parent[a] = p; parent[b] = q
     }
 
     $1 == "@server" { address[++n] = $2; worker[n] = $3; zone[n] = $4; next }
@@ -145,6 +187,9 @@ survey() {
       if (youngest < quiet + 0) wait(changed " started or connected to its master " youngest " s ago; the quiet time is " quiet " s")
 
       print "healthy", roles()
+      if (reassign == "true")
+        for (a = 1; a <= n; a++) for (b = a + 1; b <= n; b++)
+          if (eligible(a) && eligible(b) && parent[a] != parent[b]) exchange(a, b)
       limit = int((masters - 1) / 2) # The cluster survives the loss of this many masters.
       while (1) { # Ties go to the server that comes first in the places file.
         best = cost(); first = second = 0
@@ -168,7 +213,38 @@ require_close() {
   [ "$lag" -le 1048576 ] || postpone "replica $1 is $lag bytes behind its master"
 }
 
+# exchange REPLICA NEW_MASTER_ID OTHER_REPLICA NEW_MASTER_ID REPLICAS_THAT_STAY
+# Both move at once, because a master without a replica would attract one by replica migration.
+exchange() {
+  if [ "$dry_run" = true ]; then echo "dry run: exchange the masters of $1 and $3"; exit 0; fi
+  needed=$(ask "$1" 'CONFIG GET min-slaves-to-write' | sed -n 2p)
+  [ "${needed:-0}" -le "$5" ] || fail "$1 and $3 should exchange masters, but min-replicas-to-write would stop writes"
+  if ! ban "$1" || ! ban "$3"; then end_bans "$1" "$3"; fail "CONFIG SET failed on $1 or $3"; fi
+  echo "exchange: $1 and $3 get each other's master"
+  reply=$(ask "$1" "CLUSTER REPLICATE $2")
+  [ "$reply" != OK ] || reply=$(ask "$3" "CLUSTER REPLICATE $4")
+  if [ "$reply" != OK ]; then
+    ask "$1" "CLUSTER REPLICATE $4" >/dev/null
+    end_bans "$1" "$3"
+    fail "CLUSTER REPLICATE on $1 or $3: ${reply:-timeout}"
+  fi
+  while state=$(survey 0); end_bans "$1" "$3"; [ "${state#healthy}" = "$state" ]; do
+    [ "$(date +%s)" -le $((started + 360)) ] || postpone "the resyncs of $1 and $3 go on: ${state#*: }"
+    sleep 1
+  done
+  remember ok
+  echo "done: $1 and $3 are in sync"
+}
+
+# shellcheck disable=SC2046 # One word for each server.
+[ "$reassign" = false ] || [ "$dry_run" = true ] || end_bans $(echo "$places" | cut -d ' ' -f 1)
+[ -z "$reason" ] || postpone "$reason"
 report=$(survey "$quiet")
+while pair=$(echo "$report" | sed -n 's/^exchange //p'); [ -n "$pair" ]; do
+  # shellcheck disable=SC2086 # Five words.
+  exchange $pair
+  report=$(survey 0)
+done
 case $report in
   healthy*) plan=$(echo "$report" | sed 1d) ;;
   waiting:*) postpone "${report#waiting: }" ;;

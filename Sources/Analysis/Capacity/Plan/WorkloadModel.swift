@@ -106,8 +106,8 @@ package struct WorkloadModel: Sendable {
         return load
     }
 
-    /// The limits of a server and its volume that an assumed dataset is tested against. Only a cache is sure to fill its
-    /// `maxmemory`, so only its volume counts.
+    /// The limits of a server and its volume that an assumed dataset is tested against. Only a cache is sure to fill
+    /// its `maxmemory`, so only its volume counts.
     package func limitsOfAssumedDataset(at amounts: Demand) -> [LimitUse] {
         guard !isSizedByMemoryLimit else { return [] }
         let names = ["memory.limit"] + (evicts ? ["storage.volume"] : [])

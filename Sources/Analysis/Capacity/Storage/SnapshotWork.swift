@@ -4,9 +4,9 @@ package import SystemModel
 /// The time that a normal core needs to save, load and free the average key of a workload.
 ///
 /// The costs per key and per byte were measured in full resyncs of 1 GB of strings of 40, 600 and 8,000 random bytes,
-/// on Redis 7.0 and 8.8 and on Valkey 9.1. Lists, streams and listpacks are copied as blocks, so only their bytes count.
-/// The elements of larger collections are inserted one by one: with 1,000 of them in a key, these servers loaded each in
-/// 0.3 to 0.5 µs, and in up to 1 µs on a busy worker, and freed each in 40 to 210 ns.
+/// on Redis 7.0 and 8.8 and on Valkey 9.1. Lists, streams and listpacks are copied as blocks, so only their bytes
+/// count. The elements of larger collections are inserted one by one: with 1,000 of them in a key, these servers loaded
+/// each in 0.3 to 0.5 µs, and in up to 1 µs on a busy worker, and freed each in 40 to 210 ns.
 package struct SnapshotWork {
     package let secondsToSave: Double
     package let secondsToLoad: Double

@@ -38,7 +38,7 @@ struct StepOptions: ParsableArguments {
     /// The default goal with these choices.
     func goal() throws -> PlanGoal {
         var goal = PlanGoal()
-        goal.allowsNewWorkers = !Self.names(in: skipped).contains(Self.newWorkers)
+        if Self.names(in: skipped).contains(Self.newWorkers) { goal.maxNewWorkers = 0 }
         goal.forced = try Self.kinds(named: Self.names(in: forced), option: "--with")
         goal.skipped = try Self.kinds(named: Self.names(in: skipped).filter { $0 != Self.newWorkers }, option: "--skip")
         return goal

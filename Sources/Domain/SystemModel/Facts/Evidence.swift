@@ -18,6 +18,8 @@ package struct Evidence: Sendable, Equatable {
     package var vouched: [String: String] = [:]
     /// The user accepts that events lose keys, so only their downtime is judged.
     package var acceptsLostKeys = false
+    /// The roles, and the placement if it is unknown, are an example of what `apply` leaves after choosing safe roles.
+    package var hasChosenRoles: Bool = false
     /// The change that removes the model's defect, from the finding that reports it.
     package var remedy: String?
 

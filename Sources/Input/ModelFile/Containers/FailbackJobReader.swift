@@ -86,8 +86,12 @@ struct FailbackJobReader {
             throw Problem(why: "its schedule is invalid, or skips months", instead: "write \"*/10 * * * *\"")
         }
         try requireLogin(container)
-        try requireSuccess(object["status"], within: TimeInterval(3 * minutes * 60))
-        return FailbackJob(quietTime: quiet * 1_000_000_000, interval: Int64(minutes) * 60_000_000_000)
+        try requireSuccess(object, interval: TimeInterval(minutes * 60))
+        var job = FailbackJob(quietTime: quiet * 1_000_000_000, interval: Int64(minutes) * 60_000_000_000)
+        // Version 1 of the script ignores this variable.
+        job.reassignsReplicas =
+            value("FAILBACK_REASSIGN") == "true" && Self.script(of: container).contains("FAILBACK_REASSIGN")
+        return job
     }
 
     private func requireLogin(_ container: YAMLNode) throws(Problem) {
@@ -149,10 +153,16 @@ struct FailbackJobReader {
     }
 
     /// A dump shows whether the latest runs have succeeded.
-    private func requireSuccess(_ status: YAMLNode?, within time: TimeInterval) throws(Problem) {
-        func date(_ key: String) -> Date? { status?[key]?.text.flatMap { try? Date($0, strategy: .iso8601) } }
-        guard let started = date("lastScheduleTime") else { return }
-        guard let succeeded = date("lastSuccessfulTime"), started.timeIntervalSince(succeeded) <= time else {
+    private func requireSuccess(_ job: YAMLNode, interval: TimeInterval) throws(Problem) {
+        func date(_ path: String...) -> Date? {
+            job.value(at: path)?.text.flatMap { try? Date($0, strategy: .iso8601) }
+        }
+        guard let started = date("status", "lastScheduleTime") else { return }
+        let isRunning = job["status"]?["active"]?.elements?.isEmpty == false
+        let isFirstRun = date("metadata", "creationTimestamp").map { started.timeIntervalSince($0) <= interval }
+        if isRunning, isFirstRun == true { return }
+        guard let succeeded = date("status", "lastSuccessfulTime"), started.timeIntervalSince(succeeded) <= 3 * interval
+        else {
             throw Problem(why: "its latest runs have not succeeded", instead: "read the logs of its last Job")
         }
     }

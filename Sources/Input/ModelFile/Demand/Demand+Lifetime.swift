@@ -1,8 +1,8 @@
 import SystemModel
 
 extension Demand {
-    /// Fills in the figures that follow from a TTL and the rate of new keys. If neither that rate nor the number of keys
-    /// is stated, every write is taken to create a key.
+    /// Fills in the figures that follow from a TTL and the rate of new keys. If neither that rate nor the number of
+    /// keys is stated, every write is taken to create a key.
     mutating func completeFromLifetime() {
         let lacksKeys = source(of: "keys") == nil
         let rate = lacksKeys && newKeys.value == 0 ? writes : newKeys

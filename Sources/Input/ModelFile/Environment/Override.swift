@@ -13,6 +13,8 @@ package struct Override {
         case parameter(String)
         /// A setting of the workload, which `DemandReader` reads.
         case demand([String])
+        /// The number of workers, which `WorkerCount` reads.
+        case workers
     }
 
     package var reach: KeyScope
@@ -32,7 +34,7 @@ package struct Override {
     ]
 
     /// The shortcut keys, which environment.yaml, redis.conf and scenarios don't have under these names.
-    package static var keys: [String] { shortcuts.map(\.key) }
+    package static var keys: [String] { shortcuts.map(\.key) + [WorkerCount.key] }
 
     /// Nil, with an error logged, if the text is not `KEY=VALUE` or the key is unknown.
     package init?(_ text: String, log: DiagnosticLog) {
@@ -46,7 +48,7 @@ package struct Override {
         let key = text[..<equals].trimmed
         value = text[text.index(after: equals)...].trimmed
         guard let reach = Self.reach(of: key) else {
-            let known = Self.shortcuts.map(\.key) + Engine.allCases.flatMap(RedisDirectives.allNames)
+            let known = Self.keys + Engine.allCases.flatMap(RedisDirectives.allNames)
             log.error(
                 at: .option(text), "unknown key \"\(YAMLNode.shortened(key))\"",
                 "a key is \(Self.keys.joined(separator: ", ")), environment.PATH, scenario.NAME "
@@ -67,13 +69,14 @@ package struct Override {
     /// Suggests a known key. Prefix matches win: `replicas` suggests `cluster.replicas-per-master`, not `replicaof`.
     private static func meant(by key: String, among known: [String]) -> String? {
         let whole = key.hasPrefix("cluster.") ? key : "cluster." + key
-        return shortcuts.map(\.key).first { $0.hasPrefix(whole) } ?? Suggestion.nearest(to: key, among: known)
+        return keys.first { $0.hasPrefix(whole) } ?? Suggestion.nearest(to: key, among: known)
     }
 
     private static func reach(of key: String) -> KeyScope? {
         if let shortcut = shortcuts.first(where: { Spelling.plain($0.key) == Spelling.plain(key) }) {
             return .environment(shortcut.path)
         }
+        if Spelling.plain(key) == Spelling.plain(WorkerCount.key) { return .workers }
         let parts = key.split(separator: ".", omittingEmptySubsequences: false).map(String.init)
         guard !parts.contains("") else { return nil }
         if parts.count > 1, parts[0] == "demand" { return .demand(parts.map { String($0) }) }

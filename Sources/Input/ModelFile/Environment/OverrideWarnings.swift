@@ -25,6 +25,7 @@ struct OverrideWarnings {
     private func whyIneffective(_ override: Override) -> String? {
         switch override.reach {
         case .parameter, .demand: return nil
+        case .workers: return model.kubernetes == nil ? "the input has no Kubernetes objects" : nil
         case .directive(let name):
             if SizingDirectiveReader.follows(name) { return nil }
             guard RedisDirectives.find(name, model.engine) != nil else {

@@ -151,6 +151,7 @@ package enum ModelReader {
             readKubernetes(old, file, overrides, DiagnosticLog(), readsRevisions: false)?.model
         }
         if readsRevisions { outdated.describe(in: &model, read: read) }
+        notes += WorkerCount(overrides, log)?.apply(to: &model) ?? Notes()
         for outcome in directory.outcomes { outcome.apply(to: &model, in: editable.namespace, log) }
         if model.evidence.hasStaleAddresses, let stale = reader.staleAddresses { notes += stale.notes(RedisCLI(model)) }
         notes +=

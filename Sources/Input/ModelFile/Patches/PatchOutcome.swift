@@ -32,6 +32,8 @@ package struct PatchOutcome: Sendable {
     private(set) var settings: [String] = []
     /// The pods that a paused rollout had left get the current template.
     private var updatedPods: [String] = []
+    /// `apply` chooses the roles, because the input does not show them.
+    private var choosesRoles: Bool = false
     private var place = Place.option("--patch")
 
     /// - Parameter after: nil if its placement is only an example.
@@ -41,6 +43,7 @@ package struct PatchOutcome: Sendable {
         (original, self.settings) = ((names, loaded.editable.namespace), settings)
         guard let after else { return }
         growth = ClusterGrowth(from: before, to: after)
+        choosesRoles = after.evidence.hasChosenRoles
         if after.outdatedPods.isEmpty { updatedPods = before.outdatedPods.keys.sorted() }
         let old = before.nodes
         for node in after.nodes {
@@ -95,7 +98,7 @@ package struct PatchOutcome: Sendable {
         return [
             ("settings", settings.map(Fragment.string)), ("newWorkers", newWorkers),
             ("uncordoned", uncordoned.map(Fragment.string)), ("servers", lines),
-            ("updatedPods", updatedPods.map(Fragment.string)),
+            ("updatedPods", updatedPods.map(Fragment.string)), ("chosenByApply", choosesRoles ? ["roles"] : []),
         ] + growth.lists
     }
 
@@ -106,6 +109,7 @@ package struct PatchOutcome: Sendable {
         place = cluster?.place ?? fields.node.place
         settings = list("settings").compactMap(\.text)
         growth = ClusterGrowth(list: list)
+        choosesRoles = list("chosenByApply").contains { $0.text == "roles" }
         updatedPods = list("updatedPods").compactMap(\.text)
         uncordoned = list("uncordoned").compactMap(\.text)
         workers = list("newWorkers").map { node in
@@ -144,6 +148,7 @@ package struct PatchOutcome: Sendable {
             model.deployment = .kubernetes(deployment)
         }
         if finishesRollout { model.finishRollout() }
+        defer { if choosesRoles { model = model.withSafeRoles } }
         guard !servers.isEmpty else { return }
         let known = model.shape.nodes
         var names = (0..<known).map(model.name(ofProcess:))

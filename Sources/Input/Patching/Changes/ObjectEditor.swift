@@ -27,6 +27,8 @@ struct ObjectEditor {
     private let originals: EditableObjects
     private(set) var workloads: [Object]
     private(set) var configMaps: [Object]
+    /// Objects from an earlier plan, which this one updates.
+    private var updated: [Object] = []
     private(set) var added: [Fragment] = []
     /// The text of the redis.conf beside the manifests.
     private(set) var configuration: String?
@@ -40,7 +42,7 @@ struct ObjectEditor {
         configuration = loaded.modelFiles.first { $0.path == loaded.editable.configuration }?.text
     }
 
-    var changed: [Object] { (workloads + configMaps).filter(\.isChanged) }
+    var changed: [Object] { (workloads + configMaps + updated).filter(\.isChanged) }
 
     /// The server's container in a version of the workload with this index.
     func container(of workload: Int, in object: Fragment) -> Fragment? {
@@ -151,7 +153,15 @@ struct ObjectEditor {
         if workloads[0].before[at: path] == nil { object[at: path] = nil }
         let key = ObjectKey(object.node(at: workloads[0].node.place))
         let exists = originals.listed.contains { key?.matches($0.key) == true && Fragment($0.node).contains(object) }
-        if !exists, !added.contains(object) { added.append(object) }
+        guard !exists, !added.contains(object) else { return }
+        guard object["kind"]?.text == "CronJob",
+            let old = originals.listed.first(where: { key?.matches($0.key) == true })
+        else { return added.append(object) }
+        // The user's schedule stays.
+        var job = Object(old.node)
+        let pod = ["spec", "jobTemplate"] + EditableObjects.podPath
+        for list in ["initContainers", "containers"] { job.after[at: pod + [list]] = object[at: pod + [list]] }
+        updated = [job]
     }
 
     // MARK: Directives

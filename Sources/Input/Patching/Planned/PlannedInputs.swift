@@ -20,7 +20,7 @@ package struct PlannedInputs {
             switch override.reach {
             case .directive(let name): directives.append((name, override.value, override.place))
             case .environment(let path): environment.append((path, override.value, override.place))
-            case .parameter, .demand:
+            case .parameter, .demand, .workers:
                 log.error(at: override.place, "a scenario's parameter", "a goal has no scenario", instead: "remove it")
             }
         }

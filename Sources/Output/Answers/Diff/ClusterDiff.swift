@@ -67,7 +67,7 @@ struct ClusterDiff {
 
     /// A drain that was blocked to protect the cluster is not improved by removing the protection.
     private mutating func discountDrains() {
-        let drains = [FaultKind.drain, .upgradeWorkers, .spotInterruption].map(\.rawValue)
+        let drains = FaultKind.allCases.filter(\.evictsPods).map(\.rawValue)
         func isUnblocked(_ change: DiffResult.Change) -> Bool {
             change.verdict == .better && drains.contains(change.id)
         }

@@ -1,3 +1,5 @@
+import Survival
+import Assessment
 import Wording
 
 /// The events that differ between two overviews of a cluster.
@@ -26,7 +28,8 @@ package struct OverviewDifference {
             // If the outcome differs between workers, the worst counts. Events are sorted worst first.
             let (before, after) = (old.events.first { $0.id == id }, new.events.first { $0.id == id })
             if let before, let after {
-                if let change = Self.change(from: before, to: after) {
+                if let change = Self.change(from: before, to: after) ?? Self.newDrift(from: before, to: after, in: old)
+                {
                     changes.append(change)
                 } else {
                     unchanged.append(after)
@@ -56,7 +59,8 @@ package struct OverviewDifference {
     /// The change of a verdict that is not simulated on both sides, such as that of the only zone.
     private static func verdictChange(_ id: String, from old: ClusterOverview, to new: ClusterOverview) -> Change? {
         func kind(_ cluster: ClusterOverview) -> ClusterOverview.Kind? { cluster.verdicts?.first { $0.id == id } }
-        guard let before = kind(old), let after = kind(new), before.remark != nil || after.remark != nil,
+        guard let before = kind(old), let after = kind(new),
+            before.remark != nil || after.remark != nil || id == "lose-zone" && after.verdict.verdict == .undecided,
             let (from, to) = before.verdict.verdict.flatMap({ from in after.verdict.verdict.map { (from, $0) } }),
             let isWorse = to.isWorse(than: from)
         else { return nil }
@@ -94,25 +98,43 @@ package struct OverviewDifference {
             id: new.id, words: subject(new), verdict: isWorse ? .worse : .better, before: words(old), after: words(new),
             undecided: new.isUndecided)
         let isAsQuick =
-            new.ends == old.ends && !(differsInDowntime(old, new) && new.downtime.p50 ?? 0 > old.downtime.p50 ?? 0)
+            new.ends == old.ends && !isSlower(new, than: old)
         if isWorse, old.verdict.verdict == .survives, new.verdict.verdict == .undecided, isAsQuick {
             change.becomesUndecided = true
         }
         return change
     }
 
-    private static func differsInDowntime(_ old: Event, _ new: Event) -> Bool {
-        let (from, to) = (old.downtime.p50 ?? 0, new.downtime.p50 ?? 0)
-        // Any graceful stop, such as a handover, adds seconds to a restart of all pods.
-        if new.id == "restart-all", max(from, to) <= new.limit { return false }
-        return old.ends == .alone && new.ends == .alone && abs(to - from) > max(1000, 0.1 * max(from, to))
+    /// An event leaves a fatal layout more often. A cluster whose layout is fatal already has no drift to compare with.
+    private static func newDrift(from old: Event, to new: Event, in cluster: ClusterOverview) -> Change? {
+        guard let drift = new.drift, new.onlyDrifts == true, old.status != .warn, old.status != .down,
+            !cluster.events.contains(where: { $0.id == drift.loss && $0.status == .down })
+        else { return nil }
+        // None in n runs leaves a probability of up to 3/n.
+        let before = SampledFigure(0, high: 3 / Double(max(4, old.downtime.count)))
+        let after = SampledFigure(drift.lasting.value ?? 0, low: drift.lasting.interval?.low)
+        guard after.isWorse(than: before, as: .fraction) else { return nil }
+        return Change(
+            id: new.id, words: subject(new), verdict: .worse, before: words(old), after: "\(words(new)); \(drift.words)"
+        )
     }
 
-    /// Nil if the verdict is the same and the downtime differs by less than 1 s or less than 10 %.
+    private static func isSlower(_ new: Event, than old: Event) -> Bool {
+        func median(_ event: Event) -> SampledFigure {
+            let interval = event.downtime.intervals?.p50
+            return SampledFigure(event.downtime.p50 ?? 0, low: interval?.low, high: interval?.high, scale: 1e-3)
+        }
+        let kind = SampledFigure.Kind.downtime(of: FaultKind(rawValue: new.id), limit: new.limit / 1000)
+        return old.ends == .alone && new.ends == .alone && median(new).isWorse(than: median(old), as: kind)
+    }
+
+    /// Nil if the verdict is the same, and the downtime differs only by chance or very little.
     private static func isWorse(_ new: Event, than old: Event) -> Bool? {
         func rank(_ event: Event) -> Int {
-            // Results of earlier releases count an undecided event as OK.
-            let status = event.status == .unknown && old.verdict.verdict == nil ? .ok : event.status
+            // Results of earlier releases count an undecided event as OK. Drift is compared separately.
+            var status = event.status
+            if event.onlyDrifts == true { status = event.isUndecided ? .unknown : .ok }
+            if status == .unknown, old.verdict.verdict == nil { status = .ok }
             // A single slow run decides between OK and close to the limit.
             return ClusterOverview.Status.allCases.firstIndex(of: status == .close ? .ok : status) ?? 0
         }
@@ -121,7 +143,8 @@ package struct OverviewDifference {
         {
             return isWorse
         }
-        if differsInDowntime(old, new) { return new.downtime.p50 ?? 0 > old.downtime.p50 ?? 0 }
+        if isSlower(new, than: old) { return true }
+        if isSlower(old, than: new) { return false }
         if rank(old) != rank(new) { return rank(new) > rank(old) }
         if (old.ends == .alone) != (new.ends == .alone) { return old.ends == .alone }
         return nil

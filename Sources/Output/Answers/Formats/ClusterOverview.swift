@@ -56,6 +56,8 @@ package struct ClusterOverview: Codable, Sendable {
         package var withoutKeys: ShareValue?
         /// The most shards that lose all their keys in a run; nil if none does.
         @OmittedIfNil package var lostShards: Int?
+        /// True if it is a WARN only because it leaves a layout in which the loss of a worker or zone is fatal.
+        @OmittedIfNil package var onlyDrifts: Bool?
         /// True if other roles could change the verdict.
         package var dependsOnRoles: Bool
         package var then: OperatorAction?

@@ -42,4 +42,6 @@ package struct PlanSummary: Codable, Sendable {
     package var rolloutDowntimeSeconds: Double?
     /// Remarks on the plan.
     package var notes: [String] = []
+    /// The small regressions that the plan accepts in order to end a DOWN, and the conditions of its result.
+    @OmittedIfNil package var cautions: [String]?
 }

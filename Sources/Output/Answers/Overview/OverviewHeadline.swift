@@ -16,6 +16,8 @@ struct OverviewHeadline {
 
     /// The kinds of event whose risk the user accepts.
     var accepted: Set<FaultKind> = []
+    /// The workers have no zones, and no gate asks about the loss of one.
+    var ignoresZones: Bool = false
 
     private var state: ClusterState { study.assessment.state }
 
@@ -27,6 +29,9 @@ struct OverviewHeadline {
     /// A headline that could be the title of a ticket.
     var text: String {
         if let outage = CurrentDowntime(state) { return outage.clause }
+        if let defect = state.model.defect, defect == .noStart || defect == .noCreation {
+            return defect.rawValue
+        }
         if let overload = study.assessment.overload, overload.isCertain { return overload.verdict }
         if !pending.isEmpty, events.first?.status != .down {
             return "interrupted, with \(Phrase.count(pending.count, "kind")) of event not simulated"
@@ -75,7 +80,7 @@ struct OverviewHeadline {
         if remark(on: .loseWorker) != nil, !accepted.contains(.loseWorker) {
             return "; but all servers are on one host"
         }
-        if accepted.contains(.loseZone) { return "" }
+        if accepted.contains(.loseZone) || ignoresZones { return "" }
         if study.verdict(of: .loseZone).needs.contains(.zones) { return "; the loss of a zone is undecided" }
         return remark(on: .loseZone) == nil ? "" : "; but all servers are in one zone"
     }
@@ -164,6 +169,7 @@ struct OverviewHeadline {
             return nil
         }
         if kind == .loseWorker { return state.workers.count == 1 ? "the host dies: all servers are on it" : nil }
+        if ignoresZones { return nil }
         if verdict.needs.contains(.zones) {
             return "a zone dies: unknown, because the input has no zone for some servers"
         }

@@ -41,6 +41,8 @@ struct OverviewReport {
     var pending: [FaultKind] = []
     /// Only the events of the gate are simulated.
     var isGateOnly = false
+    /// A gate or a goal names the loss of a zone.
+    var asksAboutZones: Bool = false
     var isComplete = false
 
     var conditions: [OverviewResult.Condition] {
@@ -51,7 +53,9 @@ struct OverviewReport {
     private var model: SystemModel { loaded.model }
     private var state: ClusterState { study.assessment.state }
     private var headline: OverviewHeadline {
-        OverviewHeadline(study: study, pending: pending, accepted: Set(accepted.keys))
+        OverviewHeadline(
+            study: study, pending: pending, accepted: Set(accepted.keys),
+            ignoresZones: state.hasNoZones && !asksAboutZones)
     }
     var evidence: MissingEvidenceText {
         MissingEvidenceText(state: state, rolesCommand: envelope.header.roles?.command)
@@ -200,6 +204,7 @@ struct OverviewReport {
             notSimulated: event.notSimulated > 0 ? event.notSimulated : nil,
             consequence: headline.consequence(of: event), drift: event.drift.map { RoleDrift($0, model) })
         line.accepted = acceptance(of: event.kind, line.status)
+        if case .drifts? = event.problem() { line.onlyDrifts = true }
         line.lostShards = result.emptiedShards > 0 ? result.emptiedShards : nil
         return line
     }
@@ -210,9 +215,10 @@ struct OverviewReport {
 
     /// With `--strict` nothing is assumed: the same facts are listed as missing.
     private var assumptions: [EvidenceGap] {
+        let chosenRoles = EvidenceGap(id: "roles", text: "rehearse apply has made the roles safe", command: nil)
         let assumed = state.assumptions.filter { $0 != .writeHealth || study.assessment.overload == nil }
         return (state.isStrict ? [] : assumed.map(evidence.assumption)) + evidence.vouched
-            + PlatformAssumptions(model).all
+            + PlatformAssumptions(model).all + (model.evidence.hasChosenRoles ? [chosenRoles] : [])
             + [datasetAssumption, model.workload?.demand.unexplainedClause].compactMap {
                 $0.map { EvidenceGap(id: "dataset", text: $0, command: nil) }
             }
@@ -284,6 +290,6 @@ extension ClusterOverview.Growth {
 extension FaultKind {
     fileprivate func applies(to state: ClusterState) -> Bool {
         !state.faults(of: self).isEmpty
-            && (self != .spotInterruption || state.model.rate(of: .spotInterruption).value > 0)
+            && isExpected(in: state.model)
     }
 }

@@ -110,6 +110,8 @@ package struct OverviewSurvey: Sendable {
             report.command = ResultEnvelope.next("overview", options.input.arguments + gateArguments, overrides)
             report.replay = RunReplay(options.input.replacing(overrides: overrides), seed: options.seed)
             report.isGateOnly = scope == .gate
+            report.asksAboutZones =
+                gate.kinds(in: state).contains(.loseZone) || request.goal.required.contains(.loseZone)
             report.isComplete = (try? complete(&report, overrides, onEvents: onEvents)) != nil
             return report
         }

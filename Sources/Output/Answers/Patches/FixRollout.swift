@@ -127,7 +127,7 @@ struct FixRollout {
         let hasPlanned = fixes.flatMap(\.steps).contains { $0.role == .afterRollout }
         let again = "run rehearse on the cluster again, for the roles that fit the new placement"
         let fallback: [RolloutStep] = hasPlanned ? [.manual(text: again, details: [])] : []
-        guard method != .none, after.shape.isReplicated, let deployment = loaded.model.kubernetes,
+        guard method != .none || hasPlanned, after.shape.isReplicated, let deployment = loaded.model.kubernetes,
             deployment.login.obstacle(toRunning: Proposal.Kind.handoverCommands) == nil,
             deployment.roster.sets.allSatisfy({ $0.controller != .deployment })
         else { return fallback }

@@ -20,6 +20,8 @@ package struct PlannedPatch {
     var preview = Preview()
     /// The reason for each fix, if a planner has chosen them.
     var benefits: [String] = []
+    /// The options that accept the risks with which the plan was made.
+    var acceptance: [String] = []
 
     package var isEmpty: Bool { fixes.isEmpty }
 
@@ -36,6 +38,7 @@ package struct PlannedPatch {
         let layout = PatchLayout(files, reader.loaded, outcome: reader.outcome(of: fixes))
         let rollout = PatchRollout(fixes, files, layout, model: reader.loaded, input: input)
         var plan = rollout.plan
+        plan.forecastOptions += acceptance
         plan.cost = plan.servers.isEmpty ? nil : reader.cost(of: fixes)
         var readme = PlanReadme(plan: plan, model: reader.loaded.model)
         readme.describe(rollout, benefits: benefits)
@@ -69,7 +72,8 @@ package struct PlannedPatch {
             input.arguments.contains(where: SourceFile.isPiped)
             ? "run the same command with \(Phrase.shellQuoted(folder)) after the input"
             : ResultEnvelope.command(
-                preview.command, input.paths + [folder] + input.demandOption + preview.options, input.overrides)
+                preview.command, input.paths + [folder] + input.demandOption + preview.options + acceptance,
+                input.overrides)
         let apply = "rehearse apply \(Phrase.shellQuoted(folder))"
         let recovery = steps.recovery.isEmpty ? [] : ["To end the outage, without a restart: \(apply) --recover"]
         return lines + ["To preview the result: \(forecast)"] + recovery

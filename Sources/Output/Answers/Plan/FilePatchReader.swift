@@ -35,7 +35,10 @@ final class FilePatchReader: PatchReader {
         loaded.withMoreCPU.map { CPUProposal(model: $0.model, limit: $0.rise.limit, request: $0.rise.request) }
     }
 
-    var sizes: Proposal? { Resizing(forResyncsOf: loaded.model)?.proposal }
+    func sizes(after fixes: [Proposal]) -> Proposal? {
+        let model = fixes.isEmpty ? loaded.model : read(fixes)?.model
+        return model.flatMap(Resizing.init(forResyncsOf:))?.proposal
+    }
 
     func files(with fixes: [Proposal]) -> ChangedFiles {
         ChangedFiles(fixes.reduce(FileChange()) { $0 + $1.files + $1.filesAfterSteps }, of: loaded, rereader: rereader)

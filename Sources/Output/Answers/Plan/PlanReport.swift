@@ -32,7 +32,10 @@ struct PlanReport {
     }
 
     func patch(for input: ClusterInput) -> PlannedPatch {
-        PlannedPatch(fixes: plan.fixes, reader: reader, input: input, benefits: plan.steps.map(benefit))
+        var patch = PlannedPatch(
+            fixes: plan.fixes, reader: reader, input: input, benefits: plan.stepsAsApplied.map(benefit))
+        if today.model.evidence.acceptsLostKeys { patch.acceptance = ["--accept", AcceptedRisk.lostKeys] }
+        return patch
     }
 
     private var state: ClusterState { today.state }
@@ -43,7 +46,9 @@ struct PlanReport {
         let savings = years.map { plan.savings(from: $0.before, to: $0.after) } ?? []
         let lastForced = plan.steps.lastIndex { plan.goal.forced.contains($0.fix.kind) }
         return plan.steps.enumerated().map { index, step in
-            let conditions = [step.fix.names == nil ? nil : roles, step.fix.condition].compactMap(\.self)
+            let isListedLate = plan.fixes.firstIndex { $0.title == step.fix.title } ?? index < index
+            let order = isListedLate && !step.fix.steps.isEmpty ? "Run its commands before any pod restarts." : nil
+            let conditions = [step.fix.names == nil ? nil : roles, step.fix.condition, order].compactMap(\.self)
             let harm = index == lastForced ? plan.tradeOff.map(text.clause) : nil
             var fix = ClusterOverview.Fix(
                 id: index + 1, title: step.fix.title, price: harm ?? tradeOff(of: step.fix),
@@ -59,7 +64,8 @@ struct PlanReport {
 
     func benefit(of step: Plan.Step) -> String {
         if let reason = step.reason { return "Without it, \(text.clause(reason))." }
-        if step.fix.kind != .connection { return "You asked for it." }
+        if plan.goal.forced.contains(step.fix.kind) { return "You asked for it." }
+        if step.fix.kind != .connection { return "A step that you asked for needs it." }
         return state.isDownAlready ? "It ends the current outage." : "Every other step needs a healthy cluster."
     }
 
@@ -79,6 +85,12 @@ struct PlanReport {
         }
         (summary.offers, summary.safer) = (plan.offers.map(offer), plan.safer.map(offer))
         guard !plan.steps.isEmpty else { return summary }
+        var cautions = plan.trades.map { "Trade-off: \(text.clause($0))." }
+        if let roles = plan.steps.firstIndex(where: { $0.fix.kind == .safeRoles }) {
+            cautions.append("That depends on step \(roles + 1), which only rehearse apply carries out.")
+        }
+        cautions += plan.fixes.filter { $0.layout != nil && $0.kind != .safeRoles }.compactMap(\.condition)
+        summary.cautions = cautions.isEmpty ? nil : cautions
         if state.model.defect != nil {
             summary.notes.append("Run Rehearse again after that, for the rest of the plan.")
         }
@@ -107,11 +119,19 @@ struct PlanReport {
             case .skipped(let kinds): "You have skipped \(ids(kinds))."
             case .needsWorkers: "You have skipped \(PlanRequest.newWorkers)."
             case .unwritable(let why): "\(why.capitalizedFirst)."
+            case .moreWorkers(let offer): sentence(offer)
+            case .optional(let kind): "--with \(kind.traits.id) would remove that."
             case .noFix: remedy(for: left.deficit)
             }
         return .init(
             id: left.deficit.id, status: left.deficit.status, finding: text.clause(left.deficit),
             reason: reason)
+    }
+
+    private func sentence(_ offer: Plan.WorkerOffer) -> String {
+        let saving = offer.saving.map { "and save \(YearFormat.time(minutes: $0 / 60)) a year" }
+        return "\(Phrase.count(offer.count, "more worker")) would remove that, "
+            + "\(saving ?? "but save little downtime") (--with \(offer.kind.traits.id))."
     }
 
     /// An exceeded limit is left over for every event, and is listed once.

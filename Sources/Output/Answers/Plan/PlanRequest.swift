@@ -26,6 +26,7 @@ package struct PlanRequest: Sendable {
     package mutating func require(_ gate: Gate, isExact: Bool) {
         for condition in gate.conditions {
             let isNew = goal.events.insert(condition.kind).inserted
+            goal.required.insert(condition.kind)
             if isExact { goal.gated.insert(condition.kind) }
             guard let limit = condition.limit.map(Double.init) else { continue }
             if isExact || isNew { goal.relaxed.insert(condition.kind) }

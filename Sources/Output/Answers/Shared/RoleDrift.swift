@@ -1,4 +1,5 @@
-/// A worker or zone whose loss becomes fatal after an event. It is omitted below 20 % of the runs.
+/// A worker or zone whose loss becomes fatal after an event. It is omitted if that happens in less than 20 % of the
+/// runs, and a failback job always repairs it.
 package struct RoleDrift: Codable, Sendable {
     /// `lose-worker` or `lose-zone`.
     package var loss: String

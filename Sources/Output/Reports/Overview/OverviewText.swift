@@ -70,7 +70,10 @@ extension ClusterOverview {
         if counts.warn > 0 { return .warn }
         // A gate simulates only its own events, but the rules give a verdict for the others too.
         let accepted = Set(events.filter { $0.accepted != nil }.map(\.id))
-        let others = (verdicts ?? []).filter { $0.accepted == nil && !accepted.contains($0.id) }.map(\.verdict.verdict)
+        let others = (verdicts ?? []).filter { kind in
+            let hasNoZones = kind.id == "lose-zone" && kind.remark == nil && kind.verdict.needs == ["zones"]
+            return kind.accepted == nil && !accepted.contains(kind.id) && !hasNoZones
+        }.map(\.verdict.verdict)
         if others.contains(.fails) { return .warn }
         let isUndecided = !complete || events.contains { $0.status == .unknown } || others.contains(.undecided)
         return isUndecided ? .unknown : .ok

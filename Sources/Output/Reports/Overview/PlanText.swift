@@ -33,7 +33,8 @@ extension ClusterOverview {
     /// The sentences that follow the steps.
     var planNotes: [String] {
         guard let plan else { return [unfixedNote].compactMap(\.self) }
-        return [plan.outcome(yearBefore: year, hasSteps: !fixes.isEmpty)].compactMap(\.self) + plan.remarks
+        let cautions = (plan.cautions ?? []).filter { text in !fixes.contains { $0.condition?.contains(text) == true } }
+        return [plan.outcome(yearBefore: year, hasSteps: !fixes.isEmpty)].compactMap(\.self) + cautions + plan.remarks
     }
 
     /// The median downtime after the whole plan, for the events with which a step helps most; nil if there is none.

@@ -1,0 +1,38 @@
+import Kubernetes
+import Runbook
+import SystemModel
+import Wording
+
+/// The commands that start the pods of dead workers elsewhere. A person runs them, because only a person can know that
+/// a worker is off and not merely cut off.
+struct LostWorkers {
+    /// The servers whose worker is not Ready.
+    private(set) var servers: [Int] = []
+    private(set) var steps: [Step] = []
+
+    init(_ model: SystemModel, servers down: [Int]) {
+        guard let deployment = model.kubernetes, let placement = deployment.placement else { return }
+        let workers = deployment.objects.nodes.filter { node in
+            !node.ready && down.contains { placement[$0] == node.name }
+        }.map(\.name)
+        let stranded = down.filter { placement[$0].map(workers.contains) ?? false }
+        guard !stranded.isEmpty else { return }
+        servers = stranded
+        let pods = stranded.map { Phrase.shellQuoted(model.name(ofProcess: $0)) }.joined(separator: " ")
+        var commands = [ServerShell(model).kubectl("delete pod", "\(pods) --force --grace-period=0")]
+        var (moved, withoutNodes) = (deployment, deployment)
+        moved.reschedule(stranded)
+        withoutNodes.remove(workers: workers)
+        func placesAll(_ changed: KubernetesDeployment) -> Bool {
+            stranded.allSatisfy { changed.placement?[$0] != nil }
+        }
+        // A spread constraint counts a dead worker as empty until its Node is deleted.
+        if !placesAll(moved), placesAll(withoutNodes) {
+            commands.insert("kubectl delete node \(workers.map(Phrase.shellQuoted).joined(separator: " "))", at: 0)
+        }
+        let names = Phrase.list(workers)
+        let room = placesAll(withoutNodes) ? "" : " add a worker that can take the pods and their volumes,"
+        let text = "start \(names) again; if you can't,\(room) make sure that the power is off, and run"
+        steps = [.manual(text, details: commands)]
+    }
+}

@@ -1,0 +1,43 @@
+package import Statistics
+package import Survival
+
+/// A simulated figure with its sampling error. It has the only definition of "worse" for the planner, `diff` and the
+/// year.
+package struct SampledFigure: Sendable {
+    package enum Kind: Sendable {
+        /// The median downtime of an event and its limit, in seconds.
+        case downtime(of: FaultKind?, limit: Double)
+        /// In seconds.
+        case yearlyDowntime
+        /// Of the year, or of the runs.
+        case fraction
+    }
+
+    private let value: Double
+    private let low: Double
+    private let high: Double
+
+    /// An end of the 95 % interval that is missing, as with very few runs, is taken to be 20 % from the value.
+    package init(_ value: Double, low: Double? = nil, high: Double? = nil, scale: Double = 1) {
+        func finite(_ end: Double?) -> Double? { end?.isFinite == true ? end : nil }
+        self.value = value * scale
+        (self.low, self.high) = ((finite(low) ?? 0.8 * value) * scale, (finite(high) ?? 1.2 * value) * scale)
+    }
+
+    package init(_ estimate: Estimate, scale: Double = 1) {
+        self.init(estimate.value, low: estimate.interval.low, high: estimate.interval.high, scale: scale)
+    }
+
+    /// A figure is worse if the intervals don't overlap, and it is higher by more than 10 % and by more than a minimum.
+    package func isWorse(than old: SampledFigure, as kind: Kind) -> Bool {
+        let minimum: Double
+        switch kind {
+        // Any graceful stop, such as a handover, adds seconds to a restart of all pods.
+        case .downtime(.restartAll?, let limit) where value <= limit: return false
+        case .downtime: minimum = 1
+        case .yearlyDowntime: minimum = 30
+        case .fraction: minimum = 0.005
+        }
+        return low > old.high && value - old.value > max(0.1 * value, minimum)
+    }
+}
