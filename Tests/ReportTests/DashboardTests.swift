@@ -119,6 +119,9 @@ struct DashboardTests {
         #expect(unfolded(try html(result)).ranges(of: "<th scope=\"row\"").count == 24)
     }
 
+    @Test("No shard is green, orange or red")
+    func shardColours() { #expect(Set((0...9).map(Chart.Ink.shard)).isDisjoint(with: [.second, .third, .alert])) }
+
     @Test("Comments alone get no Copy button")
     func comments() {
         #expect(!Markup.code(["# add a worker", ""]).contains(Markup.commandsTag))

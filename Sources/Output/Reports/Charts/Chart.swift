@@ -132,7 +132,13 @@ package struct Chart: Sendable, Equatable {
 
     /// A colour identified by its role. Pages define a light and a dark value for each.
     package enum Ink: String, Sendable, CaseIterable {
-        case text, muted, grid, first, second, third, fourth, fifth, sixth, alert
+        case text, muted, grid, first, second, third, fourth, fifth, sixth, alert, navy
+
+        /// Colours that can't be mistaken for the green, orange and red of verdicts.
+        static let impartial: [Ink] = [.first, .sixth, .navy, .fourth]
+
+        /// - Parameter number: from 1.
+        static func shard(_ number: Int) -> Ink { impartial[(max(number, 1) - 1) % impartial.count] }
 
         /// The colour of a series; colours repeat in turn.
         package static func series(_ index: Int) -> Ink {

@@ -24,6 +24,7 @@ enum Palette {
         Colour(name: "fifth", light: "#6b6f00", dark: "#d3cb49"),
         Colour(name: "sixth", light: "#6a4fb3", dark: "#b09ae8"),
         Colour(name: "alert", light: "#b3261e", dark: "#f28b82"),
+        Colour(name: "navy", light: "#1f2f5c", dark: "#ccd8f5"),
     ]
 
     /// CSS that sets one variable for each colour.

@@ -61,7 +61,7 @@ struct PlacementMap {
         }
         let shards = boxes.keys.sorted()
         marks =
-            shards.map { .boxes(boxes[$0] ?? [], .series(max($0, 1) - 1), faint: true, name: "shard \($0)") } + marks
+            shards.map { .boxes(boxes[$0] ?? [], .shard($0), faint: true, name: "shard \($0)") } + marks
         let ticks = workers.enumerated().map { Chart.Tick(Double($0), $1.name) }
         return Report.Picture(
             title: title,

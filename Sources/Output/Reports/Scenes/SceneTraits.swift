@@ -50,7 +50,7 @@ extension ClusterScene {
         let server = servers[index]
         return [
             SceneTrait("place", server.machine.map { ScenePart.machine($0).id } ?? ScenePart.nowhere.id),
-            SceneTrait("ink", ClusterScene.ink(ofShard: server.shard)),
+            SceneTrait("ink", Chart.Ink.shard(server.shard).rawValue),
             SceneTrait("role", server.isMaster ? "Master" : "Replica"),
             SceneTrait("shard", hasSlots(server) ? "shard \(server.shard)" : "no slots"),
             SceneTrait("state", server.state.rawValue), SceneTrait("opinion", opinion(of: server)),
@@ -62,8 +62,6 @@ extension ClusterScene {
     private func hasSlots(_ server: Server) -> Bool {
         !server.isMaster || slots.isEmpty || slots.contains { $0.shard == server.shard || $0.master == server.name }
     }
-
-    static func ink(ofShard shard: Int) -> String { Chart.Ink.series(max(shard, 1) - 1).rawValue }
 
     private func opinion(of server: Server) -> String {
         observers(among: server.failedFor) > 0
@@ -98,7 +96,7 @@ extension ClusterScene {
         // The slots may have moved to a master of another shard.
         let shard = servers.first { $0.name == slots.master }?.shard ?? slots.shard
         return [
-            SceneTrait("ink", ClusterScene.ink(ofShard: shard)),
+            SceneTrait("ink", Chart.Ink.shard(shard).rawValue),
             SceneTrait("served", slots.master == nil ? "no" : "yes"),
             SceneTrait("master", slots.master ?? "no writes"), SceneTrait("reply", slots.reply),
         ]
