@@ -12,7 +12,7 @@ struct OverviewPageTests {
         let page = try String(contentsOfFile: file, encoding: .utf8)
         let headings = page.matches(of: /<h2>([^<]*)</).map { String($0.1) }
         let top = [
-            "Plan", "After the plan", "Availability in a year", "Topology", "Events", "Problems in the input",
+            "Availability in a year", "Topology", "Events", "Problems in the input", "Plan", "After the plan",
             "Capacity", "Clients", "Method", "Question and full answer",
         ]
         #expect(headings == top + ["Reproduce", "Assumptions", "Limitations", "Validation"])

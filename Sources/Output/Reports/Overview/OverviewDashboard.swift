@@ -1,7 +1,7 @@
 import Answers
 import Wording
 
-/// One cluster of an overview in HTML: the verdict, the plan and its result, the year, the topology and the events.
+/// One cluster of an overview in HTML: the verdict, today's problems, and then the plan and its result.
 struct OverviewDashboard {
     let cluster: ClusterOverview
     let result: OverviewResult
@@ -10,12 +10,12 @@ struct OverviewDashboard {
         let events = EventBars(cluster: cluster, id: "\(result.clusters.firstIndex { $0.name == cluster.name } ?? 0)")
         let cards = [
             AvailabilityCard(cluster: cluster).card, TopologyCard(cluster: cluster).card,
-            Card("Events", [events.markup]), Card("Problems in the input", problems), Card("Capacity", capacity),
+            Card("Events", [events.markup]), Card("Problems in the input", problems),
         ]
         let clients = Card("Clients", [cluster.applicationNote.map { Markup.text("p", $0) } ?? ""])
         var dashboard = Dashboard(
             tone: Tone(cluster.status), verdict: cluster.headline.capitalizedFirst, tiles: tiles,
-            cards: PlanCards(cluster: cluster, result: result).cards + cards,
+            cards: cards + PlanCards(cluster: cluster, result: result).cards + [Card("Capacity", capacity)],
             subject: "\(cluster.name): \(cluster.sizeNote)", notice: unknowns,
             details: [clients, Card("Method", method)]
         ).gated(by: result.gate?.conditions.filter { $0.cluster == cluster.name })
@@ -36,8 +36,8 @@ struct OverviewDashboard {
     }
 
     private var tiles: [Tile] {
-        cluster.statusCounts.map { status, count in
-            Tile("\(count) \(status.rawValue.uppercased())", status.meaning, count > 0 ? Tone(status) : .unknown)
+        cluster.statusCounts.filter { $0.count > 0 }.map { status, count in
+            Tile("\(count) \(status.rawValue.uppercased())", status.meaning, Tone(status))
         }
     }
 

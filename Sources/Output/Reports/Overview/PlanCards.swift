@@ -19,10 +19,17 @@ struct PlanCards {
     static func steps(_ fixes: [ClusterOverview.Fix]) -> String {
         let steps = fixes.map { fix in
             let notes = fix.notes.isEmpty ? "" : Markup.text("p", fix.notes.joined(separator: " "))
-            let parts = [Markup.text("summary", fix.heading), notes, Markup.code(fix.apply)]
+            let summary = Markup.element("summary", [Markup.escaped(fix.heading), saving(of: fix)])
+            let parts = [summary, notes, Markup.code(fix.apply)]
             return Markup.element("li", [Markup.element("details", parts)])
         }
         return Markup.group("ol", class: "fixes", steps)
+    }
+
+    private static func saving(of fix: ClusterOverview.Fix) -> String {
+        guard let saves = fix.saves, saves.minutesPerYear >= 1.0 / 60 else { return "" }
+        let lead = saves.steps.count > 1 ? "steps \(Phrase.list(saves.steps.map { "\($0)" })) save" : "saves"
+        return Markup.text("b", "(\(lead) \(YearFormat.time(minutes: saves.minutesPerYear)) a year)")
     }
 
     private var nextCommand: [String] {
@@ -45,10 +52,8 @@ struct PlanCards {
                 BarChart.Row("Today", minutes: before.downtimeMinutes, tone: .unknown),
                 BarChart.Row("After the plan", minutes: after.downtimeMinutes, tone: .neutral),
             ]
-            parts = [
-                Markup.text("p", class: "figure", YearFormat.availability(after.availability)),
-                BarChart(rows: rows, note: "The availability and the write downtime in a year.").markup,
-            ]
+            let note = "Write downtime in a year. Availability would be \(YearFormat.availability(after.availability))."
+            parts = [BarChart(rows: rows, note: note).markup]
         }
         let sentence = plan.outcome(yearBefore: nil, hasSteps: true) ?? ""
         parts.append(plan.meetsGoal ? tone.line("OK", sentence) : Markup.text("p", sentence))
