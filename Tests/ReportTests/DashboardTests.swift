@@ -122,6 +122,13 @@ struct DashboardTests {
     @Test("No shard is green, orange or red")
     func shardColours() { #expect(Set((0...9).map(Chart.Ink.shard)).isDisjoint(with: [.second, .third, .alert])) }
 
+    @Test("A page opens with the product, the cluster and the date that it is given")
+    func masthead() throws {
+        let page = try HTMLPage([forecast(verdict: nil).report(in: .file)], gnuplot: nil, date: "2027-01-02").text()
+        let top = try #require(page.firstMatch(of: /(?s)<main>(.*?)<article/)).1
+        #expect(top.contains("Rehearse") && top.contains("small: kill") && top.contains("2027-01-02"))
+    }
+
     @Test("Comments alone get no Copy button")
     func comments() {
         #expect(!Markup.code(["# add a worker", ""]).contains(Markup.commandsTag))

@@ -98,7 +98,8 @@ struct ReportWriter {
     private func write(reports: [Report]) throws {
         let text: String
         do {
-            text = try form == .html ? HTMLPage(reports, gnuplot: gnuplot).text() : MarkdownPage(reports).text
+            let page = HTMLPage(reports, gnuplot: gnuplot, date: Manual.Edition().date)
+            text = try form == .html ? page.text() : MarkdownPage(reports).text
         } catch {
             throw ReportWriter.unavailable(error)
         }

@@ -9,7 +9,7 @@ struct Dashboard: Sendable, Equatable {
     var explanation: [String] = []
     var tiles: [Tile] = []
     var cards: [Card] = []
-    /// The line above the verdict; nil for the report's title.
+    /// The line above the verdict.
     var subject: String?
     /// The facts on which the whole answer depends; nil for the report's notice.
     var notice: [Report.Block]?
@@ -139,9 +139,9 @@ struct Card: Sendable, Equatable {
 
     private var heading: String { Markup.text("h2", title) }
 
-    var markup: String {
-        guard !content.isEmpty else { return "" }
-        return Markup.element("section", class: "card \(width.rawValue) \(tone.rawValue)", [heading] + content)
+    func markup(id: String) -> String {
+        "<section class=\"card \(width.rawValue) \(tone.rawValue)\" id=\"\(id)\">"
+            + "\(([heading] + content).joined(separator: "\n"))</section>"
     }
 
     /// The title alone, until the reader opens it.

@@ -19,20 +19,21 @@ struct HTMLArticle {
             if section.isProminent { open.append(card) } else { folded.append(card) }
         }
         var parts: [String] = []
-        for dashboard in dashboards {
+        for (index, dashboard) in dashboards.enumerated() {
             let notice = try blocks.markup(dashboard.notice ?? report.notice)
-            parts += [Self.top(of: dashboard, subject: report.title, notice: notice), Self.row(dashboard.cards)]
+            parts += [Self.top(of: dashboard, notice: notice), Self.row(dashboard.cards, id: "\(number)-\(index)")]
             parts += dashboard.details.map(\.folded)
         }
-        parts += [drawing, Self.row(open)] + folded.map(\.folded) + [HTMLBasis(report: report).markup]
+        parts +=
+            [drawing, Self.row(open, id: "\(number)-open")] + folded.map(\.folded) + [HTMLBasis(report: report).markup]
         return "<article id=\"report-\(number)\">\n\(parts.filter { !$0.isEmpty }.joined(separator: "\n"))\n</article>"
     }
 
     /// The verdict, the notice and the tiles.
-    static func top(of dashboard: Dashboard, subject: String, notice: [String] = []) -> String {
+    static func top(of dashboard: Dashboard, notice: [String] = []) -> String {
         let explanation = dashboard.explanation.joined(separator: " ")
         let verdict = [
-            Markup.text("p", class: "subject", dashboard.subject ?? subject),
+            dashboard.subject.map { Markup.text("p", class: "subject", $0) } ?? "",
             Markup.text("h1", dashboard.verdict.replacing(" %", with: "\u{A0}%")),
             explanation.isEmpty ? "" : Markup.text("p", explanation),
         ]
@@ -41,7 +42,13 @@ struct HTMLArticle {
             + Markup.group("ul", class: "tiles", dashboard.tiles.map(\.markup))
     }
 
-    private static func row(_ cards: [Card]) -> String { Markup.group("div", class: "cards", cards.map(\.markup)) }
+    /// Cards that fill more than a screen get a line of links.
+    static func row(_ cards: [Card], id: String) -> String {
+        let shown = cards.filter { !$0.content.isEmpty }.enumerated()
+        let links = shown.map { "<a href=\"#card-\(id)-\($0)\">\(Markup.escaped($1.title))</a>" }
+        return Markup.group("nav", links.count > 4 ? links : [])
+            + Markup.group("div", class: "cards", shown.map { $1.markup(id: "card-\(id)-\($0)") })
+    }
 
     /// The sections to show. One without a heading continues the one before it, and a page's only table is not folded.
     private var sections: [Report.Section] {

@@ -4,14 +4,24 @@ package struct HTMLPage {
     private let reports: [Report]
     /// Nil omits the charts. Their numbers are still shown.
     private let gnuplot: Gnuplot?
+    /// The day on which the page is written.
+    private let date: String?
 
-    package init(_ reports: [Report], gnuplot: Gnuplot?) {
-        self.reports = reports
-        self.gnuplot = gnuplot
+    package init(_ reports: [Report], gnuplot: Gnuplot?, date: String? = nil) {
+        (self.reports, self.gnuplot, self.date) = (reports, gnuplot, date)
+    }
+
+    private var title: String {
+        let others = reports.count > 3 ? ["and \(reports.count - 3) more"] : []
+        return (reports.prefix(3).map(\.title) + others).joined(separator: "; ")
+    }
+
+    private var masthead: String {
+        let written = date.map { Markup.text("span", class: "muted", "Written \($0)") } ?? ""
+        return Markup.element("p", class: "masthead", ["<b>Rehearse</b>", Markup.text("span", title), written])
     }
 
     package func text() throws(Gnuplot.Failure) -> String {
-        let title = reports.first?.title ?? "Rehearse"
         let body = try body()
         // Escaped text can't contain these tags.
         let scripts =
@@ -38,6 +48,7 @@ package struct HTMLPage {
             </head>
             <body>
             <main>
+            \(masthead)
             \(body)
             </main>\(scripts.map { "\n<script>\($0.text)</script>" }.joined())
             </body>
@@ -53,7 +64,7 @@ package struct HTMLPage {
         var blocks = HTMLBlocks(gnuplot: gnuplot)
         let articles = reports.enumerated().map { HTMLArticle(report: $1, number: $0 + 1) }
         if articles.count == 1 { return try articles[0].markup(&blocks) }
-        var parts = [HTMLArticle.top(of: HTMLPage.summary(of: articles.map(\.tone)), subject: "Rehearse")]
+        var parts = [HTMLArticle.top(of: HTMLPage.summary(of: articles.map(\.tone)))]
         for article in articles {
             let verdicts = article.dashboards.map(\.verdict).joined(separator: "; ")
             let title = [

@@ -7,7 +7,7 @@ enum Stylesheet {
     private static let document = """
         *{box-sizing:border-box}
         body{margin:0;background:var(--background);color:var(--text);font:16px/1.5 system-ui,sans-serif}
-        main{max-width:72rem;margin:0 auto;padding:1.5rem 1rem 3rem;print-color-adjust:exact}
+        main{max-width:72rem;margin:0 auto;padding:.8rem 1rem 3rem;print-color-adjust:exact}
         h1,h2,li,summary{overflow-wrap:anywhere}
         h1{line-height:1.25;text-wrap:pretty}
         h2{font-size:1.15rem;margin:1.5rem 0 .5rem}
@@ -52,6 +52,9 @@ enum Stylesheet {
         .unknown,.none{--tone:var(--muted)}.neutral{--tone:var(--first)}
         p{margin:.4rem 0;overflow-wrap:anywhere}
         .muted{color:var(--muted);font-size:.88rem}
+        .masthead,nav{display:flex;flex-wrap:wrap;align-items:baseline;gap:0 1rem;margin:0 .2rem .6rem;font-size:.9rem}
+        .masthead b{font-size:1.2rem}.masthead .muted{margin-left:auto}
+        @media (max-width:40rem){.masthead b+span{order:1;width:100%}}
         .verdict{background:var(--tone);color:var(--background);border-radius:14px;padding:1.1rem 1.4rem}
         .verdict h1{margin:.2rem 0 .4rem;font-size:clamp(1.3rem,1rem + 1.2vw,1.8rem)}
         .notice{border-left:4px solid var(--tone);padding:.1rem 1rem;margin:1rem 0}
