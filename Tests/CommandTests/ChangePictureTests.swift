@@ -20,4 +20,17 @@ struct ChangePictureTests {
         let text = try String(contentsOf: page, encoding: .utf8)
         #expect(text.contains("The same fault after the fix"))
     }
+
+    @Test("If the median run lacks the usual failover, another run is drawn")
+    func typicalRun() throws {
+        let result = try Tool.run(
+            "run", Tool.sixProcesses, "--scenario", "kill-and-return", "--set", "scenario.after=7s", "--runs", "4",
+            "--seed", "9", "--quiet", "-o", "json"
+        ).object()
+        let cases = try #require(result["cases"] as? [[String: Any]])
+        let failovers = cases.filter { ($0["milestones"] as? [String: Any])?["promoted"] != nil }
+        #expect(failovers.map { $0["case"] as? String } == ["typical"])
+        let changes = try #require((result["picture"] as? [String: Any])?["changes"] as? [[String: Any]])
+        #expect(changes.contains { $0["role"] as? String == "master" })
+    }
 }

@@ -51,7 +51,7 @@ struct DashboardTests {
     func pictures() throws {
         let result = try forecast(verdict: "met")
         let top = unfolded(try html(result))
-        #expect(top.contains("class=\"histogram\"") && top.contains("class=\"segment\"") && !top.contains("gnuplot"))
+        #expect(top.contains("class=\"histogram\"") && top.contains("class=\"segment ") && !top.contains("gnuplot"))
         let histogram = try #require(Histogram(result.outage.anySlot.distribution, limit: nil))
         #expect(abs(histogram.fractions.reduce(0, +) - 0.95) < 1e-9)
     }

@@ -10,7 +10,7 @@ struct PageTests {
     func order() throws {
         let page = try HTMLPage(ReportBuilder.reports(of: [Samples.forecast()]), gnuplot: nil).text()
         let parts = [
-            "does not recover within 60 s", "median write downtime", "Where the time goes",
+            "does not recover within 60 s", "median write downtime", "A typical run",
             "What of small?", "Write downtime is 7.00 s (95 %: 6.90 to 7.10 s)", "Outcome",
             "Write downtime: at least one slot refuses writes for", "a pod is stuck", "Failover stages",
             "Server placement", "Sensitivity", "Reproduce", "rehearse run small", "00ff", "Assumptions",
@@ -108,7 +108,7 @@ struct PageTests {
         let figures = reports.flatMap(\.sections).flatMap(\.blocks).compactMap { block -> Report.Picture? in
             if case .figure(let figure) = block { figure } else { nil }
         }
-        #expect(figures.count == 7)
+        #expect(figures.count == 6)
         for figure in figures {
             #expect(!figure.title.isEmpty && figure.description.count > 20 && figure.numbers?.rows.isEmpty == false)
             let svg = ThemedDrawing(
@@ -196,22 +196,15 @@ struct TruthfulPageTests {
         }
     }
 
-    /// The right end of each box, by the name of its marks.
-    private func ends(_ chart: Chart) -> [String: Double] {
-        var ends: [String: Double] = [:]
-        for case .boxes(let boxes, _, _, let name?) in chart.marks { ends[name] = boxes.map(\.x.upperBound).max() }
-        return ends
-    }
-
     @Test("A run without a promotion lasts until its slots are served again")
     func returned() throws {
         let text = try Samples.forecastText().replacing(
             "\"milestones\": {\"firstSuspected\": 5100, \"failed\": 6000, \"promoted\": 7000}",
             with: "\"milestones\": {\"firstSuspected\": 5100}"
         ).replacing("\"unserved\": []", with: "\"unserved\": [[200, 9640]]")
-        let cases = try #require(try figures(text).first { $0.title.hasPrefix("Stages of two") })
-        #expect(ends(cases.chart).values.max() == 9.64)
-        #expect((cases.numbers?.rows ?? []).contains { $0[1] == "all slots accept writes again" && $0[2] == "9.64 s" })
+        let card = try #require(RunLanes(Samples.result(text, as: RunResult.self))).card
+        #expect(card.content[0].contains(#"left:1.5%;width:69.9%" title="no writes""#))
+        #expect(card.title == "One run", "most runs have a promotion")
     }
 
     @Test("Workers without a server have no column")

@@ -52,8 +52,8 @@ struct RunPictureTests {
     @Test("Without downtime, the picture shows a moment at which a server is down")
     func restart() throws {
         let pictures = try pictures([Self.death, #"{"time": 3000, "server": "a0", "state": "running"}"#])
-        #expect(pictures.map(\.title) == ["Before the fault", "3.00 s after the fault"])
-        #expect(pictures[1].scene.away == [0] && pictures[1].text == "The median run: every slot accepts writes.")
+        #expect(pictures.map(\.title) == ["Before the fault", "1.50 s after the fault"])
+        #expect(pictures[1].scene.away == [0] && pictures[1].text == "In this run, every slot accepts writes.")
     }
 
     @Test("After a recovery, the pictures show the worst period, and the same moment with the change")
@@ -67,8 +67,8 @@ struct RunPictureTests {
             changes, changed: [Self.death, Self.slots(0, "0-8191", nil), Self.slots(100, "0-8191", "a0")])
         #expect(pictures.map(\.scene.unserved) == [[], [0], []])
         #expect(
-            pictures.map(\.title) == ["Before the fault", "6.00 s after the fault", "The same fault after the fix"])
-        #expect(pictures[1].text == "The median run: slots 0-8191 accept no writes.")
+            pictures.map(\.title) == ["Before the fault", "3.00 s after the fault", "The same fault after the fix"])
+        #expect(pictures[1].text == "In this run, slots 0-8191 accept no writes.")
         #expect(
             pictures[2].text
                 == "A hook. Write downtime is 100 ms instead of 7.00 s. See the notes below.")
@@ -80,7 +80,7 @@ struct RunPictureTests {
             [Self.death, Self.slots(0, "0-8191", nil), Self.slots(9000, "8192-16383", nil)],
             changed: [Self.death, Self.slots(0, "0-8191", "b0")], outage: nil)
         #expect(pictures.map(\.title)[1] == "Final state, 60 s after the fault")
-        #expect(pictures[1].text == "The median run: no slot accepts writes.")
+        #expect(pictures[1].text == "In this run, no slot accepts writes.")
         #expect(pictures[2].text.contains("is 100 ms instead of longer than 60 s"))
     }
 
@@ -90,6 +90,18 @@ struct RunPictureTests {
         let pictures = try pictures(
             changes, remains: RunResult.Remains(sentence: "a0 is not back.", count: 8, of: 8))
         #expect(pictures.map(\.title) == ["Before the fault", "Final state, 60 s after the fault"])
+    }
+
+    @Test("Each server and each shard's clients have a lane, in which a dead server is down")
+    func lanes() throws {
+        var result = try Samples.result(Samples.forecastText(), as: RunResult.self)
+        result.picture = try decoded(
+            Self.picture([Self.death, Self.slots(0, "0-8191", nil), Self.slots(7000, "0-8191", "b0")]))
+        let lanes = try #require(RunLanes(result)).card.content[0].split(separator: "<li class").dropFirst()
+        let labels = lanes.map { $0.firstMatch(of: /<span>([^<]*)/)?.1 }
+        try #require(labels == ["Failover", "a0", "b0", "c0", "Clients, shard 1", "Clients, shard 2"])
+        #expect(lanes[2].contains(">down<") && !lanes[2].contains("master"))
+        #expect(lanes[5].contains(#""alert" style="left:0.0%;width:70.0%""#) && !lanes[6].contains("alert"))
     }
 
     @Test("A fault without visible effects has no pictures")

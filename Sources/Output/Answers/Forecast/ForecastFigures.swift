@@ -34,15 +34,24 @@ extension ForecastReport {
 
     // MARK: Example runs
 
-    func example(_ example: ExampleRun) -> RunResult.Example {
-        let row = table[example.runNumber]
+    /// The run nearest to the median downtime that, like most runs, has a failover or has none.
+    func typicalRun(median: Int) -> Int {
+        let mostPromote = forecast.promoted.value >= 0.5
+        guard table[median].promoted != mostPromote else { return median }
+        func distance(_ run: Int) -> Int64 { abs(table[run].anySlotUnserved - table[median].anySlotUnserved) }
+        let usual = (0..<table.count).filter { table[$0].promoted == mostPromote }
+        return usual.min { distance($0) < distance($1) } ?? median
+    }
+
+    func example(_ name: String, run: Int, unserved: [Range<Int64>]) -> RunResult.Example {
+        let row = table[run]
         let milestones = Milestone.allCases.compactMap { milestone in
-            table.time(of: milestone, in: example.runNumber).map { (milestone.name, $0.inMilliseconds) }
+            table.time(of: milestone, in: run).map { (milestone.name, $0.inMilliseconds) }
         }
         return RunResult.Example(
-            case: example.name, replication: example.runNumber, anySlotUnserved: row.anySlotUnserved.inMilliseconds,
+            case: name, replication: run, anySlotUnserved: row.anySlotUnserved.inMilliseconds,
             unended: row.unservedAtHorizon, recovered: row.recovered, milestones: OrderedMap(milestones),
-            unserved: example.unserved.map {
+            unserved: unserved.map {
                 Bounds(low: $0.lowerBound.inMilliseconds, high: $0.upperBound.inMilliseconds)
             })
     }

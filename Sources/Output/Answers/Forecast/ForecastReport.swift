@@ -41,8 +41,8 @@ package struct ForecastReport {
     package var patch: PlannedPatch?
     /// The remedy, if the fault does not end by itself.
     var intervention: Intervention?
-    var cases: [ExampleRun] = []
-    /// The picture of the median run.
+    var cases: [RunResult.Example] = []
+    /// The picture of the typical run.
     var picture: Scene?
 
     /// Nil if no two shards are ever down at the same time.
@@ -51,17 +51,22 @@ package struct ForecastReport {
             of: model.initialState.masters(model.shape).count, needsAll: model.conf.requireFullCoverage)
     }
 
-    /// The best change. If the median run is drawn, the change comes with a picture of the same run, which hits the
-    /// same servers, or of another run if the median one is among the few that the change does not help.
+    /// The best change. If the typical run is drawn, the change comes with a picture of the same run, which hits the
+    /// same servers, or of another run if the typical one is among the few that the change does not help.
     var change: AdvisedChange? {
         var change = BestChangeReport(best: best, modelPath: modelPath, overrides: modelOverrides).change
-        guard picture != nil, let median = cases.first, let trial = best?.trial else { return change }
+        guard picture != nil, let run = cases.typical?.replication, let trial = best?.trial else { return change }
         let simulation = ClusterSimulation(model: trial.model, scenario: trial.scenario, seed: UInt64(seed))
-        let isHelped = simulation.replicate(median.runNumber).recovered
+        let isHelped = simulation.replicate(run).recovered
         let scene = StoryScene(
-            of: isHelped ? median.runNumber : trial.runNumber, in: simulation, names: trial.names)
+            of: isHelped ? run : trial.runNumber, in: simulation, names: trial.names)
         change?.outage = Nullable(trial.outage.inMilliseconds)
         change?.picture = scene.picture
         return change
     }
+}
+
+extension [RunResult.Example] {
+    /// The run that pages draw. It is listed separately only if the median run is unlike most runs.
+    package var typical: Element? { first { $0.case == "typical" } ?? first }
 }

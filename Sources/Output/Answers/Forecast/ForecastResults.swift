@@ -27,7 +27,7 @@ extension ForecastReport {
             shards: shards,
             figures: FigureSpreads { spread(forecast[$0], scale: $0.kind == .duration ? 1e-6 : 1) },
             milestones: OrderedMap(forecast.stages.map { ($0.milestone.name, times(of: $0)) }),
-            cases: cases.map(example),
+            cases: cases,
             placement: placement, related: related, remains: remains.map(summary),
             work: work.map { .init(name: $0.work.name, takes: DurationSummary($0.length)) },
             end: end.map(finalPlacement), drift: drift.map { RoleDrift($0, model) },

@@ -70,13 +70,20 @@ package struct RunRequest {
         report.end = details.endings
         report.drift = details.drift
         report.cases = ExampleRun.all(of: table, model, scenario, seed: UInt64(seed), known: details.unserved)
+            .map { report.example($0.name, run: $0.runNumber, unserved: $0.unserved) }
         report.work = details.restart ?? MaintenanceDuration(model, scenario, most: table.count, effort)
         report.intervention = InterventionSearch(model, scenario).best(
             insteadOf: report.forecast.recovered.value, most: table.count / 4, effort)
-        if let median = report.cases.first, model.shape.nodes <= Self.maxDrawnServers {
-            let simulation = ClusterSimulation(model: model, scenario: scenario, seed: UInt64(seed))
-            report.picture = StoryScene(of: median.runNumber, in: simulation).picture
+        guard let median = report.cases.first?.replication else { return }
+        let typical = report.typicalRun(median: median)
+        lazy var simulation = ClusterSimulation(model: model, scenario: scenario, seed: UInt64(seed))
+        if typical != median {
+            simulation.recorder.keepsServing = true
+            let unserved = ExampleRun.unserved(simulation, simulation.replicate(typical))
+            report.cases.append(report.example("typical", run: typical, unserved: unserved))
         }
+        guard model.shape.nodes <= Self.maxDrawnServers else { return }
+        report.picture = StoryScene(of: typical, in: simulation).picture
     }
 
     /// Adds the part of the cluster's plan that the scenario needs, and writes it if asked to.

@@ -1,9 +1,11 @@
+import Wording
+
 /// Labelled rows of bars on a common scale from zero. It is plain HTML, so it fits any width and needs no gnuplot.
 struct BarChart {
     enum Mark {
         /// A bar from zero in the row's tone. Nil has no end, and is hatched.
         case bar(Double?)
-        case segment(from: Double, to: Double, Chart.Ink)
+        case segment(from: Double, to: Double, Look)
         /// A faint bar for a forecast range.
         case range(from: Double, to: Double)
         /// An observation.
@@ -19,6 +21,15 @@ struct BarChart {
         }
     }
 
+    /// The appearance of a segment. Its text is shown if there is room, and is always its tooltip.
+    struct Look: Equatable {
+        enum Fill: String { case solid, faint, hatched }
+
+        var text: String
+        var ink: Chart.Ink
+        var fill = Fill.solid
+    }
+
     struct Row {
         var label: String
         /// The row's figure as text, so that nothing depends on seeing the bar.
@@ -32,7 +43,8 @@ struct BarChart {
     var note = ""
     /// The value at the right edge; nil leaves some room after the longest bar.
     var end: Double?
-    var legend: [(ink: Chart.Ink, name: String)] = []
+    /// Whether the values are times in ms, with an axis below the rows.
+    var hasTimeAxis = false
 
     /// Empty if there are no rows.
     var markup: String {
@@ -43,9 +55,18 @@ struct BarChart {
             return Markup.element(
                 "li", class: row.tone.rawValue, [Markup.text("span", row.label), track, Markup.text("b", row.value)])
         }
+        let axis = hasTimeAxis ? Markup.group("li", [Self.axis(to: scale / 1e3, unit: " s")]) : ""
         let hasLongTexts = rows.contains { $0.label.count + $0.value.count > 24 }
-        return Markup.element("ul", class: hasLongTexts ? "bars long" : "bars", items) + Markup.legend(legend)
-            + Markup.note(note)
+        return Markup.element("ul", class: hasLongTexts ? "bars long" : "bars", items + [axis]) + Markup.note(note)
+    }
+
+    /// A horizontal axis from zero, with round numbers.
+    static func axis(to end: Double, unit: String = "") -> String {
+        guard let step = ChartScript.step(of: Chart.Axis(""), [0, end]) else { return "" }
+        let ticks = stride(from: 0, to: 0.96 * end, by: step).map { value in
+            "<span style=\"left:\(Markup.percent(value / end))\">\(Digits.shortest(value, 3))\(unit)</span>"
+        }
+        return Markup.element("div", class: "axis", ticks)
     }
 
     /// - Parameter scale: the value at the right edge.
@@ -58,8 +79,9 @@ struct BarChart {
             switch mark {
             case .bar(let end?): "<i style=\"\(span(0, end))\"></i>"
             case .bar(nil): "<i class=\"endless\"></i>"
-            case .segment(let from, let to, let ink):
-                "<i class=\"segment\" style=\"\(span(from, to));--tone:var(--\(ink.rawValue))\"></i>"
+            case .segment(let from, let to, let look):
+                "<i class=\"segment \(look.fill)\" data-ink=\"\(look.ink)\" style=\"\(span(from, to))\" "
+                    + "title=\"\(Markup.escaped(look.text))\">\(Markup.text("span", look.text))</i>"
             case .range(let from, let to): "<i class=\"range\" style=\"\(span(from, to))\"></i>"
             case .dot(let value, let tone): "<i class=\"dot \(tone.rawValue)\" style=\"\(left(value))\"></i>"
             case .rule(let value): "<u style=\"\(left(value))\"></u>"

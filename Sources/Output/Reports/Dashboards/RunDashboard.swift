@@ -2,7 +2,7 @@ import Quantities
 import Answers
 import Wording
 
-/// The first screen of a forecast: the downtime against its limit, where the time goes, and the distribution.
+/// The first screen of a forecast: the downtime against its limit, a typical run, and the distribution.
 struct RunDashboard {
     let result: RunResult
 
@@ -20,7 +20,7 @@ struct RunDashboard {
     var dashboard: Dashboard {
         Dashboard(
             tone: tone, verdict: verdict, explanation: explanation, tiles: tiles,
-            cards: [quantiles, distribution, result.work == nil ? stages : periods, Card(bestFix: result.advice)]
+            cards: [RunLanes(result)?.card, distribution, Card(bestFix: result.advice)].compactMap(\.self)
         ).depending(on: result.header.roles).interrupted(if: result.interrupted == true)
     }
 
@@ -82,7 +82,7 @@ struct RunDashboard {
         ]
     }
 
-    private var quantiles: Card {
+    private var distribution: Card {
         let limits = limits
         let unlimited = [SummaryStatistic.p50, .p90, .p99].filter { !limits.map(\.statistic).contains($0.rawValue) }
         var rows = unlimited.map { statistic in
@@ -102,59 +102,17 @@ struct RunDashboard {
             + (limits.isEmpty ? " To set your own, add --expect 'outage.anySlot p99 < 15s'." : "")
         let chart = BarChart(rows: rows.sorted { $0.label < $1.label }, note: note)
         let lines = expectations.map { Tone($0.verdict).line($0.verdict.rawValue.uppercased(), $0.expectation) }
-        return Card(hasLimit ? "Downtime against its limit" : "Downtime", width: .half, [chart.markup] + lines)
+        return Card("Downtime in all runs", width: .third, [histogram, chart.markup] + lines)
     }
 
-    private var distribution: Card {
-        guard let histogram = Histogram(downtime.distribution, limit: limits.map(\.time).max() ?? defaultLimit) else {
-            return Card("Distribution", [])
-        }
+    private var histogram: String {
+        let limit = limits.map(\.time).max() ?? defaultLimit
+        guard let histogram = Histogram(downtime.distribution, limit: limit) else { return "" }
         guard result.replications - downtime.unended >= Histogram.columns else {
-            return Card(
-                "Distribution", width: .half,
-                [Markup.note("A chart needs at least \(Histogram.columns) runs that recover.")])
+            return Markup.note("A chart needs at least \(Histogram.columns) runs that recover.")
         }
         let endless = downtime.unended > 0 ? "Not shown: \(Phrase.count(downtime.unended, "run")) with no end." : ""
-        return Card("Distribution", width: .half, [histogram.markup, Markup.note(endless)])
-    }
-
-    private func row(_ example: RunResult.Example) -> BarChart.Row {
-        BarChart.Row("\(example.case.capitalizedFirst) run", downtime: example.unended ? nil : example.anySlotUnserved)
-    }
-
-    /// A rolling restart or a drain has several failovers, so the stages of one would not explain its downtime.
-    private var periods: Card {
-        let rows = result.cases.filter { !$0.unserved.isEmpty }.map { example in
-            var row = row(example)
-            row.marks = example.unserved.map { .segment(from: $0.low ?? 0, to: $0.high ?? result.horizon, .second) }
-            return row
-        }
-        let note = "Time runs from the start of the operation. Each block is a period in which writes stop."
-        return Card("Where the time goes", [BarChart(rows: rows, note: note).markup])
-    }
-
-    private var stages: Card {
-        let title = "Where the time goes"
-        guard let chart = RunFigures(result: result).cases?.chart else { return Card(title, []) }
-        let rows = result.cases.enumerated().map { index, example in
-            var row = row(example)
-            row.marks = []
-            for case .boxes(let boxes, let ink, _, _) in chart.marks {
-                let own = boxes.filter { $0.y.contains(Double(result.cases.count - index)) }
-                row.marks += own.map { .segment(from: $0.x.lowerBound, to: $0.x.upperBound, ink) }
-            }
-            return row
-        }
-        let legend = chart.marks.compactMap { mark -> (ink: Chart.Ink, name: String)? in
-            guard case .boxes(let boxes, let ink, _, let name?) = mark else { return nil }
-            let lengths = boxes.map { Amounts.duration(($0.x.upperBound - $0.x.lowerBound) * 1e3) }
-            // Downtime without an end has the alert colour, and is cut off at the edge.
-            return (ink, ink == .alert ? name : "\(name) (\(Phrase.list(lengths)))")
-        }
-        let note =
-            "Each bar starts at the fault. The figure is the run's total downtime."
-            + (result.cases.contains(where: \.unended) ? " Downtime without an end is cut off at the edge." : "")
-        return Card(title, [BarChart(rows: rows, note: note, legend: legend).markup])
+        return histogram.markup + Markup.note(endless)
     }
 }
 

@@ -124,8 +124,19 @@ enum Stylesheet {
         .track{display:block;position:relative;height:.8rem;border-radius:4px;background:var(--grid)}
         .track i{position:absolute;height:100%;min-width:3px;border-radius:4px;background:var(--tone)}
         .track .endless{width:100%;background:repeating-linear-gradient(120deg,var(--tone) 0 8px,transparent 8px 11px)}
-        .track:has(.segment){height:1.6rem}
-        .track .segment{border-radius:0}
+        .bars:has(.segment){row-gap:.25rem}
+        .track:has(.segment){height:1.4rem;background:none}
+        .track .segment{border-radius:0;background:var(--ink);color:var(--background);container-type:inline-size;\
+        font:.75rem/1.4rem system-ui,sans-serif;box-shadow:-1px 0 var(--panel);\
+        --pale:color-mix(in srgb,var(--ink) 20%,var(--background))}
+        .track .faint{background:var(--pale);color:var(--text)}
+        .track .hatched{background:repeating-linear-gradient(120deg,var(--pale) 0 5px,var(--background) 5px 9px);\
+        color:var(--text);box-shadow:inset 0 0 0 1px var(--ink)}
+        .solid[data-ink=alert]{z-index:1}
+        .segment span{display:block;padding-left:.3rem;overflow:hidden;white-space:nowrap;text-overflow:ellipsis}
+        @container (max-width:2.4rem){.segment span{opacity:0}}
+        .axis{grid-column:2;position:relative;height:1.3rem;border-top:1px solid var(--muted);color:var(--muted)}
+        .axis span{position:absolute;border-left:1px solid;padding:.1rem 2px 0;font-size:.7rem;white-space:nowrap}
         .track .range{opacity:.3}
         .track .dot{width:.8rem;margin-left:-.4rem;border-radius:50%;box-shadow:0 0 0 1px var(--background)}
         .track:has(.dot:nth-child(25)) .dot{width:5px;height:5px;margin-left:-2px;box-shadow:none}
@@ -135,7 +146,7 @@ enum Stylesheet {
         margin:.6rem 0;padding:0;font-size:.88rem;line-height:1.3}
         .bars li{display:grid;grid-column:1/-1;grid-template-columns:subgrid;align-items:center;row-gap:.25rem}
         .bars b{text-align:right;white-space:nowrap;font-variant-numeric:tabular-nums}
-        @container (max-width:36rem){.bars.long{grid-template-columns:1fr}\
+        @container (max-width:36rem){.bars.long{grid-template-columns:1fr}.long .axis{grid-column:1/3}\
         .bars.long li{grid-template-columns:1fr auto;column-gap:.8rem}.bars.long .track{grid-area:2/1/3/3}}
         .histogram{position:relative;display:flex;align-items:end;gap:2px;height:6rem;\
         border-bottom:1px solid var(--muted)}

@@ -34,7 +34,7 @@ struct RunPage {
         let details: [Report.Section?] = [
             result.shards.map { ShardsSection(shards: $0, figures: result.figures, room: room).section }, obstacles,
             result.end.map { EndSection(end: $0, room: room).section }, RunCosts(result: result).section,
-            stages(figures),
+            stages,
             result.observed.map { ObservedSection(observed: $0, isChanged: !result.set.isEmpty, room: room).section },
             Report.Section("Server placement", [figures.placement].compact), sensitivity(figures),
         ]
@@ -220,7 +220,7 @@ struct RunPage {
 
     // MARK: Stages
 
-    private func stages(_ figures: RunFigures) -> Report.Section {
+    private var stages: Report.Section {
         let isWide = room == .wide
         let statistics: [SummaryStatistic] = isWide ? SummaryStatistic.allCases : [.p50, .p90, .p99]
         let rows = result.milestones.entries.map { name, stage -> [String] in
@@ -237,10 +237,7 @@ struct RunPage {
         let names = statistics.map(\.rawValue)
         let header =
             ["After the fault", "runs"] + (isWide ? names.flatMap { [$0, "95 %"] } : names + ["95 % of the p50"])
-        return plain(
-            "Failover stages",
-            [figures.cases?.undrawn()].compact + [.table(header, rows)]
-                + remarks.map { .paragraph($0) })
+        return plain("Failover stages", [.table(header, rows)] + remarks.map { .paragraph($0) })
     }
 
     /// An explanation of the stages if the fault hits no server, or if its victims keep running in isolation.

@@ -1,7 +1,7 @@
 import Answers
 import Wording
 
-/// The pictures of a forecast: the cluster before the fault, the outcome of the median run, and the outcome with the
+/// The pictures of a forecast: the cluster before the fault, the outcome of the typical run, and the outcome with the
 /// most helpful change.
 struct RunPictures {
     let result: RunResult
@@ -19,7 +19,7 @@ struct RunPictures {
             ? "\(Amounts.duration(moment)) after the fault" : "Final state, \(Amounts.setting(horizon)) after the fault"
         return [
             ScenePicture(title: "Before the fault", text: "Server placement and slot ownership.", scene: before),
-            ScenePicture(title: title, text: "The median run: \(RunPictures.damageText(after)).", scene: after),
+            ScenePicture(title: title, text: "In this run, \(RunPictures.damageText(after)).", scene: after),
         ] + [changed(at: moment, without: after)].compactMap(\.self)
     }
 

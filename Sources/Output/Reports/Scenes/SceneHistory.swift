@@ -20,16 +20,26 @@ struct SceneHistory {
         return reader.scene
     }
 
-    /// The end of the worst period: the one that loses the most writes, or else has servers down for longest. Nil if
-    /// all servers always run and all slots always accept writes.
+    /// The scene at the fault, and after each change before `end`.
+    func scenes(until end: Double) -> [(time: Double, scene: ClusterScene)] {
+        var reader = beginning
+        return [(0, before)]
+            + changes.prefix { $0.time < end }.map { change in
+                _ = reader.apply(change)
+                return (max(0, change.time), reader.scene)
+            }
+    }
+
+    /// The middle of the worst period: the one that loses the most writes, or else has servers down for longest. Nil
+    /// if all servers always run and all slots always accept writes.
     ///
-    /// - Parameter end: the end of the observation.
+    /// - Parameter end: the end of the observation, which is returned if the period lasts until then.
     func worst(until end: Double) -> Double? {
         heaviest(until: end, \.unserved) { scene, part in scene.slots[part].count }
             ?? heaviest(until: end, \.away) { _, _ in 1 }
     }
 
-    /// The end of the period with the highest weight in which the same parts are missing throughout.
+    /// A moment in the period with the highest weight in which the same parts are missing throughout.
     private func heaviest(
         until end: Double, _ missing: (ClusterScene) -> [Int], _ weight: (ClusterScene, Int) -> Int
     ) -> Double? {
@@ -39,16 +49,14 @@ struct SceneHistory {
         func weigh(until moment: Double) {
             let all = gone.reduce(0) { $0 + weight(reader.scene, $1) }
             let cost = Double(all) * (moment - since)
-            if cost > worst?.cost ?? 0 { worst = (cost, moment) }
+            if cost > worst?.cost ?? 0 { worst = (cost, moment < end ? (since + moment) / 2 : end) }
         }
         for change in changes {
             _ = reader.apply(change)
             let now = missing(reader.scene)
             guard now != gone else { continue }
-            let time = change.time
-            // Weigh the period up to just before the change that ends it.
-            weigh(until: time.nextDown)
-            (gone, since) = (now, time)
+            weigh(until: change.time)
+            (gone, since) = (now, change.time)
         }
         weigh(until: end)
         return worst?.moment

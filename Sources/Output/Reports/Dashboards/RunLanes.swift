@@ -1,0 +1,100 @@
+import Answers
+import Quantities
+import Wording
+
+/// A typical run on a time axis, with lanes for the failover's stages, for each server and for the clients.
+struct RunLanes {
+    private typealias Look = BarChart.Look
+
+    private let result: RunResult
+    private let run: RunResult.Example
+    /// The right edge, in ms after the fault.
+    private let end: Double
+    /// Empty if the result has no picture.
+    private let scenes: [(time: Double, scene: ClusterScene)]
+
+    /// A cluster with more servers shows only the lanes that change.
+    private static let maxServers = 12
+
+    /// Each stage with the milestone that ends it.
+    private static let stages: [(name: String, end: Milestone)] = [
+        ("not yet detected", .firstSuspected), ("PFAIL", .failed), ("FAIL", .electionScheduled),
+        ("election delay", .electionStarted), ("voting", .promoted), ("propagation", .healed),
+    ]
+
+    init?(_ result: RunResult) {
+        guard let run = result.cases.typical, result.picture != nil || run.anySlotUnserved > 0 else { return nil }
+        // An axis up to the horizon would leave no room for the stages.
+        let edges = run.unserved.flatMap { [$0.low, $0.high] } + Self.stages.map { run.milestones[$0.end.name] }
+        let last = edges.compactMap(\.self).filter { $0 < result.horizon }.max() ?? result.picture?.changes.last?.time
+        (self.result, self.run, end) = (result, run, min(result.horizon, max(10_000, 1.4 * (last ?? 0))))
+        scenes = result.picture.map(SceneHistory.init)?.scenes(until: end) ?? []
+    }
+
+    var card: Card {
+        let hasFailover = run.milestones[Milestone.promoted.name] != nil
+        let isUsual = hasFailover == (result.probabilities.promoted.value ?? 0 >= 0.5)
+        let marks = periods.map { BarChart.Mark.segment(from: $0.from, to: $0.to, Look(text: $0.name, ink: .muted)) }
+        let stages = marks.isEmpty ? [] : [BarChart.Row(label: "Failover", value: "", marks: marks)]
+        let lengths = periods.map { "\($0.name) \(Amounts.duration($0.to - $0.from))" }
+        let replies = Set(scenes.flatMap(\.scene.slots).filter { $0.master == nil }.map(\.reply)).sorted()
+        let note =
+            "Run \(run.replication), from the start of the event. Clients can't write while their lane is red"
+            + (replies.isEmpty ? "." : " (\(replies.joined(separator: ", "))).")
+            + (run.unended ? " Writes do not resume." : "")
+            + (lengths.isEmpty ? "" : " Stages: \(lengths.joined(separator: ", ")).")
+        let chart = BarChart(rows: stages + servers + clients, note: note, end: end, hasTimeAxis: true)
+        return Card(isUsual ? "A typical run" : "One run", width: .twoThirds, [chart.markup])
+    }
+
+    /// A rolling restart or a drain has several failovers, so the stages of one would not explain its downtime.
+    private var periods: [(name: String, from: Double, to: Double)] {
+        guard result.work == nil else { return [] }
+        let ends = Self.stages.map { run.milestones[$0.end.name] }
+        return zip(Self.stages, [0] + ends).compactMap { stage, from in
+            guard let from, let to = run.milestones[stage.end.name], to > from else { return nil }
+            return (stage.name, from, to)
+        }
+    }
+
+    private var servers: [BarChart.Row] {
+        let byShard = (scenes.first?.scene.servers ?? []).enumerated().sorted { $0.element.shard < $1.element.shard }
+        return byShard.compactMap { index, initial in
+            lane(initial.name) { scene in
+                let server = scene.servers[index]
+                let outage = server.machine.flatMap { scene.machines[$0].outage }
+                guard server.state == .running, outage == nil else {
+                    return Look(text: outage ?? server.state.rawValue, ink: .alert, fill: .hatched)
+                }
+                let role = "\(server.isMaster ? "master" : "replica"), shard \(server.shard)"
+                return Look(text: role, ink: .shard(server.shard), fill: server.isMaster ? .solid : .faint)
+            }
+        }
+    }
+
+    private var clients: [BarChart.Row] {
+        guard let slots = scenes.first?.scene.slots else {
+            let look = Look(text: "no writes", ink: .alert)
+            let marks = run.unserved.map {
+                BarChart.Mark.segment(from: $0.low ?? 0, to: min(end, $0.high ?? end), look)
+            }
+            return [BarChart.Row(label: "Clients", value: "", marks: marks)]
+        }
+        return Dictionary(grouping: slots.indices) { slots[$0].shard }.sorted { $0.key < $1.key }.compactMap { shard in
+            lane("Clients, shard \(shard.key)") { scene in
+                let refused = shard.value.map { scene.slots[$0] }.first { $0.master == nil }
+                return refused.map { Look(text: $0.reply, ink: .alert) } ?? Look(text: "OK", ink: .third, fill: .faint)
+            }
+        }
+    }
+
+    private func lane(_ label: String, look: (ClusterScene) -> Look) -> BarChart.Row? {
+        var starts: [(time: Double, look: Look)] = []
+        for (time, scene) in scenes where look(scene) != starts.last?.look { starts.append((time, look(scene))) }
+        guard starts.count > 1 || scenes[0].scene.servers.count <= Self.maxServers else { return nil }
+        let marks = zip(starts, starts.dropFirst().map(\.time) + [end]).compactMap { start, end in
+            end > start.time ? BarChart.Mark.segment(from: start.time, to: end, start.look) : nil
+        }
+        return BarChart.Row(label: label, value: "", marks: marks)
+    }
+}
