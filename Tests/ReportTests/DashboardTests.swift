@@ -129,6 +129,21 @@ struct DashboardTests {
         #expect(top.contains("Rehearse") && top.contains("small: kill") && top.contains("2027-01-02"))
     }
 
+    @Test("A sizing opens with its growth and its options, and folds the rest by topic")
+    func growth() throws {
+        var result = try Samples.pinned("capacity", as: CapacityResult.self)
+        (result.limits[0].months, result.limits[0].date) = (0.5, "2031-02-03")
+        let volume = try #require(result.sizes?.firstIndex { $0.resource == "volume" })
+        result.sizes?[volume].today = 0x1p30
+        result.sizes?[volume].needed = 0x1p31
+        let page = try html(result)
+        for part in ["<polyline", "solid\">2031-02-03<", ">+6.00Gi<"] {
+            #expect(unfolded(page).contains(part), "\(part)")
+        }
+        let folds = page.matches(of: /<summary><h2>([^<]*)/).map(\.1)
+        #expect(folds.count <= 7 && Set(folds).count == folds.count)
+    }
+
     @Test("Comments alone get no Copy button")
     func comments() {
         #expect(!Markup.code(["# add a worker", ""]).contains(Markup.commandsTag))

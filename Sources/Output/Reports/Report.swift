@@ -107,6 +107,8 @@ package struct Report: Sendable, Equatable {
         var isOnDashboard = false
         /// An HTML page shows it unfolded.
         var isProminent = false
+        /// An HTML page folds all sections of a topic together.
+        var topic: String?
 
         package init(
             _ heading: String, _ blocks: [Block], isPlain: Bool = false, isInOpening: Bool = false,
@@ -122,6 +124,12 @@ package struct Report: Sendable, Equatable {
         func prominent(if isProminent: Bool = true) -> Section {
             var section = self
             section.isProminent = isProminent
+            return section
+        }
+
+        func under(_ topic: String) -> Section {
+            var section = self
+            section.topic = topic
             return section
         }
 

@@ -1,7 +1,7 @@
 import Answers
 import Wording
 
-/// The first screen of a sizing: how long the workload fits, the limit that is reached first, and the sizes to order.
+/// The first screen of a sizing: how long the workload fits, its growth towards the limits, and the options.
 struct CapacityDashboard {
     let result: CapacityResult
 
@@ -54,7 +54,7 @@ struct CapacityDashboard {
         Dashboard(
             tone: tone, verdict: verdict,
             explanation: [result.verdict] + BreakingPointSection(fatalEvents).sentences.prefix(1), tiles: tiles,
-            cards: [nearestLimits, order]
+            cards: [growth, options, nearestLimits]
         ).gated(by: result.gate?.conditions).interrupted(if: result.interrupted == true)
     }
 
@@ -102,20 +102,61 @@ struct CapacityDashboard {
             return BarChart.Row(
                 label: limit.subject.capitalizedFirst,
                 value: limit.exceeded ? "exceeded" : "at \(Phrase.factor(limit.factor ?? .infinity))x\(date)",
-                tone: tone(of: limit), marks: [.bar(limit.exceeded ? 1 : 1 / (limit.factor ?? 1))])
+                tone: tone(of: limit), marks: [.bar(limit.factor ?? 0)])
         }
-        let note = "Each bar is today's workload as a part of the workload that reaches the limit."
-        return Card("What breaks first", width: .half, [BarChart(rows: rows, note: note, end: 1).markup])
+        let note = "Each bar is the multiple of today's workload that reaches the limit."
+        return Card("What breaks first", width: .half, [BarChart(rows: rows, note: note).markup])
     }
 
-    private var order: Card {
-        let sizes = shortSizes + SizeSections(result: result).sizes.filter { !$0.isShort }
+    private var growth: Card {
+        Card("Growth against the limits", width: .half, [GrowthChart(result).markup(marking: limits.first)])
+    }
+
+    private var options: Card {
+        let period = months > 0 ? SizeSections.span(months) : "today's workload"
+        let unset = SizeSections(result: result).sizes.filter { $0.today == nil }
+        var parts = [table(of: shortSizes + unset, "for \(period)", "needed")]
+        if case .table(let cures)? = SizeSections(result: result).cures.blocks.first {
+            parts.insert(Markup.table(cures), at: 0)
+        } else if months == 0 {
+            parts.insert(nextYear, at: 0)
+        }
+        if result.sizes != nil, parts.allSatisfy(\.isEmpty) {
+            parts = [Markup.text("p", "No size has to be raised for \(period).")]
+        }
+        if months == 0 { parts.append(Markup.note("For a year's sizes with a safety margin, add --in 12months.")) }
+        return Card("Options and their costs", width: .half, parts)
+    }
+
+    /// The sizes that the chart's period outgrows. Only `--in` adds a margin, so these are lower bounds.
+    private var nextYear: String {
+        let curves = GrowthChart(result).curves.filter { $0.size.unit == .bytes && $0.last.limit == $0.size.today }
+        let sizes = curves.map { curve in
+            var size = curve.size
+            size.needed = (curve.last.use / 0x1p20).rounded(.up) * 0x1p20
+            return size
+        }
+        return table(
+            of: sizes.filter(\.isShort), "for \(SizeSections.span(curves.first?.last.months ?? 0))", "at least")
+    }
+
+    private func table(of sizes: [ResourceSize], _ title: String, _ needed: String) -> String {
         let rows = sizes.map { size in
             let today = size.today.map { KubernetesUnits.text($0, size.unit) } ?? "-"
-            return [size.name, today, KubernetesUnits.text(size.needed, size.unit), size.isShort ? "raise" : ""]
+            return [size.name, today, KubernetesUnits.text(size.needed, size.unit), cost(of: size)]
         }
-        let table = Report.Table(header: ["resource", "today", "needed", ""], rows: rows).withoutEmptyLastColumn
-        let title = "What to order for \(months > 0 ? SizeSections.span(months) : "today's workload")"
-        return Card(title, width: .half, [Markup.table(table, highlighting: shortSizes.count)])
+        return Markup.table(Report.Table(header: [title, "today", needed, "in total"], rows: rows))
+    }
+
+    /// The amount that the whole cluster needs in addition, with the servers and workers that it will then have.
+    private func cost(of size: ResourceSize) -> String {
+        if ["maxmemory", "repl-backlog-size", "replica-buffer"].contains(size.resource) { return "a setting" }
+        guard let today = size.today else { return "-" }
+        if size.unit == .count { return "+\(KubernetesUnits.text(size.needed - today, .count))" }
+        let isWorker = size.resource.hasPrefix("worker.")
+        let count = shortSizes.first { $0.resource == (isWorker ? "workers" : "shards") }
+        let growth = count.map { $0.needed / max(1, $0.today ?? 1) } ?? 1
+        let added = (size.needed * growth - today) * Double(isWorker ? result.workers.count : result.servers.count)
+        return "+" + (size.unit == .bytes ? KubernetesUnits.approximate(added) : "\(Digits.shortest(added, 2)) cores")
     }
 }

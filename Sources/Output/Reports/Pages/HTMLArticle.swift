@@ -15,8 +15,16 @@ struct HTMLArticle {
     func markup(_ blocks: inout HTMLBlocks) throws(Gnuplot.Failure) -> String {
         var (open, folded): ([Card], [Card]) = ([], [answer])
         for section in sections {
-            let card = Card(section.heading, try blocks.markup(section.blocks, below: section.heading))
-            if section.isProminent { open.append(card) } else { folded.append(card) }
+            let heading = section.topic == nil ? "" : Markup.text("h3", class: "part", section.heading)
+            let content = try blocks.markup(section.blocks, below: section.heading)
+            let card = Card(section.topic ?? section.heading, [heading] + content)
+            if section.isProminent {
+                open.append(card)
+            } else if let index = folded.firstIndex(where: { $0.title == card.title }) {
+                folded[index].content += card.content
+            } else {
+                folded.append(card)
+            }
         }
         var parts: [String] = []
         for (index, dashboard) in dashboards.enumerated() {

@@ -30,8 +30,7 @@ extension Markup {
         return "\(areComments ? "<pre>" : commandsTag)<code>\(lines.map(escaped).joined(separator: "\n"))</code></pre>"
     }
 
-    /// - Parameter highlighted: the number of rows at the top that need attention.
-    static func table(_ table: Report.Table, highlighting highlighted: Int = 0) -> String {
+    static func table(_ table: Report.Table) -> String {
         guard !table.rows.isEmpty else { return "" }
         func cells(_ texts: [String], isHeader: Bool) -> String {
             texts.enumerated().map { column, cell in
@@ -41,9 +40,7 @@ extension Markup {
             }.joined()
         }
         let head = group("thead", [group("tr", [cells(table.header, isHeader: true)])])
-        let rows = table.rows.enumerated().map { index, row in
-            element("tr", class: index < highlighted ? Tone.warn.rawValue : nil, [cells(row, isHeader: false)])
-        }
+        let rows = table.rows.map { element("tr", [cells($0, isHeader: false)]) }
         // Scrollable elements must be reachable by keyboard.
         return "<div class=\"table\" tabindex=\"0\">\(element("table", [head, element("tbody", rows)]))</div>"
     }

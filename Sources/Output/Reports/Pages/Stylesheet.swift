@@ -12,6 +12,7 @@ enum Stylesheet {
         h1{line-height:1.25;text-wrap:pretty}
         h2{font-size:1.15rem;margin:1.5rem 0 .5rem}
         h3{font-size:.9rem;font-weight:400;color:var(--muted);margin:.8rem 0 0}
+        h3.part{font-weight:600;color:var(--text);margin-top:1.4rem}
         .basis{font-size:.9rem;display:grid;grid-template-columns:11rem minmax(0,1fr);gap:0 1rem;margin:.6rem 0}
         :not(.basis)+.basis{margin-top:2rem}
         .basis h2{font-size:.9rem;font-weight:400;color:var(--muted);margin:0}
@@ -69,7 +70,6 @@ enum Stylesheet {
         .third{flex:1 1 max(30%,17rem)}.half{flex:1 1 max(45%,22rem)}.two-thirds{flex:2 1 max(60%,30rem)}
         .card pre,.card .stage{background:var(--background)}
         .card table{width:100%}
-        tr.warn>*{color:var(--tone);font-weight:700}
         .fold{border-bottom:1px solid var(--grid);container-type:inline-size}
         .fold[open]{padding-bottom:1rem}
         .fold>summary{padding:.55rem .2rem;color:var(--text);font-size:1rem}
@@ -148,6 +148,12 @@ enum Stylesheet {
         .bars b{text-align:right;white-space:nowrap;font-variant-numeric:tabular-nums}
         @container (max-width:36rem){.bars.long{grid-template-columns:1fr}.long .axis{grid-column:1/3}\
         .bars.long li{grid-template-columns:1fr auto;column-gap:.8rem}.bars.long .track{grid-area:2/1/3/3}}
+        .growth{position:relative;height:14rem;font-size:.8rem}
+        .growth>*{position:absolute}.growth svg{width:100%;height:100%}.growth b{height:100%;padding:0 .4rem}
+        .growth polyline{fill:none;stroke:var(--ink);stroke-width:3;vector-effect:non-scaling-stroke}
+        .growth polyline:nth-of-type(even){stroke-dasharray:8 4}.growth .none{text-align:right}
+        .growth polygon{fill:var(--first);opacity:.13}
+        .growth span{width:100%;color:var(--tone);border-bottom:1px dashed}.growth .down{border-bottom:2px solid}
         .histogram{position:relative;display:flex;align-items:end;gap:2px;height:6rem;\
         border-bottom:1px solid var(--muted)}
         .histogram i{flex:1;background:var(--tone);border-radius:3px 3px 0 0}

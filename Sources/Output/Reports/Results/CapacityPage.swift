@@ -41,11 +41,13 @@ struct CapacityPage {
             }
             return report
         }
-        let answer =
-            [cache, events, sizes.table, sizes.cures, notes, unsolved] + (room == .file ? [sizes.trends] : [])
-            + sizes.losses
-        let details = [reached, memory, largest, workers, files, answers, network, fit, checks]
-        report.sections = (answer + details).filter { !$0.isEmpty }
+        let hosts = isBare ? "Hosts" : "Workers"
+        var sections = [cache.prominent()] + [events, sizes.table, sizes.cures].map { $0.under("Sizes and limits") }
+        sections += [notes, unsolved.prominent()] + (room == .file ? [sizes.trends] : [])
+        sections += sizes.losses.map { $0.under(hosts) } + [reached.under("Sizes and limits")]
+        sections += [memory.under("Memory"), largest.under("Memory"), workers.under(hosts)]
+        sections += [files, answers, network].map { $0.under("Disks, response times and network") }
+        report.sections = (sections + [fit.under(hosts), checks.under("Notes")]).filter { !$0.isEmpty }
         report.showsAssumptions = true
         return report
     }
