@@ -144,6 +144,18 @@ struct DashboardTests {
         #expect(folds.count <= 7 && Set(folds).count == folds.count)
     }
 
+    @Test("Several comparisons share one chart, whose rows name the fault and the server")
+    func recordingSets() throws {
+        let redis = try Samples.result(Samples.replay, as: ReplayResult.self)
+        var valkey = redis
+        (valkey.recordings[0].engine, valkey.recordings[0].path) = ("valkey:9.1", "lab/<cut>/1.jsonl")
+        valkey.recordings += valkey.recordings
+        let top = try html(redis, valkey).components(separatedBy: "<details")[0]
+        for part in ["all 2 sets", "kill process 0, redis:7.0", "&lt;cut&gt;, valkey:9.1", "6.90 s / 6.85 s"] {
+            #expect(top.contains(part), "\(part)")
+        }
+    }
+
     @Test("Comments alone get no Copy button")
     func comments() {
         #expect(!Markup.code(["# add a worker", ""]).contains(Markup.commandsTag))

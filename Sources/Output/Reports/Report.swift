@@ -28,6 +28,8 @@ package struct Report: Sendable, Equatable {
     package var sections: [Section] = []
     /// The first screen of an HTML page. An overview has one for each cluster.
     var dashboards: [Dashboard] = []
+    /// Set for a comparison with recordings.
+    var recordings: RecordingSet?
     /// The picture below the dashboard. Terminals and Markdown omit it.
     package var drawing: Drawing?
     /// Whether a terminal also lists the assumptions and limitations.

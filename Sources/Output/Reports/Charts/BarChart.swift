@@ -2,7 +2,7 @@ import Wording
 
 /// Labelled rows of bars on a common scale from zero. It is plain HTML, so it fits any width and needs no gnuplot.
 struct BarChart {
-    enum Mark {
+    enum Mark: Equatable {
         /// A bar from zero in the row's tone. Nil has no end, and is hatched.
         case bar(Double?)
         case segment(from: Double, to: Double, Look)
@@ -30,12 +30,14 @@ struct BarChart {
         var fill = Fill.solid
     }
 
-    struct Row {
+    struct Row: Equatable {
         var label: String
         /// The row's figure as text, so that nothing depends on seeing the bar.
         var value: String
         var tone = Tone.neutral
         var marks: [Mark]
+        /// Follows the label in smaller type.
+        var detail = ""
     }
 
     var rows: [Row]
@@ -52,8 +54,9 @@ struct BarChart {
         let scale = end ?? 1.08 * (rows.flatMap(\.marks).compactMap(\.end).max() ?? 0)
         let items = rows.map { row in
             let track = Self.track(row.marks, scale: scale > 0 ? scale : 1)
-            return Markup.element(
-                "li", class: row.tone.rawValue, [Markup.text("span", row.label), track, Markup.text("b", row.value)])
+            let detail = Markup.group("small", class: "muted", [Markup.escaped(row.detail)])
+            let label = Markup.element("span", [Markup.escaped(row.label), detail])
+            return Markup.element("li", class: row.tone.rawValue, [label, track, Markup.text("b", row.value)])
         }
         let axis = hasTimeAxis ? Markup.group("li", [Self.axis(to: scale / 1e3, unit: " s")]) : ""
         let hasLongTexts = rows.contains { $0.label.count + $0.value.count > 24 }

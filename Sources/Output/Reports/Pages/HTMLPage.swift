@@ -1,3 +1,5 @@
+import Wording
+
 /// Renders reports as one self-contained HTML file. Styles and drawings are inline, it makes no requests, and its
 /// scripts only play stories and copy commands.
 package struct HTMLPage {
@@ -11,7 +13,11 @@ package struct HTMLPage {
         (self.reports, self.gnuplot, self.date) = (reports, gnuplot, date)
     }
 
+    private var sets: [RecordingSet] { reports.compactMap(\.recordings) }
+    private var hasOnlySets: Bool { sets.count > 1 && sets.count == reports.count }
+
     private var title: String {
+        if hasOnlySets { return "Real clusters of \(Phrase.list(Set(sets.flatMap(\.engines)).sorted()))" }
         let others = reports.count > 3 ? ["and \(reports.count - 3) more"] : []
         return (reports.prefix(3).map(\.title) + others).joined(separator: "; ")
     }
@@ -64,12 +70,18 @@ package struct HTMLPage {
         var blocks = HTMLBlocks(gnuplot: gnuplot)
         let articles = reports.enumerated().map { HTMLArticle(report: $1, number: $0 + 1) }
         if articles.count == 1 { return try articles[0].markup(&blocks) }
-        var parts = [HTMLArticle.top(of: HTMLPage.summary(of: articles.map(\.tone)))]
+        var summary = HTMLPage.summary(of: articles.map(\.tone))
+        RecordingSet.add(sets, to: &summary)
+        if hasOnlySets, summary.tone == .ok {
+            summary.verdict = "The simulation agrees with real servers in all \(sets.count) sets of recordings"
+        }
+        var parts = [HTMLArticle.top(of: summary), HTMLArticle.row(summary.cards, id: "all")]
         for article in articles {
             let verdicts = article.dashboards.map(\.verdict).joined(separator: "; ")
+            let name = article.report.recordings?.row.label
             let title = [
-                article.tone.badge(article.tone.label), Markup.text("b", verdicts),
-                Markup.text("span", class: "muted", article.report.title),
+                article.tone.badge(article.tone.label), Markup.text("b", name ?? verdicts),
+                Markup.text("span", class: "muted", name == nil ? article.report.title : verdicts),
             ]
             let content = [Markup.element("summary", title), try article.markup(&blocks)]
             parts.append(Markup.element("details", class: "fold result", content))

@@ -154,6 +154,8 @@ enum Stylesheet {
         .growth polyline:nth-of-type(even){stroke-dasharray:8 4}.growth .none{text-align:right}
         .growth polygon{fill:var(--first);opacity:.13}
         .growth span{width:100%;color:var(--tone);border-bottom:1px dashed}.growth .down{border-bottom:2px solid}
+        @container (min-width:60rem){.bars:has(small){grid-template-columns:fit-content(36%) 1fr auto}}
+        .bars small{display:inline-block;font-size:.75rem}
         .histogram{position:relative;display:flex;align-items:end;gap:2px;height:6rem;\
         border-bottom:1px solid var(--muted)}
         .histogram i{flex:1;background:var(--tone);border-radius:3px 3px 0 0}

@@ -31,6 +31,10 @@ struct ReplayPage {
             + (isOne && !isFile ? [] : [Report.Section("Accuracy of the predicted ranges", coverageBlocks)])
             + [isFile ? Report.Section("Recordings", [.table(each)]) : strange])
             .filter { !$0.isEmpty }
+        if isFile {
+            let fault = isOne ? nil : directory
+            report.recordings = RecordingSet(result, fault: fault ?? recordings.first?.done.first ?? "no fault")
+        }
         if isFile, isOne { draw(&report) }
         if !isFile {
             let effort = Phrase.count(result.replications, "run")

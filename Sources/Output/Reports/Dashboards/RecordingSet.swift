@@ -1,0 +1,54 @@
+import Answers
+import Wording
+
+/// One comparison with real servers, as a row in the chart of all comparisons on a page.
+struct RecordingSet: Equatable {
+    let engines: Set<String>
+    private(set) var row: BarChart.Row
+    private let count: Int
+    /// The difference between the measured and the forecast median, in ms.
+    private var gap: Double?
+
+    /// Compares the time of the recovery, or else of the last stage. Without a failover, there are only transitions.
+    init(_ result: ReplayResult, fault: String) {
+        (engines, count) = (Set(result.recordings.map(\.engine)), result.recordings.count)
+        row = BarChart.Row(label: ([fault] + engines.sorted()).joined(separator: ", "), value: "no times", marks: [])
+        let stages = result.stages.filter { $0.observedMedian != nil }
+        let (stage, kind) = (stages.first { $0.stage == "healed" } ?? stages.last, result.transitions.last)
+        let timings = result.recordings.filter { $0.repeatable != false }.flatMap { recording in
+            guard let stage else { return recording.transitions.filter { $0.kind == kind?.kind }.map(\.timing) }
+            return recording.stages.filter { $0.stage == stage.stage }.map(\.timing)
+        }
+        let times = timings.compactMap { timing in timing.before.map { $0 / 2 + (timing.after ?? $0) / 2 } }
+        guard let measured = stage?.observedMedian ?? Self.median(times),
+            let forecast = stage?.predictedMedian ?? Self.median(timings.compactMap(\.predicted.p50))
+        else { return }
+        let tone = ReplayDashboard(result: result).dashboard.tone
+        gap = abs(measured - forecast)
+        row.detail = stage.map { $0.words ?? Amounts.words(for: $0.stage) } ?? kind?.words ?? ""
+        if tone != .ok { row.detail += " (\(tone.label))" }
+        row.value = "\(Amounts.duration(measured)) / \(Amounts.duration(forecast))"
+        row.marks = [
+            .range(from: times.min() ?? measured, to: times.max() ?? measured), .dot(measured, tone), .rule(forecast),
+        ]
+    }
+
+    private static func median(_ values: [Double]) -> Double? {
+        let sorted = values.sorted()
+        return sorted.isEmpty ? nil : sorted[(sorted.count - 1) / 2] / 2 + sorted[sorted.count / 2] / 2
+    }
+
+    /// Adds the chart of all sets, and their totals, to the summary of a page.
+    static func add(_ sets: [RecordingSet], to summary: inout Dashboard) {
+        guard let gap = sets.compactMap(\.gap).max() else { return }
+        summary.tiles += [
+            Tile(Digits.grouped(sets.map(\.count).reduce(0, +)), "recordings of real servers"),
+            Tile(Amounts.duration(gap), "largest difference between the medians below"),
+        ]
+        let key =
+            "The time from the fault to the stage in grey, as measured / forecast. The dot is the measured median, the "
+            + "band spans all measurements, and the vertical mark is the forecast median."
+        let chart = BarChart(rows: sets.map(\.row).sorted { $0.label < $1.label }, hasTimeAxis: true)
+        summary.cards.append(Card("Measured against forecast", [Markup.note(key), chart.markup]))
+    }
+}
