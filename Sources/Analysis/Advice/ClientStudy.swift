@@ -16,6 +16,8 @@ package struct ClientStudy: Sendable {
     }
 
     package let rows: [Row]
+    /// The other presets of the same libraries.
+    private var alternatives: [Row] = []
     /// The servers' own recovery time: until the last period in which some slot has no master ends.
     package let servers: Durations?
     /// Why the servers have not recovered, or what they still lack; nil if nothing is wrong.
@@ -32,10 +34,11 @@ package struct ClientStudy: Sendable {
     private static let lead: Int64 = 2_000_000_000
 
     package init(
-        _ model: SystemModel, _ scenario: Scenario, clients: [ClientBehaviour], _ effort: Effort
+        _ model: SystemModel, _ scenario: Scenario, clients: [ClientBehaviour], usesService: Bool = true,
+        _ effort: Effort
     ) {
-        let accesses: [ClientAccess] = StandardFaults(model).isKubernetes ? [.addresses, .service] : [.addresses]
-        let pairs = clients.flatMap { client in accesses.map { (client: client, access: $0) } }
+        let accesses: [ClientAccess] = usesService && model.kubernetes != nil ? [.addresses, .service] : [.addresses]
+        let pairs = Self.withAlternatives(clients).flatMap { client in accesses.map { (client: client, access: $0) } }
         let seed = effort.seed
         let conf = model.conf
         let pause =
@@ -66,11 +69,13 @@ package struct ClientStudy: Sendable {
             isComplete = false
             return
         }
-        rows = pairs.indices.compactMap { index in
+        let all = pairs.indices.compactMap { index in
             Durations(results.map { $0.back[index] }).map {
                 Row(client: pairs[index].client, access: pairs[index].access, back: $0)
             }
         }
+        rows = Array(all.prefix(clients.count * accesses.count))
+        alternatives = Array(all.dropFirst(rows.count))
         servers = Durations(results.map(\.servers))
         remains = EndState(results.map(\.remains))
         isComplete = true
@@ -81,6 +86,34 @@ package struct ClientStudy: Sendable {
 }
 
 extension ClientStudy {
+    /// The remedy for a client that recovers much later than the servers.
+    package struct Cure: Sendable {
+        package let advice: String
+        /// The forecast with the advised settings; nil if no setting helps.
+        package let row: Row?
+    }
+
+    /// The clients, and the other presets of their libraries, among which `cure` chooses.
+    private static func withAlternatives(_ clients: [ClientBehaviour]) -> [ClientBehaviour] {
+        clients
+            + ClientBehaviour.presets.filter { other in
+                clients.contains { $0.library == other.library } && !clients.contains { $0.name == other.name }
+            }
+    }
+
+    /// Nil if the client is back within 15 s after the servers, or if the servers don't recover.
+    package func cure(for row: Row) -> Cure? {
+        let time = row.back.p50.value
+        guard let servers = servers?.p50.value, time > servers + 15e9 else { return nil }
+        let others = (rows + alternatives).filter { $0.access == row.access && $0.client.library == row.client.library }
+        if let best = others.min(by: { $0.back.p50.value < $1.back.p50.value }), best.back.p50.value < 0.8 * time {
+            return Cure(advice: "Use \(best.client.summary)", row: best)
+        }
+        let advice =
+            "No known setting cures it. Give each command a deadline, and create a new client after repeated timeouts"
+        return time.isFinite ? nil : Cure(advice: advice, row: nil)
+    }
+
     /// The alternative configuration of the same library that recovers soonest, for the first library that has one. Nil
     /// if none does.
     package var bestChange: BestChange? {

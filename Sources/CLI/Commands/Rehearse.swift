@@ -39,31 +39,26 @@ struct Rehearse: ParsableCommand {
         groupedSubcommands: [
             CommandGroup(
                 name: "Check a cluster",
-                subcommands: [
-                    OverviewCommand.self, AvailabilityCommand.self, DiffCommand.self, CheckCommand.self,
-                    ScenariosCommand.self, PlaceCommand.self,
-                ]),
+                subcommands: [OverviewCommand.self, CheckCommand.self, AvailabilityCommand.self]),
+            CommandGroup(name: "Change a cluster", subcommands: [DiffCommand.self, ApplyCommand.self]),
             CommandGroup(
-                name: "Simulate one failure",
-                subcommands: [
-                    RunCommand.self, TimelineCommand.self, SweepCommand.self, MergeCommand.self,
-                    CompareModelsCommand.self, RareCommand.self,
-                ]),
+                name: "Choose sizes, settings and clients",
+                subcommands: [CapacityCommand.self, TradeoffCommand.self, ClientsCommand.self, LossesCommand.self]),
+            CommandGroup(name: "Monitor a live cluster", subcommands: [ImportCommand.self, WatchCommand.self]),
             CommandGroup(
-                name: "Choose settings and sizes",
-                subcommands: [
-                    AdviseCommand.self, TradeoffCommand.self, MaintenanceCommand.self, RestartCommand.self,
-                    LossesCommand.self, ClientsCommand.self, CapacityCommand.self,
-                ]),
+                name: "Study one failure",
+                subcommands: [ScenariosCommand.self, RunCommand.self, TimelineCommand.self, PlaceCommand.self]),
             CommandGroup(
-                name: "Work with real clusters",
-                subcommands: [
-                    ApplyCommand.self, ImportCommand.self, WatchCommand.self, RecordCommand.self, CompareCommand.self,
-                    ReplayCommand.self,
-                    LabCommand.self,
-                ]),
+                name: "Run experiments",
+                subcommands: [SweepCommand.self, CompareModelsCommand.self, RareCommand.self, MergeCommand.self]),
             CommandGroup(
-                name: "Other", subcommands: [ReportCommand.self, CompletionCommand.self, ManCommand.self]),
+                name: "Validate the simulator",
+                subcommands: [RecordCommand.self, ReplayCommand.self, CompareCommand.self, LabCommand.self]),
+            CommandGroup(
+                name: "Shortcuts to one topic of the overview",
+                subcommands: [AdviseCommand.self, MaintenanceCommand.self, RestartCommand.self]),
+            CommandGroup(name: "Other", subcommands: [ReportCommand.self, CompletionCommand.self, ManCommand.self]),
+
         ])
 }
 

@@ -35,7 +35,7 @@ extension ClientBehaviour {
         adaptive.refresh.spacing = 30 * second
         var both = periodic
         both.name = "lettuce-both"
-        both.summary = "Lettuce 7 with a refresh every 5 s, and a command timeout of 1 s"
+        both.summary = "Lettuce 7 with enablePeriodicRefresh(5 s) and a RedisURI timeout of 1 s"
         both.source = "as lettuce-periodic; RedisURI timeout 1 s, as the libraries' production guides advise"
         both.commandTimeout = second
         both.refresh.answerTimeout = 11 * second

@@ -10,14 +10,14 @@ struct OverviewCommand: ParsableCommand {
         commandName: "overview",
         abstract: "Show which failures stop writes, for how long, and the fixes.",
         discussion: """
-            This is the default command. It prints a line for each event, the worst first. With --fail-on, the exit
+            This is the default command. It prints the events that need attention, and a plan. With --fail-on, the exit
             status is 2 if the cluster does not survive an event, and 3 if the input is not enough to decide.
 
               rehearse cluster.yaml nodes.txt
               rehearse cluster.yaml nodes.txt --slo 99.95% --report cluster.html
               rehearse cluster.yaml nodes.txt --fail-on lose-worker,drain:5s
               rehearse cluster.yaml nodes.txt --patch fix
-            """.reflowed)
+            """.reflowed + "\n\nThe IDs of the events, for --fail-on, --goal and --accept:\n" + Gate.eventList)
 
     @OptionGroup var options: StudyArguments<GateFormats>
 

@@ -37,6 +37,7 @@ package struct ClientsResult: CommandResult {
         /// The time in ms from the fault to the first success, on all slots, after the last command that failed or took
         /// more than 100 ms.
         package var back: DurationSummary
+        @OmittedIfNil package var cure: ClientCure?
     }
 
     /// A row of a fault other than the first. The row without a client is that of the servers.

@@ -140,6 +140,7 @@ package struct ClusterOverview: Codable, Sendable {
         package var client: String
         /// The time until the client writes again, in ms.
         package var back: DurationSummary
+        @OmittedIfNil package var cure: ClientCure?
     }
 
     package struct Growth: Codable, Sendable {

@@ -10,15 +10,15 @@ enum EarlyVerdicts {
         let verdicts = [FaultKind.loseZone, .loseWorker, .freeze].map { kind in
             let (faults, words) = (state.faults(of: kind), kind.words(in: state))
             switch state.verdict(of: kind) {
-            case .survives: return "  \(words): survived" + (faults.count > 1 ? ", all \(faults.count) checked" : "")
+            case .survives: return "  \(words): OK" + (faults.count > 1 ? ", all \(faults.count) checked" : "")
             case .undecided(let needs):
                 let evidence = MissingEvidenceText(state: state, rolesCommand: nil)
-                return "  \(words): undecided; unknown: \(needs.map { evidence.gap($0).text }.joined(separator: "; "))"
+                return "  \(words): UNKNOWN, without \(needs.map { evidence.gap($0).text }.joined(separator: "; "))"
             case .fails(let harm):
                 let fatal = faults.filter { state.verdict(of: $0).harm != nil }.compactMap(state.subject)
                 let names =
                     fatal.prefix(4).joined(separator: ", ") + (fatal.count > 4 ? " and \(fatal.count - 4) more" : "")
-                return "  \(words): FAILS, \(harm.words)" + (fatal.isEmpty ? "" : " (\(names))")
+                return "  \(words): DOWN, \(harm.words)" + (fatal.isEmpty ? "" : " (\(names))")
             }
         }
         return ["\(name): first verdicts, from the placement and the quorum"] + verdicts + ["Simulating downtimes ..."]

@@ -159,3 +159,13 @@ package struct Gate: Sendable {
         }
     }
 }
+
+extension Gate {
+    /// The IDs and the meanings of all events, for a command's help.
+    package static var eventList: String {
+        FaultKind.allCases.map { kind in
+            let padding = String(repeating: " ", count: max(1, 19 - kind.rawValue.count))
+            return "  \(kind.rawValue)\(padding)\(kind.facts.subject) \(kind.facts.verb)"
+        }.joined(separator: "\n")
+    }
+}

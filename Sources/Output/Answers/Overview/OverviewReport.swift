@@ -19,7 +19,7 @@ struct OverviewReport {
     /// Empty if no workload is given.
     let limits: [LimitForecast]
     var study: OverviewStudy
-    var applications: [ClientStudy.Row] = []
+    var applications: [ClusterOverview.Application] = []
     var requirements: [RequirementResult] = []
     var year: YearForecast?
     /// The gate's availability targets, and the forecast that they are compared with.
@@ -83,7 +83,7 @@ struct OverviewReport {
             roles: envelope.header.roles ?? RoleSource(source: model.evidence.roles.source.rawValue),
             counts: counts(kinds), masters: model.shape.masters, servers: model.shape.nodes,
             machines: state.usableWorkers.count, events: study.events.map(event), fixes: plan?.fixes ?? [],
-            applications: applications.map { .init(client: $0.client.name, back: DurationSummary($0.back)) },
+            applications: applications,
             growth: limits.mostUrgent.map(ClusterOverview.Growth.init), guesses: loaded.guessed.count,
             complete: isComplete,
             verdicts: kinds, workers: losses.losses.map(loss), zones: losses.domains.map(loss),
@@ -99,7 +99,8 @@ struct OverviewReport {
         overview.plan = plan?.summary
         (overview.cache, overview.acceptedLostKeys) = (cacheNote, acceptedLostKeys)
         if isGreen(overview) {
-            overview.headline = "nothing left to fix: \(overview.headline)"
+            let scope = applications.contains { $0.cure != nil } ? " on the servers" : ""
+            overview.headline = "nothing left to fix\(scope): \(overview.headline)"
             overview.keepGreen = gateCommand
         }
         return overview

@@ -140,15 +140,22 @@ extension OverviewSurvey {
         report.plan?.years = after.map { (before, $0) }
     }
 
-    private func applications(_ model: SystemModel, _ effort: Effort) throws(Interrupted) -> [ClientStudy.Row] {
+    private func applications(_ model: SystemModel, _ effort: Effort) throws(Interrupted) -> [ClusterOverview
+        .Application]
+    {
         let chosen = (clients.isEmpty ? Self.defaultClients : clients).compactMap(ClientBehaviour.preset(named:))
         let size = SampleSize(model)
+        // Going through the Service makes little difference.
         let study = ClientStudy(
-            model, ClientFaults(model).ofMaster, clients: chosen, effort.limited(to: size.isHuge ? 1 : size.comparisons)
+            model, ClientFaults(model).ofMaster, clients: chosen, usesService: false,
+            effort.limited(to: size.isHuge ? 1 : size.comparisons)
         )
         guard study.isComplete else { throw Interrupted() }
-        // Clients connect to the servers' addresses; going through the Service makes little difference.
-        return chosen.compactMap { client in study.rows.first { $0.client.name == client.name } }
+        return study.rows.map { row in
+            .init(
+                client: row.client.name, back: DurationSummary(row.back),
+                cure: study.cure(for: row).map(ClientCure.init))
+        }
     }
 }
 

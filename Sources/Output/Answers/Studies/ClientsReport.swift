@@ -87,7 +87,8 @@ struct ClientsReport {
         }
         return ClientsResult.Client(
             client: row.client.name, access: row.access.inResults, words: row.access.words, summary: row.client.summary,
-            source: row.client.source, measured: Nullable(validation), back: DurationSummary(row.back))
+            source: row.client.source, measured: Nullable(validation), back: DurationSummary(row.back),
+            cure: answers[0].study.cure(for: row).map(ClientCure.init))
     }
 
     /// A row for the servers, and one for each client.
@@ -135,5 +136,11 @@ extension ClientsResult {
         let report = ClientsReport(
             answers: answers, fileName: scenario, options: options, loaded: loaded, arguments: arguments)
         return Answer(result: report.result, isComplete: answers.allSatisfy(\.study.isComplete))
+    }
+}
+
+extension ClientCure {
+    init(_ cure: ClientStudy.Cure) {
+        self.init(advice: cure.advice, client: cure.row?.client.name, back: cure.row.map { DurationSummary($0.back) })
     }
 }

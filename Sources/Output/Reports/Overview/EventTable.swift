@@ -1,7 +1,7 @@
 import Answers
 import Wording
 
-/// The events of an overview as a table for a terminal. The explanation of an event is on the line below it.
+/// The events that need attention, as a table for a terminal. The explanation of an event is on the line below it.
 struct EventTable {
     private struct Column {
         let heading: String
@@ -11,21 +11,19 @@ struct EventTable {
         var width: Int { max(heading.count, cells.map(\.text.count).max() ?? 0) }
     }
 
-    let cluster: ClusterOverview
+    let events: [ClusterOverview.Event]
+    let labelWidth: Int
     let width: Int
 
-    private var events: [ClusterOverview.Event] { cluster.eventsByStatus }
-
-    static let labelWidth = 6
     private static let gap = 2
 
     /// A narrow table has no room for the p99 and the limit. The explanation has them if they matter.
-    private var isWide: Bool { width >= 100 }
+    private var isWide: Bool { width >= 80 }
 
     var lines: [StyledLine] {
         guard !events.isEmpty else { return [] }
         let figures = figures
-        let room = width - Self.labelWidth - figures.map { $0.width + Self.gap }.reduce(0, +)
+        let room = width - labelWidth - figures.map { $0.width + Self.gap }.reduce(0, +)
         let names = events.map { Phrase.shortened($0.words, to: max(room, 20)) }
         let columns = [Column(heading: "EVENT", cells: names.map { StyledLine($0) })] + figures
         var lines = [row(StyledLine(), columns.map { StyledLine($0.heading, .strong) }, in: columns)]
@@ -33,10 +31,10 @@ struct EventTable {
             lines.append(row(StyledLine(event.label, event.style), columns.map { $0.cells[index] }, in: columns))
             let clauses =
                 (isWide ? [] : [event.limitClause]) + [
-                    cluster.explanation(of: event), event.subjectClause(beside: names[index]),
+                    event.mainExplanation, event.subjectClause(beside: names[index]),
                 ]
             let explanation = clauses.compactMap(\.self).joined(separator: "; ")
-            lines += StyledLine.paragraph(explanation, .muted, indent: Self.labelWidth + 2, width: width)
+            lines += StyledLine.paragraph(explanation, .muted, indent: labelWidth + 2, width: width)
         }
         return lines
     }
@@ -46,7 +44,7 @@ struct EventTable {
             Column(heading: heading, cells: events.map(cell), isRightAligned: isNumber)
         }
         var columns = [
-            column("--fail-on ID", isNumber: false) { StyledLine($0.id) },
+            column("ID", isNumber: false) { StyledLine($0.id) },
             column("DOWNTIME p50") { StyledLine($0.downtimeText, $0.ends == .alone ? .plain : $0.style) },
         ]
         if isWide {
@@ -58,7 +56,7 @@ struct EventTable {
 
     private func row(_ label: StyledLine, _ cells: [StyledLine], in columns: [Column]) -> StyledLine {
         var line = label
-        var start = Self.labelWidth
+        var start = labelWidth
         for (cell, column) in zip(cells, columns) {
             let inset = column.isRightAligned ? column.width - cell.text.count : 0
             if !cell.text.isEmpty { line = line + .blanks(start + inset - line.text.count) + cell }

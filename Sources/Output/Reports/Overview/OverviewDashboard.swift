@@ -12,7 +12,7 @@ struct OverviewDashboard {
             AvailabilityCard(cluster: cluster).card, TopologyCard(cluster: cluster).card,
             Card("Events", [events.markup]), Card("Problems in the input", problems),
         ]
-        let clients = Card("Clients", [cluster.applicationNote.map { Markup.text("p", $0) } ?? ""])
+        let clients = Card("Clients", cluster.applicationNotes.map { Markup.text("p", $0) })
         var dashboard = Dashboard(
             tone: Tone(cluster.status), verdict: cluster.headline.capitalizedFirst, tiles: tiles,
             cards: cards + PlanCards(cluster: cluster, result: result).cards + [Card("Capacity", capacity)],

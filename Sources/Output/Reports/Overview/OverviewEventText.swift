@@ -44,6 +44,13 @@ extension ClusterOverview.Event {
         return "to recover, \(text)\(delay)"
     }
 
+    /// The same without the layout afterwards, which one line of the screen has for all events.
+    var mainExplanation: String? {
+        var event = self
+        event.drift = nil
+        return event.explanation
+    }
+
     /// The zones, or the workers whose loss is fatal; nil if the event's name has them, or if it applies to all.
     func subjectClause(beside name: String) -> String? {
         let matters = ends != .alone || id == "lose-zone"

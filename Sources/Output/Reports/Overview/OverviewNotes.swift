@@ -55,7 +55,7 @@ extension ClusterOverview {
             ids.reduce(into: [String]()) { if !$0.contains($1) { $0.append($1) } }.joined(separator: ", ")
         }
         let drifting = events.filter { $0.isHarmless && $0.drift != nil }
-        let isLasting = drifting.contains { $0.drift?.lasting.value ?? 0 >= 0.2 }
+        let isLasting = drifting.contains { $0.drift?.lasting.value ?? 0 > 0 }
         let drift =
             "afterwards some \(workerNoun) or zone may be a single point of failure"
             + (isLasting ? "" : ", until the failback job runs")
@@ -109,13 +109,17 @@ extension ClusterOverview {
             + "year\(zone).\(caveat)"
     }
 
-    /// The recovery time of each client library.
-    var applicationNote: String? {
-        guard !applications.isEmpty else { return nil }
-        let times = applications.sorted { ($0.back.p50 ?? .infinity) < ($1.back.p50 ?? .infinity) }.map { row in
+    /// The recovery time of each client library, and the cure for each slow one.
+    var applicationNotes: [String] {
+        guard !applications.isEmpty else { return [] }
+        return ["Time until clients write again if a master hangs: \(Self.times(of: applications))."]
+            + applications.compactMap { $0.cure?.sentence(for: $0.client) }
+    }
+
+    static func times(of applications: [Application]) -> String {
+        applications.sorted { ($0.back.p50 ?? .infinity) < ($1.back.p50 ?? .infinity) }.map { row in
             "\(row.client) \(row.back.p50 == nil ? "over 3 min" : Event.time(row.back.p50))"
-        }
-        return "Time until clients write again if a master hangs: \(times.joined(separator: ", "))."
+        }.joined(separator: ", ")
     }
 
     /// The first of the problems that `check` finds. Some of them affect no event.

@@ -33,7 +33,7 @@ extension OverviewResult: Reportable {
         let name = clusters.count > 1 ? "\(cluster.name): " : ""
         let rows = cluster.eventsByStatus.map { event -> [String] in
             let status =
-                (event.accepted == nil ? event.status.rawValue.uppercased() : "ACCEPTED")
+                (event.accepted == nil ? event.status.rawValue.uppercased() : ClusterOverview.acceptedLabel)
                 + (event.isUndecided ? " *" : "")
             let figures = [event.downtimeText, event.tailText, event.limitText, event.fixColumn ?? ""]
             return [status, event.words, event.id] + figures + [cluster.explanation(of: event) ?? ""]
@@ -43,9 +43,10 @@ extension OverviewResult: Reportable {
             + cluster.sharedNotes.map { "Note on \($0)." }
             + [
                 cluster.yearNote.map { "In a year: \($0)" }, cluster.slo.map { "The SLO of \($0.sentence)" },
-                cluster.cache, cluster.applicationNote, cluster.problemNote,
-            ].compactMap(\.self)
-        let method = [cluster.assumptionNote?.text, cluster.methodNote].compactMap(\.self)
+                cluster.cache, cluster.problemNote,
+            ].compactMap(\.self) + cluster.applicationNotes
+        let check = cluster.assumptionNote?.command.map { "To check the live servers: \($0)" }
+        let method = [cluster.legend, cluster.assumptionNote?.text, check, cluster.methodNote].compactMap(\.self)
         let table = Report.Block.table(
             ["", "event", "ID", "downtime, p50", "p99", "limit", "with fix", "notes"], rows, left: [0, 1, 2, 7])
         let fixes = cluster.fixes.flatMap { [Report.Block.paragraph("[\($0.id)] \($0.sentences)"), .code($0.apply)] }
@@ -61,7 +62,7 @@ extension OverviewResult: Reportable {
     }
 
     private var gateSection: Report.Section {
-        let rows = (gate?.conditions ?? []).map { [$0.verdict.rawValue, $0.cluster, $0.id, $0.found, $0.allowed] }
+        let rows = (gate?.conditions ?? []).map { [$0.status.label, $0.cluster, $0.id, $0.found, $0.allowed] }
         let table = Report.Block.table(["", "cluster", "event", "found", "allowed"], rows, left: [0, 1, 2, 3])
         return Report.Section("Gate", rows.isEmpty ? [] : [table])
     }

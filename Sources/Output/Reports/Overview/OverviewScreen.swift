@@ -1,9 +1,11 @@
 package import Answers
 import Wording
 
-/// A cluster on one screen: its events with the worst first, the fixes, and the assumptions. Verdicts are ASCII words,
-/// so that the text means the same without colour.
+/// A cluster on one screen: the verdict, the events that need attention, the plan and the next command. `-o wide` has
+/// the rest. Verdicts are ASCII words, so that the text means the same without colour.
 package struct OverviewScreen {
+    private typealias Event = ClusterOverview.Event
+
     private let cluster: ClusterOverview
     private let width: Int
     private let patch: String?
@@ -22,82 +24,112 @@ package struct OverviewScreen {
     package var eventLines: [StyledLine] {
         let style: StyledLine.Style = cluster.keepGreen == nil ? .strong : .good
         let heading = missingEvidence + paragraph("\(cluster.name): \(cluster.headline)", style) + [counts]
-        let table = EventTable(cluster: cluster, width: width).lines
-        return heading + [StyledLine()] + table + notes + paragraph(cluster.legend, .muted)
+        let urgent = cluster.eventsByStatus.filter { $0.accepted == nil && $0.status != .ok && $0.onlyDrifts != true }
+        let table = EventTable(events: urgent, labelWidth: labelWidth, width: width).lines
+        let notes = otherEvents + cluster.verdictNotes + [capacity]
+        return heading + [StyledLine()] + table + notes.flatMap { labelled($0.label, $0.style, $0.text) }
     }
 
-    /// The forecasts, the plan and the assumptions.
-    var laterLines: [StyledLine] { [forecasts, fixes, basis].filter { !$0.isEmpty }.flatMap { [StyledLine()] + $0 } }
+    /// The forecasts, the plan and the next command.
+    var laterLines: [StyledLine] { forecasts + [StyledLine()] + plan + assumptions + next }
 
     static func whereFilesAre(_ patch: String?) -> String {
         patch.map { "The files are in \(Phrase.shellQuoted($0))." } ?? "To write the plan as files, add --patch fix."
     }
 
+    private var labelWidth: Int { cluster.counts.unknown > 0 ? 8 : 6 }
+
     private func paragraph(_ text: String, _ style: StyledLine.Style = .plain) -> [StyledLine] {
         StyledLine.paragraph(text, style, width: width)
     }
 
-    private func labelled(_ label: StyledLine, _ text: String, indent: Int = EventTable.labelWidth) -> [StyledLine] {
-        StyledLine.paragraph(text, label: label, indent: indent, width: width)
+    private func labelled(_ label: String, _ style: StyledLine.Style, _ text: String?, indent: Int? = nil)
+        -> [StyledLine]
+    {
+        let margin = max(indent ?? labelWidth, label.count + 1)
+        return text.map { StyledLine.paragraph($0, label: StyledLine(label, style), indent: margin, width: width) }
+            ?? []
     }
 
     private var missingEvidence: [StyledLine] {
         (cluster.missing ?? []).flatMap { gap in
             let text = "Unknown: \(gap.text).\(gap.command == nil ? "" : " To find out:")"
             // A command is never wrapped, so that it can be copied.
-            let command = gap.command.map { [StyledLine("  \($0)")] } ?? []
-            return labelled(StyledLine("*", .unknown), text, indent: 2) + command
+            return labelled("*", .unknown, text, indent: 2) + (gap.command.map { [StyledLine("  \($0)")] } ?? [])
         }
     }
 
     private var counts: StyledLine {
         let counts = cluster.statusCounts.map { status, count in
-            StyledLine("\(count) \(status.rawValue.uppercased())", count > 0 ? status.style : .plain)
+            StyledLine("\(count) \(status.label)", count > 0 ? status.style : .plain)
         }
         let accepted = cluster.counts.accepted.map { ", \($0) accepted" } ?? ""
         return counts.dropFirst().reduce(counts[0]) { $0 + StyledLine(", ") + $1 }
             + StyledLine("\(accepted). \(cluster.sizeNote)")
     }
 
-    private var notes: [StyledLine] {
-        (cluster.verdictNotes + [cluster.growthNote]).flatMap { note in
-            labelled(StyledLine(note.label, note.style), note.text)
-        } + cluster.sharedNotes.flatMap { labelled(StyledLine("NOTE", .muted), $0) }
+    /// One note for the events that only leave a fatal layout, one for each accepted risk, and one for the OK events.
+    private var otherEvents: [ClusterOverview.Note] {
+        // A kind of event that has several lines is named once, with its worst.
+        let worst = cluster.eventsByStatus.reduce(into: [Event]()) { found, event in
+            if !found.contains(where: { $0.id == event.id }) { found.append(event) }
+        }
+        let drifting = worst.filter { $0.onlyDrifts == true && $0.accepted == nil }
+        let location = drifting.contains { $0.drift?.loss == "lose-worker" } ? cluster.workerNoun : "zone"
+        let drift = "\(drifting.map(\.id).joined(separator: ", ")): afterwards, the loss of a \(location) can be fatal"
+        var notes: [ClusterOverview.Note] = drifting.isEmpty ? [] : [.init(status: .warn, text: drift)]
+        for event in worst {
+            guard let reason = event.accepted else { continue }
+            let text = "\(event.id) \(event.downtimeText); \(ClusterOverview.acceptance(reason))"
+            notes.append(.init(status: event.status, text: text, isAccepted: true))
+        }
+        let fine = worst.filter { $0.status == .ok }.map { "\($0.id) \($0.downtimeText)" }
+        return notes + (fine.isEmpty ? [] : [.init(status: .ok, text: fine.joined(separator: ", "))])
+    }
+
+    private var capacity: ClusterOverview.Note {
+        guard let growth = cluster.growth, growth.status == .ok else { return cluster.growthNote }
+        return .init(status: .ok, text: "capacity: \(growth.what), \(growth.distance)")
     }
 
     private var forecasts: [StyledLine] {
-        let year = cluster.yearNote.map { labelled(StyledLine("YEAR", .strong), "\($0) More: rehearse availability") }
-        let objective = cluster.slo.map { labelled(StyledLine("SLO", $0.status.style), $0.sentence) }
-        let clients = cluster.applicationNote.map { labelled(StyledLine("APP", .strong), $0) }
-        let problems = cluster.problemNote.map { labelled(StyledLine("CHECK", .warning), $0) }
-        let load = cluster.loadNotes.flatMap { labelled(StyledLine("LOAD", .strong), $0) }
-        let cache = cluster.cache.map { labelled(StyledLine("CACHE", .strong), $0) }
-        return [problems, cache, load, year, objective, clients].flatMap { $0 ?? [] }
+        let year = cluster.year.map {
+            "\(YearFormat.time(minutes: $0.downtimeMinutes)) of downtime (\(YearFormat.availability($0.availability)) "
+                + "available). More: rehearse availability"
+        }
+        let slow = cluster.applications.filter { $0.cure != nil }
+        let clients = "slow: \(ClusterOverview.times(of: slow)). Cures: rehearse clients"
+        let problems = cluster.problems.map {
+            "\(Phrase.count($0.count, "problem")) in the input. More: rehearse check"
+        }
+        return [
+            labelled("YEAR", .strong, year), cluster.slo.map { labelled("SLO", $0.status.style, $0.sentence) } ?? [],
+            labelled("CACHE", .strong, cluster.cache), labelled("APP", .warning, slow.isEmpty ? nil : clients),
+            labelled("CHECK", .warning, problems),
+        ].flatMap(\.self)
     }
 
-    private var fixes: [StyledLine] {
-        let notes = cluster.planNotes.flatMap { paragraph($0) }
+    private var plan: [StyledLine] {
+        guard let plan = cluster.plan else { return [] }
+        let outcome = plan.outcome(yearBefore: cluster.year, hasSteps: !cluster.fixes.isEmpty)
+        let steps = cluster.fixes.flatMap { labelled("[\($0.id)]", .good, cluster.line(for: $0), indent: 4) }
+        let rollout = plan.rolloutDowntimeSeconds ?? .infinity > 2 ? plan.rollout : nil
+        let remarks = (plan.cautions ?? []) + plan.leftovers + [rollout].compactMap(\.self) + plan.notes
+        return labelled("PLAN", .strong, outcome, indent: 0) + steps + remarks.flatMap { paragraph($0) }
+    }
+
+    private var assumptions: [StyledLine] {
+        guard let assumed = cluster.assumed, !assumed.isEmpty else { return [] }
+        return paragraph("Assumed: \(assumed.map(\.text).joined(separator: "; ")).", .muted)
+    }
+
+    private var next: [StyledLine] {
+        let details = "For details, add -o wide or --report FILE.html."
+        guard let gate = cluster.keepGreen else {
+            return paragraph(cluster.fixes.isEmpty ? details : "\(Self.whereFilesAre(patch)) \(details)")
+        }
         // A command is never wrapped, so that it can be copied.
-        let green = paragraph("There is nothing left to fix. To catch regressions, run this in CI:", .good)
-        let gate = cluster.keepGreen.map { green + [StyledLine("  \($0)")] } ?? []
-        guard !cluster.fixes.isEmpty else { return notes + gate }
-        let steps = cluster.fixes.flatMap { fix in
-            labelled(
-                StyledLine("[\(fix.id)]", .good), fix.sentences(downtimes: cluster.downtimes(after: fix)), indent: 4)
-        }
-        let hasFigures = cluster.fixes.contains { cluster.downtimes(after: $0) != nil }
-        let note = hasFigures ? " (\"Afterwards\" is the median downtime once all steps are applied)" : ""
-        let skip = cluster.plan == nil ? "" : " To leave a step out, add --skip ID."
-        return [StyledLine("PLAN", .strong) + StyledLine(note, .muted)] + steps
-            + notes
-            + paragraph(Self.whereFilesAre(patch) + skip)
-    }
-
-    private var basis: [StyledLine] {
-        let assumptions = cluster.assumptionNote.map { note in
-            paragraph(note.text) + (note.command.map { [StyledLine("To check the live servers: \($0)")] } ?? [])
-        }
-        let method = "\(cluster.methodNote) For a page to send, add --report FILE.html; for every number, -o json"
-        return (assumptions ?? []) + paragraph(method, .muted)
+        return paragraph("The servers have nothing left to fix. To catch regressions, run this in CI:", .good)
+            + [StyledLine("  \(gate)")]
     }
 }

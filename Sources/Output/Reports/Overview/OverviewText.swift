@@ -24,9 +24,10 @@ package struct OverviewText {
     private var several: [StyledLine] {
         let clusters = result.clusters
         let longest = clusters.map(\.name.count).max() ?? 0
+        let margin = 2 + (clusters.map(\.status.label.count).max() ?? 0)
         let rows = clusters.sorted { $0.counts.down > $1.counts.down }.map { cluster in
             let label = cluster.status.label
-            return StyledLine(label, cluster.status.style) + .blanks(EventTable.labelWidth - label.count)
+            return StyledLine(label, cluster.status.style) + .blanks(margin - label.count)
                 + StyledLine(cluster.name, .strong) + .blanks(longest - cluster.name.count)
                 + StyledLine("  \(cluster.counts.down) DOWN, \(cluster.counts.warn) WARN  \(cluster.headline)")
         }
@@ -35,15 +36,15 @@ package struct OverviewText {
         return [StyledLine("\(clusters.count) clusters: \(count) with DOWN. \(hint)")] + rows
     }
 
-    /// The conditions, their limits and their results. The word FAILED appears only here.
+    /// The conditions, their limits and their results.
     private var gate: [StyledLine] {
         guard let conditions = result.gate?.conditions, !conditions.isEmpty else { return [] }
         let failed = conditions.count { $0.verdict == .failed }
         let undecided = conditions.count { $0.verdict == .undecided }
         let total = Phrase.count(conditions.count, "condition")
         let summary =
-            (failed + undecided == 0 ? "\(conditions.count) of \(total) passed" : "\(failed) of \(total) failed")
-            + (undecided > 0 ? ", \(undecided) undecided" : "")
+            (failed + undecided == 0 ? "\(conditions.count) of \(total) met" : "\(failed) of \(total) not met")
+            + (undecided > 0 ? ", \(undecided) unknown" : "")
         return [StyledLine(), StyledLine("GATE", .strong)] + conditions.flatMap(lines) + [
             StyledLine(summary, .strong)
         ]
@@ -56,7 +57,7 @@ package struct OverviewText {
             commands.append(command)
         }
         let line =
-            StyledLine(condition.verdict.rawValue, condition.verdict.status.style)
+            StyledLine(condition.status.label, condition.status.style)
             + StyledLine("  \(columns.joined(separator: "  "))   allowed: \(condition.allowed)")
         let remarks = commands.map { "to decide: \($0)" } + condition.slowRunLines
         return [line] + remarks.map { StyledLine("  \($0)") }
@@ -81,6 +82,11 @@ extension ClusterOverview {
 }
 
 extension OverviewResult.Condition {
+    /// In the words of the events: a condition that is missed although writes resume is a WARN.
+    var status: ClusterOverview.Status {
+        verdict == .failed && [nil, "tooSlow", "hangs"].contains(harm) ? .warn : verdict.status
+    }
+
     /// The runs that exceed the limit, and the command that replays the slowest.
     var slowRunLines: [String] {
         guard let slowRuns, let slowest = slowRuns.first else { return [] }

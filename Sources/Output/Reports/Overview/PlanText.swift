@@ -10,19 +10,25 @@ extension PlanSummary {
         let result = meetsGoal ? aim : "\(Phrase.count(left.count, "point")) \(left.count == 1 ? "is" : "are") left"
         guard let before = yearBefore, let year else { return "After this plan, \(result)." }
         return "After this plan, \(result). Downtime a year: \(YearFormat.time(minutes: before.downtimeMinutes)) "
-            + "before, \(YearFormat.time(minutes: year.downtimeMinutes)) after "
-            + "(\(YearFormat.availability(year.availability)) available)."
+            + "before, \(YearFormat.time(minutes: year.downtimeMinutes)) after."
+    }
+
+    /// The points that are left. Those with the same reason share a paragraph.
+    var leftovers: [String] {
+        left.indices.compactMap { index in
+            let first = left[index]
+            func isAlike(_ other: Leftover) -> Bool { other.reason == first.reason && other.status == first.status }
+            guard !left[..<index].contains(where: isAlike) else { return nil }
+            let ids = left.filter(isAlike).map(\.id)
+            let isAcceptable = !["availability", "capacity"].contains(first.id)
+            let acceptance = isAcceptable ? " To accept the risk: --accept \(ids.count > 1 ? "ID" : first.id)" : ""
+            let subject = ids.count > 1 ? "\(ids.joined(separator: ", ")); for example, " : ""
+            return "Left (\(first.status.label)): \(subject)\(first.finding). \(first.reason)\(acceptance)"
+        }
     }
 
     /// The lines after the steps and the outcome.
     var remarks: [String] {
-        let leftovers = left.enumerated().map { index, point in
-            let isRepeated = index > 0 && left[index - 1].reason == point.reason
-            let acceptance =
-                ["availability", "capacity"].contains(point.id) ? "" : " To accept the risk: --accept \(point.id)"
-            let reason = isRepeated ? ", for the same reason." : ". \(point.reason)"
-            return "Left (\(point.status.label)): \(point.finding)\(reason)\(acceptance)"
-        }
         let further = safer.map { "Safer (--with \($0.key)): \($0.title). \($0.effect)" }
         let choices = offers.map { "Optional (--with \($0.key)): \($0.effect)" }
         return leftovers + [withoutNewWorkers, rollout, further].compactMap(\.self) + choices + notes
@@ -37,16 +43,11 @@ extension ClusterOverview {
         return [plan.outcome(yearBefore: year, hasSteps: !fixes.isEmpty)].compactMap(\.self) + cautions + plan.remarks
     }
 
-    /// The median downtime after the whole plan, for the events with which a step helps most; nil if there is none.
-    func downtimes(after fix: Fix) -> String? {
-        var groups: [(time: String, ids: [String])] = []
-        for event in events where event.fix?.step == fix.id && !groups.contains(where: { $0.ids.contains(event.id) }) {
-            guard let time = event.fix?.downtime.p50.map({ Event.time($0) }) else { continue }
-            if !groups.contains(where: { $0.time == time }) { groups.append((time, [])) }
-            for index in groups.indices where groups[index].time == time { groups[index].ids.append(event.id) }
-        }
-        let figures = groups.map { "\($0.time) for \(Phrase.list($0.ids))" }
-        return figures.isEmpty ? nil : "Afterwards: \(figures.joined(separator: "; "))."
+    /// A step with its saving, or else with the events that it cures.
+    func line(for fix: Fix) -> String {
+        let cured = events.first { $0.fix?.step == fix.id }.map { "Cures \($0.id)." }
+        let parts = ["\(fix.heading).", fix.saving ?? cured, fix.price.map { "Trade-off: \($0)." }]
+        return parts.compactMap(\.self).joined(separator: " ")
     }
 
     /// For results of earlier releases, which have no plan: the events that stop writes and that no fix helps with.
@@ -58,24 +59,17 @@ extension ClusterOverview {
 
 extension ClusterOverview.Fix {
     /// The change, its benefit, its trade-off and its condition.
-    var sentences: String { sentences(downtimes: nil) }
-
-    /// - Parameter downtimes: a sentence on the events that it cures, which follows its benefit.
-    func sentences(downtimes: String?) -> String {
-        var all = notes
-        if let downtimes { all.insert(downtimes, at: benefit == nil ? 0 : 1) }
-        return (["\(heading)."] + all).joined(separator: " ")
-    }
+    var sentences: String { (["\(heading)."] + notes).joined(separator: " ") }
 
     var heading: String { key.map { "\($0): \(title)" } ?? title }
 
     var notes: [String] { [benefit, saving, price.map { "Trade-off: \($0)." }, condition].compactMap(\.self) }
 
     /// A saving of less than a second is not worth a sentence.
-    private var saving: String? {
+    var saving: String? {
         guard let saves, saves.minutesPerYear >= 1.0 / 60 else { return nil }
         let others = saves.steps.filter { $0 != id }.map { "[\($0)]" }
         let lead = others.isEmpty ? "Saves" : "With \(Phrase.list(others)), this saves"
-        return "\(lead) \(YearFormat.time(minutes: saves.minutesPerYear)) of downtime a year."
+        return "\(lead) \(YearFormat.time(minutes: saves.minutesPerYear)) a year."
     }
 }

@@ -39,7 +39,7 @@ package struct StyledLine: Equatable, Sendable {
 
 extension ClusterOverview.Status {
     /// The word at the start of a line.
-    var label: String { self == .unknown ? "?" : rawValue.uppercased() }
+    var label: String { rawValue.uppercased() }
 
     var meaning: String {
         switch self {

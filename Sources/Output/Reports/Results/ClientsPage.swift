@@ -59,7 +59,8 @@ struct ClientsPage {
         return StudyFrame(result.header, result.study, result.advice, result.provenance).report(
             "clients", question: "How soon can each client library write to every slot again?",
             subject: "\(faults.count == 1 ? "Fault" : "Faults"): \(names). Clients of",
-            sections: faults.map { section($0, isOnly: faults.count == 1) } + (room == .narrow ? [] : [presets]))
+            sections: faults.map { section($0, isOnly: faults.count == 1) } + cures + (room == .narrow ? [] : [presets])
+        )
     }
 
     /// On a screen the Service has its own row only if it makes a difference.
@@ -115,6 +116,11 @@ struct ClientsPage {
         return times + ["\(back.unended) of \(back.count)"]
     }
 
+    private var cures: [Report.Section] {
+        let items = result.clients.filter { $0.access == .addresses }.compactMap { $0.cure?.sentence(for: $0.client) }
+        return items.isEmpty ? [] : [Report.Section("Cures for the slow clients", [.list(items)])]
+    }
+
     private var presets: Report.Section {
         var rows: [[String]] = []
         for client in result.clients where !rows.contains(where: { $0[0] == client.client }) {
@@ -141,5 +147,12 @@ extension ClientsResult {
     /// Presets that were not validated with the real library; older results lack this field.
     var unmeasuredClients: Set<String> {
         Set(clients.filter { $0.measured != nil && $0.measured?.value == nil }.map(\.client))
+    }
+}
+
+extension ClientCure {
+    func sentence(for slowClient: String) -> String {
+        let forecast = back.map { " It then writes again after \(ClusterOverview.Event.time($0.p50))." } ?? ""
+        return "\(slowClient): \(advice).\(forecast)"
     }
 }
