@@ -1,4 +1,3 @@
-import RedisClient
 import Recording
 import RedisCluster
 import Replay
@@ -102,7 +101,8 @@ struct RecordedServer {
         return names.map { name in
             guard let server = found[name] else { return RecordedServer(name: name.shortText, worker: "?") }
             let (host, port) = (server.address.ip, server.address.port)
-            let address = isOnePort && found.count > 1 ? host : ServerAddress(host: host, port: port).description
+            let withPort = host.contains(":") ? "[\(host)]:\(port)" : "\(host):\(port)"
+            let address = isOnePort && found.count > 1 ? host : withPort
             return RecordedServer(name: server.pod ?? address, worker: server.worker ?? host)
         }
     }
