@@ -47,11 +47,11 @@ import Testing
     private func expectAgreement(_ model: SystemModel, _ name: String) throws {
         let state = ClusterState(model)
         for fault in state.faults(of: .loseWorker) {
-            let simulated = try #require(effort.settledOutcomes(model, StandardFaults(model).crash(fault.placeName)))
+            let simulated = try #require(effort.settledOutcomes(model, StandardFaults(model).crash(fault.domainName)))
             let harm = state.likeliestHarm(of: fault)
             #expect(
                 simulated.allSatisfy { $0.recovered == (harm == nil) },
-                "\(fault.placeName) of \(name): the rule says \(harm as Any), \(simulated.map(\.recovered))")
+                "\(fault.domainName) of \(name): the rule says \(harm as Any), \(simulated.map(\.recovered))")
         }
     }
 

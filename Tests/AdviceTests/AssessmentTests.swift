@@ -57,7 +57,7 @@ struct AssessmentTests {
     func classes() throws {
         let results = try Assessment(try Self.threeHosts(), runs: 6).results(of: .loseWorker)
         #expect(results.count == 1 && results[0].verdict.isSurvival)
-        #expect(results[0].trials.map(\.fault.placeName) == ["a", "b", "c", "a", "b", "c"])
+        #expect(results[0].trials.map(\.fault.domainName) == ["a", "b", "c", "a", "b", "c"])
     }
 
     @Test("A master whose replica can't take over is not hidden among the others")

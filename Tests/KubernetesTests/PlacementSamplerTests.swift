@@ -4,7 +4,7 @@ import Testing
 
 @Suite("Placements drawn one at a time")
 struct PlacementSamplerTests {
-    private func draw(_ drawing: inout PlacementSampler, _ index: UInt64) -> PlacementStudy.Trial {
+    private func draw(_ drawing: inout PlacementSampler, _ index: UInt64) -> PlacementStudy.Draw {
         var choice = RandomStream(seed: 3, runNumber: index, purpose: .scheduler, entity: 0)
         var binding = RandomStream(seed: 3, runNumber: index, purpose: .volumeBinding, entity: 0)
         return drawing.draw(choice: &choice, binding: &binding)

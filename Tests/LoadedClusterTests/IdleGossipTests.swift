@@ -53,7 +53,7 @@ struct IdleGossipTests {
     }
 
     private struct Sample {
-        let trials: [Trial]
+        let trials: [FaultRun]
         let events: Int
 
         init(_ kind: FaultKind, _ model: SystemModel, skips: Bool) throws {

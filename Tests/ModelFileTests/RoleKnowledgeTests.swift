@@ -60,7 +60,7 @@ struct RoleKnowledgeTests {
     /// Each worker has two pods, which may be two masters of three, or a master with its only replica.
     @Test func decideWhetherAMachineMayBeLost() throws {
         let state = ClusterState(try model().read().model)
-        #expect(state.faults(of: .loseWorker).map(\.placeName) == ["w1", "w2", "w3"])
+        #expect(state.faults(of: .loseWorker).map(\.domainName) == ["w1", "w2", "w3"])
         #expect(state.faults(of: .loseWorker).allSatisfy { state.risk(of: $0) == (true, true) })
         #expect(state.verdict(of: .loseWorker).needs.contains(.roles))
     }

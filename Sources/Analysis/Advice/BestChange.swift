@@ -13,10 +13,10 @@ package struct BestChange: Sendable {
     /// The command that gives details, such as trade-offs; nil if the output already has them.
     package let command: String?
     /// Set if the change was simulated on the question's own scenario.
-    package var trial: Trial?
+    package var trial: Example?
 
     /// The scenario with the change applied: the run with the median downtime.
-    package struct Trial: Sendable {
+    package struct Example: Sendable {
         package let model: SystemModel
         package let scenario: Scenario
         /// The servers' names, if the change renumbers them.

@@ -18,7 +18,7 @@ package struct WorkerLosses: Sendable {
         /// Nil if it was not simulated.
         package let result: FaultResult?
 
-        package var name: String { fault.placeName }
+        package var name: String { fault.domainName }
         /// Writes are likelier to stay down than to resume.
         package var isFatal: Bool { survived.value < 0.5 }
     }

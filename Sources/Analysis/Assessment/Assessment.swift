@@ -15,9 +15,9 @@ package import SystemModel
 package final class Assessment: Sendable {
     package let state: ClusterState
     package let effort: Effort
-    private let ownStore: TrialStore
+    private let ownStore: RunStore
     /// The stores of other models, for the faults on which the difference has no effect.
-    private let sharedStores: [FaultKind: TrialStore]
+    private let sharedStores: [FaultKind: RunStore]
     private let knownClasses = Memo<FaultKind, [FaultClass]>()
     private let knownOverload = Once<Overload?>()
     let knownCeiling = Once<WorkloadCeiling?>()
@@ -28,7 +28,7 @@ package final class Assessment: Sendable {
     package init(_ state: ClusterState, _ effort: Effort, sharingRunsWith others: [FaultKind: Assessment] = [:]) {
         self.state = state
         self.effort = effort
-        ownStore = TrialStore(state.model, effort)
+        ownStore = RunStore(state.model, effort)
         sharedStores = Dictionary(uniqueKeysWithValues: others.map { ($0, $1.store(of: $0)) })
     }
 
@@ -45,21 +45,23 @@ package final class Assessment: Sendable {
         return Assessment(state, effort, sharingRunsWith: others)
     }
 
-    func store(of kind: FaultKind) -> TrialStore { sharedStores[kind] ?? ownStore }
+    func store(of kind: FaultKind) -> RunStore { sharedStores[kind] ?? ownStore }
 
-    private func known(_ faults: FaultClass) -> [Trial] { store(of: faults.simulated[0].kind).known(faults.simulated) }
+    private func known(_ faults: FaultClass) -> [FaultRun] {
+        store(of: faults.simulated[0].kind).known(faults.simulated)
+    }
 
     /// The downtime that an event may take unless a gate sets another limit, ns.
     package func defaultLimit(of kind: FaultKind) -> Double { kind.defaultLimit(in: model) }
 
     func classes(of kind: FaultKind) -> [FaultClass] { knownClasses.value(for: kind) { state.classes(of: kind) } }
 
-    func trials(of faults: FaultClass, count: Int) throws(Interrupted) -> [Trial] {
+    func trials(of faults: FaultClass, count: Int) throws(Interrupted) -> [FaultRun] {
         try store(of: faults.simulated[0].kind).trials(of: faults.simulated, count: count)
     }
 
     /// The first runs of one fault.
-    package func trials(of fault: Fault, count: Int) throws(Interrupted) -> [Trial] {
+    package func trials(of fault: Fault, count: Int) throws(Interrupted) -> [FaultRun] {
         try store(of: fault.kind).trials(of: [fault], count: count)
     }
 
@@ -113,7 +115,7 @@ package final class Assessment: Sendable {
         }
     }
 
-    private func sample(_ faults: FaultClass, of kind: FaultKind) throws(Interrupted) -> [Trial] {
+    private func sample(_ faults: FaultClass, of kind: FaultKind) throws(Interrupted) -> [FaultRun] {
         let size = SampleSize(model)
         let most = maxRuns(of: faults, wanted: effort.runCount)
         // A gate may have made more runs, and the screen should not contradict it.
@@ -126,14 +128,14 @@ package final class Assessment: Sendable {
     }
 
     /// The rules say that writes stop, whatever the random numbers are, and the runs agree.
-    private func isSettledFailure(_ faults: FaultClass, _ trials: [Trial]) -> Bool {
+    private func isSettledFailure(_ faults: FaultClass, _ trials: [FaultRun]) -> Bool {
         state.situations.isKnown && state.situations.all.count == 1 && trials.allSatisfy { !$0.downtime.isFinite }
             && faults.members.allSatisfy { state.likeliestHarm(of: $0) != nil }
     }
 
     /// The runs agree on the verdict and on the side of the limit, and the median is known to 0.5 s or 5 %. Of
     /// work with several handovers, only the downtime of the worst shard counts.
-    private func isPreciseEnough(_ trials: [Trial], _ kind: FaultKind) -> Bool {
+    private func isPreciseEnough(_ trials: [FaultRun], _ kind: FaultKind) -> Bool {
         let downtimes = trials.map(kind.sumsHandovers ? \.avoidableDowntime : \.downtime)
         guard Set(trials.map(\.harm)).count == 1, let downtime = Durations(downtimes) else { return false }
         let median = downtime.p50
@@ -159,7 +161,7 @@ package final class Assessment: Sendable {
     }
 
     /// Like `separate`, but an unknown dataset is also tried as full as it can be.
-    private func separateWithFullest(_ faults: FaultClass, _ trials: [Trial]) throws(Interrupted) -> [FaultResult] {
+    private func separateWithFullest(_ faults: FaultClass, _ trials: [FaultRun]) throws(Interrupted) -> [FaultResult] {
         var results = separate(faults, trials)
         guard overload == nil else { return results }
         for (index, result) in results.enumerated() where result.verdict.harm == nil {
@@ -175,8 +177,8 @@ package final class Assessment: Sendable {
 
     /// One result for a class, or several if its members turn out to differ, such as workers whose pods fit nowhere
     /// else and workers whose pods do.
-    func separate(_ faults: FaultClass, _ trials: [Trial]) -> [FaultResult] {
-        var groups: [(traits: [Bool], members: [Fault], trials: [Trial])] = []
+    func separate(_ faults: FaultClass, _ trials: [FaultRun]) -> [FaultResult] {
+        var groups: [(traits: [Bool], members: [Fault], trials: [FaultRun])] = []
         if faults.simulated.count == faults.members.count, trials.count >= faults.members.count {
             let byFault = Dictionary(grouping: trials, by: \.fault)
             for (member, simulated) in zip(faults.members, faults.simulated) {

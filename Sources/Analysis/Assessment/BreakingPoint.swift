@@ -11,7 +11,9 @@ package struct BreakingPoint: Sendable {
         /// The event is survived until the workload reaches a hard limit.
         case limit(LimitUse)
 
-        package init(_ trial: Trial) { self = trial.resyncFailure.map(Cause.resync) ?? .harm(trial.harm ?? .tooSlow) }
+        package init(_ trial: FaultRun) {
+            self = trial.resyncFailure.map(Cause.resync) ?? .harm(trial.harm ?? .tooSlow)
+        }
     }
 
     package let kind: FaultKind
@@ -138,7 +140,7 @@ private struct BreakingPointSearch {
         var (passed, cause): (Double, BreakingPoint.Cause?) = (range.lowerBound, nil)
         _ = try Bisection.first(in: range, within: size.isLarge ? 1.25 : ratio) { position throws(Interrupted) in
             if passesAtStart, position == range.lowerBound { return false }
-            let store = TrialStore(model(at: path(position)), effort, endsAtResyncLoop: true)
+            let store = RunStore(model(at: path(position)), effort, endsAtResyncLoop: true)
             guard let failure = test.failure(in: try store.trials(of: test.faults, count: size.isLarge ? 1 : 2)) else {
                 passed = position
                 return false

@@ -59,7 +59,7 @@ package struct Drift: Sendable {
             let lastingFraction = Share(lasting, of: runs.count)
         else { return nil }
         (self.kind, reason, self.share, self.lasting) = (kind, commonest, share, lastingFraction)
-        place = Set(drifted.map(\.loss)).count == 1 ? drifted[0].loss.placeName : nil
+        place = Set(drifted.map(\.loss)).count == 1 ? drifted[0].loss.domainName : nil
     }
 }
 

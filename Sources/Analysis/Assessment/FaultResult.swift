@@ -10,15 +10,15 @@ package struct FaultResult: Sendable {
     package let faults: [Fault]
     package let verdict: Verdict
     /// Never empty.
-    package let trials: [Trial]
+    package let trials: [FaultRun]
     /// The time in which some slot refuses writes; for maintenance, summed over all its steps.
     package let downtime: Durations
     package let aftermath: Aftermath
     /// The worst run with as much data as fits, if the size is unknown and such a run changes the verdict.
-    package internal(set) var failureIfFull: Trial?
+    package internal(set) var failureIfFull: FaultRun?
 
     /// Nil without trials.
-    init?(_ faults: [Fault], _ verdict: Verdict, _ trials: [Trial]) {
+    init?(_ faults: [Fault], _ verdict: Verdict, _ trials: [FaultRun]) {
         guard let downtime = Durations(trials.map(\.downtime)),
             let aftermath = Aftermath(
                 trials.map(\.outcome), hasRecovered: trials.map(\.isRecovered), isFinal: trials.map(\.isFinal))
@@ -63,7 +63,7 @@ extension Outcome.Obstacle {
     }
 }
 
-extension [Trial] {
+extension [FaultRun] {
     /// The most serious harm in any run.
     package var harm: Harm? {
         let found = Set(compactMap(\.harm))

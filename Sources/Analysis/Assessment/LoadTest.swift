@@ -6,10 +6,10 @@ package import SystemModel
 struct LoadTest {
     /// The faults of those runs. The other members of their class may fail for reasons of their own.
     let faults: [Fault]
-    private let fails: (Trial) -> Bool
+    private let fails: (FaultRun) -> Bool
 
     /// As the overview judges. An event that is too slow already can only get worse by doing harm.
-    init(_ trials: [Trial], defaultLimit limit: Double) {
+    init(_ trials: [FaultRun], defaultLimit limit: Double) {
         let longest = trials.map(\.avoidableDowntime).max() ?? 0
         // A run near the limit may exceed it by chance.
         let allowed = longest <= limit ? max(limit, 1.25 * longest) : .infinity
@@ -18,21 +18,21 @@ struct LoadTest {
     }
 
     /// As a gate judges that these runs have passed.
-    init(_ trials: [Trial], gateLimit limit: Double) {
+    init(_ trials: [FaultRun], gateLimit limit: Double) {
         let allowed = trials.map(\.downtime).reduce(limit, max)
         self.init(trials) { $0.harm != nil || $0.downtime > allowed }
     }
 
     /// For an event whose resyncs fail today. With less data it may have other problems, which don't count here.
-    init(resyncsOf trials: [Trial]) { self.init(trials) { $0.resyncFailure != nil } }
+    init(resyncsOf trials: [FaultRun]) { self.init(trials) { $0.resyncFailure != nil } }
 
-    private init(_ trials: [Trial], fails: @escaping (Trial) -> Bool) {
+    private init(_ trials: [FaultRun], fails: @escaping (FaultRun) -> Bool) {
         faults = trials.reduce(into: []) { if !$0.contains($1.fault) { $0.append($1.fault) } }
         self.fails = fails
     }
 
     /// A run that does harm, or else one that is too slow; nil if all pass.
-    func failure(in trials: [Trial]) -> Trial? {
+    func failure(in trials: [FaultRun]) -> FaultRun? {
         let failed = trials.filter { faults.contains($0.fault) && fails($0) }
         return failed.first { $0.harm != nil } ?? failed.first
     }
@@ -40,7 +40,7 @@ struct LoadTest {
 
 extension Assessment {
     /// A run that fails with as much data as fits; nil if there is none, or if the size is known or has no bound.
-    func failureIfFull(_ faults: FaultClass, _ test: LoadTest, runs: Int) throws(Interrupted) -> Trial? {
+    func failureIfFull(_ faults: FaultClass, _ test: LoadTest, runs: Int) throws(Interrupted) -> FaultRun? {
         guard let fullest = store(of: faults.simulated[0].kind).fullest else { return nil }
         for count in [1, runs] {
             if let failure = test.failure(in: try fullest.trials(of: faults.simulated, count: count)) { return failure }

@@ -12,7 +12,7 @@ package struct RequirementResult: Sendable {
     package let worst: FaultResult?
 
     /// The runs of that result that recover, but only after the limit.
-    package var slowRuns: [Trial] { worst?.trials.filter { $0.downtime > limit && $0.downtime.isFinite } ?? [] }
+    package var slowRuns: [FaultRun] { worst?.trials.filter { $0.downtime > limit && $0.downtime.isFinite } ?? [] }
 }
 
 extension Assessment {
@@ -59,13 +59,13 @@ extension Assessment {
     /// - Parameter isThorough: false if the gate can't pass anyway, and the runs can only show that it fails.
     private func sample(
         _ faults: FaultClass, limit: Double, isThorough: Bool, maxRuns: Int
-    ) throws(Interrupted) -> ([Trial], SimulatedResult) {
+    ) throws(Interrupted) -> ([FaultRun], SimulatedResult) {
         let size = SampleSize(model)
         let least = max(effort.isFixed ? effort.runCount : 0, faults.simulated.count)
         let allSteps =
             size.isLarge ? [8, 100, Self.runsForDecision, 600] : [24, Self.runsForDecision, 600, 1200, 2400, 4800]
         let steps = allSteps.filter { $0 <= max(maxRuns, Self.runsForDecision) }
-        var found: [Trial] = []
+        var found: [FaultRun] = []
         for count in isThorough ? steps : [min(steps[0], effort.runCount)] {
             found = try trials(of: faults, count: max(count, isThorough ? least : 1))
             if let harm = found.harm { return (found, .failed(harm)) }

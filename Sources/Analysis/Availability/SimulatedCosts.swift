@@ -60,7 +60,7 @@ package final class SimulatedCosts: EventCosts {
 
     // MARK: With today's placement
 
-    private func trials(of kind: FaultKind) throws(Interrupted) -> [Trial] {
+    private func trials(of kind: FaultKind) throws(Interrupted) -> [FaultRun] {
         try assessment.results(of: kind, runs: runs.today(kind)).flatMap(\.trials)
     }
 
@@ -86,15 +86,15 @@ package final class SimulatedCosts: EventCosts {
     }
 
     /// If no worker's loss is survived today, a master that hangs shows how long a failover takes.
-    private func survivedLosses() throws(Interrupted) -> [Trial] {
+    private func survivedLosses() throws(Interrupted) -> [FaultRun] {
         let losses = failovers(try trials(of: .loseWorker))
         return losses.count >= runs.today(.loseWorker) ? losses : survivable(try trials(of: .freeze))
     }
 
-    private func failovers(_ trials: [Trial]) -> [Trial] { survivable(trials).filter { $0.downtime > 0 } }
+    private func failovers(_ trials: [FaultRun]) -> [FaultRun] { survivable(trials).filter { $0.downtime > 0 } }
 
     /// The year applies the protocol's rules itself, so it only needs the runs in which they allow a failover.
-    private func survivable(_ trials: [Trial]) -> [Trial] {
+    private func survivable(_ trials: [FaultRun]) -> [FaultRun] {
         trials.filter { assessment.state.harm(of: $0.fault, in: $0.situations.first) == nil }
     }
 
@@ -133,7 +133,7 @@ package final class SimulatedCosts: EventCosts {
     }
 
     /// The fraction of a worker's masters that another server replaced.
-    private static func promotions(in trials: [Trial], from worker: String, alongside: Bool) -> Double {
+    private static func promotions(in trials: [FaultRun], from worker: String, alongside: Bool) -> Double {
         var (stopped, replaced) = (0, 0)
         for (first, last) in trials.map(\.situations) {
             for (shard, after) in zip(first.shards, last?.shards ?? []) where first.workers[shard[0]] == worker {
@@ -162,7 +162,7 @@ extension SystemModel {
 extension EventCost {
     /// Without any run, the event is assumed not to end by itself. One that hangs counts as damage, because the rest of
     /// its downtime is unknown.
-    fileprivate init(_ trials: [Trial]) {
+    fileprivate init(_ trials: [FaultRun]) {
         self.init(
             downtimes: trials.isEmpty ? [.infinity] : trials.map { $0.downtime / 1e9 },
             promotion: Double(trials.count(where: \.outcome.promoted)) / Double(max(1, trials.count)))

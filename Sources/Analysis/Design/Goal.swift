@@ -50,8 +50,8 @@ package struct Goal: Sendable {
 
     private func losses(
         of design: ClusterDesign
-    ) -> [(kind: FaultKind, place: RoleRules.Place, safety: RoleRules.Safety)] {
-        let all: [(kind: FaultKind, place: RoleRules.Place, safety: RoleRules.Safety)] = [
+    ) -> [(kind: FaultKind, place: RoleRules.DomainKind, safety: RoleRules.Safety)] {
+        let all: [(kind: FaultKind, place: RoleRules.DomainKind, safety: RoleRules.Safety)] = [
             (.loseZone, .zone, design.zoneSafety), (.loseWorker, .worker, design.workerSafety),
         ]
         return all.filter { loss in events.contains { $0.kind == loss.kind } }

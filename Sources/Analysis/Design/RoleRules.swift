@@ -2,7 +2,7 @@ import SystemModel
 
 /// Whether a layout survives the loss of a worker or a zone, with every assignment of roles that failovers can leave.
 package struct RoleRules {
-    package enum Place: String, Sendable { case worker, zone }
+    package enum DomainKind: String, Sendable { case worker, zone }
 
     package enum Safety: Sendable, Equatable {
         /// No assignment of roles makes a loss fatal.
@@ -26,7 +26,7 @@ package struct RoleRules {
 
     package init(_ layout: ClusterLayout) { (self.layout, planned, seats) = (layout, layout.situation, layout.seats) }
 
-    package func safety(losing place: Place) -> Safety {
+    package func safety(losing place: DomainKind) -> Safety {
         let placeOfSeat = place == .worker ? seats : seats.map(layout.zone(ofWorker:))
         let places = Set(placeOfSeat).sorted()
         func losses(_ situation: Situation) -> [Situation.Loss] {

@@ -55,7 +55,7 @@ package enum Fault: Sendable, Hashable {
     }
 
     /// The worker's name, or a domain's kind and name, such as "zone a"; empty if it does not hit workers by name.
-    package var placeName: String {
+    package var domainName: String {
         if case .loseDomain(let domain) = self { return domain.displayName }
         return workers?.first ?? ""
     }

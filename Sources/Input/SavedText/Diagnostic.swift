@@ -3,12 +3,12 @@
 /// It gives the location, the input, the reason and the correction. It has the format that compilers use, so that
 /// editors can jump to it: `file:line:column: what: why; write instead`.
 package struct Diagnostic: Error, Sendable, Equatable, CustomStringConvertible {
-    package var place: Place
+    package var place: InputLocation
     package var what: String
     package var why: String
     package var instead: String
 
-    package init(at place: Place, _ what: String, _ why: String, instead: String) {
+    package init(at place: InputLocation, _ what: String, _ why: String, instead: String) {
         self.place = place
         self.what = what
         self.why = why
@@ -19,7 +19,7 @@ package struct Diagnostic: Error, Sendable, Equatable, CustomStringConvertible {
 }
 
 /// The location of a piece of input.
-package enum Place: Sendable, Equatable, CustomStringConvertible {
+package enum InputLocation: Sendable, Equatable, CustomStringConvertible {
     /// A position in a file; line and column count from 1, columns in Unicode scalars.
     case file(String, line: Int, column: Int)
     /// A `--set` option, as the user wrote it after the flag.
@@ -28,7 +28,7 @@ package enum Place: Sendable, Equatable, CustomStringConvertible {
     case argument(option: String, text: String, column: Int)
 
     /// The start of a file or a directory, for messages about it as a whole.
-    package static func start(of path: String) -> Place { .file(path, line: 1, column: 1) }
+    package static func start(of path: String) -> InputLocation { .file(path, line: 1, column: 1) }
 
     package var description: String {
         switch self {
@@ -84,7 +84,7 @@ package final class DiagnosticLog {
     /// Further errors are only counted, so callers need not format them.
     package var isFull: Bool { errors.count >= Self.limit }
 
-    package func error(at place: Place, _ what: String, _ why: String, instead: String) {
+    package func error(at place: InputLocation, _ what: String, _ why: String, instead: String) {
         add(Diagnostic(at: place, what, why, instead: instead))
     }
 

@@ -35,7 +35,7 @@ enum TabbedText {
     }
 
     /// Whether a line and the one above it are indented with different characters.
-    private static func isMixed(_ text: EditedText, at place: Place) -> Bool {
+    private static func isMixed(_ text: EditedText, at place: InputLocation) -> Bool {
         guard case .file(_, let number, _) = place, number > 1 else { return false }
         let leads = text.lines.dropFirst(number - 2).prefix(2).map { $0.prefix { $0 == " " || $0 == "\t" } }
         return leads.count == 2 && leads.allSatisfy { !$0.isEmpty }
@@ -43,7 +43,7 @@ enum TabbedText {
     }
 
     /// The first place where the lists of values differ.
-    private static func difference(_ one: [YAMLNode], _ other: [YAMLNode]) -> Place? {
+    private static func difference(_ one: [YAMLNode], _ other: [YAMLNode]) -> InputLocation? {
         for (left, right) in zip(one, other) {
             if let place = difference(left, right) { return place }
         }
@@ -52,7 +52,7 @@ enum TabbedText {
         return longer[min(one.count, other.count)].place
     }
 
-    private static func difference(_ one: YAMLNode, _ other: YAMLNode) -> Place? {
+    private static func difference(_ one: YAMLNode, _ other: YAMLNode) -> InputLocation? {
         switch (one.content, other.content) {
         case (.scalar(let left, _), .scalar(let right, _)): return left == right ? nil : one.place
         case (.sequence(let left), .sequence(let right)): return difference(left, right)

@@ -13,20 +13,20 @@ package struct YAMLNode: Sendable {
 
     package struct Entry: Sendable {
         package var key: String
-        package var keyPlace: Place
+        package var keyPlace: InputLocation
         package var value: YAMLNode
 
-        package init(key: String, keyPlace: Place, value: YAMLNode) {
+        package init(key: String, keyPlace: InputLocation, value: YAMLNode) {
             (self.key, self.keyPlace, self.value) = (key, keyPlace, value)
         }
     }
 
     package var content: Content
-    package var place: Place
+    package var place: InputLocation
     /// For an object: warnings about lookalike characters and repeated keys in its text.
     package var remarks: [Diagnostic] = []
 
-    package init(content: Content, place: Place) { (self.content, self.place) = (content, place) }
+    package init(content: Content, place: InputLocation) { (self.content, self.place) = (content, place) }
 
     /// The text of a scalar; nil for a mapping, a sequence or null.
     package var text: String? {

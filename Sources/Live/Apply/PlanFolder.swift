@@ -40,7 +40,7 @@ struct PlanFolder {
     }
 
     private static func decode(_ bytes: [UInt8], file: String) throws(Diagnostic) -> RolloutPlan {
-        func damage(_ why: String, at place: Place = .start(of: file)) -> Diagnostic {
+        func damage(_ why: String, at place: InputLocation = .start(of: file)) -> Diagnostic {
             Diagnostic(at: place, "a damaged plan", why, instead: "write the folder again with --patch")
         }
         do { _ = try JSONValue(parsing: bytes[...]) } catch {

@@ -224,7 +224,7 @@ extension [Bool] {
     fileprivate var estimate: Estimate { Share(count(where: \.self), of: count)?.estimate ?? Estimate(exactly: 0) }
 }
 
-extension Trial {
+extension FaultRun {
     fileprivate var leavesPodPending: Bool { isRecovered && outcome.missing.contains(.pod) }
 }
 

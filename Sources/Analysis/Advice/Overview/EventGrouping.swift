@@ -109,6 +109,6 @@ extension ClusterState {
     /// The name of the worker, zone or master that a fault hits; nil if it names none.
     package func subject(of fault: Fault) -> String? {
         if case .master(_, let master) = fault { return master.map { servers[$0].id } }
-        return fault.workers == nil ? nil : fault.placeName
+        return fault.workers == nil ? nil : fault.domainName
     }
 }

@@ -84,7 +84,7 @@ package struct OverviewEvent: Sendable {
             }
         }
 
-        init(ifFull trial: Trial) { self = .ifFull(Problem(trial.harm ?? .tooSlow, downtime: trial.downtime)) }
+        init(ifFull trial: FaultRun) { self = .ifFull(Problem(trial.harm ?? .tooSlow, downtime: trial.downtime)) }
     }
 
     /// - Parameter explicitLimit: ns; nil for the default limit.

@@ -16,13 +16,13 @@ struct Grade {
     var severity = Severity.none
     var miss: Deficit?
     /// The way in which it is worse than the cluster today.
-    var harm: Deficit?
+    var regression: Deficit?
     /// A small regression that is acceptable, because the candidate ends a DOWN.
     var tradeOff: Deficit?
 
-    var deficit: Deficit? { miss ?? harm }
+    var deficit: Deficit? { miss ?? regression }
 
-    func isWorse(than other: Grade) -> Bool { missesMore(than: other) || harm != nil && other.harm == nil }
+    func isWorse(than other: Grade) -> Bool { missesMore(than: other) || regression != nil && other.regression == nil }
 
     /// If a limit can't be met, a plan still keeps the steps that bring the downtime much closer to it.
     func missesMore(than other: Grade) -> Bool {
@@ -94,17 +94,20 @@ struct Examiner {
     func grade(_ check: Check, of candidate: Candidate) throws(Interrupted) -> Grade {
         guard candidate.patched != nil else {
             let unreadable = Deficit.finding("the changed files can't be read")
-            return Grade(severity: .down, miss: check == .findings ? unreadable : nil, harm: unreadable)
+            return Grade(severity: .down, miss: check == .findings ? unreadable : nil, regression: unreadable)
         }
         switch check {
         case .event(let kind):
             let screened = try grade(kind, of: candidate, sample(kind))
-            guard screened.harm != nil, let runs = sample(kind).runs, runs < size.comparisons else { return screened }
+            guard screened.regression != nil, let runs = sample(kind).runs, runs < size.comparisons else {
+                return screened
+            }
             // One run can differ from today's by chance, and a candidate that does harm is never considered again.
             return try grade(kind, of: candidate, Candidate.Sample(kind: kind, runs: size.comparisons))
         case .year: return try gradeYear(of: candidate)
         case .findings:
-            return Grade(harm: candidate.newFindings.first { !baseline.newFindings.contains($0) }.map(Deficit.finding))
+            return Grade(
+                regression: candidate.newFindings.first { !baseline.newFindings.contains($0) }.map(Deficit.finding))
         }
     }
 
@@ -138,7 +141,7 @@ struct Examiner {
         }
         let grade = try grade(check, of: candidate)
         guard grade.isWorse(than: other) else { return nil }
-        return grade.missesMore(than: other) ? grade.miss : grade.harm
+        return grade.missesMore(than: other) ? grade.miss : grade.regression
     }
 
     private static func deficit(byRules severity: Severity, _ kind: FaultKind) -> Deficit {
@@ -160,12 +163,12 @@ struct Examiner {
             if ruled > grade.severity { (grade.severity, grade.miss) = (ruled, Self.deficit(byRules: ruled, kind)) }
         }
         guard candidate !== baseline, !events.isEmpty else { return grade }
-        grade.harm = try harm(kind, events, of: candidate, sample)
-        guard case .slower(_, let old, let new)? = grade.harm, new <= max(2 * old, events[0].limit),
+        grade.regression = try regression(kind, events, of: candidate, sample)
+        guard case .slower(_, let old, let new)? = grade.regression, new <= max(2 * old, events[0].limit),
             try endsDown(candidate)
         else { return grade }
         // The check of the year rules the candidate out if the trade does not pay.
-        (grade.tradeOff, grade.harm) = (grade.harm, nil)
+        (grade.tradeOff, grade.regression) = (grade.regression, nil)
         return grade
     }
 
@@ -194,7 +197,9 @@ struct Examiner {
         return result.worst?.failureIfFull.map { OverviewEvent.Problem(ifFull: $0) }
     }
 
-    private func harm(_ kind: FaultKind, _ events: [OverviewEvent], of candidate: Candidate, _ sample: Candidate.Sample)
+    private func regression(
+        _ kind: FaultKind, _ events: [OverviewEvent], of candidate: Candidate, _ sample: Candidate.Sample
+    )
         throws(Interrupted) -> Deficit?
     {
         let before = try baseline.events(sample)
@@ -228,7 +233,7 @@ struct Examiner {
             return nil
         }
         func fatal(_ state: ClusterState) -> [String] {
-            state.faults(of: kind).filter { state.likeliestHarm(of: $0) != nil }.map(\.placeName)
+            state.faults(of: kind).filter { state.likeliestHarm(of: $0) != nil }.map(\.domainName)
         }
         let (old, new) = (fatal(now), fatal(then))
         return new.count > old.count ? new.first { !old.contains($0) } : nil
@@ -250,7 +255,7 @@ struct Examiner {
             }
         }
         if candidate !== baseline, let before = try baseline.year?.forecast() {
-            grade.harm = year.regression(since: before)
+            grade.regression = year.regression(since: before)
         }
         return grade
     }

@@ -15,9 +15,9 @@ struct LeftoverCauses {
         }
         let unused = Proposal.Kind.allCases.filter { cures($0) && !result.candidate.recipe.kinds.contains($0) }
         if let offer, miss.kind.map(offer.events.contains) == true { return .moreWorkers(offer) }
-        if let (candidate, harm) = result.rejected {
+        if let (candidate, regression) = result.rejected {
             let more = unused.filter(candidate.recipe.kinds.contains)
-            if !more.isEmpty { return .harmful(more, harm) }
+            if !more.isEmpty { return .harmful(more, regression) }
         }
         let skipped = unused.filter(goal.skipped.contains)
         if !skipped.isEmpty { return .skipped(skipped) }
@@ -40,8 +40,8 @@ struct LeftoverCauses {
                 try examiner.deficit(in: $0.check, of: $0.candidate, worseThan: Grade())
             }
             guard deficits[0] == nil else { continue }
-            let harm = try examiner.grades(of: larger).compactMap(\.harm).first
-            return harm.map { .harmful([kind], $0) } ?? .optional(kind)
+            let regression = try examiner.grades(of: larger).compactMap(\.regression).first
+            return regression.map { .harmful([kind], $0) } ?? .optional(kind)
         }
         return nil
     }

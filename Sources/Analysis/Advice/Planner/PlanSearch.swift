@@ -18,7 +18,7 @@ struct PlanSearch {
         var candidate: Candidate
         var reasons: [Proposal.Kind: Deficit] = [:]
         /// A candidate that gets further, with the harm that rules it out.
-        var rejected: (candidate: Candidate, harm: Deficit)?
+        var rejected: (candidate: Candidate, regression: Deficit)?
     }
 
     private var goal: PlanGoal { examiner.goal }
@@ -61,7 +61,7 @@ struct PlanSearch {
                     continue
                 }
                 if try dependsOnLayout(deficit, candidate) { break }
-                if try examiner.grade(check, of: candidate).harm != nil { break }
+                if try examiner.grade(check, of: candidate).regression != nil { break }
                 hopeless.insert(check)
             }
         }
@@ -164,22 +164,22 @@ struct PlanSearch {
     private func bestCompromise(among tried: [Candidate]) throws(Interrupted) -> (Candidate, (Candidate, Deficit)?) {
         var board = Scoreboard(examiner)
         _ = try board.score(of: baseline)
-        let furthest = try board.best(of: [baseline] + tried, countingHarm: false)
+        let furthest = try board.best(of: [baseline] + tried, countingRegressions: false)
         let reach = try board.score(of: furthest)
-        guard let harm = reach.harms.first else { return (furthest, nil) }
-        let repaired = [try withoutHarm(furthest, &board), try withoutHarm(tried[0], &board)]
-        let best = try board.best(of: [baseline] + tried + repaired, countingHarm: true)
+        guard let regression = reach.regressions.first else { return (furthest, nil) }
+        let repaired = [try withoutRegressions(furthest, &board), try withoutRegressions(tried[0], &board)]
+        let best = try board.best(of: [baseline] + tried + repaired, countingRegressions: true)
         let getsFurther = try reach.misses < board.score(of: best).misses
-        return (best, getsFurther ? (furthest, harm) : nil)
+        return (best, getsFurther ? (furthest, regression) : nil)
     }
 
     /// Removes the steps that do harm, one at a time.
-    private func withoutHarm(_ start: Candidate, _ board: inout Scoreboard) throws(Interrupted) -> Candidate {
+    private func withoutRegressions(_ start: Candidate, _ board: inout Scoreboard) throws(Interrupted) -> Candidate {
         var candidate = start
-        while try !board.score(of: candidate).harms.isEmpty {
+        while try !board.score(of: candidate).regressions.isEmpty {
             let options = optionalSteps(of: candidate).map { pool[candidate.recipe.removing($0)] }
             guard !options.isEmpty else { return baseline }
-            candidate = try board.best(of: options, countingHarm: true)
+            candidate = try board.best(of: options, countingRegressions: true)
         }
         return candidate
     }

@@ -109,14 +109,14 @@ package final class Planner: Sendable {
         plan.inapplicable = Proposal.Kind.allCases.filter {
             goal.forced.subtracting(candidate.recipe.kinds).contains($0)
         }
-        if !goal.forced.isEmpty { plan.tradeOff = try harm(ofForcedStepsIn: candidate) }
+        if !goal.forced.isEmpty { plan.tradeOff = try regression(ofForcedStepsIn: candidate) }
         plan.offers = offers(besides: candidate, isGreen: plan.steps.isEmpty && plan.left.isEmpty)
         return plan
     }
 
-    private func harm(ofForcedStepsIn candidate: Candidate) throws(Interrupted) -> Deficit? {
+    private func regression(ofForcedStepsIn candidate: Candidate) throws(Interrupted) -> Deficit? {
         let examiner = Examiner(goal, baseline: pool[Recipe(kinds: [.connection])])
-        return try examiner.grades(of: candidate).lazy.compactMap { $0.harm ?? $0.tradeOff }.first
+        return try examiner.grades(of: candidate).lazy.compactMap { $0.regression ?? $0.tradeOff }.first
     }
 
     /// Changes that the goal does not need, and that the user may want.

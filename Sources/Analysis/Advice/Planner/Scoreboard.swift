@@ -8,14 +8,14 @@ struct Scoreboard {
     /// The grades of a candidate, counted.
     struct Score {
         /// In the order of the checks.
-        let harms: [Deficit]
+        let regressions: [Deficit]
         let misses: Misses
     }
 
     /// The number of checks that fail in each way. Each field outweighs all later ones.
     struct Misses: Comparable {
         /// Only counted when candidates are ranked.
-        var harms: Int = 0
+        var regressions: Int = 0
         /// An event that no change of roles can save counts one and a half times.
         let down: Double
         let warn: Int
@@ -23,8 +23,8 @@ struct Scoreboard {
         let ifFull: Int
 
         static func < (one: Self, other: Self) -> Bool {
-            (one.harms, one.down, one.warn, one.drifts, one.ifFull) < (
-                other.harms, other.down, other.warn, other.drifts, other.ifFull
+            (one.regressions, one.down, one.warn, one.drifts, one.ifFull) < (
+                other.regressions, other.down, other.warn, other.drifts, other.ifFull
             )
         }
     }
@@ -43,17 +43,18 @@ struct Scoreboard {
     /// The first of the candidates with the lowest score.
     ///
     /// - Parameter candidates: at least one.
-    mutating func best(of candidates: [Candidate], countingHarm: Bool) throws(Interrupted) -> Candidate {
+    mutating func best(of candidates: [Candidate], countingRegressions: Bool) throws(Interrupted) -> Candidate {
         while true {
             let ranks = candidates.map(scoreSoFar).map { score in
                 var rank = score.misses
-                if countingHarm { rank.harms = score.harms.count }
+                if countingRegressions { rank.regressions = score.regressions.count }
                 return rank
             }
             let lowest = ranks.min()
             let leaders = candidates.indices.filter { ranks[$0] == lowest }.map { candidates[$0] }
             // A check that others have failed is the likeliest to rule a candidate out.
-            let likelyFailures = (countingHarm ? checks { $0.harm != nil } : []) + checks { $0.miss != nil }
+            let likelyFailures =
+                (countingRegressions ? checks { $0.regression != nil } : []) + checks { $0.miss != nil }
             let questions = leaders.map { leader in
                 likelyFailures.first(where: ungraded(leader).contains).map { ($0, leader) }
             }
@@ -82,7 +83,7 @@ struct Scoreboard {
         func count(_ severity: Severity) -> Int { known.count { $0.severity == severity } }
         let down = Double(count(.down)) + 1.5 * Double(count(.downWithAnyRoles))
         return Score(
-            harms: known.compactMap(\.harm),
+            regressions: known.compactMap(\.regression),
             misses: Misses(down: down, warn: count(.warn), drifts: count(.drifts), ifFull: count(.ifFull)))
     }
 }

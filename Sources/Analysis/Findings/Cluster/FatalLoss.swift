@@ -13,7 +13,7 @@ extension ClusterState {
         let lost = fatal(faults(of: .loseWorker))
         let all = lost.isEmpty ? fatal(domains.map(Fault.loseDomain)) : lost
         guard let first = all.first else { return [] }
-        let names = all.count > 4 ? "any of \(all.count) failure domains" : Phrase.list(all.map(\.placeName), "or")
+        let names = all.count > 4 ? "any of \(all.count) failure domains" : Phrase.list(all.map(\.domainName), "or")
         let result =
             verdict(of: first).harm == .keysLost
             ? "a replica with stale data is promoted"

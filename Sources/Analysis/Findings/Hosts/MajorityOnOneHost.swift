@@ -22,7 +22,7 @@ extension ClusterState {
     func placesOfHosts(with harm: Harm) -> [(fault: Fault, object: String)] {
         guard workers.count > 1, !isDownAlready else { return [] }
         let hosts = faults(of: .loseWorker).filter { likeliestHarm(of: $0) == harm }
-        guard hosts.isEmpty else { return hosts.map { ($0, "host/\($0.placeName)") } }
+        guard hosts.isEmpty else { return hosts.map { ($0, "host/\($0.domainName)") } }
         return domains.filter { likeliestHarm(of: .loseDomain($0)) == harm }.map {
             (.loseDomain($0), "\($0.kind)/\($0.name)")
         }

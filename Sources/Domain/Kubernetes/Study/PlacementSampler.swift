@@ -22,9 +22,9 @@ package struct PlacementSampler {
     /// - Parameters:
     ///   - choice: breaks the scheduler's ties.
     ///   - binding: breaks the volume binder's ties.
-    package mutating func draw(choice: inout RandomStream, binding: inout RandomStream) -> PlacementStudy.Trial {
+    package mutating func draw(choice: inout RandomStream, binding: inout RandomStream) -> PlacementStudy.Draw {
         var volumes = study.start
-        var trial = PlacementStudy.Trial(assignment: [], volumes: [])
+        var trial = PlacementStudy.Draw(assignment: [], volumes: [])
         for pod in study.created {
             if study.awaitsPredecessor(trial.assignment) {
                 trial.assignment.append(.notCreated)
@@ -46,7 +46,7 @@ package struct PlacementSampler {
                 PlacementSampler.claims(of: pod, in: volumes).map { $0?.phase == .bound ? $0?.volumeName : nil })
         }
         settled = volumes
-        return PlacementStudy.Trial(
+        return PlacementStudy.Draw(
             assignment: study.byNumber(trial.assignment), volumes: study.byNumber(trial.volumes))
     }
 

@@ -19,7 +19,7 @@ package struct PlacementStudy: Sendable {
     private let predecessors: [Int?]
 
     /// One deployment from scratch.
-    package struct Trial: Sendable, Equatable {
+    package struct Draw: Sendable, Equatable {
         /// Indexed by pod number.
         package var assignment: [Placement]
         /// For each pod the volumes of its claims, in the order of the claim templates; nil for one that is
@@ -95,7 +95,7 @@ package struct PlacementStudy: Sendable {
     // MARK: Trials
 
     /// Independent deployments; the same seed gives the same ones.
-    package func run(trials: Int, seed: UInt64) -> [Trial] {
+    package func run(trials: Int, seed: UInt64) -> [Draw] {
         var drawing = PlacementSampler(self)
         return (0..<max(trials, 0)).map { index in
             var choice = RandomStream(seed: seed, runNumber: UInt64(index), purpose: .scheduler, entity: 0)

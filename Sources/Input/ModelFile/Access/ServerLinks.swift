@@ -7,7 +7,7 @@ struct ServerLinks {
     let access: ServerAccess
     /// The object that findings name.
     let object: String
-    let place: Place
+    let place: InputLocation
     /// Without the whole configuration, a failure is only a doubt.
     let isComplete: Bool
     /// The servers are reached at their own addresses, so nothing translates the ports that they announce.

@@ -15,7 +15,7 @@ struct UnreadInput {
 extension Notes {
     /// Records something that reaches the servers and is not understood.
     mutating func doubt(
-        _ id: String, _ clause: String, of object: String, at place: Place,
+        _ id: String, _ clause: String, of object: String, at place: InputLocation,
         affecting scope: UnreadItem.Scope = .everything,
         settledBy proof: UnreadInput.Proof? = nil
     ) {
@@ -29,7 +29,7 @@ extension Notes {
 /// Weighs the readers' defects and doubts against the running cluster, and records the rest in the model.
 struct InputAccount {
     private var proofs: Set<UnreadInput.Proof> = []
-    private let place: Place
+    private let place: InputLocation
 
     init(_ model: SystemModel, _ directory: ModelDirectory) {
         place = directory.place

@@ -11,7 +11,7 @@ package struct HookJobReader {
 
     private struct Job {
         var pod: Pod
-        let place: Place
+        let place: InputLocation
         var runsAtInstall = true
         var runsAtUpgrade = true
 

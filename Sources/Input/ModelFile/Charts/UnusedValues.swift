@@ -5,7 +5,7 @@ import SystemModel
 package struct UnusedValues {
     private struct Key {
         let path: [String]
-        let place: Place
+        let place: InputLocation
         /// The chart's own values don't have it.
         let isUnknown: Bool
     }

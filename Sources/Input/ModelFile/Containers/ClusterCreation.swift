@@ -19,7 +19,7 @@ struct ClusterCreation {
     /// The scripts that have the steps.
     private(set) var scripts: [ManifestScripts.Script] = []
     /// The location of the first command.
-    private(set) var place: Place
+    private(set) var place: InputLocation
     /// The option, variable or script that the commands come from.
     private(set) var source: String
     /// Nothing in the manifests runs the commands.
@@ -113,12 +113,12 @@ struct ClusterCreation {
         return nil
     }
 
-    init(observed steps: [Step], place: Place, source: String) {
+    init(observed steps: [Step], place: InputLocation, source: String) {
         self.init(steps: steps, place: place, source: source)
         isObserved = true
     }
 
-    private init(steps: [Step] = [], place: Place, source: String) {
+    private init(steps: [Step] = [], place: InputLocation, source: String) {
         (self.steps, self.place, self.source) = (steps, place, source)
     }
 }

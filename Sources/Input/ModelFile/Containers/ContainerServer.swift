@@ -10,7 +10,7 @@ struct ContainerServer {
     /// The version and its source, such as `7.2.4` and `image redis:7.2.4-alpine`; nil if unknown.
     let statedVersion: (version: String, source: String)?
     /// Where the image is named.
-    let place: Place?
+    let place: InputLocation?
 
     init(of container: Container, in manifests: ManifestSet) {
         image = ImageVersion(of: container.image)

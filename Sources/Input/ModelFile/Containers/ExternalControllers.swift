@@ -11,7 +11,7 @@ struct ExternalControllers {
         var id: String
         var name: String
         var does: String
-        var place: Place
+        var place: InputLocation
         var object: String
     }
 

@@ -10,7 +10,7 @@ struct ManifestScripts {
     struct Script {
         var run: ShellRun
         /// Where the command is written.
-        var place: Place
+        var place: InputLocation
         /// The name of a script that no container runs, such as `create.sh of ConfigMap scripts`; otherwise nil.
         var unusedName: String?
         var owner: Owner?
@@ -111,7 +111,7 @@ struct ManifestScripts {
             status: object.node["status"], template: Self.template(of: object) ?? object.node, container: container,
             containerNode: node
         ) { file(at: $0, in: container, spec, object.namespace) }
-        func script(_ words: [String], _ place: Place, hostname: String?) -> Script {
+        func script(_ words: [String], _ place: InputLocation, hostname: String?) -> Script {
             var run = ShellRun(image: container.image, variables: variables, hostname: hostname) { path in
                 // A script shows the intended cluster even if it can't be run.
                 owner.script(path).map { MountedScript(name: $0.name, text: $0.text) }

@@ -28,12 +28,12 @@ extension RedisSetFinder {
     }
 
     /// The location of a container's command, or of its StatefulSet if it has none.
-    func placeOfCommand(of container: Container, in set: StatefulSet) -> Place {
+    func placeOfCommand(of container: Container, in set: StatefulSet) -> InputLocation {
         let node = node(of: container, in: set)
         return (node?["args"] ?? node?["command"])?.place ?? place(of: set)
     }
 
-    func place(of set: StatefulSet) -> Place {
+    func place(of set: StatefulSet) -> InputLocation {
         manifests.source("StatefulSet", set.namespace, set.name)?.node.place
             ?? .start(of: directory.path + "/kubernetes")
     }

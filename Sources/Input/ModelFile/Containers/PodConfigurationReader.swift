@@ -57,7 +57,7 @@ struct PodConfigurationReader {
     /// The display name of the text that scripts write.
     private static let scriptOrigin = "the start script"
 
-    var place: Place { choice.place(of: set) }
+    var place: InputLocation { choice.place(of: set) }
     /// The file as the scripts write it. A redis.conf next to the manifests replaces it, unless the scripts start from
     /// a file in a ConfigMap.
     var written: WrittenFile? {
@@ -65,7 +65,7 @@ struct PodConfigurationReader {
         let first = written.original.flatMap { choice.configuration(at: $0.path, in: $0.container, of: set) }
         return first?.node == nil ? nil : written
     }
-    var commandPlace: Place { choice.placeOfCommand(of: container, in: set) }
+    var commandPlace: InputLocation { choice.placeOfCommand(of: container, in: set) }
     /// The command that starts the server, unless the manifests show it or its rules are known.
     private var unknownCommand: String? { bitnami == nil ? start.unseen : nil }
     private var object: String { "statefulset/\(set.name)" }
@@ -281,7 +281,9 @@ struct PodConfigurationReader {
     }
 
     /// - Parameter isHidden: the options come from a Secret.
-    mutating func read(options: [String], hasFile: Bool, at place: Place, origin: String, isHidden: Bool = false) {
+    mutating func read(
+        options: [String], hasFile: Bool, at place: InputLocation, origin: String, isHidden: Bool = false
+    ) {
         let lines = ServerCommandLine.lines(of: options, hasFile: hasFile, for: release ?? engine.version)
         var text = RedisConfText(lines: lines.filter { isHidden || ShellText.isKnown($0) }, at: place, origin: origin)
         for index in text.lines.indices { text.lines[index].isHidden = isHidden }

@@ -50,7 +50,7 @@ package enum DemandReader {
     /// Builds a workload from `--set` options alone, for a live cluster that supplies the rest.
     package static func read(overrides: [String]) throws(ModelError) -> Demand {
         let log = DiagnosticLog()
-        let place = Place.start(of: "--set")
+        let place = InputLocation.start(of: "--set")
         func mapping(_ entries: [(String, YAMLNode)]) -> YAMLNode {
             YAMLNode(
                 content: .mapping(entries.map { YAMLNode.Entry(key: $0, keyPlace: place, value: $1) }), place: place)

@@ -7,7 +7,7 @@ struct EnvironmentFile {
     /// A number with its source location, so that a later contradiction can be reported there.
     struct Count {
         var value: Int
-        var place: Place
+        var place: InputLocation
     }
 
     struct Host {
@@ -17,20 +17,20 @@ struct EnvironmentFile {
         var zone: String?
         var rack: String?
         var resources: HostResources
-        var place: Place
+        var place: InputLocation
     }
 
     /// A pod and the worker that it runs on.
     struct Pin {
         var pod: String
         var node: String
-        var place: Place
+        var place: InputLocation
     }
 
     struct Directive {
         var name: String
         var value: String
-        var place: Place
+        var place: InputLocation
     }
 
     /// Whether the addresses in CLUSTER NODES belong to hosts or to pods.
@@ -39,11 +39,11 @@ struct EnvironmentFile {
     var name: String?
     var engine = Engine.redis70
     var engineIsGiven = false
-    var kubernetesVersion: (value: KubernetesVersion, place: Place)?
+    var kubernetesVersion: (value: KubernetesVersion, place: InputLocation)?
     /// The release that the file gives as the version. It uses the rules of the nearest supported version.
     private(set) var kubernetesRelease: KubernetesRelease?
     /// The StatefulSets that run Redis, as NAME or NAMESPACE/NAME, with the places where the file names them.
-    var statefulSets: [(name: String, place: Place)] = []
+    var statefulSets: [(name: String, place: InputLocation)] = []
     /// The pods' workers at the start of a run, if the file pins them.
     var placement: [Pin] = []
     var masters: Count?
@@ -52,18 +52,18 @@ struct EnvironmentFile {
     var zones: Count?
     var racksPerZone: Count?
     /// The master of each replica, by number; checked against the shape once that is known.
-    var follows: (masters: [Int], place: Place)?
+    var follows: (masters: [Int], place: InputLocation)?
     /// The section `cluster.created`, which is checked against the shape once that is known.
     var created: InitialClusterStateReader?
-    var addresses: (value: AddressKind, place: Place)?
+    var addresses: (value: AddressKind, place: InputLocation)?
     var hosts: [Host] = []
     /// The hosts' servers were matched with CLUSTER NODES by node ID.
     var hostsFollowNodeIDs = false
-    var storage: (value: ProcessDeployment.Storage, place: Place)?
+    var storage: (value: ProcessDeployment.Storage, place: InputLocation)?
     var directives: [Directive] = []
     var environment = Environment()
     /// The start of the file, or of the directory if there is no file.
-    var place: Place
+    var place: InputLocation
 
     /// Whether `--set cluster.…` changes the size that the files were written for, so that per-server lists no longer
     /// fit.

@@ -5,7 +5,7 @@ import SystemModel
 /// Reads `cluster.created`: the initial state of the cluster, if it differs from what redis-cli creates.
 struct InitialClusterStateReader {
     private struct List {
-        var place: Place
+        var place: InputLocation
         var elements: [YAMLNode]
     }
 
@@ -15,7 +15,7 @@ struct InitialClusterStateReader {
     private var configEpochs: List?
     private var slots: List?
     private var lastAddresses: [YAMLNode.Entry] = []
-    private var currentEpoch: (value: UInt64, place: Place)?
+    private var currentEpoch: (value: UInt64, place: InputLocation)?
 
     /// `nodeIds` as written, not yet validated.
     var writtenIDs: [String]? { nodeIDs?.elements.map { $0.text ?? "" } }
@@ -182,7 +182,7 @@ struct InitialClusterStateReader {
         return nil
     }
 
-    private func checkCoverage(_ ranges: [ClosedRange<Int>], _ place: Place) {
+    private func checkCoverage(_ ranges: [ClosedRange<Int>], _ place: InputLocation) {
         var next = 0
         for range in ranges.sorted(by: { $0.lowerBound < $1.lowerBound }) {
             guard range.lowerBound == next else {

@@ -22,7 +22,7 @@ package struct Override {
     /// The option as the user wrote it.
     var text: String
 
-    package var place: Place { .option(text) }
+    package var place: InputLocation { .option(text) }
 
     /// The value as a YAML node.
     package var node: YAMLNode { YAMLNode(content: .scalar(value, value.isEmpty ? .quoted : .plain), place: place) }

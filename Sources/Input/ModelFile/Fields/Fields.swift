@@ -129,13 +129,15 @@ extension Fields {
     /// A choice with its source location, for values that may later conflict with the rest of the model.
     func choiceWithLocation<Value: RawRepresentable & CaseIterable>(
         _ key: String, _ type: Value.Type
-    ) -> (value: Value, place: Place)? where Value.RawValue == String {
+    ) -> (value: Value, place: InputLocation)? where Value.RawValue == String {
         guard let node = take(key), let value = Scalars.choice(node, key, type, log) else { return nil }
         return (value, node.place)
     }
 
     /// A mapping of names to scalars, in order; empty, with an error logged, if the value is something else.
-    package func texts(_ key: String, _ why: String, instead: String) -> [(key: String, text: String, place: Place)] {
+    package func texts(_ key: String, _ why: String, instead: String) -> [(
+        key: String, text: String, place: InputLocation
+    )] {
         guard let node = take(key) else { return [] }
         guard let entries = node.entries else {
             log.error(at: node.place, "\(node.displayName) as \(key)", why, instead: instead)

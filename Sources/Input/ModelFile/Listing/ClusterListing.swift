@@ -14,7 +14,7 @@ struct ClusterListing {
     var hosts: [String]
     let addresses: ListedAddresses
     /// The location where the listing begins.
-    let place: Place
+    let place: InputLocation
     /// Nodes without slots that are gone, or that replicate no listed master.
     let leftOut: [ClusterView.Node]
     /// Members that own slots but don't respond to the cluster.
@@ -100,7 +100,7 @@ struct ClusterListing {
         return nil
     }
 
-    private static func warnings(_ view: ClusterView, _ text: PastedListing, masters: Int, at place: Place)
+    private static func warnings(_ view: ClusterView, _ text: PastedListing, masters: Int, at place: InputLocation)
         -> [Diagnostic]
     {
         var warnings: [Diagnostic] = []

@@ -19,7 +19,7 @@ final class ManifestNotes {
 
     func warn(_ warning: Diagnostic) { all.warnings.append(warning) }
 
-    func assume(_ subject: String, _ text: String, at place: Place) { all.assume(subject, text, at: place) }
+    func assume(_ subject: String, _ text: String, at place: InputLocation) { all.assume(subject, text, at: place) }
 
     /// Adds the assumptions and warnings that are new.
     func add(_ others: Notes) {
@@ -32,7 +32,7 @@ final class ManifestNotes {
 
     /// Returns whether this is the first ignored field at that path.
     @discardableResult
-    func ignore(_ path: String, at place: Place) -> Bool {
+    func ignore(_ path: String, at place: InputLocation) -> Bool {
         if let position = positions[path] {
             all.ignored[position].count += 1
             return false
@@ -43,7 +43,7 @@ final class ManifestNotes {
     }
 
     /// Warns once per path, however many objects have the same typo.
-    func suspect(_ path: String, of meant: String, at place: Place) {
+    func suspect(_ path: String, of meant: String, at place: InputLocation) {
         guard positions[path].map({ all.ignored[$0].count }) == 1 else { return }
         let written = path.split(separator: ".").last.map(String.init) ?? path
         let isSameWord = written.count == meant.count && written.lowercased() == meant.lowercased()
@@ -63,13 +63,13 @@ final class ManifestNotes {
     ]
 
     /// Records an object of a kind that is not read, and warns once if the kind looks misspelt.
-    func ignore(kind: String, at place: Place) {
+    func ignore(kind: String, at place: InputLocation) {
         let path = "\(kind) objects"
         if positions[path] == nil { suspectKind(kind, at: place) }
         ignore(path, at: place)
     }
 
-    private func suspectKind(_ kind: String, at place: Place) {
+    private func suspectKind(_ kind: String, at place: InputLocation) {
         guard
             let meant = Self.kinds.first(where: { Spelling.plain($0) == Spelling.plain(kind) })
                 ?? Suggestion.typoCorrection(kind, of: Self.kinds)
@@ -87,7 +87,7 @@ package struct IgnoredField: Sendable, Equatable {
     /// For example, `Pod.spec.containers[].securityContext`.
     package var path: String
     package var count: Int
-    package var first: Place
+    package var first: InputLocation
 }
 
 /// Reads one mapping of a manifest leniently: unknown fields are noted, values of the wrong type are errors.

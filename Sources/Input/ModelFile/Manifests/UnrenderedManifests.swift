@@ -42,7 +42,7 @@ struct UnrenderedManifests {
                     + (others.isEmpty ? "" : " (or with \(others.joined(separator: " or ")), whichever is deployed)")))
     }
 
-    static func template(at place: Place, _ file: String, _ tree: FileTree) -> UnrenderedManifests {
+    static func template(at place: InputLocation, _ file: String, _ tree: FileTree) -> UnrenderedManifests {
         UnrenderedManifests(
             name: "template \(tree.path(file))",
             refusal: Diagnostic(
@@ -55,7 +55,7 @@ struct UnrenderedManifests {
     }
 
     /// A chart whose file is named on the command line or piped in.
-    static func chart(named path: String, at place: Place) -> Diagnostic {
+    static func chart(named path: String, at place: InputLocation) -> Diagnostic {
         let folder = path.lastIndex(of: "/").map { String(path[..<$0]) } ?? "."
         let target = path == SourceFile.standardInput ? "FOLDER" : ShellArgument.quoted(folder)
         return Diagnostic(
@@ -77,7 +77,7 @@ struct UnrenderedManifests {
     }
 
     /// The first action of a Helm template in a text; nil if there is none.
-    static func templateAction(in file: SourceFile) -> Place? {
+    static func templateAction(in file: SourceFile) -> InputLocation? {
         let markers = [".Values.", ".Release.", ".Chart.", "include \"", "template \""]
         guard TextBytes.has("{{", in: file.text), markers.contains(where: file.text.contains) else { return nil }
         for (index, line) in file.lines.enumerated() {

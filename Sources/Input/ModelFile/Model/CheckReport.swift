@@ -6,9 +6,9 @@ package struct CheckReport: Sendable {
     package struct Line: Sendable, Equatable {
         package var subject: String
         package var text: String
-        package var place: Place?
+        package var place: InputLocation?
 
-        package init(_ subject: String, _ text: String, at place: Place? = nil) {
+        package init(_ subject: String, _ text: String, at place: InputLocation? = nil) {
             self.subject = subject
             self.text = text
             self.place = place

@@ -3,14 +3,14 @@ package import SavedText
 /// The source lines of findings, for tools that annotate a change.
 package struct FindingPlaces: Sendable {
     /// Keyed by the name that findings use: `statefulset/redis-app`.
-    private let objects: [String: Place]
-    private let directives: [(name: String, place: Place)]
-    private let redisConf: Place?
+    private let objects: [String: InputLocation]
+    private let directives: [(name: String, place: InputLocation)]
+    private let redisConf: InputLocation?
     /// The model's first file.
-    package let model: Place
+    package let model: InputLocation
 
     init(_ directory: ModelDirectory, _ conf: RedisConfReader) {
-        var objects: [String: Place] = [:]
+        var objects: [String: InputLocation] = [:]
         let expansion = OperatorExpansion(directory.manifests, ManifestNotes(log: DiagnosticLog()))
         for object in (expansion.resources.map(\.node) + expansion.documents).flatMap({ $0["items"]?.elements ?? [$0] })
         {
@@ -24,7 +24,7 @@ package struct FindingPlaces: Sendable {
     }
 
     /// The location of its first object; else of the directive that it mentions; else the model's first file.
-    package func place(of finding: Finding) -> Place {
+    package func place(of finding: Finding) -> InputLocation {
         let object = finding.object.split(separator: ",").first.map(String.init) ?? finding.object
         if let place = objects[object] { return place }
         let words = finding.sentence.split { !($0.isLetter || $0.isNumber || $0 == "-") }.map { $0.lowercased() }
@@ -33,7 +33,7 @@ package struct FindingPlaces: Sendable {
     }
 }
 
-extension Place {
+extension InputLocation {
     /// File, line and column; nil if the place is not in a file.
     package var position: (file: String, line: Int, column: Int)? {
         guard case .file(let file, let line, let column) = self else { return nil }

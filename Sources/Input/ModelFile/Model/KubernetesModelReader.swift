@@ -51,7 +51,7 @@ struct KubernetesModelReader {
         guard log.errors.isEmpty else { return nil }
         let choice = RedisSetFinder(manifests: manifests, directory: directory, log: log)
         let sets = choice.statefulSets(named: file.statefulSets)
-        let place = Place.start(of: directory.manifestRoot)
+        let place = InputLocation.start(of: directory.manifestRoot)
         guard !sets.isEmpty, let containers = containers(of: sets),
             ModelLimits.admit(manifests.objects.nodes.count, "Nodes", at: place, log)
         else { return nil }
@@ -264,7 +264,7 @@ struct KubernetesModelReader {
         notes.assume("nodes", "enough ephemeral-storage for all pods on \(names), whose status does not report it")
     }
 
-    func place(of set: StatefulSet) -> Place {
+    func place(of set: StatefulSet) -> InputLocation {
         manifests.source("StatefulSet", set.namespace, set.name)?.node.place ?? file.place
     }
 

@@ -33,14 +33,14 @@ package struct LoadedModel: Sendable {
     /// Where the model was read from.
     let directoryPath: String
     /// The location for messages about the model as a whole.
-    package let place: Place
+    package let place: InputLocation
     /// False if the files were named one by one.
     let isDirectory: Bool
     /// The files that were read, excluding scenarios.
     package let modelFiles: [SourceFile]
     let generatedTexts: [GeneratedText]
     /// Directives that are not simulated, plus `save`, of which only on or off is simulated.
-    let otherDirectives: [(name: String, arguments: [String], place: Place)]
+    let otherDirectives: [(name: String, arguments: [String], place: InputLocation)]
 
     /// Why an environment.yaml written for this model would conflict with its manifests.
     let sizeConflicts: [Diagnostic]

@@ -11,7 +11,7 @@ package struct ModelDirectory {
     /// The path as the user gave it. For several files, all their names.
     let path: String
     /// The location for messages about the model as a whole.
-    let place: Place
+    let place: InputLocation
     /// The model's name, unless it states one.
     let name: String
     let inputFiles: InputFiles

@@ -14,7 +14,7 @@ enum ModelLimits {
     static let workers = 5000
 
     /// False, with an error logged, if the cluster is too large.
-    static func admit(_ shape: ClusterShape, at place: Place, _ log: DiagnosticLog) -> Bool {
+    static func admit(_ shape: ClusterShape, at place: InputLocation, _ log: DiagnosticLog) -> Bool {
         if shape.nodes <= processes { return true }
         log.error(
             at: place, "\(shape.displayName), \(shape.nodes) nodes",
@@ -28,7 +28,7 @@ enum ModelLimits {
     }
 
     /// False, with an error logged, if there are too many hosts or workers (`hosts`, `Nodes`).
-    static func admit(_ count: Int, _ noun: String, at place: Place, _ log: DiagnosticLog) -> Bool {
+    static func admit(_ count: Int, _ noun: String, at place: InputLocation, _ log: DiagnosticLog) -> Bool {
         if count <= workers { return true }
         log.error(
             at: place, "\(count) \(noun)", "at most \(workers) are modelled",

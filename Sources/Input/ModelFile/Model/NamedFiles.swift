@@ -173,7 +173,7 @@ extension ModelDirectory {
     /// Takes a script or README with the command that created the cluster, which gives the roles.
     private mutating func takeScript(_ file: SourceFile) -> Bool {
         guard ["--cluster create", "redis-trib.rb create"].contains(where: file.text.contains) else { return false }
-        let place = Place.start(of: file.path)
+        let place = InputLocation.start(of: file.path)
         func text(_ text: String) -> YAMLNode { YAMLNode(content: .scalar(text, .quoted), place: place) }
         func mapping(_ entries: [(String, YAMLNode)]) -> YAMLNode {
             YAMLNode(content: .mapping(entries.map { .init(key: $0.0, keyPlace: place, value: $0.1) }), place: place)

@@ -14,11 +14,11 @@ struct Notes {
     /// Items that reach the servers and are not understood.
     var unread: [UnreadInput] = []
 
-    mutating func assume(_ subject: String, _ text: String, at place: Place? = nil) {
+    mutating func assume(_ subject: String, _ text: String, at place: InputLocation? = nil) {
         assumed.append(CheckReport.Line(subject, text, at: place))
     }
 
-    mutating func warn(at place: Place, _ what: String, _ why: String, instead: String) {
+    mutating func warn(at place: InputLocation, _ what: String, _ why: String, instead: String) {
         warnings.append(Diagnostic(at: place, what, why, instead: instead))
     }
 

@@ -146,7 +146,7 @@ extension ModelDirectory {
 
     /// - Parameter isNeeded: false if neither file would have been read.
     func rejectDuplicate(
-        _ what: String, _ second: String, _ first: String, _ log: DiagnosticLog, at place: Place? = nil,
+        _ what: String, _ second: String, _ first: String, _ log: DiagnosticLog, at place: InputLocation? = nil,
         isNeeded: Bool = true
     ) {
         guard isNeeded else { return }

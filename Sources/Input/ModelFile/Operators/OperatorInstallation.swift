@@ -5,7 +5,7 @@ import SystemModel
 struct OperatorInstallation {
     let release: OperatorRelease
     /// The location of its image; nil if the input does not show it.
-    let place: Place?
+    let place: InputLocation?
     /// It is assumed to run unless the input shows otherwise.
     let isRunning: Bool
     /// Nil if it is unknown, or if any of several replicas may hold the lease.

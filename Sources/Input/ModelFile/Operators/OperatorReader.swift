@@ -62,7 +62,7 @@ struct OperatorReader {
                     + "FLUSHALL if all servers but one look failed", advice: "upgrade the operator"))
     }
 
-    private mutating func report(_ what: String, _ why: String, at place: Place, instead: String) {
+    private mutating func report(_ what: String, _ why: String, at place: InputLocation, instead: String) {
         notes.warn(at: place, what, why, instead: instead)
         notes.findings.append(
             Finding(.note, deployment.roster.sets[0].reference, "\(what): \(why)", advice: instead, "findings"))

@@ -105,7 +105,9 @@ struct ValkeyScheduling {
     }
 
     /// A pod's spec with its scheduling rules (valkeycluster_controller.go, buildClusterValkeyNode).
-    func podSpec(_ others: [(key: String, value: YAMLDraft)], shard: Int, node: Int, at place: Place) -> YAMLNode {
+    func podSpec(_ others: [(key: String, value: YAMLDraft)], shard: Int, node: Int, at place: InputLocation)
+        -> YAMLNode
+    {
         var spec = YAMLDraft.mapping(others + passed).node(at: place)
         for spread in spreads where spread.group != .primaries || node == 0 {
             let (rule, path) = rule(spread, shard: shard)

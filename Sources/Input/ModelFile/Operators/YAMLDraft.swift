@@ -33,7 +33,7 @@ enum YAMLDraft {
     }
 
     /// The value, with one source location for all generated parts.
-    func node(at place: Place) -> YAMLNode {
+    func node(at place: InputLocation) -> YAMLNode {
         switch self {
         case .text(let text):
             return YAMLNode(content: .scalar(text, .quoted), place: place)

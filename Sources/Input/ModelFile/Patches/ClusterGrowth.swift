@@ -31,7 +31,7 @@ struct ClusterGrowth: Sendable {
     /// Updates what the environment states about the smaller cluster.
     ///
     /// - Parameter placement: the worker of each pod afterwards.
-    func apply(to environment: inout YAMLNode, placement: [Fragment.Entry], at place: Place) {
+    func apply(to environment: inout YAMLNode, placement: [Fragment.Entry], at place: InputLocation) {
         guard !follows.isEmpty else { return }
         func has(_ path: String...) -> Bool { environment.value(at: ["spec"] + path) != nil }
         func set(_ path: String..., to value: Fragment?) {

@@ -17,7 +17,7 @@ extension Fragment {
         }
     }
 
-    package func node(at place: Place) -> YAMLNode {
+    package func node(at place: InputLocation) -> YAMLNode {
         let content: YAMLNode.Content =
             switch self {
             case .plain(let text): .scalar(text, .plain)

@@ -25,7 +25,7 @@ package struct ModelPatch: Sendable {
 
     package init(values: String? = nil) { self.values = values }
 
-    package init(patches: [Fragment], objects: [Fragment] = [], at place: Place) {
+    package init(patches: [Fragment], objects: [Fragment] = [], at place: InputLocation) {
         (self.patches, self.objects) = (patches.map { $0.node(at: place) }, objects.map { $0.node(at: place) })
     }
 }

@@ -34,7 +34,7 @@ package struct PatchOutcome: Sendable {
     private var updatedPods: [String] = []
     /// `apply` chooses the roles, because the input does not show them.
     private var choosesRoles: Bool = false
-    private var place = Place.option("--patch")
+    private var place = InputLocation.option("--patch")
 
     /// - Parameter after: nil if its placement is only an example.
     package init(from loaded: LoadedModel, to after: SystemModel?, settings: [String]) {

@@ -22,18 +22,18 @@ struct RedisConfReader {
     private(set) var ignored: [IgnoredField] = []
     /// Directives that are not simulated, with their arguments; sizing uses some of them. If one is given twice, the
     /// last wins.
-    private(set) var others: [(name: String, arguments: [String], place: Place)] = []
+    private(set) var others: [(name: String, arguments: [String], place: InputLocation)] = []
     /// Their values in the files, even if a server's answer or `--set` overrides them.
     private(set) var writtenOthers: [String: String] = [:]
     var settings = ServerSettings()
     /// The directives with a value that the servers would not start with.
-    private(set) var refusedValues: [(String, Place)] = []
+    private(set) var refusedValues: [(String, InputLocation)] = []
     /// Directives whose last value is known only inside the pods.
     private var unknown: Set<String> = []
     /// Warnings about skipped input that may matter.
     private var remarks: [Diagnostic] = []
     /// Directives that Rehearse doesn't know but the servers may.
-    private var unknownDirectives: [(name: String, place: Place)] = []
+    private var unknownDirectives: [(name: String, place: InputLocation)] = []
     let engine: Engine
     /// The version whose directives are valid; nil if unknown, which allows those of any version.
     private let release: ServerVersion?
@@ -136,7 +136,7 @@ struct RedisConfReader {
     }
 
     /// Takes a file path that is fully known only in the pod: `/data/$(POD_NAME)`.
-    mutating func takePodPath(_ name: String, _ value: String, at place: Place, origin: String) {
+    mutating func takePodPath(_ name: String, _ value: String, at place: InputLocation, origin: String) {
         guard let directive = known(name), directive.isOfPlace, directive.take(&conf, value) else { return }
         given.removeAll { $0.name == directive.name }
         given.append(
@@ -147,7 +147,7 @@ struct RedisConfReader {
 
     /// Applies a directive whose arguments are one string, as in environment.yaml and `--set`: `save: 3600 1`, or
     /// empty.
-    mutating func apply(_ name: String, value: String, at place: Place, origin: String) {
+    mutating func apply(_ name: String, value: String, at place: InputLocation, origin: String) {
         let words = RedisConfText.words(of: value)?.map(\.text) ?? [value]
         apply(
             name, words.isEmpty ? [""] : words, directivePlace: place, valuePlace: place, origin: origin,
@@ -157,7 +157,8 @@ struct RedisConfReader {
     /// - Parameter isAnother: whether this is a further line of the servers' own configuration, in which save points
     ///   accumulate.
     private mutating func apply(
-        _ written: String, _ arguments: [String], directivePlace: Place, valuePlace: Place, origin: String,
+        _ written: String, _ arguments: [String], directivePlace: InputLocation, valuePlace: InputLocation,
+        origin: String,
         isAnother: Bool
     ) {
         let name = written.lowercased()
@@ -233,7 +234,7 @@ struct RedisConfReader {
 
     /// Versions that take one pair per line ignore other `save` lines, but the first line always replaces the default
     /// points. Nil if the line has no effect.
-    private mutating func savePoints(_ arguments: [String], at place: Place) -> [String]? {
+    private mutating func savePoints(_ arguments: [String], at place: InputLocation) -> [String]? {
         guard let release, !Engine.nearest(to: release).rules.savesInOneLine, arguments.count != 2, arguments != [""]
         else { return arguments }
         remark(
@@ -254,7 +255,8 @@ struct RedisConfReader {
 
     /// A directive that is not simulated.
     private mutating func note(
-        _ directive: RedisDirective, _ name: String, _ arguments: [String], directivePlace: Place, valuePlace: Place
+        _ directive: RedisDirective, _ name: String, _ arguments: [String], directivePlace: InputLocation,
+        valuePlace: InputLocation
     ) {
         if name == "include" {
             markUnread("the included file \(quoted(arguments.joined(separator: " "))) is missing")
@@ -298,7 +300,7 @@ struct RedisConfReader {
 
     /// A directive that the servers don't know is an error, unless they may be newer than Rehearse knows. Text after
     /// `=` or `:` is a value and may be a password.
-    private mutating func reportUnknown(_ written: String, _ name: String, at place: Place) {
+    private mutating func reportUnknown(_ written: String, _ name: String, at place: InputLocation) {
         let joint = written.first { "=:".contains($0) }
         let written = String(written.prefix { !"=:".contains($0) })
         if let joint, !isHidden, RedisDirective.named(written.lowercased()) != nil {
@@ -350,7 +352,7 @@ struct RedisConfReader {
         )
     }
 
-    private mutating func remark(at place: Place, _ what: String, _ why: String, instead: String) {
+    private mutating func remark(at place: InputLocation, _ what: String, _ why: String, instead: String) {
         guard remarks.count < Self.remarkLimit else { return }
         remarks.append(Diagnostic(at: place, what, why, instead: instead))
     }

@@ -5,7 +5,7 @@ struct RedisConfText {
     struct Line {
         var text: String
         /// The location of the line's first character.
-        var start: Place
+        var start: InputLocation
         /// False if all lines share one place, as in a quoted JSON string.
         var hasColumns: Bool
         /// The name of its source in listings: `redis.conf`, `ConfigMap redis`.
@@ -13,7 +13,7 @@ struct RedisConfText {
         /// The text comes from a Secret, so it is never quoted.
         var isHidden = false
 
-        func place(column: Int) -> Place {
+        func place(column: Int) -> InputLocation {
             guard hasColumns, case .file(let path, let line, let first) = start else { return start }
             return .file(path, line: line, column: first + column)
         }
@@ -34,7 +34,7 @@ struct RedisConfText {
     }
 
     /// Lines that share one source location.
-    init(lines contents: [String], at place: Place, origin: String) {
+    init(lines contents: [String], at place: InputLocation, origin: String) {
         lines = contents.map { Line(text: $0, start: place, hasColumns: false, origin: origin) }
     }
 

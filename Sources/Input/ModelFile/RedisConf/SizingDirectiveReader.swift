@@ -8,7 +8,7 @@ enum SizingDirectiveReader {
     static func follows(_ name: String) -> Bool { name == "save" || RedisDirective.named(name)?.use == .sizing }
 
     static func read(
-        _ others: [(name: String, arguments: [String], place: Place)], _ log: DiagnosticLog
+        _ others: [(name: String, arguments: [String], place: InputLocation)], _ log: DiagnosticLog
     ) -> SizingDirectives {
         var directives = SizingDirectives()
         for (name, arguments, place) in others where follows(name) {

@@ -59,13 +59,13 @@ struct ServerFactsReader {
 
     mutating func update(_ server: Int, _ change: (inout ServerRecord) -> Void) { change(&model.servers[server]) }
 
-    mutating func doubt(_ servers: [Int], _ clause: String, at place: Place, instead: String) {
+    mutating func doubt(_ servers: [Int], _ clause: String, at place: InputLocation, instead: String) {
         guard !servers.isEmpty else { return }
         uncertainties.append(Uncertainty(servers: servers, clause: clause))
         notes.warn(at: place, clause, "the state of \(model.names(of: servers)) is unknown", instead: instead)
     }
 
-    mutating func warn(at place: Place, _ what: String, _ why: String, instead: String) {
+    mutating func warn(at place: InputLocation, _ what: String, _ why: String, instead: String) {
         notes.warn(at: place, what, why, instead: instead)
     }
 

@@ -21,7 +21,7 @@ package struct ServerReport: Sendable {
     package var listsDifferences = false
     /// Why the server could not be queried.
     package var error: String?
-    var place: Place
+    var place: InputLocation
     /// The report is a ServerReport document, so every server was meant to be queried.
     package internal(set) var isDocument = true
 

@@ -6,11 +6,11 @@ import SystemModel
 struct UnhealthyServers {
     private let model: SystemModel
     private let replicaProblems: [Int: ReplicaProblem]
-    private let place: Place
+    private let place: InputLocation
     private(set) var notes = Notes()
 
     /// - Parameter isExplained: whether another finding explains why servers don't respond.
-    init(of model: SystemModel, at place: Place, isExplained: Bool) {
+    init(of model: SystemModel, at place: InputLocation, isExplained: Bool) {
         (self.model, self.place, replicaProblems) = (model, place, model.impairedReplicas)
         if !isExplained { describeServersThatAreDown() }
         for replicaProblem in ReplicaProblem.allCases where !isExplained || replicaProblem != .outOfSync {

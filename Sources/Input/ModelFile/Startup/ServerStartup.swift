@@ -39,7 +39,9 @@ struct ServerStartup {
     }
 
     /// Only the first failure is reported, because nothing runs after it.
-    private mutating func add(_ result: AccessResult, id: String = "start", rule: String = "start", at place: Place) {
+    private mutating func add(
+        _ result: AccessResult, id: String = "start", rule: String = "start", at place: InputLocation
+    ) {
         guard notes.findings.isEmpty else { return }
         switch result {
         case .works: break

@@ -262,7 +262,7 @@ package struct ChangedFiles: Sendable {
 
     // MARK: Reading it
 
-    private var place: Place { loaded.editable.workloads.first?.node.place ?? loaded.place }
+    private var place: InputLocation { loaded.editable.workloads.first?.node.place ?? loaded.place }
 
     /// The object changes caused by the values, or by patching a resource that the input lacks.
     private var equivalents: (patches: [Fragment], objects: [Fragment]) {

@@ -124,7 +124,7 @@ struct TextPatch {
     }
 }
 
-extension Place {
+extension InputLocation {
     /// Nil if the place is not in a file.
     var textPosition: TextPatch.Position? {
         guard case .file(_, let line, let column) = self else { return nil }

@@ -6,9 +6,9 @@ package import SystemModel
 package struct PlannedInputs {
     package let demand: Demand
     /// The options that set directives of redis.conf, in order.
-    package private(set) var directives: [(name: String, value: String, place: Place)] = []
+    package private(set) var directives: [(name: String, value: String, place: InputLocation)] = []
     /// The options that set values of environment.yaml, by their paths below `spec`.
-    package private(set) var environment: [(path: [String], value: String, place: Place)] = []
+    package private(set) var environment: [(path: [String], value: String, place: InputLocation)] = []
     /// The demand file that was read, if there is one.
     package private(set) var files: [InputFile] = []
     private let demandRoot: YAMLNode

@@ -100,7 +100,7 @@ package struct ExperimentFile: Sendable {
                 instead: instead)
             return
         }
-        var places: [Place] = []
+        var places: [InputLocation] = []
         for entry in entries {
             guard let factor = ExperimentFile.factor(entry, instead, log) else { continue }
             factors.append(factor)

@@ -14,7 +14,7 @@ package struct Factor: Sendable, Equatable {
         let log = DiagnosticLog()
         var factors: [Factor] = []
         for text in texts {
-            let place = { (column: Int) in Place.argument(option: option, text: text, column: column) }
+            let place = { (column: Int) in InputLocation.argument(option: option, text: text, column: column) }
             guard let equals = text.firstIndex(of: "="), equals != text.startIndex else {
                 log.error(
                     at: place(1), "no KEY=VALUES", "a key, an equals sign and values are needed",
@@ -34,7 +34,7 @@ package struct Factor: Sendable, Equatable {
     }
 
     /// Parses a factor's values; nil, with an error logged, if they are invalid.
-    static func read(key: String, values text: String, at place: Place, _ log: DiagnosticLog) -> Factor? {
+    static func read(key: String, values text: String, at place: InputLocation, _ log: DiagnosticLog) -> Factor? {
         do throws(Refusal) {
             let values = text.contains("..") ? try range(text) : list(text)
             guard !values.isEmpty, !values.contains("") else {
@@ -60,7 +60,7 @@ package struct Factor: Sendable, Equatable {
     }
 
     /// Checks that involve several factors.
-    static func check(_ factors: [Factor], at place: (Int) -> Place, _ log: DiagnosticLog) {
+    static func check(_ factors: [Factor], at place: (Int) -> InputLocation, _ log: DiagnosticLog) {
         for (index, factor) in factors.enumerated() where factors[..<index].contains(where: { $0.key == factor.key }) {
             log.error(
                 at: place(index), "\"\(YAMLNode.shortened(factor.key))\" varied twice",

@@ -23,10 +23,10 @@ struct ExpressionParser {
     private let tokens: [Token]
     private var next = 0
     private let end: Int
-    private let place: (Int) -> Place
+    private let place: (Int) -> InputLocation
 
     /// - Parameter place: maps a one-based column of the text to its location in the user's input.
-    init(_ text: String, place: @escaping (Int) -> Place) {
+    init(_ text: String, place: @escaping (Int) -> InputLocation) {
         var tokens: [Token] = []
         let scalars = Array(text.unicodeScalars)
         var index = 0

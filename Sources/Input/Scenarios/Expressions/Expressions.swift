@@ -87,7 +87,7 @@ enum ExpressionList {
     }
 
     /// The location of a column in a scalar's text, or the scalar's start if it may span lines.
-    static func place(of column: Int, in node: YAMLNode) -> Place {
+    static func place(of column: Int, in node: YAMLNode) -> InputLocation {
         guard case .scalar(_, let style) = node.content, case .file(let path, let line, let start) = node.place,
             style != .block
         else { return node.place }

@@ -14,7 +14,7 @@ struct ScenarioParameters {
         /// The default, or the value from `--set scenario.NAME=VALUE`.
         var value: YAMLNode
         /// Where the file declares it.
-        var place: Place
+        var place: InputLocation
     }
 
     /// Durations without an end, and times that never come.

@@ -136,23 +136,23 @@ struct StepReader {
         return targets.read(fields).map { .outOfMemory($0, need, duration: duration, restartAfter: after) }
     }
 
-    private func drain(_ fields: Fields, _ place: Place) -> Action? {
+    private func drain(_ fields: Fields, _ place: InputLocation) -> Action? {
         requireKubernetes(place, "drain", "only a Kubernetes worker can be drained")
         return targets.workers(fields).map { .drain($0) }
     }
 
-    private func shutdown(_ fields: Fields, _ place: Place) -> Action? {
+    private func shutdown(_ fields: Fields, _ place: InputLocation) -> Action? {
         requireKubernetes(place, "shutdown", "only a kubelet stops the pods of its worker")
         return targets.workers(fields).map { .shutDownNode($0) }
     }
 
-    private func upgrade(_ fields: Fields, _ place: Place) -> Action? {
+    private func upgrade(_ fields: Fields, _ place: InputLocation) -> Action? {
         requireKubernetes(place, "upgrade", "only Kubernetes workers can be drained")
         let strategy = fields.choice("strategy", UpgradeStrategy.self)
         return targets.workers(fields).map { .upgradeWorkers($0, strategy) }
     }
 
-    private func uncordon(_ target: Target, _ place: Place) -> Action? {
+    private func uncordon(_ target: Target, _ place: InputLocation) -> Action? {
         guard names.isKubernetes else {
             log.error(
                 at: place, "uncordon in a model without Kubernetes", "only a Kubernetes worker can be cordoned",
@@ -167,7 +167,7 @@ struct StepReader {
         return nil
     }
 
-    private func delete(_ fields: Fields, _ place: Place) -> Action? {
+    private func delete(_ fields: Fields, _ place: InputLocation) -> Action? {
         guard names.isKubernetes else {
             log.error(
                 at: place, "delete in a model without Kubernetes", "only Kubernetes has pods to delete",
@@ -190,7 +190,7 @@ struct StepReader {
     }
 
     /// `rollingRestart: {atOnce: 10, restartAfter: 3s, failover: true}`
-    private func restartServers(_ fields: Fields, _ place: Place) -> Action? {
+    private func restartServers(_ fields: Fields, _ place: InputLocation) -> Action? {
         guard !names.isKubernetes else {
             log.error(
                 at: place, "rollingRestart in a model with manifests", "the StatefulSet controller replaces the pods",
@@ -235,7 +235,7 @@ struct StepReader {
         return nil
     }
 
-    private func requireKubernetes(_ place: Place, _ verb: String, _ why: String) {
+    private func requireKubernetes(_ place: InputLocation, _ verb: String, _ why: String) {
         guard !names.isKubernetes else { return }
         log.error(
             at: place, "\(verb) in a model without Kubernetes", why,
@@ -318,7 +318,7 @@ struct StepReader {
     private var extent: TargetExtent { TargetExtent(model: model, names: names) }
 
     /// Roles change over time, so a server's number implies a role only in the first step.
-    private func failover(_ target: Target, _ mode: FailoverMode, _ place: Place) -> Action? {
+    private func failover(_ target: Target, _ mode: FailoverMode, _ place: InputLocation) -> Action? {
         var selectsMasters = targets.earlier.isEmpty && extent.isMastersOnly(target)
         switch target {
         case .masters, .successorOf: selectsMasters = true
@@ -333,7 +333,7 @@ struct StepReader {
         return nil
     }
 
-    private func nfs(_ fields: Fields, _ place: Place) -> Action? {
+    private func nfs(_ fields: Fields, _ place: InputLocation) -> Action? {
         guard hasNFS else {
             log.error(
                 at: place, "nfs in a model without NFS", "its data is on local disks",

@@ -58,7 +58,7 @@ enum SARIF {
     }
 
     /// GitHub refuses a file in which a result has no location. For a chart, the location is its values file.
-    private static func locations(_ place: Place, _ loaded: LoadedModel) -> JSONValue {
+    private static func locations(_ place: InputLocation, _ loaded: LoadedModel) -> JSONValue {
         var position = place.position ?? loaded.places.model.position ?? (".", 1, 1)
         if let text = loaded.generatedText(at: position.file) { position = (text.editedFile, 1, 1) }
         let region = JSONValue.object([

@@ -104,7 +104,7 @@ struct DesignSettings {
         return text
     }
 
-    private static func error(at place: Place, _ why: String, instead: String) -> ModelError {
+    private static func error(at place: InputLocation, _ why: String, instead: String) -> ModelError {
         ModelError([Diagnostic(at: place, "not possible with --goal", why, instead: instead)])
     }
 }

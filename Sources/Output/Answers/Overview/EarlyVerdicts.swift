@@ -8,7 +8,7 @@ import Wording
 enum EarlyVerdicts {
     static func lines(_ state: ClusterState, name: String) -> [String] {
         let verdicts = [FaultKind.loseZone, .loseWorker, .freeze].map { kind in
-            let (faults, words) = (state.faults(of: kind), kind.words(in: state))
+            let (faults, words) = (state.faults(of: kind), kind.phrase(in: state))
             switch state.verdict(of: kind) {
             case .survives: return "  \(words): OK" + (faults.count > 1 ? ", all \(faults.count) checked" : "")
             case .undecided(let needs):

@@ -53,7 +53,7 @@ package struct Gate: Sendable {
             // The file may be written as YAML: with document markers, as a list, or with quotes.
             let words = line.prefix { $0 != "#" }.filter { !"\"'".contains($0) }.drop { $0.isWhitespace || $0 == "-" }
             guard words.contains(where: { !$0.isWhitespace && $0 != "." }) else { continue }
-            let place = Place.file(file, line: index + 1, column: 1)
+            let place = InputLocation.file(file, line: index + 1, column: 1)
             if let risk = line.firstMatch(of: /^[\s"'-]*accept[:\s]\s*(.*?)(\s+#\s.*)?$/) {
                 let risk = try AcceptedRisk(String(risk.1), at: place, needsReason: true)
                 accept(risk)
@@ -89,7 +89,7 @@ package struct Gate: Sendable {
         model.vouching(for: vouched, acceptingLostKeys: acceptedLostKeys != nil)
     }
 
-    private mutating func vouch(for id: String, because reason: String, _ place: Place) throws {
+    private mutating func vouch(for id: String, because reason: String, _ place: InputLocation) throws {
         guard !id.isEmpty, !reason.isEmpty, reason != "REASON" else {
             throw ModelError([
                 Diagnostic(
@@ -101,7 +101,7 @@ package struct Gate: Sendable {
         vouched[id] = PrintableText.line(of: reason)
     }
 
-    private mutating func add(_ text: String, _ place: Place) throws {
+    private mutating func add(_ text: String, _ place: InputLocation) throws {
         let parts = text.split(separator: ":", maxSplits: 1).map { $0.trimmingCharacters(in: .whitespaces) }
             .filter { !$0.isEmpty }
         texts.append(parts.joined(separator: ":"))
@@ -117,7 +117,7 @@ package struct Gate: Sendable {
     }
 
     /// - Parameter others: further names that are valid in this place.
-    static func kind(named name: String, _ place: Place, among others: [String]) throws -> FaultKind {
+    static func kind(named name: String, _ place: InputLocation, among others: [String]) throws -> FaultKind {
         if let kind = FaultKind(rawValue: ["lose-host": "lose-worker", "rollout": "rolling-restart"][name] ?? name) {
             return kind
         }
@@ -131,7 +131,7 @@ package struct Gate: Sendable {
         ])
     }
 
-    private static func condition(_ parts: [String], _ place: Place) throws -> Condition {
+    private static func condition(_ parts: [String], _ place: InputLocation) throws -> Condition {
         let name = parts.first ?? ""
         let kind = try kind(named: name, place, among: [AvailabilityGate.id])
         guard parts.count > 1 else { return Condition(kind: kind, limit: nil) }

@@ -182,7 +182,7 @@ extension Harm {
 
 extension FaultKind {
     /// Any event of this kind, as a clause.
-    func words(in state: ClusterState) -> String {
+    func phrase(in state: ClusterState) -> String {
         "\(self == .loseWorker && state.kubernetes == nil ? "a host" : facts.subject) \(facts.verb)"
     }
 }

@@ -57,7 +57,7 @@ struct OverviewHeadline {
             let harm = failed.verdict.harm ?? failed.result.trials.harm
         {
             return harm == .hangs
-                ? "kubectl hangs if \(failed.kind.words(in: state))"
+                ? "kubectl hangs if \(failed.kind.phrase(in: state))"
                 : "\(condition(failed))if \(failed.words), \(failure(failed, harm))"
         }
         let hasAccepted = events.count < study.events.count
@@ -162,7 +162,7 @@ struct OverviewHeadline {
     func remark(on kind: FaultKind) -> String? {
         let verdict = study.verdict(of: kind)
         if pending.contains(kind) {
-            return "\(kind.words(in: state)): \(verdict.harm.map { "\($0.words); " } ?? "")not simulated"
+            return "\(kind.phrase(in: state)): \(verdict.harm.map { "\($0.words); " } ?? "")not simulated"
         }
         let shown = Verdict.worst(of: study.events.filter { $0.kind == kind }.map(\.verdict))?.severity ?? 0
         guard kind == .loseZone || kind == .loseWorker, verdict.severity > shown, !state.isDownAlready else {

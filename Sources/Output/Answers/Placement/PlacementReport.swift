@@ -95,8 +95,8 @@ struct PlacementReport {
     /// The verdict for workers that hold neither a whole shard nor too many masters, unless their loss is survived.
     private func otherLossesText(_ situation: Situation) -> String? {
         let state = ClusterState(model)
-        let others = state.faults(of: .loseWorker).filter { situation.losing(worker: $0.placeName).recovers }
-        let verdicts = others.map { (name: $0.placeName, verdict: state.verdict(of: $0)) }
+        let others = state.faults(of: .loseWorker).filter { situation.losing(worker: $0.domainName).recovers }
+        let verdicts = others.map { (name: $0.domainName, verdict: state.verdict(of: $0)) }
         if let failed = verdicts.first(where: { $0.verdict.harm != nil }), let harm = failed.verdict.harm {
             return "But if \(failed.name) is lost, \(harm.words)."
         }

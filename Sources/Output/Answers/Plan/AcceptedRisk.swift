@@ -21,7 +21,7 @@ package struct AcceptedRisk {
     /// The word that begins such a line of a policy file.
     static let keyword = "accept"
 
-    package init(_ text: String, at place: Place, needsReason: Bool) throws {
+    package init(_ text: String, at place: InputLocation, needsReason: Bool) throws {
         let trimmed = text.trimmingCharacters(in: .whitespaces.union(["\"", "'"]))
         let name = trimmed.prefix { !$0.isWhitespace && !":=,".contains($0) }
         subject =

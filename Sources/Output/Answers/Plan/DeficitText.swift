@@ -10,11 +10,11 @@ struct DeficitText {
     func clause(_ deficit: Deficit) -> String {
         switch deficit {
         case .event(_, let problem) where problem.isOfCapacity: consequence(problem)
-        case .event(let kind, let problem): "\(consequence(problem)) if \(kind.words(in: state))"
+        case .event(let kind, let problem): "\(consequence(problem)) if \(kind.phrase(in: state))"
         case .unprovenPlacement: "nothing keeps the scheduler from putting too many pods on one worker"
         case .slower(let kind, let old, let new):
             "writes stop for \(Phrase.workingTime(new)) instead of \(Phrase.workingTime(old)) "
-                + "if \(kind.words(in: state))"
+                + "if \(kind.phrase(in: state))"
         case .availability(let value, let atHighRates):
             "the availability is \(YearFormat.availability(value))\(atHighRates ? " at the high rates" : "")"
         case .moreDowntime(let old, let new):

@@ -77,7 +77,7 @@ struct PlanReport {
     var summary: PlanSummary {
         var summary = PlanSummary()
         (summary.goal, summary.left) = (
-            conditions, capacityLeft + plan.left.filter { !$0.deficit.isOfCapacity }.map(leftover) + placesLeft
+            conditions, capacityLeft + plan.left.filter { !$0.deficit.isOfCapacity }.map(leftover) + domainsLeft
         )
         summary.meetsGoal = summary.left.isEmpty
         summary.notes = plan.inapplicable.map {
@@ -168,7 +168,7 @@ struct PlanReport {
     private static let noFix = "No step that Rehearse knows removes that."
 
     /// A cluster in one zone, or on one host, has no event for the loss of that place.
-    private var placesLeft: [PlanSummary.Leftover] {
+    private var domainsLeft: [PlanSummary.Leftover] {
         [FaultKind.loseWorker, .loseZone].filter { kind in
             plan.goal.events.contains(kind) && !plan.events.contains { $0.kind == kind }
                 && plan.after.state.faults(of: kind).count == 1 && plan.after.state.verdict(of: kind).harm != nil

@@ -113,7 +113,7 @@ struct ImpliedNodes {
     }
 
     /// Reports the assumption once: as a warning if workers had to be invented, else as a note.
-    func remark(at place: Place, shownBy command: String) -> Notes {
+    func remark(at place: InputLocation, shownBy command: String) -> Notes {
         let names = nodes.prefix(4).map(\.name).joined(separator: ", ") + (nodes.count > 4 ? ", ..." : "")
         let room = "each with room for all pods"
         let turns = assumedKeys.isEmpty ? "" : "; \(assumedKeys.joined(separator: " and ")) assigned round-robin"

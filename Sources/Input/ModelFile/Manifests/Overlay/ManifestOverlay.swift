@@ -58,7 +58,7 @@ struct ManifestOverlay {
     init() {}
 
     /// - Parameter isWritten: overrides the test for a uid or a status, for an object at that place.
-    init(_ documents: [YAMLNode], isWritten: (Place) -> Bool? = { _ in nil }) {
+    init(_ documents: [YAMLNode], isWritten: (InputLocation) -> Bool? = { _ in nil }) {
         var objects = ListedObject.all(in: documents)
         for index in objects.indices {
             if let isWritten = isWritten(objects[index].node.place) { objects[index].isLive = !isWritten }

@@ -18,7 +18,7 @@ package struct ReadingContext: Sendable {
     package static func assuming(_ workers: [KubernetesNode]) -> ReadingContext { ReadingContext(workers: workers) }
 
     /// Nil if the object's own fields decide.
-    func isWritten(_ place: Place) -> Bool? {
+    func isWritten(_ place: InputLocation) -> Bool? {
         guard !written.isEmpty, let file = place.file else { return nil }
         return written.contains { path in
             file == path || file.hasPrefix(path.hasSuffix("/") ? path : path + "/")

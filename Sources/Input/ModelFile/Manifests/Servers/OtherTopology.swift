@@ -43,7 +43,7 @@ enum OtherTopology: Comparable {
     /// - Parameters:
     ///   - subject: the workload that runs the servers, such as `StatefulSet cache`.
     ///   - remedy: the advice to give in case the servers are a cluster after all.
-    func refusal(of subject: String, servers: Int, at place: Place, remedy: String) -> Diagnostic {
+    func refusal(of subject: String, servers: Int, at place: InputLocation, remedy: String) -> Diagnostic {
         let name =
             switch self {
             case .standalone: servers == 1 ? "a standalone server" : "\(servers) standalone servers"

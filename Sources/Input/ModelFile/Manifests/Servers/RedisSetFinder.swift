@@ -17,7 +17,7 @@ struct RedisSetFinder {
 
     /// The StatefulSets named in environment.yaml, or those that look most like Redis: one, or several that are one
     /// cluster. None, with an error logged, if that can't be determined.
-    func statefulSets(named names: [(name: String, place: Place)]) -> [StatefulSet] {
+    func statefulSets(named names: [(name: String, place: InputLocation)]) -> [StatefulSet] {
         if let first = names.first { return statefulSets(listed: names, at: first.place) }
         let all = manifests.objects.statefulSets
         // The list includes Deployments only if they run the servers.
@@ -62,7 +62,9 @@ struct RedisSetFinder {
             of: set, among: manifests.objects.statefulSets.filter { matchScore($0) > 0 })
     }
 
-    private func statefulSets(listed names: [(name: String, place: Place)], at place: Place) -> [StatefulSet] {
+    private func statefulSets(listed names: [(name: String, place: InputLocation)], at place: InputLocation)
+        -> [StatefulSet]
+    {
         let sets = names.compactMap { statefulSet(named: $0.name, at: $0.place) }
         guard sets.count == names.count else { return [] }
         for (index, set) in sets.enumerated().dropFirst() {
@@ -81,7 +83,7 @@ struct RedisSetFinder {
     }
 
     /// Finds a StatefulSet by name, or by NAMESPACE/NAME if several have that name.
-    private func statefulSet(named name: String, at place: Place) -> StatefulSet? {
+    private func statefulSet(named name: String, at place: InputLocation) -> StatefulSet? {
         let sets = manifests.objects.statefulSets
         let found = sets.filter { $0.name == name || "\($0.namespace)/\($0.name)" == name }
         if found.count > 1 {

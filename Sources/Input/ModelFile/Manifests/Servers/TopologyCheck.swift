@@ -9,7 +9,7 @@ extension RedisSetFinder {
     private static let remedy = "write cluster-enabled yes, or pass the servers' redis.conf on the command line"
 
     /// - Parameter workloads: the manifests of at least one StatefulSet or Deployment.
-    func refusal(of workloads: [ManifestSet.Source], at place: Place? = nil) -> Diagnostic {
+    func refusal(of workloads: [ManifestSet.Source], at place: InputLocation? = nil) -> Diagnostic {
         var topology = OtherTopology(suggestedBy: workloads.flatMap(texts(of:)))
         // Sentinels may be a workload of their own.
         let neighbours = manifests.sources.filter {

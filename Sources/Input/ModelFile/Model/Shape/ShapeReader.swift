@@ -13,7 +13,7 @@ struct ShapeReader {
     /// The addresses of each pod, by name.
     private let addresses: [String: [String]]
     /// The location of the first StatefulSet.
-    private let place: Place
+    private let place: InputLocation
     private let log: DiagnosticLog
     private var notes = Notes()
     /// The source of the roles.
@@ -25,7 +25,8 @@ struct ShapeReader {
     var hasStaleAddresses: Bool { staleAddresses != nil }
 
     init(
-        _ file: EnvironmentFile, _ directory: ModelDirectory, pods: [Pod], addresses: [String: [String]], place: Place,
+        _ file: EnvironmentFile, _ directory: ModelDirectory, pods: [Pod], addresses: [String: [String]],
+        place: InputLocation,
         log: DiagnosticLog
     ) {
         self.addresses = addresses
@@ -202,7 +203,7 @@ struct ShapeReader {
         return count % 2 == 0 || count > 6 ? 1 : 0
     }
 
-    private mutating func assume(_ text: String, at place: Place? = nil) {
+    private mutating func assume(_ text: String, at place: InputLocation? = nil) {
         notes.assume("cluster", text, at: place)
     }
 

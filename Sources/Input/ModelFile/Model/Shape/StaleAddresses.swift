@@ -10,7 +10,7 @@ struct StaleAddresses {
     private let pods: [String]
     /// The address of the first pod.
     private let address: String
-    private let place: Place
+    private let place: InputLocation
 
     /// Nil unless the server that printed the listing reaches no other server, and most of their addresses belong to no
     /// pod.

@@ -9,13 +9,13 @@ package import SystemModel
 /// The runs of one model. Each is simulated once, when it is first asked for.
 ///
 /// Run `n` of every fault, and of every model, uses the same random numbers, so runs can be compared in pairs.
-final class TrialStore: Sendable {
+final class RunStore: Sendable {
     let model: SystemModel
     private let effort: Effort
     /// Maintenance is not followed beyond the first resync that will never finish.
     private let endsAtResyncLoop: Bool
-    private let series = Memo<[Fault], Guarded<[Trial]>>()
-    private let knownFullest = Once<TrialStore?>()
+    private let series = Memo<[Fault], Guarded<[FaultRun]>>()
+    private let knownFullest = Once<RunStore?>()
 
     /// Kubernetes needs about eight minutes to replace a pod of a lost worker and move its disk, ns.
     private static let replacementTime: Int64 = 900_000_000_000
@@ -25,10 +25,10 @@ final class TrialStore: Sendable {
     }
 
     /// The runs with as much data as fits; nil if the size is known or has no bound.
-    var fullest: TrialStore? { knownFullest.value { model.fullest.map { TrialStore($0, effort) } } }
+    var fullest: RunStore? { knownFullest.value { model.fullest.map { RunStore($0, effort) } } }
 
     /// The first `count` runs of a class, which take its faults in turn.
-    func trials(of faults: [Fault], count: Int) throws(Interrupted) -> [Trial] {
+    func trials(of faults: [Fault], count: Int) throws(Interrupted) -> [FaultRun] {
         try series(of: faults).use { known throws(Interrupted) in
             // The first runs wait for Kubernetes. The others do so only if that changed the result of one of these.
             let pilotRuns = SampleSize(model).pilotRuns
@@ -40,17 +40,17 @@ final class TrialStore: Sendable {
     }
 
     /// One run of a fault, without those before it.
-    func trial(of fault: Fault, run: Int) throws(Interrupted) -> Trial {
+    func trial(of fault: Fault, run: Int) throws(Interrupted) -> FaultRun {
         try simulate([fault], runs: run..<run + 1, waits: true)[0]
     }
 
     /// The runs that exist already.
-    func known(_ faults: [Fault]) -> [Trial] { series(of: faults).use { $0 } }
+    func known(_ faults: [Fault]) -> [FaultRun] { series(of: faults).use { $0 } }
 
-    private func series(of faults: [Fault]) -> Guarded<[Trial]> { series.value(for: faults) { Guarded([]) } }
+    private func series(of faults: [Fault]) -> Guarded<[FaultRun]> { series.value(for: faults) { Guarded([]) } }
 
     /// A simulation that repeats a run, so that it can be shown step by step.
-    func simulation(repeating trial: Trial) -> ClusterSimulation {
+    func simulation(repeating trial: FaultRun) -> ClusterSimulation {
         let standard = StandardFaults(model)
         // A cluster that stays down repeats the same failed elections until the end.
         let staysDown = !trial.downtime.isFinite && !trial.fault.kind.isPlanned
@@ -63,7 +63,7 @@ final class TrialStore: Sendable {
 
     private func model(for fault: Fault) -> SystemModel { fault.kind.needsWrites ? model.underLoad : model }
 
-    private func simulate(_ faults: [Fault], runs: Range<Int>, waits: Bool) throws(Interrupted) -> [Trial] {
+    private func simulate(_ faults: [Fault], runs: Range<Int>, waits: Bool) throws(Interrupted) -> [FaultRun] {
         guard !runs.isEmpty else { return [] }
         let standard = StandardFaults(model)
         let model = model(for: faults[0])
@@ -88,7 +88,7 @@ final class TrialStore: Sendable {
             simulation.skipsIdleUpgradeTime = true
             if var watch = workWatches[member], let goal = goals[member] {
                 let outcome = simulation.replicate(run, observedBy: &watch, from: -1)
-                return Trial(
+                return FaultRun(
                     fault: faults[member], outcome: outcome,
                     isDone: goal.replacesNoPod || goal.isReached(outcome, simulation), isFinal: true,
                     restoredAt: nil, length: watch.lastPoll, changedLate: false,
@@ -97,7 +97,7 @@ final class TrialStore: Sendable {
             }
             var watch = SettlingObserver(scenarios[member], stallTimeout: stallTimeout, waitsForKubernetes: waits)
             let outcome = simulation.replicate(run, observedBy: &watch, from: 0)
-            return Trial(
+            return FaultRun(
                 fault: faults[member], outcome: outcome, isDone: true, isFinal: waits || !simulation.mayRestartServers,
                 restoredAt: watch.restoredAt, length: watch.lastPoll, changedLate: watch.hasChangedLate(outcome),
                 situations: (simulation.firstSituation, simulation.lastSituation),

@@ -3,7 +3,7 @@ package import Survival
 package import SystemModel
 
 /// The result of one simulated run of a fault.
-package struct Trial: Sendable {
+package struct FaultRun: Sendable {
     /// The member of the fault's class that this run simulated.
     package let fault: Fault
     package let outcome: Outcome
