@@ -65,6 +65,19 @@ struct LiveTrafficTests {
         #expect(demand.hottestShard == 1 && demand.hottestLoad == 1.5)
     }
 
+    @Test("A shard's size and stream are measured in bytes, whatever its sample and its commands show")
+    func bytesOfShards() throws {
+        var key = SampledKey(nameLength: 12, type: "string", bytes: 80)
+        key.saved = 20
+        let demand = try Self.demand(
+            Self.server("master", "used_memory:40000000", "master_repl_offset:100000", keys: [key]),
+            Self.server("master", "used_memory:4000000", "master_repl_offset:3900000", keys: [key]))
+        let stream = try #require(demand.server.bytesPerWrite) * demand.writes.value
+        #expect(abs(stream / 400_000 - 1) < 0.01 && demand.unexplained > 0.9)
+        #expect(SnapshotBytes.perKey(demand) * demand.keys.value > 40e6)
+        #expect(demand.shards[0].snapshot > 1.8 && demand.shards[1].writes > 1.9)
+    }
+
     @Test("Reads on replicas count, and replicated writes count once")
     func replicas() throws {
         let written = "cmdstat_set:calls=500,usec=500"

@@ -59,6 +59,35 @@ struct FailbackScriptTests {
         ]
         #expect(result.output.split(separator: "\n").map(String.init) == expected, "\(result.errors)")
     }
+
+    @Test("It separates a shard that is on one host, and a later run ends the bans of one that was killed")
+    func exchange() throws {
+        let result = try Tool.shell(
+            Self.cluster + "\n" + #"""
+                printf "$NET.%s %s -\n" 1 a 2 b 3 c 4 a 5 c 6 b >$DIR/places
+                banned() { for n in 4 5 6; do cli $n config get cluster-slave-no-failover; done | grep -c yes; }
+                run | grep -o 'nothing to do'
+                export FAILBACK_REASSIGN=true
+                cli 4 config set min-replicas-to-write 1 >/dev/null
+                run | grep -o 'would stop writes'
+                cli 4 config set min-replicas-to-write 0 >/dev/null
+                for n in 1 2 3; do cli $n config set repl-diskless-sync-delay 600 >/dev/null; done
+                FAILBACK_PLACES=$DIR/places FAILBACK_QUIET_SECONDS=0 \
+                    sh Sources/Analysis/Advice/Scripts/failback.sh >/dev/null & job=$!
+                until cli 5 role | grep -qx $NET.1; do sleep 0.1; done
+                kill -9 $job
+                run >/dev/null
+                echo "banned $(banned)"
+                for n in 1 2 3; do cli $n config set repl-diskless-sync-delay 0 >/dev/null; done
+                until run | grep -q 'nothing to do'; do sleep 0.3; done
+                run >/dev/null
+                echo "banned $(banned)"
+                cli 4 role | grep -cx $NET.2
+                cli 4 config get slave-priority | tail -n 1
+                """#)
+        let expected = ["nothing to do", "would stop writes", "banned 2", "banned 0", "1", "100"]
+        #expect(result.output.split(separator: "\n").map(String.init) == expected, "\(result.errors)")
+    }
 }
 
 @Suite("The failback script follows the rule in Swift")

@@ -1,5 +1,6 @@
 package import DiscreteEvent
 import Kubernetes
+import RedisCluster
 
 /// How workers are upgraded and repaired, and how soon people and jobs react. Times are ns.
 package struct Operations: Sendable, Equatable {

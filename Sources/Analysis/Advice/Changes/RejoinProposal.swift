@@ -33,7 +33,7 @@ extension Proposals {
         ]
         return Proposal(
             kind: .rejoin,
-            title: "Add a postStart hook and a headless Service, with which servers find each other's new addresses",
+            title: "Add a postStart hook and a Service that reconnect the servers",
             files: FileChange([.postStart(RejoinScript(model, service: name).hook), .object(service)]),
             condition: "Nothing changes for clients or for TLS certificates.")
     }

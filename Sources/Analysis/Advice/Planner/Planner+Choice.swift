@@ -40,7 +40,7 @@ extension Planner {
         let (examiner, plan) = (search.examiner, result.candidate)
         var mayGain = result.rejected != nil
         for miss in try examiner.misses(of: plan) where !mayGain {
-            mayGain = try miss == .unprovenPlacement || search.dependsOnLayout(miss, plan)
+            mayGain = try search.dependsOnLayout(miss, plan) || miss == .unprovenPlacement
         }
         guard goal.maxNewWorkers == nil, mayGain else { return choice }
         let generous = PlanSearch(pool: pool, examiner: Examiner(goal, baseline: baseline, thorough: examiner.thorough))

@@ -7,7 +7,7 @@ enum Guide: String, CaseIterable {
     case liveCluster = "live-cluster"
     case nodeTimeout = "node-timeout"
     case pullRequests = "pull-requests"
-    case changes
+    case changes, cache, clients, gitops, workers
 
     init?(file: some StringProtocol) {
         guard file.hasSuffix(".md") else { return nil }
@@ -18,7 +18,8 @@ enum Guide: String, CaseIterable {
     var section: Int {
         switch self {
         case .models, .results, .recordings, .settings: 5
-        case .scenarios, .availability, .watch, .capacity, .apply: 1
+        case .scenarios, .availability, .watch, .capacity, .apply, .clients: 1
+        case .cache, .gitops, .workers: 7
         case .verdicts, .accuracy, .pullRequests, .changes, .fixes, .operators, .clouds, .design, .load: 7
         case .tutorial, .install, .helm, .validate, .glossary, .liveCluster, .nodeTimeout: 7
         }
@@ -28,6 +29,10 @@ enum Guide: String, CaseIterable {
     var summary: String {
         switch self {
         case .models: "the input files: manifests, redis.conf, environment.yaml, demand.yaml"
+        case .cache: "run a cache: accept lost keys, cure the downtime, and size it"
+        case .clients: "the settings with which client libraries recover quickly"
+        case .gitops: "work with kustomize, Argo CD or Flux"
+        case .workers: "patch, replace or remove workers"
         case .settings: "the keys of --set, with their defaults"
         case .scenarios: "faults, and how to write scenarios"
         case .verdicts: "how survival is decided, missing evidence, and gates"

@@ -39,7 +39,7 @@ package struct RunResult: CommandResult {
 
     /// A single run, such as the one with the median downtime.
     package struct Example: Codable, Sendable {
-        /// The quantile of the downtime that this run represents.
+        /// The quantile of the downtime that this run represents, or `typical`.
         package var `case`: String
         /// The run's number, for `timeline --run`.
         package var replication: Int
@@ -136,7 +136,7 @@ package struct RunResult: CommandResult {
     /// server. A pod that never started has no milestones. `promoted` counts only servers that were not hit, so it
     /// differs from `probabilities.promoted` and `promotions` if a host that is cut off holds the majority.
     package var milestones: OrderedMap<MilestoneTimes>
-    /// The runs with the median and the p99 downtime.
+    /// The runs with the median and the p99 downtime, and a typical one if the median run takes an unusual course.
     package var cases: [Example]
     /// The initial placement. If its probability is below 1, it is the scheduler's likeliest.
     package var placement: ServerPlacement?
@@ -148,7 +148,7 @@ package struct RunResult: CommandResult {
     package var end: FinalPlacement?
     @OmittedIfNil package var drift: RoleDrift?
     @Inline package var advice: ChangeAdvice
-    /// The scene of the median run; nil with more than 60 servers.
+    /// The scene of the typical run, or else of the median one; nil with more than 60 servers.
     package var picture: Scene?
     /// The manual action for a cluster that does not recover by itself. It is simulated with a delay of one minute, and
     /// is nil if no action is needed or none helps.

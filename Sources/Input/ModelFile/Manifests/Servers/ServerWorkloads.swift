@@ -73,7 +73,7 @@ struct ServerWorkloads {
     private func isServerOfCluster(_ pod: YAMLNode?, _ namespace: String) -> Bool {
         let containers = (pod?["spec"]?["containers"]?.elements ?? []).filter(Self.runsServer)
         guard !containers.isEmpty else { return false }
-        let configured = Self.enablesCluster(containers.flatMap { Self.phrase(in: $0) }) ?? maps(of: pod, namespace)
+        let configured = Self.enablesCluster(containers.flatMap { Self.words(in: $0) }) ?? maps(of: pod, namespace)
         if let configured { return configured }
         return containers.contains { container in
             let image = Self.imageName(of: container)
@@ -101,7 +101,7 @@ struct ServerWorkloads {
     }
 
     /// The words of its command line, with scripts split at white space.
-    private static func phrase(in container: YAMLNode) -> [String] {
+    private static func words(in container: YAMLNode) -> [String] {
         let parts: [YAMLNode] = (container["command"]?.elements ?? []) + (container["args"]?.elements ?? [])
         return parts.compactMap(\.text).flatMap { $0.split(whereSeparator: \.isWhitespace).map(String.init) }
     }
