@@ -28,7 +28,7 @@ struct DriftAdviceTests {
         "The plan has the cheapest cure for drift, and the hook that it needs",
         arguments: [
             (Ring(pod: Ring.spread), [Proposal.Kind.failback]), (Ring(), [.hostnameSpread, .failback]),
-            (Ring(objects: [Ring.budget]), [.workerPerPod]),
+            (Ring(objects: [Ring.budget]), [.hostnameSpread, .failback]),
         ])
     func cheapestCureThatWorks(ring: Ring, kinds: [Proposal.Kind]) throws {
         let plan = try plan(ring)
@@ -71,7 +71,8 @@ struct DriftAdviceTests {
     @Test("The job that a patch writes is recognised, and is not advised again")
     func jobIsRecognised() throws {
         let loaded = try patched(Ring()).files.read()
-        #expect(loaded.model.environment.operations.failback == .advised)
+        #expect(loaded.model.environment.operations.failback?.quietTime == FailbackJob.advised.quietTime)
+        #expect(loaded.model.reassignsReplicas)
         #expect(FailbackProposal(ClusterState(loaded.model)) == nil)
         #expect(!loaded.warnings.contains { $0.description.contains("on its own") })
     }
@@ -97,6 +98,62 @@ struct DriftAdviceTests {
         let loaded = try files.read()
         #expect(loaded.model.environment.operations.failback == nil)
         #expect(loaded.warnings.contains { $0.description.contains(reason) })
+    }
+
+    @Test(
+        "A job that has never succeeded counts only during its first run",
+        arguments: [("09:55", true), ("08:00", false)])
+    func firstRun(created: String, counts: Bool) throws {
+        let files = try patched(Ring()).files
+        let status = "status: {active: [{name: a}], lastScheduleTime: '2026-12-01T10:00:00Z'}"
+        try files.replace(
+            "kind: CronJob\nmetadata:\n",
+            by: "\(status)\nkind: CronJob\nmetadata:\n  creationTimestamp: '2026-12-01T\(created):00Z'\n",
+            in: "kubernetes/all.yaml")
+        #expect(try (files.read().model.environment.operations.failback != nil) == counts)
+    }
+
+    @Test("A job that does not separate shards is patched, and then repairs a restart of all pods")
+    func olderJob() throws {
+        let files = try patched(Ring()).files
+        try files.replace("REASSIGN, value: \"true", by: "REASSIGN, value: \"false", in: "kubernetes/all.yaml")
+        let loaded = try files.read()
+        let (old, new) = (ClusterState(loaded.model), ClusterState(try patched(Ring()).files.read().model))
+        let confined = try Ring(isInOrder: true).state().situations.likeliest
+        #expect(old.afterFailback(confined).fatalLosses(domains: []) == 3)
+        #expect(new.afterFailback(confined).fatalLosses(domains: []) == 0)
+        let changed = loaded.files(with: try #require(FailbackProposal(old)).proposal.files)
+        #expect(changed.omissions.isEmpty && changed.objects.isEmpty && changed.patches.count == 1)
+    }
+
+    @Test("With the advised spread constraint, every pod can restart after a tainted worker has joined")
+    func taintedWorker() throws {
+        var pods = try #require(Proposals(try Ring().state()).hostnameSpread?.layout?.kubernetes)
+        pods.addWorker(named: "gpu")
+        pods.objects.nodes[3].taints = [Taint(key: "gpu", value: "", effect: .noSchedule)]
+        let before = pods.placement
+        pods.reschedule(Array(0..<6))
+        #expect(pods.placement == before)
+    }
+
+    @Test("Workers that only remove a WARN are offered, and those that end a DOWN are listed last")
+    func newWorkers() throws {
+        var goal = PlanGoal()
+        goal.skipped = [.hostnameSpread]
+        let plan = try plan(Ring(workers: 2), goal: goal)
+        #expect(plan.after.state.workers.count == 3)
+        #expect(plan.fixes.first?.kind == .anotherWorker && plan.steps.last?.fix.kind == .anotherWorker)
+        #expect(plan.left.contains { if case .moreWorkers(let offer) = $0.cause { offer.count == 3 } else { false } })
+    }
+
+    @Test("cluster.workers moves the pods of a running cluster")
+    func fewerWorkers() throws {
+        let ring = Ring(workers: 5)
+        #expect(try ring.state(["cluster.workers=4"]).verdict(of: .loseWorker).isSurvival)
+        let two = try ring.state(["cluster.workers=2"])
+        #expect(two.servers.allSatisfy { $0.worker.value.map(two.workers.contains) == true })
+        #expect(two.workers.count == 2 && two.verdict(of: .loseWorker).harm != nil)
+        #expect(throws: (any Error).self) { try ring.state(["cluster.workers=0"]) }
     }
 
     @Test("A lost node that is still in the cluster stops the failback job")

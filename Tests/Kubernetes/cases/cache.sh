@@ -25,11 +25,11 @@ kubectl taint node gpu1 gpu=true:NoSchedule
 ask kubectl rehearse -n shop --accept lost-keys --accept 'nfs-stall: the lab has no other storage' --no-advice
 check "nothing is DOWN, and check finds no problem" answer '.clusters[0] | .counts.down == 0 and .problems == null'
 delete_master "$(promised delete-master)"
+kubectl delete node gpu1
 run_failback_job
 drain node2 "$(promised drain)"
 kubectl uncordon node2
 wait_until "the cluster is healthy again" is_healthy 6
-kubectl delete node gpu1
 
 # The scheduler puts some shard on one worker in about half of the restarts.
 for _ in {1..8}; do

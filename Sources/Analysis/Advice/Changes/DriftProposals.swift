@@ -21,8 +21,10 @@ extension Proposals {
         else { return nil }
         let (pods, workers) = (model.shape.nodes, state.usableWorkers.count)
         let podsPerWorker = (pods + workers - 1) / workers
+        // With a larger skew, a drain moves some pods, and they would lose their hostPath files.
+        let mustStay = deployment.files.contains { $0.identity == .worker }
         let constraint = TopologySpreadConstraint(
-            maxSkew: podsPerWorker, topologyKey: Self.hostname, labelSelector: deployment.serverSelector)
+            maxSkew: mustStay ? 1 : podsPerWorker, topologyKey: Self.hostname, labelSelector: deployment.serverSelector)
         var edits = [FileChange.Edit.podItem("topologySpreadConstraints", constraint.fragment)]
         let needsPreference = podsPerWorker > 1 && roster.sets.allSatisfy(\.template.spec.affinity.podAnti.isEmpty)
         let apart = PodAffinityTerm(labelSelector: deployment.serverSelector, topologyKey: Self.hostname)
@@ -46,8 +48,8 @@ extension Proposals {
             }
         }
         let waiting =
-            "The pods of a drained or dead worker wait until it is back, replaced or deleted, and their replicas serve "
-            + "meanwhile."
+            "worker-spread keeps room for an absent worker: some of its pods wait until it is back or deleted. Exclude "
+            + "tainted workers with a node affinity, or pods and drains may wait for them."
         return Proposal(
             kind: .hostnameSpread, title: "Spread the pods evenly over the workers (topologySpreadConstraints)",
             layout: changed.rolledOut, files: FileChange(edits),

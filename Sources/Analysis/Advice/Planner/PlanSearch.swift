@@ -45,40 +45,47 @@ struct PlanSearch {
     func bestCandidate() throws(Interrupted) -> (Candidate, rejected: (Candidate, Deficit)?) {
         let effort = baseline.assessment.effort
         var layouts = LayoutSearch(from: baseline.recipe, pool.builder, goal, effort)
-        var tried: [Candidate] = []
+        var (tried, abandoned): ([Candidate], [Candidate]) = ([], [])
         for _ in 0..<(SampleSize(baseline.assessment.model).isLarge ? 2 : 4) {
             guard let layout = try layouts.next() else { break }
-            var candidate = pool[withSettings(layout)]
-            // The checks that no other candidate would pass either.
-            var hopeless = Set<Check>()
-            while true {
-                tried.append(candidate)
-                guard let (check, deficit) = try firstDeficit(of: candidate, except: hopeless) else {
-                    return (candidate, nil)
-                }
-                if let variant = variant(of: candidate, against: deficit), !tried.contains(where: { $0 === variant }) {
-                    candidate = variant
-                    continue
-                }
-                if try dependsOnLayout(deficit, candidate) { break }
-                if try examiner.grade(check, of: candidate).regression != nil { break }
-                hopeless.insert(check)
-            }
+            let (candidate, isFinal) = try improve(pool[withSettings(layout)], keepsLayout: false, &tried)
+            if isFinal { return (candidate, nil) }
+            abandoned.append(candidate)
+        }
+        // Every layout has a deficit, which must not keep other deficits from being cured.
+        for candidate in abandoned {
+            if try improve(candidate, keepsLayout: true, &tried).candidate === candidate { break }
         }
         return try bestCompromise(among: tried)
+    }
+
+    /// Tries other settings against each deficit in turn. It gives up at a regression, and, unless `keepsLayout`, at a
+    /// deficit that another layout could remove.
+    private func improve(_ start: Candidate, keepsLayout: Bool, _ tried: inout [Candidate]) throws(Interrupted)
+        -> (candidate: Candidate, isFinal: Bool)
+    {
+        var candidate = start
+        // The checks that no other candidate would pass either.
+        var hopeless = Set<Check>()
+        while true {
+            tried.append(candidate)
+            guard let (check, deficit) = try firstDeficit(of: candidate, except: hopeless) else {
+                return (candidate, true)
+            }
+            if let variant = variant(of: candidate, against: deficit), !tried.contains(where: { $0 === variant }) {
+                candidate = variant
+                continue
+            }
+            if !keepsLayout, try dependsOnLayout(deficit, candidate) { return (candidate, false) }
+            if try examiner.grade(check, of: candidate).regression != nil { return (candidate, false) }
+            hopeless.insert(check)
+        }
     }
 
     /// Adds the fixes that cost no worker and no pod, and that have no trade-off.
     private func withSettings(_ layout: Recipe) -> Recipe {
         let usual = Set(Proposal.Kind.all(in: .setting))
-        var recipe = layout.adding(usual.subtracting(goal.skipped))
-        // Pods that wait for their own worker would keep a PodDisruptionBudget from ever allowing the next eviction.
-        let state = pool.builder.sequence(layout).layout
-        if layout.kinds.contains(.hostnameSpread), state.servers.count > state.usableWorkers.count,
-            !goal.forced.contains(.disruptionBudget)
-        {
-            recipe = recipe.removing(.disruptionBudget)
-        }
+        let recipe = layout.adding(usual.subtracting(goal.skipped))
         let needsHook = !pool[recipe].recipe.kinds.contains(.shutdownFailover) && !goal.skipped.contains(.handOver)
         return needsHook ? recipe.adding([.handOver]) : recipe
     }

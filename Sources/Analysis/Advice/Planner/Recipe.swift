@@ -119,7 +119,24 @@ final class FixBuilder: Sendable {
             case .moreMemory: reader.sizes(after: [])
             default: proposals.proposal(kind)
             }
-        return found.flatMap(ifPossible)
+        guard let found else { return nil }
+        guard found.layout.map(strandsFiles) != true else {
+            let reason =
+                "the step \(kind.traits.id) is withheld, because it would move pods away from their hostPath files"
+            obstacles.withLock { $0[kind] = reason }
+            return nil
+        }
+        return ifPossible(found)
+    }
+
+    /// Whether some pod has left the worker that has its nodes.conf.
+    private func strandsFiles(_ layout: SystemModel) -> Bool {
+        guard let pods = layout.kubernetes, let placement = pods.placement else { return false }
+        return placement.indices.contains { pod in
+            guard pods.files[pods.roster.seats[pod].set].identity == .worker else { return false }
+            let home = today.servers.first { $0.id == pods.roster.name(of: pod) }?.worker.value
+            return home != nil && home != placement[pod]
+        }
     }
 
     /// Nil, with the obstacle noted, if the files or the servers can't take the fix.

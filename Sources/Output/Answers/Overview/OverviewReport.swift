@@ -110,8 +110,7 @@ struct OverviewReport {
         let text = CapacityModel(model, placesPods: false).flatMap { CacheText($0, limits: limits, months: 0) }
         let losesKeys = study.events.contains { $0.result.aftermath.withoutKeys.value > 0 }
         let advice =
-            "The servers evict any key and save nothing. If you can afford to lose the keys, add "
-            + "--accept \(AcceptedRisk.lostKeys): downtime is then still judged and cured."
+            "If you can afford to lose the keys, add --accept \(AcceptedRisk.lostKeys): downtime is still judged."
         let isAdvised = model.looksLikeCache && losesKeys && acceptedLostKeys == nil
         let sentences = [text?.eviction, isAdvised ? advice : nil].compactMap(\.self)
         return sentences.isEmpty ? nil : sentences.joined(separator: " ")

@@ -12,6 +12,7 @@ struct EventTable {
     }
 
     let events: [ClusterOverview.Event]
+    let shards: Int
     let labelWidth: Int
     let width: Int
 
@@ -19,6 +20,15 @@ struct EventTable {
 
     /// A narrow table has no room for the p99 and the limit. The explanation has them if they matter.
     private var isWide: Bool { width >= 80 }
+
+    private var showsLostKeys: Bool { width >= 100 && events.contains { $0.lostShards != nil } }
+
+    /// Nil if the column of lost keys says it all.
+    private func explanation(of event: ClusterOverview.Event) -> String? {
+        let onlyLosesKeys =
+            event.lostShards != nil && event.downtime.unended == 0 && [nil, "keysLost"].contains(event.verdict.harm)
+        return showsLostKeys && onlyLosesKeys ? nil : event.mainExplanation
+    }
 
     var lines: [StyledLine] {
         guard !events.isEmpty else { return [] }
@@ -31,7 +41,7 @@ struct EventTable {
             lines.append(row(StyledLine(event.label, event.style), columns.map { $0.cells[index] }, in: columns))
             let clauses =
                 (isWide ? [] : [event.limitClause]) + [
-                    event.mainExplanation, event.subjectClause(beside: names[index]),
+                    self.explanation(of: event), event.subjectClause(beside: names[index]),
                 ]
             let explanation = clauses.compactMap(\.self).joined(separator: "; ")
             lines += StyledLine.paragraph(explanation, .muted, indent: labelWidth + 2, width: width)
@@ -50,6 +60,12 @@ struct EventTable {
         if isWide {
             columns.append(column("p99") { StyledLine($0.tailText, $0.limitClause == nil ? .plain : .warning) })
             columns.append(column("LIMIT") { StyledLine($0.limitText) })
+        }
+        if showsLostKeys {
+            let keys = column("LOST KEYS", isNumber: false) { event in
+                StyledLine(event.lostShards.map { $0 < shards ? "\($0) of \(shards) shards" : "all" } ?? "")
+            }
+            columns.append(keys)
         }
         return columns
     }

@@ -25,7 +25,7 @@ package struct OverviewScreen {
         let style: StyledLine.Style = cluster.keepGreen == nil ? .strong : .good
         let heading = missingEvidence + paragraph("\(cluster.name): \(cluster.headline)", style) + [counts]
         let urgent = cluster.eventsByStatus.filter { $0.accepted == nil && $0.status != .ok && $0.onlyDrifts != true }
-        let table = EventTable(events: urgent, labelWidth: labelWidth, width: width).lines
+        let table = EventTable(events: urgent, shards: cluster.masters, labelWidth: labelWidth, width: width).lines
         let notes = otherEvents + cluster.verdictNotes + [capacity]
         return heading + [StyledLine()] + table + notes.flatMap { labelled($0.label, $0.style, $0.text) }
     }
@@ -89,7 +89,11 @@ package struct OverviewScreen {
 
     private var capacity: ClusterOverview.Note {
         guard let growth = cluster.growth, growth.status == .ok else { return cluster.growthNote }
-        return .init(status: .ok, text: "capacity: \(growth.what), \(growth.distance)")
+        let when =
+            growth.months.map { "in \(Phrase.small($0)) months" }
+            ?? "at \(Phrase.small(growth.factor ?? 1))x today's workload"
+        let caveat = growth.enforced == false ? " (not enforced)" : ""
+        return .init(status: .ok, text: "capacity: the \(growth.what) is used up \(when)\(caveat)")
     }
 
     private var forecasts: [StyledLine] {
@@ -112,10 +116,12 @@ package struct OverviewScreen {
     private var plan: [StyledLine] {
         guard let plan = cluster.plan else { return [] }
         let outcome = plan.outcome(yearBefore: cluster.year, hasSteps: !cluster.fixes.isEmpty)
-        let steps = cluster.fixes.flatMap { labelled("[\($0.id)]", .good, cluster.line(for: $0), indent: 4) }
+        let steps = cluster.fixes.flatMap {
+            labelled("[\($0.id)]", .good, cluster.line(for: $0, width: width - 4), indent: 4)
+        }
         let rollout = plan.rolloutDowntimeSeconds ?? .infinity > 2 ? plan.rollout : nil
         let remarks = (plan.cautions ?? []) + plan.leftovers + [rollout].compactMap(\.self) + plan.notes
-        return labelled("PLAN", .strong, outcome, indent: 0) + steps + remarks.flatMap { paragraph($0) }
+        return labelled("PLAN", .strong, outcome, indent: 6) + steps + remarks.flatMap { paragraph($0) }
     }
 
     private var assumptions: [StyledLine] {

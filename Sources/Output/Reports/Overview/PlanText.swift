@@ -43,10 +43,11 @@ extension ClusterOverview {
         return [plan.outcome(yearBefore: year, hasSteps: !fixes.isEmpty)].compactMap(\.self) + cautions + plan.remarks
     }
 
-    /// A step with its saving, or else with the events that it cures.
-    func line(for fix: Fix) -> String {
+    /// A step with its saving, or else with an event that it cures if the line has room for that.
+    func line(for fix: Fix, width: Int) -> String {
         let cured = events.first { $0.fix?.step == fix.id }.map { "Cures \($0.id)." }
-        let parts = ["\(fix.heading).", fix.saving ?? cured, fix.price.map { "Trade-off: \($0)." }]
+        let fits = fix.heading.count + 2 + (cured?.count ?? 0) <= width
+        let parts = ["\(fix.heading).", fix.saving ?? (fits ? cured : nil), fix.price.map { "Trade-off: \($0)." }]
         return parts.compactMap(\.self).joined(separator: " ")
     }
 
@@ -69,7 +70,7 @@ extension ClusterOverview.Fix {
     var saving: String? {
         guard let saves, saves.minutesPerYear >= 1.0 / 60 else { return nil }
         let others = saves.steps.filter { $0 != id }.map { "[\($0)]" }
-        let lead = others.isEmpty ? "Saves" : "With \(Phrase.list(others)), this saves"
-        return "\(lead) \(YearFormat.time(minutes: saves.minutesPerYear)) a year."
+        let partners = others.isEmpty ? "" : " with \(Phrase.list(others))"
+        return "Saves \(YearFormat.time(minutes: saves.minutesPerYear)) a year\(partners)."
     }
 }
