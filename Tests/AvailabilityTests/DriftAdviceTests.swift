@@ -167,7 +167,7 @@ struct DriftAdviceTests {
     @Test("Bare hosts are advised to fail over their masters before a reboot")
     func failoverFirst() throws {
         let plan = try plan(Ring(isKubernetes: false))
-        #expect(plan.offers.contains { $0.kind == .failoverFirst } && plan.safer?.kind == .failback)
+        #expect(plan.offers.contains { $0.kind == .failoverFirst } && plan.recipe.kinds.contains(.failback))
     }
 
     @Test(arguments: [("0 3 * * *", 1440), ("15,45 * * * *", 30), ("0 9-17/4 * * mon-fri", 64 * 60), ("@hourly", 60)])

@@ -16,7 +16,7 @@ struct AdviseTests {
         let text = try advise("models/incidents/operator-pods", "--replications", "2")
         #expect(text.contains("The loss of at least one worker is fatal in 66.7 % of the placements"))
         #expect(text.contains("This is one of 36 about equally likely placements"))
-        #expect(text.contains("First: add 3 workers and required anti-affinity"))
+        #expect(text.contains("First: spread the pods evenly over the workers"))
     }
 
     @Test("A patch that adds replicas is read back, although environment.yaml states the old size")

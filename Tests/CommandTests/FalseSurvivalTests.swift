@@ -31,7 +31,7 @@ struct FalseSurvivalTests {
         let dump = try scratch.write("dump.yaml", ClusterDump(workers: 6).text)
         let open = try Tool.run([dump, "--fail-on", "kill-master"] + Self.few(2))
         #expect(
-            open.status == 3 && open.output.contains("\n?     server crashes") && !open.output.contains("\nOK  "),
+            open.status == 3 && open.output.contains("\nUNKNOWN server crashes") && !open.output.contains("\nOK  "),
             "\(open.output)")
         #expect(try Tool.run([dump, "--fail-on", "kill-master:1s"] + Self.few(2)).status == 2)
     }

@@ -10,11 +10,17 @@ struct OverviewTests {
         let result = try Tool.run([Tool.twoNodes] + Self.few)
         #expect(result.status == 0, "\(result.errors)")
         let lines = result.output.split(separator: "\n", omittingEmptySubsequences: false).map(String.init)
-        #expect(lines.prefix { !$0.hasPrefix("PLAN") }.count <= 32 && lines.count <= 60, "\(result.output)")
+
         let verdicts = lines.compactMap { line in ["DOWN", "WARN", "OK"].firstIndex { line.hasPrefix("\($0) ") } }
         #expect(verdicts == verdicts.sorted() && verdicts.first == 0)
         #expect(lines.contains { $0.hasPrefix("DOWN") && $0.contains("worker dies") && $0.contains("until you act") })
         #expect(lines.contains { $0.hasPrefix("[1] ") })
+    }
+
+    @Test("The examples fit on one screen", arguments: ["two-nodes-six-pods", "valkey-three-zones", "session-cache"])
+    func oneScreen(model: String) throws {
+        let result = try Tool.shell("COLUMNS=100 \"$REHEARSE\" models/\(model)")
+        #expect(result.output.contains("\nPLAN") && result.output.count(where: \.isNewline) <= 36, "\(result.output)")
     }
 
     @Test(
@@ -26,7 +32,7 @@ struct OverviewTests {
     func gate(conditions: String, status: Int32) throws {
         let result = try Tool.run([Tool.sixProcesses, "--fail-on", conditions] + Self.few)
         #expect(result.status == status, "\(result.output)\(result.errors)")
-        #expect(result.output.contains("FAILED") == (status == 2))
+        #expect(result.output.contains("0 of 1 condition met") == (status == 2))
         if status == 1 { #expect(result.output.isEmpty && result.errors.contains("kill-master")) }
     }
 

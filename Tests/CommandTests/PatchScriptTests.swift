@@ -50,7 +50,7 @@ struct PatchScriptTests {
             """
             "$REHEARSE" run all.yaml delete-master --replications 12 --patch fix >/dev/null 2>&1
             diff all.yaml fix/all.yaml | grep -c '^<'; grep -c preStop: fix/all.yaml
-            grep -c 'apply -f' fix/README.md
+            grep -c 'apply -f .*all.yaml' fix/README.md
             """, in: scratch.url)
         // The file has Nodes, so it is not applied whole.
         #expect(result.output == "0\n2\n0\n", "\(result)")

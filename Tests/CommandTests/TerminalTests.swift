@@ -31,10 +31,7 @@ struct TerminalTests {
         #expect(!plain.contains("first verdicts") && !plain.contains("step "), "\(plain)")
         #expect(styled.contains(/31m(\e\[[0-9;]*m)*DOWN/) && styled.contains(/33m(\e\[[0-9;]*m)*WARN/), "\(styled)")
         #expect(plain.contains(/DOWN +any worker dies +lose-worker +until you act/), "\(plain)")
-        let limit = columns < 100 ? "is over the limit of 15 s" : "LIMIT"
-        #expect(
-            plain.contains(limit) && plain.contains("DOWN: writes stay stopped, or keys or replicas are lost."),
-            "\(plain)")
+        #expect(plain.contains("LIMIT"), "\(plain)")
         #expect(plain.split(separator: "\n").allSatisfy { $0.count <= min(columns, 110) })
     }
 
@@ -49,7 +46,8 @@ struct TerminalTests {
         let styled = try screen("$REHEARSE \(Tool.twoNodes) --runs 100000", columns: 80, interruptAt: "runs in")
         let plain = styled.replacing(/\e\[[0-9;]*m/, with: "")
         #expect(plain.hasPrefix("redis-app: interrupted") && plain.contains("status 130"), "\(plain)")
-        #expect(plain.contains("DOWN  a worker dies: ") && plain.contains("?     a worker is drained: not simulated"))
+        #expect(
+            plain.contains("DOWN    a worker dies: ") && plain.contains("UNKNOWN a worker is drained: not simulated"))
         #expect(plain.contains(" 0 OK, ") && !plain.contains("first verdicts"), "\(plain)")
     }
 

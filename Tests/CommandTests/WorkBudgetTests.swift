@@ -24,7 +24,7 @@ struct WorkBudgetTests {
         Budget("the reference", Tool.twoNodes, runs: 1630, events: 5_690_000),
         Budget("9 pods with a workload", loaded, runs: 1834, events: 22_100_000),
         Budget("a year of the same", "availability \(loaded)", runs: 1812, events: 21_210_000),
-        Budget("a cache", "Tests/FixedModels/session-cache", runs: 2068, events: 12_600_000),
+        Budget("a cache", "Tests/FixedModels/session-cache", runs: 1812, events: 14_270_000),
         Budget(
             "manifests without roles", "Tests/FixedModels/two-nodes-six-pods/kubernetes",
             runs: 1355, events: 4_920_000),

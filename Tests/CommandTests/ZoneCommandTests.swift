@@ -94,11 +94,10 @@ struct ZoneCommandTests {
         let expected =
             "Losing any one worker is survived only if every master has a replica on another worker. "
             + "Losing a whole zone is fatal: if zone a dies, you keep the quorum but lose the slots of redis-0. "
-            + "If every master has a replica, first: reassign redis-4 and redis-5 to masters in other zones "
-            + "(CLUSTER REPLICATE)."
+            + "If every master has a replica, first: let rehearse apply read the real roles and make them safe."
         #expect(answer == expected)
         #expect(json["dangerousZones"] as? [String] == ["zone a"] && json["survivesAnyZone"] as? Double == 0)
         let first = try #require((json["proposals"] as? [[String: Any]])?.first)
-        #expect((first["apply"] as? [String])?.last?.hasPrefix("kubectl exec -n cache redis-5 -- redis-cli") == true)
+        #expect(first["key"] as? String == "roles")
     }
 }

@@ -34,7 +34,8 @@ struct CacheTests {
     @Test func acceptingLostKeysLeavesTheDowntimeToBeJudged() throws {
         let strict = try cache("allkeys-lru", "demand.keys=100k").assessment
         #expect(try strict.judge(.crash, within: 60e9).verdict.harm == .keysLost)
-        let lenient = strict.assessing(strict.model.configured { $0.evidence.acceptsLostKeys = true })
+        let lenient = Assessment(
+            ClusterState(strict.model.configured { $0.evidence.acceptsLostKeys = true }), strict.effort)
         #expect(try lenient.judge(.crash, within: 60e9).verdict.isSurvival)
         #expect(try lenient.judge(.crash, within: 1e9).verdict.harm == .tooSlow)
         #expect(try lenient.judge(.restartAll, within: 600e9).verdict.harm != nil)

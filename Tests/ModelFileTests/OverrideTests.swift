@@ -110,13 +110,15 @@ struct OverrideTests {
             "cluster-node-timeot=5",
             "--set cluster-node-timeot=5: unknown key \"cluster-node-timeot\": a key is engine, "
                 + "kubernetes, cluster.masters, cluster.replicas-per-master, cluster.zones, cluster.racks-per-zone, "
-                + "cluster.addresses, environment.PATH, scenario.NAME or a directive of "
+                + "cluster.addresses, "
+                + "cluster.workers, environment.PATH, scenario.NAME or a directive of "
                 + "redis.conf; did you mean \"cluster-node-timeout\"?"
         ),
         (
             "replicas=2",
             "--set replicas=2: unknown key \"replicas\": a key is engine, kubernetes, cluster.masters, "
                 + "cluster.replicas-per-master, cluster.zones, cluster.racks-per-zone, cluster.addresses, "
+                + "cluster.workers, "
                 + "environment.PATH, scenario.NAME or a directive of redis.conf; "
                 + "did you mean \"cluster.replicas-per-master\"?"
         ),

@@ -101,12 +101,12 @@ extension ClientStudy {
             }
     }
 
-    /// Nil if the client is back within 15 s after the servers, or if the servers don't recover.
+    /// Nil if the client is back within 15 s after the servers (p90), or if the servers don't recover.
     package func cure(for row: Row) -> Cure? {
-        let time = row.back.p50.value
-        guard let servers = servers?.p50.value, time > servers + 15e9 else { return nil }
+        let time = row.back.p90.value
+        guard let servers = servers?.p90.value, time > servers + 15e9 else { return nil }
         let others = (rows + alternatives).filter { $0.access == row.access && $0.client.library == row.client.library }
-        if let best = others.min(by: { $0.back.p50.value < $1.back.p50.value }), best.back.p50.value < 0.8 * time {
+        if let best = others.min(by: { $0.back.p90.value < $1.back.p90.value }), best.back.p90.value < 0.8 * time {
             return Cure(advice: "Use \(best.client.summary)", row: best)
         }
         let advice =

@@ -16,9 +16,9 @@ horizon: 600000
 defaultLimit: 1000
 probabilities:
   promoted:
-    count: 38
-    value: 0.95
-    interval: [0.834961, 0.986179]
+    count: 39
+    value: 0.975
+    interval: [0.871186, 0.995573]
   recovered:
     count: 40
     value: 1
@@ -42,90 +42,90 @@ probabilities:
 outage:
   anySlot:
     unended: 0
-    mean: 8050.455
-    p50: 8273.496
-    p90: 8756.049
-    p95: 9040.459
-    p99: 9074.942
+    mean: 8767.64
+    p50: 8690.973
+    p90: 9541.942
+    p95: 9857.086
+    p99: 10328.756
     intervals:
-      mean: [7846.221, 8254.689]
-      p50: [7637.771, 8442.622]
-      p90: [8579.931, 9090.836]
-      p95: [8708.321, null]
-      p99: [9039.952, null]
+      mean: [8537.636, 8997.645]
+      p50: [8454.441, 9071.393]
+      p90: [9360.772, 10626.128]
+      p95: [9518.429, null]
+      p99: [9856.742, null]
     distribution:
-      - [0, 6913.966]
-      - [0.01, 6942.806]
-      - [0.02, 6971.646]
-      - [0.05, 7005.493]
-      - [0.1, 7089.838]
-      - [0.15, 7351.607]
-      - [0.2, 7401.021]
-      - [0.25, 7504.543]
-      - [0.3, 7571.774]
-      - [0.35, 7648.872]
-      - [0.4, 7921.41]
-      - [0.45, 8096.99]
-      - [0.5, 8273.496]
-      - [0.55, 8297.814]
-      - [0.6, 8329.908]
-      - [0.65, 8382.448]
-      - [0.7, 8522.818]
-      - [0.75, 8551.817]
-      - [0.8, 8585.1]
-      - [0.85, 8664.037]
-      - [0.9, 8756.049]
-      - [0.91, 8786.993]
-      - [0.92, 8817.938]
-      - [0.93, 8884.833]
-      - [0.94, 8967.705]
-      - [0.95, 9040.459]
-      - [0.96, 9044.409]
-      - [0.97, 9048.359]
-      - [1, 9090.836]
+      - [0, 6871.48]
+      - [0.01, 6938.28]
+      - [0.02, 7005.081]
+      - [0.05, 7989.04]
+      - [0.1, 8167.38]
+      - [0.15, 8181.244]
+      - [0.2, 8261.914]
+      - [0.25, 8330.54]
+      - [0.3, 8403.921]
+      - [0.35, 8454.65]
+      - [0.4, 8493.285]
+      - [0.45, 8592.374]
+      - [0.5, 8690.973]
+      - [0.55, 8873.254]
+      - [0.6, 8930.019]
+      - [0.65, 9047.336]
+      - [0.7, 9134.63]
+      - [0.75, 9199.271]
+      - [0.8, 9376.005]
+      - [0.85, 9473.932]
+      - [0.9, 9541.942]
+      - [0.91, 9587.194]
+      - [0.92, 9632.447]
+      - [0.93, 9703.171]
+      - [0.94, 9785.216]
+      - [0.95, 9857.086]
+      - [0.96, 9859.775]
+      - [0.97, 9862.463]
+      - [1, 10626.128]
   worstSlot:
     unended: 0
-    mean: 7972.274
-    p50: 8195.465
-    p90: 8723.801
-    p95: 9013.159
-    p99: 9046.52
+    mean: 8683.574
+    p50: 8643.004
+    p90: 9450.491
+    p95: 9833.402
+    p99: 10301.428
     intervals:
-      mean: [7764.632, 8179.916]
-      p50: [7625.827, 8320.733]
-      p90: [8522.378, 9050.081]
-      p95: [8606.506, null]
-      p99: [9011.697, null]
+      mean: [8454.743, 8912.404]
+      p50: [8361.242, 8901.793]
+      p90: [9287.012, 10598.9]
+      p95: [9433.362, null]
+      p99: [9833.257, null]
     distribution:
-      - [0, 6854.545]
-      - [0.01, 6873.342]
-      - [0.02, 6892.139]
-      - [0.05, 6941.208]
-      - [0.1, 6978.112]
-      - [0.15, 7254.533]
-      - [0.2, 7275.435]
-      - [0.25, 7402.572]
-      - [0.3, 7533.911]
-      - [0.35, 7633.591]
-      - [0.4, 7847.052]
-      - [0.45, 8021.463]
-      - [0.5, 8195.465]
-      - [0.55, 8213.428]
-      - [0.6, 8246.46]
-      - [0.65, 8302.596]
-      - [0.7, 8381.221]
-      - [0.75, 8450.476]
-      - [0.8, 8528.565]
-      - [0.85, 8578.653]
-      - [0.9, 8723.801]
-      - [0.91, 8751.142]
-      - [0.92, 8778.482]
-      - [0.93, 8847.591]
-      - [0.94, 8935.264]
-      - [0.95, 9013.159]
-      - [0.96, 9024.569]
-      - [0.97, 9035.978]
-      - [1, 9050.081]
+      - [0, 6820.602]
+      - [0.01, 6896.661]
+      - [0.02, 6972.721]
+      - [0.05, 7937.379]
+      - [0.1, 8089.752]
+      - [0.15, 8120.621]
+      - [0.2, 8189.997]
+      - [0.25, 8233.105]
+      - [0.3, 8330.878]
+      - [0.35, 8389.321]
+      - [0.4, 8441.235]
+      - [0.45, 8472.21]
+      - [0.5, 8643.004]
+      - [0.55, 8775.053]
+      - [0.6, 8800.942]
+      - [0.65, 8872.45]
+      - [0.7, 9018.962]
+      - [0.75, 9127.24]
+      - [0.8, 9289.723]
+      - [0.85, 9380.311]
+      - [0.9, 9450.491]
+      - [0.91, 9470.322]
+      - [0.92, 9490.153]
+      - [0.93, 9587.245]
+      - [0.94, 9718.676]
+      - [0.95, 9833.402]
+      - [0.96, 9834.531]
+      - [0.97, 9835.66]
+      - [1, 10598.9]
 obstacles: []
 shards:
   of: 3
@@ -137,27 +137,27 @@ shards:
     halfBack:
       count: 40
       unended: 0
-      mean: 8468.623
-      p50: 8344.121
-      p90: 9041.521
-      p99: 14548.065
+      mean: 8787.969
+      p50: 8716.668
+      p90: 9628.696
+      p99: 10439.135
       intervals:
-        p50: [7949.543, 8562.451]
-        p90: [8745.389, 15688.576]
-        p99: [9184.469, null]
-        mean: [7986.606, 8950.641]
+        p50: [8507.437, 8980.987]
+        p90: [9417.446, 10741.617]
+        p99: [9916.767, null]
+        mean: [8554.188, 9021.751]
     allBack:
       count: 40
       unended: 0
-      mean: 8802.194
-      p50: 8416.004
-      p90: 9088.631
-      p99: 18259.089
+      mean: 9785.92
+      p50: 8977.399
+      p90: 13355.07
+      p99: 18545.192
       intervals:
-        p50: [8000.424, 8687.865]
-        p90: [8833.971, 19790.853]
-        p99: [12771.282, null]
-        mean: [8053.698, 9550.69]
+        p50: [8601.696, 9511.441]
+        p90: [9701.94, 19694.763]
+        p99: [16625.893, null]
+        mean: [8930.686, 10641.153]
   withoutMaster:
     most:
       value: 1
@@ -165,27 +165,27 @@ shards:
     halfBack:
       count: 40
       unended: 0
-      mean: 7958.84
-      p50: 8253.749
-      p90: 8702.534
-      p99: 8990.362
+      mean: 8684.396
+      p50: 8715.596
+      p90: 9563.284
+      p99: 9946.535
       intervals:
-        p50: [7620.319, 8388.771]
-        p90: [8564.144, 9037.608]
-        p99: [8803.949, null]
-        mean: [7727.859, 8189.822]
+        p50: [8424.901, 8974.392]
+        p90: [9291.66, 9965.722]
+        p99: [9669.715, null]
+        mean: [8440.13, 8928.661]
     allBack:
       count: 40
       unended: 0
-      mean: 7958.84
-      p50: 8253.749
-      p90: 8702.534
-      p99: 8990.362
+      mean: 8684.396
+      p50: 8715.596
+      p90: 9563.284
+      p99: 9946.535
       intervals:
-        p50: [7620.319, 8388.771]
-        p90: [8564.144, 9037.608]
-        p99: [8803.949, null]
-        mean: [7727.859, 8189.822]
+        p50: [8424.901, 8974.392]
+        p90: [9291.66, 9965.722]
+        p99: [9669.715, null]
+        mean: [8440.13, 8928.661]
   moments:
     -
       time: 0
@@ -198,11 +198,11 @@ shards:
     -
       time: 1000
       withoutWrites: [1, 1, 1]
-      withoutMaster: [1, 1, 1]
+      withoutMaster: [0, 0, 1]
     -
       time: 1500
       withoutWrites: [1, 1, 1]
-      withoutMaster: [1, 1, 1]
+      withoutMaster: [0, 1, 1]
     -
       time: 2000
       withoutWrites: [1, 1, 1]
@@ -241,32 +241,32 @@ shards:
       withoutMaster: [1, 1, 1]
     -
       time: 6500
-      withoutWrites: [1, 1, 3]
+      withoutWrites: [1, 1, 1]
       withoutMaster: [1, 1, 1]
     -
       time: 7000
+      withoutWrites: [1, 1, 1]
+      withoutMaster: [1, 1, 1]
+    -
+      time: 7500
       withoutWrites: [1, 1, 3]
       withoutMaster: [0, 1, 1]
     -
-      time: 7500
-      withoutWrites: [0, 1, 3]
-      withoutMaster: [0, 1, 1]
-    -
       time: 8000
-      withoutWrites: [0, 1, 3]
+      withoutWrites: [1, 3, 3]
       withoutMaster: [0, 1, 1]
     -
       time: 8500
+      withoutWrites: [0, 1, 3]
+      withoutMaster: [0, 1, 1]
+    -
+      time: 9000
       withoutWrites: [0, 0, 3]
       withoutMaster: [0, 0, 1]
     -
-      time: 9000
-      withoutWrites: [0, 0, 1]
-      withoutMaster: [0, 0, 0]
-    -
       time: 9500
-      withoutWrites: [0, 0, 0]
-      withoutMaster: [0, 0, 0]
+      withoutWrites: [0, 0, 3]
+      withoutMaster: [0, 0, 1]
     -
       time: 10000
       withoutWrites: [0, 0, 0]
@@ -295,6 +295,38 @@ shards:
       time: 13000
       withoutWrites: [0, 0, 0]
       withoutMaster: [0, 0, 0]
+    -
+      time: 13500
+      withoutWrites: [0, 0, 0]
+      withoutMaster: [0, 0, 0]
+    -
+      time: 14000
+      withoutWrites: [0, 0, 0]
+      withoutMaster: [0, 0, 0]
+    -
+      time: 14500
+      withoutWrites: [0, 0, 0]
+      withoutMaster: [0, 0, 0]
+    -
+      time: 15000
+      withoutWrites: [0, 0, 0]
+      withoutMaster: [0, 0, 0]
+    -
+      time: 15500
+      withoutWrites: [0, 0, 0]
+      withoutMaster: [0, 0, 0]
+    -
+      time: 16000
+      withoutWrites: [0, 0, 0]
+      withoutMaster: [0, 0, 0]
+    -
+      time: 16500
+      withoutWrites: [0, 0, 0]
+      withoutMaster: [0, 0, 0]
+    -
+      time: 17000
+      withoutWrites: [0, 0, 0]
+      withoutMaster: [0, 0, 0]
   fullCoverage: true
 writesLost:
   mean: 0
@@ -321,25 +353,25 @@ shardsEmptied:
     p95: [0, null]
     p99: [0, null]
 elections:
-  mean: 0.95
+  mean: 0.975
   p50: 1
   p90: 1
   p95: 1
   p99: 1
   intervals:
-    mean: [0.879, 1.021]
+    mean: [0.924, 1.026]
     p50: [1, 1]
     p90: [1, 1]
     p95: [1, null]
     p99: [1, null]
 promotions:
-  mean: 0.95
+  mean: 0.975
   p50: 1
   p90: 1
   p95: 1
   p99: 1
   intervals:
-    mean: [0.879, 1.021]
+    mean: [0.924, 1.026]
     p50: [1, 1]
     p90: [1, 1]
     p95: [1, null]
@@ -381,53 +413,53 @@ fatalMachines:
     p95: [2, null]
     p99: [2, null]
 stalledServers:
-  mean: 0.725
+  mean: 0.625
   p50: 0
   p90: 2
   p95: 2.05
-  p99: 4.22
+  p99: 3.61
   intervals:
-    mean: [0.378, 1.072]
+    mean: [0.304, 0.946]
     p50: [0, 1]
-    p90: [1, 5]
+    p90: [1, 4]
     p95: [2, null]
     p99: [2, null]
 longestStall:
-  mean: 51.287
+  mean: 46.529
   p50: 0
-  p90: 122.938
-  p95: 131.989
-  p99: 187.191
+  p90: 138.001
+  p95: 153.737
+  p99: 174.978
   intervals:
-    mean: [31.244, 71.329]
-    p50: [0, 104.288]
-    p90: [113.204, 205.329]
-    p95: [118.51, null]
-    p99: [130.577, null]
+    mean: [25.567, 67.491]
+    p50: [0, 104.198]
+    p90: [126.243, 187.827]
+    p95: [134.914, null]
+    p99: [153.677, null]
 readOutage:
-  mean: 7541.871
-  p50: 7745.333
-  p90: 8248.418
-  p95: 8503.358
-  p99: 8569.653
+  mean: 7681.216
+  p50: 7645.151
+  p90: 8436.134
+  p95: 8571.977
+  p99: 8967.663
   intervals:
-    mean: [7338.404, 7745.339]
-    p50: [7129.175, 7900.36]
-    p90: [8096.476, 8582.166]
-    p95: [8202.955, null]
-    p99: [8500.899, null]
+    mean: [7482.593, 7879.84]
+    p50: [7426.028, 7887.585]
+    p90: [8174.241, 9098.297]
+    p95: [8363.668, null]
+    p99: [8561.905, null]
 readOutageWithReplicas:
-  mean: 889.775
-  p50: 931.348
-  p90: 1145.159
-  p95: 1168.946
-  p99: 1272.807
+  mean: 925.814
+  p50: 943.202
+  p90: 1148.363
+  p95: 1166.721
+  p99: 1232.421
   intervals:
-    mean: [807.173, 972.377]
-    p50: [836.366, 978.579]
-    p90: [1075.596, 1338.368]
-    p95: [1097.192, null]
-    p99: [1168.877, null]
+    mean: [856.125, 995.503]
+    p50: [878.035, 1022.747]
+    p90: [1118.759, 1247.616]
+    p95: [1139.576, null]
+    p99: [1164.514, null]
 busAtRest:
   mean: 9325.141
   p50: 9303.556
@@ -453,199 +485,199 @@ busHighestAtRest:
     p95: [20544, null]
     p99: [20544, null]
 busBusiest:
-  mean: 14859.78
-  p50: 14526
-  p90: 17123.04
-  p95: 17941.333
-  p99: 18827.867
+  mean: 15341.947
+  p50: 14736
+  p90: 17928.533
+  p95: 18838.72
+  p99: 19649.763
   intervals:
-    mean: [14332.329, 15387.231]
-    p50: [13944, 15373.333]
-    p90: [16229.333, 19394.667]
-    p95: [16264, null]
-    p99: [17941.333, null]
+    mean: [14766.046, 15917.847]
+    p50: [14360, 15408]
+    p90: [16291.2, 20086.667]
+    p95: [17763.2, null]
+    p99: [18832, null]
 busHighest:
-  mean: 27932
-  p50: 27000
-  p90: 31751.2
-  p95: 32136
-  p99: 34668.72
+  mean: 28434.2
+  p50: 28196
+  p90: 29814.4
+  p95: 34916.8
+  p99: 39243.04
   intervals:
-    mean: [27091.051, 28772.949]
-    p50: [26896, 29464]
-    p90: [29568, 36288]
+    mean: [27414.733, 29453.667]
+    p50: [26896, 29152]
+    p90: [29568, 39424]
     p95: [29568, null]
-    p99: [32136, null]
+    p99: [34704, null]
 milestones:
   firstSuspected:
     count: 39
-    mean: 5663.569
-    p50: 5540.274
-    p90: 6296.593
-    p95: 6374.01
-    p99: 6804.858
+    mean: 6308.994
+    p50: 6235.555
+    p90: 7003.187
+    p95: 7071.353
+    p99: 7491.363
     intervals:
-      mean: [5517.245, 5809.893]
-      p50: [5375.721, 5713.867]
-      p90: [6125.042, 7056.534]
-      p95: [6249.632, null]
-      p99: [6371.764, null]
+      mean: [6148.097, 6469.89]
+      p50: [6074.733, 6476.946]
+      p90: [6675.054, 7628.584]
+      p95: [6949.199, null]
+      p99: [7049.562, null]
   lastSuspected:
     count: 39
-    mean: 6777.343
-    p50: 6784.997
-    p90: 7498.611
-    p95: 7554.244
-    p99: 7608.006
+    mean: 7552.66
+    p50: 7703.64
+    p90: 8225.031
+    p95: 8317.912
+    p99: 8562.097
     intervals:
-      mean: [6581.808, 6972.878]
-      p50: [6340.66, 7258.137]
-      p90: [7338.415, 7612.454]
-      p95: [7485.661, null]
-      p99: [7549.077, null]
+      mean: [7346.682, 7758.638]
+      p50: [7259.123, 7924.105]
+      p90: [8059.302, 8696.267]
+      p95: [8162.451, null]
+      p99: [8315.104, null]
   failed:
-    count: 38
-    mean: 7156.585
-    p50: 7326.196
-    p90: 7796.446
-    p95: 7945.752
-    p99: 8226.454
+    count: 39
+    mean: 7877.411
+    p50: 7787.091
+    p90: 8681.038
+    p95: 8787.612
+    p99: 9328.334
     intervals:
-      mean: [6954.488, 7358.681]
-      p50: [6727.637, 7560.207]
-      p90: [7648.995, 8286.79]
-      p95: [7734.327, null]
-      p99: [7914.345, null]
+      mean: [7655.559, 8099.262]
+      p50: [7536.516, 8199.477]
+      p90: [8432.211, 9632.516]
+      p95: [8565.107, null]
+      p99: [8782.676, null]
   stateDown:
-    count: 38
-    mean: 7156.585
-    p50: 7326.196
-    p90: 7796.446
-    p95: 7945.752
-    p99: 8226.454
+    count: 39
+    mean: 7877.414
+    p50: 7787.091
+    p90: 8681.038
+    p95: 8787.748
+    p99: 9328.334
     intervals:
-      mean: [6954.488, 7358.681]
-      p50: [6727.637, 7560.207]
-      p90: [7648.995, 8286.79]
-      p95: [7734.327, null]
-      p99: [7914.345, null]
+      mean: [7655.561, 8099.268]
+      p50: [7536.516, 8199.477]
+      p90: [8432.211, 9632.516]
+      p95: [8565.107, null]
+      p99: [8782.827, null]
   electionScheduled:
-    count: 38
-    mean: 7234.482
-    p50: 7393.76
-    p90: 7860.944
-    p95: 8030.173
-    p99: 8313.046
+    count: 39
+    mean: 7968.312
+    p50: 7887.722
+    p90: 8757.448
+    p95: 8942.086
+    p99: 9420.414
     intervals:
-      mean: [7033.634, 7435.329]
-      p50: [6766.635, 7641.169]
-      p90: [7720.96, 8382.208]
-      p95: [7788.681, null]
-      p99: [8001.036, null]
+      mean: [7745.601, 8191.024]
+      p50: [7594.679, 8251.612]
+      p90: [8554.277, 9710.39]
+      p95: [8661.252, null]
+      p99: [8941.507, null]
   electionStarted:
-    count: 38
-    mean: 7997.806
-    p50: 8224.124
-    p90: 8679.553
-    p95: 8900.356
-    p99: 9061.703
+    count: 39
+    mean: 8734.616
+    p50: 8691.227
+    p90: 9491.025
+    p95: 9863.006
+    p99: 10361.031
     intervals:
-      mean: [7788.032, 8207.581]
-      p50: [7592.365, 8360.168]
-      p90: [8493.133, 9106.028]
-      p95: [8646.716, null]
-      p99: [8885.202, null]
+      mean: [8498.529, 8970.702]
+      p50: [8373.088, 9065.591]
+      p90: [9351.579, 10614.662]
+      p95: [9469.689, null]
+      p99: [9853.65, null]
   promoted:
-    count: 38
-    mean: 8036.565
-    p50: 8274.822
-    p90: 8734.922
-    p95: 8926.067
-    p99: 9093.552
+    count: 39
+    mean: 8771.244
+    p50: 8709.987
+    p90: 9555.101
+    p95: 9901.037
+    p99: 10418.371
     intervals:
-      mean: [7826.624, 8246.506]
-      p50: [7649.688, 8420.613]
-      p90: [8545.638, 9135.258]
-      p95: [8692.617, null]
-      p99: [8909.043, null]
+      mean: [8532.589, 9009.899]
+      p50: [8409.96, 9089.235]
+      p90: [9389.13, 10701.172]
+      p95: [9520.885, null]
+      p99: [9894.823, null]
   healed:
-    count: 38
-    mean: 8056.213
-    p50: 8291.641
-    p90: 8763.721
-    p95: 8935.512
-    p99: 9130.328
+    count: 39
+    mean: 8791.757
+    p50: 8718.965
+    p90: 9570.631
+    p95: 9921.851
+    p99: 10447.275
     intervals:
-      mean: [7845.737, 8266.69]
-      p50: [7658.064, 8438.959]
-      p90: [8565.243, 9184.469]
-      p95: [8698.675, null]
-      p99: [8917.401, null]
+      mean: [8553.019, 9030.494]
+      p50: [8425.295, 9100.525]
+      p90: [9417.569, 10741.853]
+      p95: [9552.788, null]
+      p99: [9916.873, null]
   demoted:
-    count: 38
-    mean: 13582.935
-    p50: 13218.396
-    p90: 18318.029
-    p95: 18714.828
-    p99: 21276.65
+    count: 39
+    mean: 14032.304
+    p50: 13693.133
+    p90: 18802.946
+    p95: 19576.803
+    p99: 21813.207
     intervals:
-      mean: [12462.292, 14703.578]
-      p50: [12143.311, 14967.798]
-      p90: [16040.379, 22227.467]
-      p95: [17964.295, null]
-      p99: [18548.44, null]
+      mean: [12906.156, 15158.451]
+      p50: [12190.644, 15422.007]
+      p90: [16581.57, 23039.683]
+      p95: [18598.675, null]
+      p99: [19550.658, null]
   resynchronised:
-    count: 38
-    mean: 19432.26
-    p50: 19198.224
-    p90: 23841.65
-    p95: 24851.576
-    p99: 27329.71
+    count: 39
+    mean: 19843.137
+    p50: 19618.799
+    p90: 24652.642
+    p95: 26125.508
+    p99: 27915.417
     intervals:
-      mean: [18293.916, 20570.605]
-      p50: [18130.439, 20803.457]
-      p90: [21872.643, 27883.295]
-      p95: [23611.69, null]
-      p99: [24580.598, null]
+      mean: [18688.466, 20997.807]
+      p50: [18182.207, 21499.45]
+      p90: [21794.134, 28876.767]
+      p95: [24541.696, null]
+      p99: [26100.909, null]
 cases:
   -
     case: "median"
-    replication: 30
-    anySlotUnserved: 8281.069
+    replication: 2
+    anySlotUnserved: 8698.599
     unended: false
     recovered: true
     milestones:
-      firstSuspected: 5512.774
-      lastSuspected: 7600.75
-      failed: 7601.179
-      stateDown: 7601.179
-      electionScheduled: 7648.209
-      electionStarted: 8254.067
-      promoted: 8283.704
-      healed: 8299.897
-      demoted: 14967.798
-      resynchronised: 20583.03
+      firstSuspected: 6163.869
+      lastSuspected: 7579.942
+      failed: 7948.917
+      stateDown: 7948.917
+      electionScheduled: 8038.198
+      electionStarted: 8641.308
+      promoted: 8696.459
+      healed: 8718.965
+      demoted: 15207.163
+      resynchronised: 21767.775
     unserved:
-      - [113.048, 8394.117]
+      - [69.356, 8767.955]
   -
     case: "99th percentile"
     replication: 33
-    anySlotUnserved: 9090.836
+    anySlotUnserved: 10626.128
     unended: false
     recovered: true
     milestones:
-      firstSuspected: 6125.042
-      lastSuspected: 7490.683
-      failed: 8123.721
-      stateDown: 8123.721
-      electionScheduled: 8195.284
-      electionStarted: 9106.028
-      promoted: 9135.258
-      healed: 9184.469
-      demoted: 9183.466
-      resynchronised: 15021.771
+      firstSuspected: 7049.562
+      lastSuspected: 8696.267
+      failed: 9632.516
+      stateDown: 9632.516
+      electionScheduled: 9710.39
+      electionStarted: 10614.662
+      promoted: 10701.172
+      healed: 10741.853
+      demoted: 10741.424
+      resynchronised: 16039.785
     unserved:
-      - [142.424, 9233.261]
+      - [142.424, 10768.552]
 placement:
   probability: 1
   workers:
@@ -735,21 +767,21 @@ end:
       master: "redis-app-3"
       machine: "node1"
       share:
-        count: 38
-        value: 0.95
-        interval: [0.834961, 0.986179]
+        count: 39
+        value: 0.975
+        interval: [0.871186, 0.995573]
 bestChange:
   title: "Add a preStop hook that fails over to a replica first (CLUSTER FAILOVER)"
   measure: "some slot takes no writes, p50"
   unit: "ms"
   before:
-    value: 8273.496419
-    interval: [7637.770893, 8442.621968]
+    value: 8690.973131
+    interval: [8454.440941, 9071.39255]
   after:
-    value: 154.93262
-    interval: [71.010817, 176.214224]
+    value: 80.609412
+    interval: [59.551893, 180.850093]
   apply: ["# if the servers have a password: set REDISCLI_AUTH in the container's env, or redis-cli gets NOAUTH", "# in the StatefulSet's spec.template.spec.containers, next to the image", "lifecycle:", "  preStop:", "    exec:", "      command:", "        - sh", "        - -c", "        - |", "          # rehearse-handover v1", "          role() { redis-cli ROLE | head -n 1; }", "          fail() { echo \"preStop: no handover: $1\" | tee /dev/termination-log /proc/1/fd/1; exit 1; }", "          hand_over() (", "            role=$(role)", "            [ \"$role\" != slave ] || exit 0", "            [ \"$role\" = master ] || fail \"ROLE answered: $role\"", "            replica=$(redis-cli INFO replication | tr -d '\\r' |", "              sed -n 's/^slave[0-9]*:ip=\\(.*\\),port=\\(.*\\),state=online.*/-h \\1 -p \\2/p' | head -n 1)", "            [ -n \"$replica\" ] || fail 'no replica is in sync'", "            reply=$(timeout 2 redis-cli $replica CLUSTER FAILOVER)", "            [ \"$reply\" = OK ] || fail \"the replica answered: ${reply:-nothing}\"", "            for turn in $(seq 100); do [ \"$(role)\" != slave ] || exit 0; sleep 0.1; done", "            fail 'the replica did not take over'", "          )", "          hand_over"]
-  outage: 154.933
+  outage: 80.609
   picture:
     machines:
       -
@@ -833,61 +865,51 @@ bestChange:
         clients: "OK"
     changes:
       -
-        time: 72.163
+        time: 23.201
         slots: "10923-16383"
         master: null
         clients: "no answer"
       -
-        time: 106.833
+        time: 50.674
         server: "redis-app-3"
         role: "master"
         shard: 1
       -
-        time: 142.439
+        time: 77.167
         slots: "10923-16383"
         master: "redis-app-3"
         clients: "OK"
       -
-        time: 142.592
+        time: 77.376
         server: "redis-app-0"
         role: "replica"
         shard: 1
       -
-        time: 723.753
+        time: 691.443
         server: "redis-app-0"
         state: "down"
       -
-        time: 12593.437
+        time: 11079.388
         server: "redis-app-0"
         machine: null
       -
-        time: 12608.338
+        time: 11092.032
         server: "redis-app-0"
         machine: "node1"
       -
-        time: 14533.653
+        time: 14104.501
         server: "redis-app-0"
         state: "loading"
       -
-        time: 14986.24
+        time: 14512.067
         server: "redis-app-0"
         state: "running"
       -
-        time: 15066.322
-        slots: "10923-16383"
-        master: null
-        clients: "no answer"
-      -
-        time: 15172.186
-        slots: "10923-16383"
-        master: "redis-app-3"
-        clients: "OK"
-      -
-        time: 20322.434
+        time: 20447.77
         server: "redis-app-0"
         state: "frozen"
       -
-        time: 20400.444
+        time: 20525.78
         server: "redis-app-0"
         state: "running"
 picture:
@@ -973,76 +995,81 @@ picture:
       clients: "OK"
   changes:
     -
-      time: 113.048
+      time: 69.356
+      slots: "10923-16383"
+      master: null
+      clients: "no answer"
+    -
+      time: 1381.78
+      server: "redis-app-0"
+      state: "down"
+    -
+      time: 1381.78
       slots: "10923-16383"
       master: null
       clients: "connection refused"
     -
-      time: 700.388
-      server: "redis-app-0"
-      state: "down"
-    -
-      time: 5512.774
+      time: 6163.869
       slots: "10923-16383"
       master: null
       clients: "no route to host"
     -
-      time: 7601.179
-      slots: "0-5461"
-      master: null
-      clients: "CLUSTERDOWN"
-    -
-      time: 7608.364
+      time: 7961.61
       slots: "5462-10922"
       master: null
       clients: "CLUSTERDOWN"
     -
-      time: 8283.704
+      time: 7961.663
+      slots: "0-5461"
+      master: null
+      clients: "CLUSTERDOWN"
+    -
+      time: 8696.459
       server: "redis-app-3"
       role: "master"
       shard: 1
     -
-      time: 8298.842
+      time: 8717.065
       slots: "10923-16383"
       master: "redis-app-3"
       clients: "OK"
     -
-      time: 8376.586
-      slots: "0-5461"
-      master: "redis-app-2"
-      clients: "OK"
-    -
-      time: 8394.117
+      time: 8751.569
       slots: "5462-10922"
       master: "redis-app-1"
       clients: "OK"
     -
-      time: 12569.964
+      time: 8767.955
+      slots: "0-5461"
+      master: "redis-app-2"
+      clients: "OK"
+    -
+      time: 11766.527
       server: "redis-app-0"
       machine: null
     -
-      time: 12584.864
+      time: 11779.171
       server: "redis-app-0"
       machine: "node1"
     -
-      time: 14510.179
+      time: 14791.64
       server: "redis-app-0"
       state: "loading"
     -
-      time: 14958.156
+      time: 15203.55
       server: "redis-app-0"
       state: "running"
     -
-      time: 14967.798
+      time: 15207.163
       server: "redis-app-0"
       role: "replica"
       shard: 1
     -
-      time: 20221.787
+      time: 21406.531
       server: "redis-app-0"
       state: "frozen"
     -
-      time: 20299.796
+      time: 21484.541
       server: "redis-app-0"
       state: "running"
 intervention: null
@@ -1052,14 +1079,14 @@ keys:
   shards: 3
 command: "rehearse run models/two-nodes-six-pods --scenario delete-pod --runs 40 --seed 1"
 inputs:
-  digest: "019504da45e1596a86fc6408b7381ab887639816d05e070bf024b949d5ff22ae"
+  digest: "c3d0ddbcfc1f729253c9d5ee1392c9a0ebc5f07e38cf9d57191735550322b561"
   files:
     -
       path: "demand.yaml"
       sha256: "e349df059539f6943463dae6f0df0f7ec2334f4636c0f1910a9a85fed9072e1d"
     -
       path: "environment.yaml"
-      sha256: "72323c453550d92ddcd59355eb054549807ac86e878d5f4873933374073cfd5a"
+      sha256: "320d4170c11db8be78deac8b81deade4b17be8442d5606debbca00190d48dc04"
     -
       path: "kubernetes/nodes.yaml"
       sha256: "981191b93faa8baa0a7681f7a60cfc4dd53f47c5fb268751a155aabc742cdeae"
@@ -1246,6 +1273,11 @@ assumptions:
     source: "guess, of each machine"
     kind: "guess"
   -
+    subject: "environment.load"
+    value: "66.67"
+    source: "guess (the dataset of demand.yaml)"
+    kind: "guess"
+  -
     subject: "environment.network.linearSynTimeouts"
     value: "4"
     source: "default"
@@ -1359,11 +1391,6 @@ assumptions:
     subject: "environment.kubernetesTimings.nodeMonitorGrace"
     value: "40s"
     source: "the default of v1.17"
-    kind: "stated"
-  -
-    subject: "environment.load"
-    value: "0.0"
-    source: "the reference was idle during its drill"
     kind: "stated"
 notModelled: ["The individual steps of a resharding, and atomic slot migration: moving the keys takes time, and then all slots change owner at once.", "Servers that Valkey 8.1 and later re-add automatically after CLUSTER RESET or FORGET.", "Pod preemption, per-worker volume limits, kubelet evictions and cluster autoscaling.", "Memory outside full resyncs: an AOF rewrite or a snapshot kills no server. Fork pauses are simulated only in tradeoff and advise, with the durations in environment.disturbances.", "Bursts of writes, and shards of different sizes: all are as large and as busy as the busiest.", "CPU use by other pods on the worker, unless environment.process.busyNeighbours is set.", "The bandwidth that clients use, and packet loss other than a complete cut.", "NFS: freezes are underestimated if round trips take 1 s or more, and a SIGKILL after an AOF rewrite is simulated as if there had been no rewrite.", "Releases after Valkey 9.2 and Redis 8.12."]
 validation:

@@ -12,9 +12,9 @@ extension Proposals {
     /// Without a constraint, a round of drains in place leaves the last worker empty, and the failback job can't put a
     /// master there. `nodeTaintsPolicy: Honor` would have the same effect, because it ignores cordoned workers.
     ///
-    /// So cordoned, tainted and dead workers all count as empty, and `maxSkew` is then the most pods on any worker. It is
-    /// set to a worker's even share, with which every pod can always restart on its own worker. A preference keeps the
-    /// pods even within that limit.
+    /// So cordoned, tainted and dead workers all count as empty, and `maxSkew` is then the most pods on any worker. It
+    /// is set to a worker's even share, with which every pod can always restart on its own worker. A preference keeps
+    /// the pods even within that limit.
     var hostnameSpread: Proposal? {
         guard let roster, let deployment = faults.model.kubernetes, deployment.version == .current,
             !isSpread(roster, over: Self.hostname), state.usableWorkers.count > 2

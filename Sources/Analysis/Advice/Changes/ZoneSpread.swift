@@ -11,8 +11,8 @@ extension Proposals {
         else { return nil }
         var constraint = TopologySpreadConstraint(
             maxSkew: 1, topologyKey: first.key, labelSelector: deployment.serverSelector)
-        // A dead zone, or one with only tainted workers, must not count as empty. But if a zone has a single worker, its
-        // drain would then move the pods to other zones for good.
+        // A dead zone, or one with only tainted workers, must not count as empty. But if a zone has a single worker,
+        // its drain would then move the pods to other zones for good.
         if deployment.simulatedRelease >= KubernetesRelease(major: 1, minor: 26),
             faults.domains.allSatisfy({ $0.key != first.key || $0.workers.count > 1 })
         {

@@ -25,7 +25,8 @@ package struct Plan: Sendable {
             case unwritable(String)
             /// More workers would meet it, and are only offered.
             case moreWorkers(WorkerOffer)
-            /// This step would meet it without harm, but costs more than a plan spends unasked, or misses something else.
+            /// This step would meet it without harm, but costs more than a plan spends unasked, or misses something
+            /// else.
             case optional(Proposal.Kind)
             case noFix
         }

@@ -11,7 +11,8 @@ extension Planner {
         var offer: Plan.WorkerOffer?
     }
 
-    /// A step of `--with` may make an event fail in a way that hides the benefit of other steps. These stay in the plan.
+    /// A step of `--with` may make an event fail in a way that hides the benefit of other steps. These stay in the
+    /// plan.
     func choose() throws(Interrupted) -> Choice {
         var choice = try chooseWorkers(for: goal)
         let examiner = choice.search.examiner
@@ -29,8 +30,8 @@ extension Planner {
         return choice
     }
 
-    /// The first search gets the workers without which the rules call some loss fatal. More are in the plan only if they
-    /// remove an essential miss. If they remove other misses, they are offered.
+    /// The first search gets the workers without which the rules call some loss fatal. More are in the plan only if
+    /// they remove an essential miss. If they remove other misses, they are offered.
     private func chooseWorkers(for goal: PlanGoal) throws(Interrupted) -> Choice {
         let baseline = pool[try baseRecipe(goal)]
         var frugal = goal

@@ -82,7 +82,8 @@ package struct ChangedFiles: Sendable {
 
     /// After `kubectl apply` of one of its objects, Helm 4 would refuse the next upgrade.
     private func requireUnowned(_ part: SettingChange) throws(UnsafeEdit) {
-        let keys = try part.applied(to: direct).added.compactMap { ObjectKey($0.node(at: place)) }
+        let edited = try part.applied(to: direct)
+        let keys = (edited.added + edited.updated.map(\.after)).compactMap { ObjectKey($0.node(at: place)) }
         let owned = loaded.editable.listed.first { object in
             let isHelms =
                 object.node["metadata"]?["annotations"]?["meta.helm.sh/release-name"] != nil

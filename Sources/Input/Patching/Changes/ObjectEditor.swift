@@ -28,7 +28,7 @@ struct ObjectEditor {
     private(set) var workloads: [Object]
     private(set) var configMaps: [Object]
     /// Objects from an earlier plan, which this one updates.
-    private var updated: [Object] = []
+    private(set) var updated: [Object] = []
     private(set) var added: [Fragment] = []
     /// The text of the redis.conf beside the manifests.
     private(set) var configuration: String?

@@ -92,8 +92,9 @@ package struct OverviewScreen {
         let when =
             growth.months.map { "in \(Phrase.small($0)) months" }
             ?? "at \(Phrase.small(growth.factor ?? 1))x today's workload"
+        let state = ["thread", "cpu", "network"].contains(growth.resource) ? "saturated" : "full"
         let caveat = growth.enforced == false ? " (not enforced)" : ""
-        return .init(status: .ok, text: "capacity: the \(growth.what) is used up \(when)\(caveat)")
+        return .init(status: .ok, text: "capacity: the \(growth.what) is \(state) \(when)\(caveat)")
     }
 
     private var forecasts: [StyledLine] {
@@ -119,7 +120,9 @@ package struct OverviewScreen {
         let steps = cluster.fixes.flatMap {
             labelled("[\($0.id)]", .good, cluster.line(for: $0, width: width - 4), indent: 4)
         }
-        let rollout = plan.rolloutDowntimeSeconds ?? .infinity > 2 ? plan.rollout : nil
+        // The first sentence has the cost, and the others matter only if that is high or unknown.
+        let isCheap = plan.rolloutDowntimeSeconds ?? .infinity <= 2
+        let rollout = isCheap ? plan.rollout?.replacing(/\. .*/, with: ".") : plan.rollout
         let remarks = (plan.cautions ?? []) + plan.leftovers + [rollout].compactMap(\.self) + plan.notes
         return labelled("PLAN", .strong, outcome, indent: 6) + steps + remarks.flatMap { paragraph($0) }
     }

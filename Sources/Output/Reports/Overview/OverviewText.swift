@@ -39,11 +39,11 @@ package struct OverviewText {
     /// The conditions, their limits and their results.
     private var gate: [StyledLine] {
         guard let conditions = result.gate?.conditions, !conditions.isEmpty else { return [] }
-        let failed = conditions.count { $0.verdict == .failed }
-        let undecided = conditions.count { $0.verdict == .undecided }
-        let total = Phrase.count(conditions.count, "condition")
+        let (met, undecided) = (
+            conditions.count { $0.verdict == .passed }, conditions.count { $0.verdict == .undecided }
+        )
         let summary =
-            (failed + undecided == 0 ? "\(conditions.count) of \(total) met" : "\(failed) of \(total) not met")
+            "\(met) of \(Phrase.count(conditions.count, "condition")) met"
             + (undecided > 0 ? ", \(undecided) unknown" : "")
         return [StyledLine(), StyledLine("GATE", .strong)] + conditions.flatMap(lines) + [
             StyledLine(summary, .strong)

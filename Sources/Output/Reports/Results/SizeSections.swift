@@ -187,10 +187,13 @@ struct SizeSections {
 extension SizeSections {
     var cures: Report.Section {
         let cures = result.cures ?? []
+        // A cache that only evicts earlier needs no other size, so capacity has no patch for it.
+        let isSized = sizes.contains { $0.isShort && ["memory.limit", "maxmemory"].contains($0.resource) }
+        let resizing = isSized ? "capacity --in TIME --patch" : "edit sizes, then diff --patch"
         let lines: [(String, (CapacityCure) -> String)] = [
             ("order", \.order), ("added memory", { Phrase.bytes($0.addedMemory) }),
             ("time", { RolloutResult.time($0.seconds) }), ("risk", \.risk),
-            ("safe plan", { $0.id == .moreMemory ? "capacity --in TIME --patch" : "more pods, then diff --patch" }),
+            ("safe plan", { $0.id == .moreMemory ? resizing : "more pods, then diff --patch" }),
             (
                 "full again",
                 { $0.date ?? $0.months.map { "in \(Digits.shortest($0, 1)) months" } ?? "not at this growth" }

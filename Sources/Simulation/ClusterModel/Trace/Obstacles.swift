@@ -37,7 +37,10 @@ extension ClusterSimulation {
         let candidates = runningReplicas(ofOwnerOf: part)
         if candidates.isEmpty { return whyNoReplica(of: part) }
         if candidates.contains(where: { nodes[$0].election.obstacle == .dataAge }) {
-            return model.defect == .refusedReplicas ? .replicasRefused : .dataTooOld
+            if model.defect == .refusedReplicas { return .replicasRefused }
+            // The simulation gives stale data to every replica that the input shows as unable to take over.
+            let impaired = model.impairedReplicas
+            return candidates.allSatisfy { impaired[$0]?.isOnlyStaleData == false } ? .noReplicaLeft : .dataTooOld
         }
         // A node that answers at a master's address under another ID is not a failed master: no replica starts an
         // election for its slots.
