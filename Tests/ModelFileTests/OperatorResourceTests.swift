@@ -51,7 +51,7 @@ struct OperatorResourceTests {
         #expect(reading.loaded.model.evidence.unreadConfiguration.isEmpty)
         #expect(reading.deployment.files.allSatisfy { $0.identity == .volume && $0.dataset == .volume })
         #expect(reading.deployment.stops.map(\.hook) == [[.failover(.plain)], [.failover(.plain)]])
-        #expect(reading.deployment.containers[0].livenessProbe?.demand == .dataset)
+        #expect(reading.deployment.containers[0].livenessProbe?.requirement == .dataset)
         #expect(reading.deployment.objects.podDisruptionBudgets.isEmpty)
         #expect(try read(Resource.redisCluster()).deployment.files[0].identity == .container)
     }

@@ -23,7 +23,7 @@ struct ProbeTests {
     private struct NoPods: Error {}
 
     @Test(arguments: [
-        ("tcpSocket: {port: 6379}", LivenessProbe.Demand.connection, false),
+        ("tcpSocket: {port: 6379}", LivenessProbe.Requirement.connection, false),
         ("exec: {command: [redis-cli, ping]}", .answer, true),
         ("exec: {command: [sh, -c, 'redis-cli ping | grep PONG']}", .dataset, true),
         ("exec: {command: [sh, -c, 'timeout 3 valkey-cli ping | grep -E \"PONG|LOADING\"']}", .answer, false),
@@ -32,9 +32,9 @@ struct ProbeTests {
         ("exec: {command: [pgrep, redis-server]}", .nothing, true),
         ("exec: {command: [sh, -c, 'nc -z localhost 6379']}", .connection, true),
     ])
-    func demand(probe: String, demand: LivenessProbe.Demand, waits: Bool) throws {
+    func requirement(probe: String, requirement: LivenessProbe.Requirement, waits: Bool) throws {
         let found = try read(probe).1
-        #expect(found.demand == demand && found.waitsForAnswer == waits)
+        #expect(found.requirement == requirement && found.waitsForAnswer == waits)
         #expect((found.periodSeconds, found.timeoutSeconds, found.failureThreshold) == (10, 1, 3))
     }
 
@@ -53,7 +53,7 @@ struct ProbeTests {
             found
                 == LivenessProbe(
                     initialDelaySeconds: 7, periodSeconds: 5, timeoutSeconds: 6, failureThreshold: 4,
-                    terminationGraceSeconds: 9, demand: .answer, waitsForAnswer: false))
+                    terminationGraceSeconds: 9, requirement: .answer, waitsForAnswer: false))
         #expect(
             loaded.understood.first { $0.subject == "liveness probe" }?.text
                 == "initialDelay 7 s, period 5 s, timeout 6 s; accepts any reply; 4 failures in a row stop the "
@@ -62,11 +62,11 @@ struct ProbeTests {
 
     @Test func whatTheManifestsDoNotShow() throws {
         let (loaded, found) = try read("exec: {command: [/opt/bin/health, --live]}")
-        #expect(found.demand == .answer)
+        #expect(found.requirement == .answer)
         #expect(
             loaded.readersFindings.contains { $0.sentence.contains("livenessProbe runs health") })
         let (other, asked) = try read("httpGet: {path: /, port: 80}")
-        #expect(asked.demand == .nothing)
+        #expect(asked.requirement == .nothing)
         #expect(other.readersFindings.contains { $0.sentence.contains("livenessProbe asks another program") })
     }
 }

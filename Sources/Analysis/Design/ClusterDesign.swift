@@ -30,7 +30,7 @@ package struct ClusterDesign: Sendable, Equatable {
 
     /// The ways in which one design can be safer than another. More is safer.
     private var margins: [Int] {
-        func rank(_ safety: RoleRules.Safety) -> Int { safety == .always ? 2 : safety.isSurvived ? 1 : 0 }
+        func rank(_ safety: RoleRules.Safety) -> Int { [safety.isSurvived, safety == .always].count(where: \.self) }
         return [rank(workerSafety), rank(zoneSafety), layout.replicas, hasWorkerPerPod && layout.replicas > 0 ? 1 : 0]
     }
 

@@ -90,7 +90,7 @@ package enum Phrase {
     /// A multiplier; infinite means beyond the range that was searched.
     package static func factor(_ factor: Double) -> String {
         guard factor.isFinite else { return "more than a million" }
-        return Digits.shortest(factor, factor < 10 ? 2 : factor < 100 ? 1 : 0)
+        return Digits.shortest(factor, [10, 100].count { factor < $0 })
     }
 
     // MARK: Counts and sizes
@@ -122,7 +122,7 @@ package enum Phrase {
         for (name, scale) in [("TiB", 0x1p40), ("GiB", 0x1p30), ("MiB", 0x1p20), ("KiB", 0x1p10)]
         where bytes.magnitude >= scale * 0.9995 {
             let value = bytes / scale
-            return "\(Digits.fixed(value, value.magnitude < 10 ? 2 : value.magnitude < 100 ? 1 : 0)) \(name)"
+            return "\(Digits.fixed(value, [10, 100].count { value.magnitude < $0 })) \(name)"
         }
         return "\(Digits.fixed(bytes, 0)) B"
     }

@@ -38,6 +38,6 @@ package enum YearFormat {
     /// Events per year, with two significant digits.
     package static func count(_ perYear: Double) -> String {
         guard perYear >= 0.001 || perYear == 0 else { return "<0.001" }
-        return Digits.shortest(perYear, perYear < 0.1 ? 3 : perYear < 1 ? 2 : perYear < 10 ? 1 : 0)
+        return Digits.shortest(perYear, [0.1, 1, 10].count { perYear < $0 })
     }
 }

@@ -47,7 +47,8 @@ struct MajorityConfiguration {
 
     private static func info(_ directive: RedisDirective, _ server: ServerReading) -> String? {
         guard let value = infoFallbacks[directive.name].flatMap({ server.after[$0] }) else { return nil }
-        return directive.name == "appendonly" ? (value == "0" ? "no" : "yes") : value
+        guard directive.name == "appendonly" else { return value }
+        return value == "0" ? "no" : "yes"
     }
 
     private mutating func add(_ directive: RedisDirective, _ value: String) {

@@ -66,7 +66,7 @@ package struct WatchSession: Sendable {
             origin: origin,
             listener: SimulationRunner.Listener(
                 verdict: { watchState.show($0, isNew: true) },
-                forecast: { forecast in watchState.learn { $0.forecast = forecast } },
+                forecast: { forecast in watchState.updateStatus { $0.forecast = forecast } },
                 imported: { watchState.noteImport($0) }))
         relay.runner = runner
         let observer = LiveObserver(
@@ -87,7 +87,7 @@ package struct WatchSession: Sendable {
         listPods(isOnce: false)
         async let contact: Void = supervisor.keepRunning(
             isHeard: { watchState.history.liveState.servers.values.contains(where: \.answers) },
-            problem: { problem in watchState.learn { $0.contactProblem = problem } })
+            problem: { problem in watchState.updateStatus { $0.contactProblem = problem } })
         var (seconds, secondsInContact) = (0, 0)
         var isResuming = false
         while !Task.isCancelled {

@@ -15,7 +15,7 @@ final class WatchState: Sendable {
         var facts: RecorderStatus
         /// When the session's loop last ran, and when the recorder last delivered an entry.
         var lastTick: Instant
-        var heard: Instant
+        var lastEntry: Instant
         /// False once `--once` has made its only observation.
         var isLive = true
         var zones: [String: String] = [:]
@@ -26,12 +26,12 @@ final class WatchState: Sendable {
         /// The newest first.
         var incidents: [SimulationRunner.Verdict] = []
         /// The texts generated in the last second.
-        var texts: [Bool: (made: Instant, bytes: [UInt8])] = [:]
+        var texts: [MetricText: (made: Instant, bytes: [UInt8])] = [:]
 
         /// While any server responds, an entry arrives every second.
-        var currentFacts: RecorderStatus {
+        var currentStatus: RecorderStatus {
             let expectsEntries = flight.history.liveState.servers.values.contains(where: \.answers)
-            let oldest = expectsEntries ? min(heard, lastTick) : lastTick
+            let oldest = expectsEntries ? min(lastEntry, lastTick) : lastTick
             var current = facts
             current.isBehind = isLive && Instant.now - oldest > .seconds(10)
             return current
@@ -54,7 +54,7 @@ final class WatchState: Sendable {
         pages = IncidentPageServer(folder: store.folder)
         var limits = FlightRecorder.Limits()
         limits.calm = options.quietAfter.nanoseconds / 1000
-        state = Mutex(State(flight: FlightRecorder(limits: limits), facts: facts, lastTick: origin, heard: origin))
+        state = Mutex(State(flight: FlightRecorder(limits: limits), facts: facts, lastTick: origin, lastEntry: origin))
     }
 
     private var now: Int64 { (Instant.now - origin).nanoseconds / 1000 }
@@ -77,7 +77,7 @@ final class WatchState: Sendable {
     func take(_ entries: [Recording.Entry]) {
         perform { $0.take(entries) }
         state.withLock { state in
-            state.heard = .now
+            state.lastEntry = .now
             for entry in entries { state.counter.add(entry) }
         }
     }
@@ -156,7 +156,7 @@ final class WatchState: Sendable {
         return state.withLock { $0.counter.take(endingAt: isLast ? time : nil) }
     }
 
-    func learn(_ change: (inout RecorderStatus) -> Void) { state.withLock { change(&$0.facts) } }
+    func updateStatus(_ change: (inout RecorderStatus) -> Void) { state.withLock { change(&$0.facts) } }
 
     var history: ClusterHistory { state.withLock { $0.flight.history } }
 
@@ -188,7 +188,7 @@ final class WatchState: Sendable {
             let isAlive = state.withLock { Instant.now - $0.lastTick < WatchState.longestSilence }
             return isAlive ? StatusResponse("ok") : StatusResponse(status: 503, "the recorder is stalled")
         case "/readyz", "/-/ready":
-            let reason = state.withLock { $0.currentFacts.reasonNotReady($0.flight.history.liveState) }
+            let reason = state.withLock { $0.currentStatus.reasonNotReady($0.flight.history.liveState) }
             return reason.map { StatusResponse(status: 503, PrintableText.line(of: $0)) } ?? StatusResponse("ok")
         case "/": return StatusResponse(contentType: "text/html; charset=utf-8", body: Array(page.utf8))
         case let path where path.hasPrefix(WatchState.stories):
@@ -204,7 +204,7 @@ final class WatchState: Sendable {
         let growing = store.current.growing
         return state.withLock { state in
             StatusPage(
-                history: state.flight.history, now: time, facts: state.currentFacts, incidents: state.incidents,
+                history: state.flight.history, now: time, facts: state.currentStatus, incidents: state.incidents,
                 growing: growing
             ).text
         }
@@ -219,7 +219,7 @@ final class WatchState: Sendable {
             let written = Metric(
                 "rehearse_textfile_timestamp_seconds", unit: "seconds", "When these metrics were written.",
                 [Metric.Sample([], Date().timeIntervalSince1970.rounded())])
-            let metrics = ClusterMetrics.all(state.flight.history, at: time, state.currentFacts) + [written]
+            let metrics = ClusterMetrics.all(state.flight.history, at: time, state.currentStatus) + [written]
             return MetricText.plain.text(
                 of: metrics.filter { !$0.name.hasPrefix("process_") && (!isOnce || $0.kind != .counter) })
         }
@@ -229,13 +229,13 @@ final class WatchState: Sendable {
     func metrics(_ text: MetricText) -> [UInt8] {
         let time = now
         return state.withLock { state in
-            if let known = state.texts[text == .openMetrics], Instant.now - known.made < .seconds(1) {
+            if let known = state.texts[text], Instant.now - known.made < .seconds(1) {
                 return known.bytes
             }
-            var facts = state.currentFacts
+            var facts = state.currentStatus
             facts.measureProcess()
             let bytes = Array(text.text(of: ClusterMetrics.all(state.flight.history, at: time, facts)).utf8)
-            state.texts[text == .openMetrics] = (.now, bytes)
+            state.texts[text] = (.now, bytes)
             return bytes
         }
     }

@@ -189,7 +189,8 @@ package final class SimulatedDriver: RolloutDriver {
     }
 
     private func move(_ slots: [Int], from source: Int, to target: Int, _ method: MigrationMethod) throws(CallFailure) {
-        let count = !interruptsNextMove ? slots.count : method == .keyByKey ? slots.count / 2 : 0
+        let movedIfInterrupted = method == .keyByKey ? slots.count / 2 : 0
+        let count = interruptsNextMove ? movedIfInterrupted : slots.count
         let seconds = resharding?.seconds(toMove: count, method, masters: control.slotCounts(seenBy: source).count) ?? 0
         let servers = [source, target]
         let generations = servers.map { control.server($0)?.generation }

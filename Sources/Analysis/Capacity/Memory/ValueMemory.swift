@@ -130,7 +130,7 @@ package struct ValueMemory: Sendable {
     static func listpackEntry(_ length: Double) -> Double {
         let encoding: Double = length < 64 ? 1 : length < 4096 ? 2 : 5
         let body = encoding + length
-        let back: Double = body <= 127 ? 1 : body <= 16_383 ? 2 : body <= 2_097_151 ? 3 : 4
+        let back = Double(1 + [127, 16_383, 2_097_151].count { body > $0 })
         return body + back
     }
 

@@ -8,7 +8,7 @@ extension ServerSet {
     /// A replica does not respond while it frees its old data before a full resync, which takes minutes in large
     /// shards. The liveness probe restarts it, and it starts over.
     var emptyingUnderProbe: [Finding] {
-        guard let probe = container.livenessProbe, ![.nothing, .connection].contains(probe.demand),
+        guard let probe = container.livenessProbe, ![.nothing, .connection].contains(probe.requirement),
             probe.failsOnTimeout(under: deployment.version), model.shape.isReplicated,
             !model.conf.replicaLazyFlush, !model.engine.rules.answersWhileEmptying
         else { return [] }

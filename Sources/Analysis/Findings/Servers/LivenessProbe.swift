@@ -5,10 +5,11 @@ import SystemModel
 
 extension ServerSet {
     var livenessProbe: [Finding] {
-        guard let probe = container.livenessProbe, probe.demand != .nothing else { return [] }
-        guard probe.demand != .connection, probe.failsOnTimeout(under: deployment.version) else {
+        guard let probe = container.livenessProbe, probe.requirement != .nothing else { return [] }
+        let detectsHangs = probe.requirement != .connection && probe.failsOnTimeout(under: deployment.version)
+        guard detectsHangs else {
             let why =
-                probe.demand == .connection
+                probe.requirement == .connection
                 ? "only opens a connection, which the kernel accepts even if the server does not respond"
                 : "waits forever for an answer, which does not count as a failure before Kubernetes 1.20"
             return [
@@ -35,5 +36,5 @@ extension ServerSet {
 
 extension LivenessProbe {
     /// Whether the probe treats -LOADING as a failure.
-    var requiresDataset: Bool { demand == .dataset || demand == .link || demand == .state }
+    var requiresDataset: Bool { requirement == .dataset || requirement == .link || requirement == .state }
 }

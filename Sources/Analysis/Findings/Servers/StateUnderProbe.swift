@@ -5,9 +5,11 @@ import SystemModel
 extension ServerSet {
     /// A liveness probe must not check a condition that a restart can't fix.
     var stateUnderProbe: [Finding] {
-        guard let probe = container.livenessProbe, probe.demand == .state || probe.demand == .link else { return [] }
+        guard let probe = container.livenessProbe, probe.requirement == .state || probe.requirement == .link else {
+            return []
+        }
         let wait = Self.text(Double(probe.failureThreshold - 1) * Double(probe.periodSeconds))
-        let isOfState = probe.demand == .state
+        let isOfState = probe.requirement == .state
         return [
             Finding(
                 isOfState ? .problem : .warning, object,

@@ -6,8 +6,8 @@ import SystemModel
 extension ServerSet {
     /// While an NFS server waits for a lost client it blocks the other clients too, whose servers stop responding.
     var storageUnderProbe: [Finding] {
-        guard deployment.dataOnNFS, let probe = container.livenessProbe, probe.demand != .nothing,
-            probe.demand != .connection,
+        guard deployment.dataOnNFS, let probe = container.livenessProbe, probe.requirement != .nothing,
+            probe.requirement != .connection,
             probe.failsOnTimeout(under: deployment.version)
         else { return [] }
         let nfs = model.environment.nfs

@@ -1,7 +1,7 @@
+import Recording
 import Foundation
 import LiveCluster
 import ModelFile
-import Recording
 import RedisClient
 import Wording
 
@@ -21,8 +21,8 @@ struct RecordSession: Sendable {
         options = RecordingOptions(
             interval: .nanoseconds(command.polling.interval.nanoseconds), redacts: command.redact)
         self.connection = connection
-        destination = LiveRecorder.Destination(
-            path: command.output, mode: command.append ? .append : command.force ? .replace : .create)
+        let fresh: RecordingWriter.Mode = command.force ? .replace : .create
+        destination = LiveRecorder.Destination(path: command.output, mode: command.append ? .append : fresh)
         duration = command.duration.map { .nanoseconds($0.nanoseconds) }
         notes = command.note
         pods = command.kubernetes.map { KubernetesPods(selector: $0, namespace: command.namespace) }

@@ -11,7 +11,7 @@ struct Roff {
 
     /// - Parameter date: year, month and day, with hyphens.
     init(name: String, section: Int, summary: String, date: String, source: String) {
-        let volume = section == 1 ? "User Commands" : section == 5 ? "File Formats" : "Miscellaneous"
+        let volume = [1: "User Commands", 5: "File Formats"][section] ?? "Miscellaneous"
         lines = [
             ".TH \(Self.plain(name.uppercased())) \(section) \(date) \"\(source)\" \"\(volume)\"", ".SH NAME",
         ]

@@ -2,7 +2,7 @@
 /// decides the result.
 package struct LivenessProbe: Sendable, Equatable {
     /// The condition under which an attempt succeeds.
-    package enum Demand: String, Sendable {
+    package enum Requirement: String, Sendable {
         /// The probe does not depend on the server.
         case nothing
         /// A connection, which the kernel accepts on the server's behalf.
@@ -24,21 +24,21 @@ package struct LivenessProbe: Sendable, Equatable {
     package var failureThreshold: Int
     /// The grace period when this probe stops the container; nil uses the pod's grace period.
     package var terminationGraceSeconds: Int?
-    package var demand: Demand
+    package var requirement: Requirement
     /// The probe runs a command that has no timeout of its own.
     package var waitsForAnswer: Bool
 
     /// The defaults are those of the API, which treats 0 as unset.
     package init(
         initialDelaySeconds: Int = 0, periodSeconds: Int = 0, timeoutSeconds: Int = 0, failureThreshold: Int = 0,
-        terminationGraceSeconds: Int? = nil, demand: Demand = .answer, waitsForAnswer: Bool = false
+        terminationGraceSeconds: Int? = nil, requirement: Requirement = .answer, waitsForAnswer: Bool = false
     ) {
         self.initialDelaySeconds = initialDelaySeconds
         self.periodSeconds = periodSeconds > 0 ? periodSeconds : 10
         self.timeoutSeconds = timeoutSeconds > 0 ? timeoutSeconds : 1
         self.failureThreshold = failureThreshold > 0 ? failureThreshold : 3
         self.terminationGraceSeconds = terminationGraceSeconds
-        self.demand = demand
+        self.requirement = requirement
         self.waitsForAnswer = waitsForAnswer
     }
 

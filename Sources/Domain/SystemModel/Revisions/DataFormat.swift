@@ -59,7 +59,8 @@ package struct DataFormat: Sendable, Equatable {
     package func start(after writer: DataFormat) -> Start {
         guard hasAOF else {
             // Even a server without save points has a dump.rdb from its last full resync.
-            return !readsRDB(of: writer) ? .exits : writer.hasAOF && !writer.hasSavePoints ? .empty : .loads
+            guard readsRDB(of: writer) else { return .exits }
+            return writer.hasAOF && !writer.hasSavePoints ? .empty : .loads
         }
         // With an AOF, a server ignores dump.rdb. Since 7.0 the AOF is a folder, which older servers ignore too.
         if !writer.hasAOF || version.major < 7 && writer.version.major >= 7 { return .empty }

@@ -19,7 +19,8 @@ struct ProbeAccount {
         case .works: break
         case .unknown(let reason): doubt("may never pass: \(reason)", affecting: scope, settledBy: .readyPods)
         case .fails(let reason, let advice):
-            let defect: Defect? = isReadiness ? (needsReadinessToForm ? .neverReady : nil) : .failingProbe
+            let ofReadiness: Defect? = needsReadinessToForm ? .neverReady : nil
+            let defect: Defect? = isReadiness ? ofReadiness : .failingProbe
             notes.findings.append(
                 Finding(
                     .problem, pods.set.reference, "its \(name) can never pass: \(reason)",

@@ -4,7 +4,7 @@ import Kubernetes
 
 /// The check that a probe's command performs on the server.
 struct ProbeCommand {
-    private(set) var demand = LivenessProbe.Demand.answer
+    private(set) var requirement = LivenessProbe.Requirement.answer
     /// The command has no timeout of its own.
     private(set) var waitsForAnswer = true
     private let commands: [ShellRun.Command]
@@ -48,18 +48,18 @@ struct ProbeCommand {
         let names = run.commands.map(\.name)
         waitsForAnswer = !text.contains("timeout ")
         if text.contains("cluster_state") {
-            demand = .state
+            requirement = .state
         } else if Self.checksLink(text) {
-            demand = .link
+            requirement = .link
         } else if Self.asksServer(text)
             || names.contains(where: PreStopHook.netcatPrograms.contains) && text.contains("PING")
         {
             // A probe that mentions LOADING is assumed to accept it.
-            demand = Self.checksReply(text) && !text.contains("LOADING") ? .dataset : .answer
+            requirement = Self.checksReply(text) && !text.contains("LOADING") ? .dataset : .answer
         } else if names.contains(where: PreStopHook.netcatPrograms.contains) || text.contains("/dev/tcp/") {
-            demand = .connection
+            requirement = .connection
         } else if commands.allSatisfy(Self.isUnderstood) {
-            demand = .nothing
+            requirement = .nothing
         }
     }
 
@@ -69,7 +69,7 @@ struct ProbeCommand {
         probe.passesWithoutMaster = probe.waitsForLink && text.contains("myself") && text.contains("fail")
         probe.waitsForState = text.contains("cluster_state")
         let ignoresAnswer = Self.asksServer(text) && !Self.checksReply(text)
-        probe.passesWhileLoading = ignoresAnswer || demand == .connection
+        probe.passesWhileLoading = ignoresAnswer || requirement == .connection
     }
 
     var calls: [(call: ClientCall, password: String?)] {
@@ -103,7 +103,7 @@ struct ProbeCommand {
         }
         guard !calls.isEmpty else {
             let testsFiles =
-                demand == .nothing && commands.contains { ["cat", "test", "[", "ls", "stat"].contains($0.name) }
+                requirement == .nothing && commands.contains { ["cat", "test", "[", "ls", "stat"].contains($0.name) }
             return testsFiles ? "tests a file" : nil
         }
         guard rejectsErrors, !commands.contains(where: { $0.words.contains("-e") }) else { return nil }

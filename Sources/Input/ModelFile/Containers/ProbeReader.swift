@@ -18,7 +18,7 @@ struct ProbeReader {
         }
         for (name, probe) in [("livenessProbe", \Container.livenessProbe), ("startupProbe", \.startupProbe)] {
             guard let command = read(name) else { continue }
-            container[keyPath: probe]?.demand = command.demand
+            container[keyPath: probe]?.requirement = command.requirement
             container[keyPath: probe]?.waitsForAnswer = command.waitsForAnswer
         }
         if var probe = container.readinessProbe, let command = read("readinessProbe") {
@@ -43,7 +43,7 @@ extension LivenessProbe {
     /// The probe as `check` describes it: what it checks, and how long it tolerates failures.
     var displayName: String {
         let asked =
-            switch demand {
+            switch requirement {
             case .nothing: "does not check the server"
             case .connection: "needs a TCP connection"
             case .answer: "accepts any reply"

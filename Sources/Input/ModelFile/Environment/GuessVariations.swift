@@ -36,7 +36,8 @@ extension LoadedModel {
         if let other = oppositeValue(of: entry) { return (other, nil) }
         if let number = Double(entry.value) {
             guard number > 0 else { return (nil, nil) }
-            return ("\(number / 2)", number * 2 <= 1 ? "\(number * 2)" : number < 1 ? "1" : nil)
+            let doubled = number * 2 <= 1 ? "\(number * 2)" : "1"
+            return ("\(number / 2)", number < 1 ? doubled : nil)
         }
         let node = YAMLNode(content: .scalar(entry.value, .plain), place: .option(entry.path))
         guard let reading = DistributionReader(noun: entry.path, log: DiagnosticLog()).read(node) else {

@@ -34,7 +34,8 @@ struct ObservedPodTimings {
             if restartCount == 1, let running, let ended = Self.time(last?["finishedAt"]), running >= ended {
                 restarts.append(running - ended)
             }
-            let started = restartCount == 0 ? running : restartCount == 1 ? Self.time(last?["startedAt"]) : nil
+            let firstOfTwo = restartCount == 1 ? Self.time(last?["startedAt"]) : nil
+            let started = restartCount == 0 ? running : firstOfTwo
             guard let started, let bound = Self.bound(status), started >= bound else { continue }
             let start = (at: started, took: started - bound)
             guard let known = first[node] else {

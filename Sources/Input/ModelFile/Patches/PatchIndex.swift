@@ -24,7 +24,7 @@ package struct PatchIndex {
     package var objectFiles: [String] = []
     package var patchFiles: [String] = []
     package var hasValues = false
-    /// See `ChangedFiles.equivalents`.
+    /// The effect of Helm values or of an operator's resource on the objects, for a forecast that can't render them.
     package var equivalents: (patches: [Fragment], objects: [Fragment]) = ([], [])
     /// The parts of the change that no file of the folder has.
     package var unwritten: [String] = []

@@ -32,7 +32,7 @@ struct ValueComparison {
         /// The readable path after that element.
         var own = ""
 
-        var name: String { around.isEmpty ? own : own.isEmpty ? around : "\(around), \(own)" }
+        var name: String { [around, own].filter { !$0.isEmpty }.joined(separator: ", ") }
 
         func property(_ name: String) -> ValuePath {
             // Results keep the name that this property had when the format was released.

@@ -137,7 +137,8 @@ struct MergeStudy {
         }
         if let harm = DataFit(change)?.harm { result.harms.append(harm) }
         let losesData = result.harms.contains { [.lostKeys, .doesNotFit].contains($0.id) && $0.accepted == nil }
-        result.canRollBack = oneWay != nil || losesData ? false : unknownVersion == nil ? true : nil
+        result.canRollBack = unknownVersion == nil ? true : nil
+        if oneWay != nil || losesData { result.canRollBack = false }
         if let oneWay {
             remarks.append("The image \(oneWay)\(strandsReplicas ? ", or make a full resync from it" : "").")
         }

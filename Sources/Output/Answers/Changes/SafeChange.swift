@@ -32,7 +32,8 @@ struct SafeChange {
         }
         var cost = RolloutResult(effects, restartedPods: change.replacedPods.count, shards: change.shards)
         if let harm = DataFit(change)?.harm { cost.harms.append(harm) }
-        cost.canRollBack = plan.oneWay != nil ? false : study.unknownVersion == nil ? true : nil
+        cost.canRollBack = study.unknownVersion == nil ? true : nil
+        if plan.oneWay != nil { cost.canRollBack = false }
         let resharding = plan.movesSlots ? ["goes from \(change.shards) to \(effects.shards.count) shards"] : []
         let method = cost.reshardingSeconds.map { seconds in
             let version = (change.addedPods.isEmpty ? change.today : after).engine.version
@@ -59,7 +60,8 @@ struct SafeChange {
         if let reason = Self.obstacle(to: study) ?? Self.obstacle(to: steps) { throw NoSafeWay(reason) }
         func simulated(surviving losses: [FaultKind], warnings: [String]) throws -> SafeChange {
             let secure = RolloutStep.secureLayout(coversZones: losses.contains(.loseZone), keepsShards: false)
-            steps.layout = losses.contains(.loseWorker) ? secure : study.change.changesSize ? .separateReplicas : nil
+            steps.layout = study.change.changesSize ? .separateReplicas : nil
+            if losses.contains(.loseWorker) { steps.layout = secure }
             var plan = steps.plan
             (plan.changesVersion, plan.oneWay) = (study.changesVersion || study.unknownVersion != nil, study.oneWay)
             (plan.oldRoom, plan.newRoom) = DataFit(study.change)?.rooms ?? (nil, nil)

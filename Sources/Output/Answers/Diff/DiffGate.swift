@@ -86,6 +86,7 @@ package struct DiffGate {
         }
         let isBroken = rollout.harms.contains { $0.id == .neverFinishes || $0.id == .doesNotFit && $0.accepted == nil }
         let isInDoubt = cluster.unknown?.isEmpty == false
-        return (downtime > limit || isBroken ? .failed : isInDoubt ? .undecided : .passed, rollout.summary)
+        if downtime > limit || isBroken { return (.failed, rollout.summary) }
+        return (isInDoubt ? .undecided : .passed, rollout.summary)
     }
 }

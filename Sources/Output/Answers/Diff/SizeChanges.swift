@@ -19,10 +19,11 @@ extension DiffResult.Size {
         func text(_ limit: LimitUse) -> String {
             [limit.use, limit.capacity].map(limit.unit.inResults.text).joined(separator: " of ")
         }
+        let direction: DiffResult.Change.Direction = after > before ? .worse : .better
         let counts = new.kind == .hard && max(before, after) > 1
         self.init(
             id: new.name, words: new.subject, before: old.map(text) ?? "no limit", after: text(new),
-            verdict: counts ? (after > before ? .worse : .better) : nil)
+            verdict: counts ? direction : nil)
     }
 
     /// An event that fails at today's workload has a row of its own, so this one is only information.

@@ -7,7 +7,8 @@ extension ClusterOverview.Topology {
     init(_ state: ClusterState) {
         let racks = state.domains.filter { $0.key == state.domains.first?.key }
         // The zones of assumed workers are assumed too, and a picture would show them as facts.
-        let zones = state.model.evidence.workers.isKnown ? (state.zones.isEmpty ? racks : state.zones) : []
+        let domains = state.zones.isEmpty ? racks : state.zones
+        let zones = state.model.evidence.workers.isKnown ? domains : []
         let placement = ServerPlacement(
             state.model, on: state.workers, state.situations.likeliest.workers, probability: 1)
         let workers = placement.workers.map { worker in

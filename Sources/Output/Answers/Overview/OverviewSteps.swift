@@ -35,7 +35,8 @@ extension OverviewSurvey {
 
     /// Today's year comes before the plan, which takes longest, so that an interruption is unlikely to lose it.
     private func laterSteps(_ model: SystemModel) -> [LaterStep] {
-        var steps: [LaterStep] = hasAvailabilityTarget ? [.availability] : scope != .gate ? [.year] : []
+        var steps: [LaterStep] = scope == .gate ? [] : [.year]
+        if hasAvailabilityTarget { steps = [.availability] }
         if scope == .everything { steps += [.plan, .clients, .findings] }
         if scope != .gate || model.workload?.isSizeKnown == false { steps.append(.breakingPoints) }
         // A story of a large cluster has thousands of lines.

@@ -6,8 +6,8 @@ import Wording
 
 extension RoleDrift {
     init(_ drift: Drift, _ model: SystemModel) {
-        let isHost = if case .processes = model.deployment { true } else { false }
-        let place = drift.place ?? (drift.kind == .loseZone ? "a zone" : isHost ? "a host" : "a worker")
+        let worker = model.kubernetes == nil ? "a host" : "a worker"
+        let place = drift.place ?? (drift.kind == .loseZone ? "a zone" : worker)
         let state =
             switch drift.reason {
             case .masters(let count, let total): "\(place) has \(count) of \(total) masters"

@@ -106,7 +106,8 @@ struct PlanReadme {
                 + setStrategy(#"{"type":"OnDelete","rollingUpdate":null}"#)
         case .applyChange: return plan.change.map(application) ?? []
         case .replacePods(let newVolumes):
-            let order = plan.changesVersion == true ? "replicas first" : newVolumes ? "first to last" : "last to first"
+            let direction = newVolumes ? "first to last" : "last to first"
+            let order = plan.changesVersion == true ? "replicas first" : direction
             let rejoin = "# it returns empty: CLUSTER FORGET its old ID on every server, and add it as a replica"
             return [
                 "# for each POD, \(order): if it is a master, run CLUSTER "

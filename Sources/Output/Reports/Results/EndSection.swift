@@ -27,9 +27,8 @@ struct EndSection {
         let others = machines.count - shown.count
         let least = shown.map(isFatal).min() ?? 0
         let equals = least > 0 ? machines.count { isFatal($0) >= least } - shown.count : 0
-        let comparison =
-            equals == 0
-            ? "less dangerous" : equals == others ? "as dangerous" : "\(equals) of them as dangerous, the rest less"
+        let alike = equals == others ? "as dangerous" : "\(equals) of them as dangerous, the rest less"
+        let comparison = equals == 0 ? "less dangerous" : alike
         let nextLoss =
             ResidualRiskText.nextLoss(machines.filter { isFatal($0) == 1 }.map(\.name))
             ?? ResidualRiskText.someLoss(end.anyFatal.value ?? 0)

@@ -10,9 +10,8 @@ struct RecordedCase {
     var sections: [Report.Section] {
         let actions = recording.done
         let typed = (recording.typed ?? []).map { "typed at \(Amounts.duration($0.time)): \($0.text)" }
-        let done =
-            actions.isEmpty
-            ? "No actions were taken." : recording.noted ? "Recorded actions:" : "Actions inferred from the servers:"
+        let origin = recording.noted ? "Recorded actions:" : "Actions inferred from the servers:"
+        let done = actions.isEmpty ? "No actions were taken." : origin
         let notes =
             recording.caveats.map { "Note: \($0)." } + [beginning, acceptance].compactMap(\.self)
         let story = [servers, done] + (actions + typed).map { "  \($0)" } + notes

@@ -6,7 +6,7 @@ struct SizeSections {
     let result: CapacityResult
 
     private var months: Double { result.later?.months ?? 0 }
-    private var isBare: Bool { result.pods.isEmpty }
+    private var isOnHosts: Bool { result.pods.isEmpty }
 
     /// Results of earlier releases have no `sizes`, but may have `later`.
     var sizes: [ResourceSize] {
@@ -71,8 +71,13 @@ struct SizeSections {
         return uses.max() ?? 0 > 1.05 * (uses.min() ?? 0)
     }
 
+    private static func byteUnit(upTo largest: Double) -> (name: String, bytes: Double) {
+        let mebibyte = 1024.0 * 1024
+        return largest >= 2048 * mebibyte ? ("Gi", 1024 * mebibyte) : ("Mi", mebibyte)
+    }
+
     private func title(of size: ResourceSize) -> String {
-        let server = isBare ? "server" : "pod"
+        let server = isOnHosts ? "server" : "pod"
         return switch size.resource {
         case "memory.limit": "Peak memory of the largest \(server)"
         case "maxmemory": "Used memory and maxmemory"
@@ -87,7 +92,7 @@ struct SizeSections {
         // The band may leave the chart, so that the forecast itself stays legible.
         let top = trend.points.map { max(min($0.high, 1.4 * $0.use), $0.limit ?? 0) }.max() ?? 0
         let (unit, scale): (String, Double) =
-            size.unit == .cores ? ("cores", 1) : top >= 0x1p31 ? ("Gi", 0x1p30) : ("Mi", 0x1p20)
+            size.unit == .cores ? ("cores", 1) : Self.byteUnit(upTo: top)
         let band = trend.points.map {
             Chart.Bar(at: $0.months, value: $0.use / scale, low: $0.low / scale, high: $0.high / scale)
         }
@@ -128,17 +133,17 @@ struct SizeSections {
 
     var losses: [Report.Section] {
         (result.losses ?? []).map { loss in
-            let kind = isBare && loss.kind == "worker" ? "host" : loss.kind
+            let kind = isOnHosts && loss.kind == "worker" ? "host" : loss.kind
             let heading = "Memory with \(kind) \(loss.name) lost" + (months > 0 ? ", in \(Self.span(months))" : "")
             return Report.Section(heading, [.figure(picture(of: loss, title: heading)), .paragraph(remarks(on: loss))])
         }
     }
 
     private func remarks(on loss: LoadAfterLoss) -> String {
-        let (homeless, shards) = (loss.podsWithoutWorker, loss.shardsLost)
-        let pending = isBare ? "Servers that stay down: \(homeless)." : "Pods that stay Pending: \(homeless)."
+        let (unplaced, shards) = (loss.podsWithoutWorker, loss.shardsLost)
+        let pending = isOnHosts ? "Servers that stay down: \(unplaced)." : "Pods that stay Pending: \(unplaced)."
         let sentences = [
-            homeless > 0 ? pending : nil, shards > 0 ? "Shards that lose all their servers: \(shards)." : nil,
+            unplaced > 0 ? pending : nil, shards > 0 ? "Shards that lose all their servers: \(shards)." : nil,
             "This covers only the load. To see whether writes resume, run rehearse with the same files.",
         ]
         return sentences.compactMap(\.self).joined(separator: " ")
@@ -151,7 +156,7 @@ struct SizeSections {
         func utilisation(_ worker: LoadAfterLoss.Worker) -> Double { worker.largestWithAll / (worker.room ?? 1) }
         let workers = Array(loss.workers.sorted { utilisation($0) > utilisation($1) }.prefix(Self.maxRows))
         let top = workers.map { max($0.largestWithAll, $0.room ?? 0) }.max() ?? 0
-        let (unit, scale): (String, Double) = top >= 0x1p31 ? ("Gi", 0x1p30) : ("Mi", 0x1p20)
+        let (unit, scale): (String, Double) = Self.byteUnit(upTo: top)
         func mark(_ name: String, _ ink: Chart.Ink, _ span: (LoadAfterLoss.Worker) -> (Double, Double)?) -> Chart.Mark?
         {
             let boxes = workers.reversed().enumerated().compactMap { index, worker -> Chart.Box? in
@@ -160,14 +165,14 @@ struct SizeSections {
             }
             return boxes.isEmpty ? nil : .boxes(boxes, ink, faint: false, name: name)
         }
-        let servers = isBare ? "servers" : "pods"
+        let servers = isOnHosts ? "servers" : "pods"
         let marks = [
             mark("its own \(servers)", .first) { (0, $0.largest) },
             mark("relocated pods", .second) { ($0.largest, $0.largestWithAll) },
             mark("its memory today", .alert) { $0.room.map { ($0, $0 + top * 0.005) } },
         ]
         let numbers = Report.Table(
-            header: [isBare ? "host" : "worker", servers, "peak memory", "of"],
+            header: [isOnHosts ? "host" : "worker", servers, "peak memory", "of"],
             rows: workers.map { worker in
                 [
                     worker.name, "\(worker.podsWithAll)", KubernetesUnits.approximate(worker.largestWithAll),
@@ -177,7 +182,7 @@ struct SizeSections {
         return Report.Picture(
             title: title,
             description:
-                "The peak memory of the \(servers) on each remaining \(isBare ? "host" : "worker"), fullest first.",
+                "The peak memory of the \(servers) on each remaining \(isOnHosts ? "host" : "worker"), fullest first.",
             chart: .rows(
                 workers.reversed().map(\.name), x: Chart.Axis(unit, low: 0), marks: marks.compactMap(\.self),
                 rightMargin: 0.05), numbers: numbers, standIn: [.table(numbers)])

@@ -30,7 +30,8 @@ extension StatisticUnit {
         let sign = value > 0 ? "+" : ""
         switch self {
         case .share: return sign + Digits.fixed(value * 100, 1) + " points"
-        case .ms: return value.isFinite ? sign + phrase(value) : value > 0 ? "infinitely more" : "infinitely less"
+        case .ms where value.isFinite: return sign + phrase(value)
+        case .ms: return value > 0 ? "infinitely more" : "infinitely less"
         case .count: return sign + phrase(value)
         }
     }

@@ -64,8 +64,8 @@ extension ClusterScene {
     }
 
     private func opinion(of server: Server) -> String {
-        observers(among: server.failedFor) > 0
-            ? "failed" : observers(among: server.suspectedBy) > 0 ? "suspected" : "well"
+        if observers(among: server.failedFor) > 0 { return "failed" }
+        return observers(among: server.suspectedBy) > 0 ? "suspected" : "well"
     }
 
     /// A few words on a server's problem, or on how the other servers flag it.

@@ -34,7 +34,10 @@ package struct StoryPlayback: Sendable, Equatable {
         var chapter: StoryChapter?
 
         /// How much there is to see, relative to other moments.
-        var weight: Int { chapter != nil ? 7 : cues.contains { $0.trait.name != StoryPlayback.speaks } ? 3 : 1 }
+        var weight: Int {
+            guard chapter == nil else { return 7 }
+            return cues.contains { $0.trait.name != StoryPlayback.speaks } ? 3 : 1
+        }
     }
 
     /// The trait that marks the servers that a moment's lines are about.

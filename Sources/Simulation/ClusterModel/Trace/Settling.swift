@@ -7,9 +7,9 @@ extension ClusterSimulation {
     /// Every slot accepts writes, and nothing in progress could change that. The caller must make sure that the
     /// scenario has no further step and restarts no server outside Kubernetes.
     package var isSettled: Bool {
-        !availability.any.isDown && (0..<count).allSatisfy { isSteady($0) || staysDown($0) } && !awaitsMigration
-            && (0..<count).allSatisfy { processes[$0].state != .running || hasCurrentView($0) }
-            && pods?.awaitsOperator(self) != true
+        if availability.any.isDown || pods?.awaitsOperator(self) == true { return false }
+        guard (0..<count).allSatisfy({ isSteady($0) || staysDown($0) }), !awaitsMigration else { return false }
+        return (0..<count).allSatisfy { processes[$0].state != .running || hasCurrentView($0) }
     }
 
     /// Kubernetes may still restart a server, or replace a pod of a lost worker, which can take many minutes.
