@@ -209,7 +209,7 @@ servers:
 lint: python-lint
 	swift format lint --strict --recursive Package.swift Sources Tests
 	@command -v shellcheck >/dev/null || $(MAKE) --no-print-directory system-packages PACKAGES=shellcheck
-	shellcheck .ci/run .ci/test Tests/AccountingTests/trial.sh Sources/Analysis/Advice/Scripts/*.sh Sources/Domain/Runbook/Scripts/*.sh
+	shellcheck .ci/run .ci/test Tests/AccountingTests/trial.sh Sources/Domain/Runbook/Scripts/*.sh
 	shellcheck packaging/tree packaging/remove packaging/packages packaging/test packaging/test-tutorial
 	shellcheck --external-sources Tests/Kubernetes/*.sh Tests/Kubernetes/*/*.sh
 

@@ -11,14 +11,16 @@ let layers: [String: [String]] = [
         "Wording",
     ],
     "Domain": ["RedisCluster", "Kubernetes", "SystemModel", "Survival", "Rollouts", "Runbook", "Recording"],
-    "Input": ["SavedText", "ContainerScripts", "ModelFile", "Scenarios", "Patching"],
+    "Input": ["SavedText", "ContainerScripts", "ModelFile", "Scenarios", "Patching", "HelmCharts"],
     "Simulation": ["ClusterModel", "Clients", "Experiments", "RolloutSimulation"],
-    "Analysis": ["Assessment", "Availability", "Advice", "Findings", "Capacity", "Dataset", "Design", "Replay"],
+    "Analysis": [
+        "Assessment", "Availability", "Studies", "Advice", "Findings", "Capacity", "Dataset", "Design", "Replay",
+    ],
     "Live": [
         "RESP", "RedisClient", "LiveCluster", "LiveModel", "LiveCapacity", "FlightRecorder",
         "StatusServer", "RequestTap", "Lab", "Watch", "Apply",
     ],
-    "Output": ["Answers", "Reports"],
+    "Output": ["PatchFolders", "Answers", "Reports"],
     "CLI": ["Commands", "rehearse"],
     "Tools": ["rehearse-bench", "measure-capacity", "CapacityChecks"],
     "C": [
@@ -132,10 +134,10 @@ let package = Package(
         busy("Survival", ["SystemModel", "Kubernetes", "RedisCluster"]),
         // A plan as typed steps, and the controller that carries it out. No I/O.
         hot("Rollouts", ["SystemModel", "Kubernetes", "RedisCluster", "Wording"]),
-        // The steps of a fix, as commands to paste and as steps of a plan.
+        // The steps of a fix, as commands to paste and as steps of a plan, and the hooks and jobs that fixes add.
         seldom(
-            "Runbook", ["Rollouts", "SystemModel", "Kubernetes", "RedisCluster", "Wording"],
-            resources: [.embedInCode("Scripts/helm.sh")]),
+            "Runbook", ["Assessment", "Kubernetes", "RedisCluster", "Rollouts", "Survival", "SystemModel", "Wording"],
+            resources: ["helm", "failback", "places"].map { .embedInCode("Scripts/\($0).sh") }),
         // Required and available capacity: memory, files, traffic, threads, and simulated load.
         hot(
             "Capacity",
@@ -160,6 +162,8 @@ let package = Package(
         seldom(
             "Patching",
             ["Indirection", "Rollouts", "ModelFile", "Kubernetes", "RedisCluster", "SavedText", "SystemModel"]),
+        // Renders a chart by running Helm.
+        seldom("HelmCharts", ["ModelFile", "SavedText", "Wording"]),
         // Static checks of a model: one small file per finding, and one list of them all.
         seldom(
             "Findings",
@@ -203,15 +207,22 @@ let package = Package(
                 "Assessment", "ClusterModel", "Survival", "SystemModel", "Statistics", "DiscreteEvent", "RedisCluster",
                 "Kubernetes", "Randomness", "Parallelism", "Capacity",
             ]),
-        // Advice: what to change, which timeout to use, and when clients recover. It inspects each run, which costs
-        // `losses` a second; optimising it would add half a minute to the build.
+        // Single questions about a cluster: timeouts, lost writes, clients and maintenance. It inspects each run, which
+        // costs `losses` a second; optimising it would add half a minute to the build.
+        seldom(
+            "Studies",
+            [
+                "Assessment", "Clients", "ClusterModel", "DiscreteEvent", "Experiments", "Kubernetes", "Quantities",
+                "Randomness", "RedisCluster", "Runbook", "Statistics", "Survival", "SystemModel", "Wording",
+            ]),
+        // The planner: the fixes, and the search for the cheapest that meet a goal.
         seldom(
             "Advice",
             [
-                "Indirection", "Clients", "Experiments", "ClusterModel", "SystemModel", "Quantities", "Statistics",
-                "DiscreteEvent", "RedisCluster", "Kubernetes", "Randomness", "Wording", "Survival", "Assessment",
-                "Availability", "Runbook", "Parallelism",
-            ], resources: [.embedInCode("Scripts/failback.sh"), .embedInCode("Scripts/places.sh")]),
+                "Assessment", "Availability", "ClusterModel", "DiscreteEvent", "Indirection", "Kubernetes",
+                "Parallelism", "Quantities", "Randomness", "RedisCluster", "Runbook", "Statistics", "Studies",
+                "Survival", "SystemModel", "Wording",
+            ]),
         // The search for a new cluster that meets a goal, and its files.
         seldom(
             "Design",
@@ -266,10 +277,18 @@ let package = Package(
                 "Recording", "Experiments", "ClusterModel", "SystemModel", "Statistics", "DiscreteEvent",
                 "RedisCluster", "Randomness", "Wording", "Parallelism",
             ]),
+        // Writes fixes as a folder: the changed files, the plan for `apply`, and a README.
+        seldom(
+            "PatchFolders",
+            [
+                "Advice", "HelmCharts", "Indirection", "Kubernetes", "ModelFile", "Patching", "RedisCluster",
+                "Rollouts", "Runbook", "SavedText", "Survival", "SystemModel", "Wording",
+            ]),
         // The answer of each command: a function from a cluster to a typed result, and its JSON.
         seldom(
             "Answers",
             [
+                "HelmCharts", "PatchFolders", "Studies",
                 "Indirection", "Advice", "Assessment", "Availability", "Capacity", "Clients", "ClusterModel", "Dataset",
                 "Design", "DiscreteEvent", "Experiments", "Findings", "JSON", "Kubernetes", "ModelFile", "Patching",
                 "Scenarios", "Quantities", "Randomness", "Recording", "RedisCluster", "Replay",
@@ -299,6 +318,7 @@ let package = Package(
         seldom(
             "Commands",
             [
+                "HelmCharts", "PatchFolders",
                 "Advice", "Answers", "Apply", "Assessment", "Clients", "Dataset", "Experiments", "FlightRecorder",
                 "JSON",
                 "Kubernetes", "Lab", "LiveCapacity", "LiveCluster", "LiveModel", "ModelFile", "Quantities", "Recording",
@@ -377,6 +397,7 @@ let package = Package(
         tests(
             "AdviceTests",
             [
+                "Studies",
                 "Advice", "Answers", "ScratchModels", "Runbook", "Assessment", "Survival", "Clients", "Experiments",
                 "ClusterModel", "SystemModel", "ModelFile", "Scenarios", "Kubernetes", "Statistics", "DiscreteEvent",
                 "RedisCluster", "Randomness",
@@ -384,6 +405,7 @@ let package = Package(
         tests(
             "AvailabilityTests",
             [
+                "PatchFolders",
                 "Availability", "Advice", "Answers", "Assessment", "Rollouts", "Survival", "ModelFile", "Patching",
                 "SavedText",
                 "ScratchModels", "Findings", "SystemModel", "Kubernetes", "ClusterModel", "Statistics", "DiscreteEvent",
@@ -405,6 +427,7 @@ let package = Package(
         tests(
             "SurvivalTests",
             [
+                "Studies",
                 "Survival", "Assessment", "Advice", "Findings", "Answers", "ModelFile", "Scenarios", "SavedText",
                 "ClusterModel", "ScratchModels", "SystemModel", "Statistics", "Randomness",
             ]),

@@ -6,6 +6,7 @@ import SystemModel
 import Testing
 
 @testable import Advice
+@testable import Runbook
 
 @Suite("Logins, TLS, probes and NetworkPolicies decide whether a cluster works")
 struct AccessTests {

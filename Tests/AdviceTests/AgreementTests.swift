@@ -10,6 +10,7 @@ import SystemModel
 import Testing
 
 @testable import Advice
+@testable import Studies
 
 /// The rules and the simulation give the same verdict for a fault on randomly generated clusters.
 @Suite struct AgreementTests {

@@ -7,6 +7,7 @@ import Testing
 
 @testable import Advice
 @testable import Clients
+@testable import Studies
 
 @Suite struct ClientTests {
     private func study(

@@ -6,6 +6,7 @@ import Statistics
 import SystemModel
 import Testing
 @testable import Advice
+@testable import Studies
 
 @Suite struct CurveTests {
     @Test func findsTheKneeOfAnL() {

@@ -10,6 +10,7 @@ import Statistics
 import SystemModel
 import Testing
 @testable import Advice
+@testable import Studies
 
 /// The headline of a result: how long an operation takes, the problems that remain at its end, and the best fix.
 @Suite struct HeadlineTests {

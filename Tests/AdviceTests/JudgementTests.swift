@@ -8,6 +8,7 @@ import SystemModel
 import Testing
 
 @testable import Advice
+@testable import Studies
 
 @Suite("A proposal's measures and commands match the simulated change")
 struct JudgementTests {

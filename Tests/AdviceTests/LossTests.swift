@@ -5,6 +5,7 @@ import Statistics
 import SystemModel
 import Testing
 @testable import Advice
+@testable import Studies
 
 @Suite struct LossTests {
     /// A master that is cut off with its clients acknowledges writes until it notices. WAIT would not have returned for

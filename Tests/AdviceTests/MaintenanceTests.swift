@@ -7,6 +7,7 @@ import Statistics
 import SystemModel
 import Testing
 @testable import Advice
+@testable import Studies
 
 @Suite struct MaintenanceTests {
     private let effort = Effort(runCount: 8, seed: 1, threads: 2)

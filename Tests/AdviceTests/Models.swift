@@ -4,6 +4,7 @@ import Foundation
 import ModelFile
 import Survival
 import SystemModel
+@testable import Studies
 
 /// The shipped models, by name.
 enum Models {

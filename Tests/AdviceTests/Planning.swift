@@ -6,6 +6,7 @@ import Testing
 
 @testable import Advice
 @testable import Answers
+@testable import Studies
 
 extension SystemModel {
     /// Every fix that applies to this model.

@@ -5,6 +5,7 @@ import SystemModel
 import Testing
 
 @testable import Advice
+@testable import Studies
 
 @Suite("More CPU is proposed if it shortens the servers' recovery")
 struct ProcessorTests {

@@ -5,6 +5,7 @@ import Survival
 import SystemModel
 import Testing
 @testable import Advice
+@testable import Studies
 
 @Suite struct SafetyTests {
     @Test("The rule for masters finds a safe choice for three shards whenever there is one")

@@ -6,6 +6,7 @@ import SystemModel
 import Testing
 
 @testable import Advice
+@testable import Studies
 
 @Suite("Shards without a master, across runs")
 struct ShardRecoveryTests {

@@ -7,6 +7,7 @@ import SystemModel
 import Testing
 
 @testable import Advice
+@testable import Studies
 
 @Suite("Zone losses and their fixes")
 struct ZoneTests {

@@ -7,6 +7,7 @@ import SystemModel
 import Testing
 
 @testable import Answers
+@testable import PatchFolders
 
 @Suite("A patch is complete, or says that it is not")
 struct IncompletePatchTests {

@@ -9,6 +9,7 @@ import Testing
 
 @testable import Advice
 @testable import Answers
+@testable import PatchFolders
 
 /// Some fixes of a model as `--patch` writes them, whether or not a plan would choose them.
 struct WrittenFixes {
@@ -26,7 +27,7 @@ struct WrittenFixes {
         let sequence = FixBuilder(ClusterState(loaded.model), reader).sequence(Recipe(kinds: Set(wanted)))
         (kinds, files) = (sequence.kinds, reader.files(with: sequence.fixes))
         let layout = PatchLayout(files, loaded, outcome: reader.outcome(of: sequence.fixes))
-        plan = PatchRollout(sequence.fixes, files, layout, model: loaded, input: try ClusterInput([scratch.path])).plan
+        plan = PatchRollout(sequence.fixes, files, layout, model: loaded, chart: nil, overrides: []).plan
         texts = Dictionary(uniqueKeysWithValues: layout.files.map { ($0.path, $0.text) })
         after = try #require(reader.read(sequence.fixes)).model
     }

@@ -28,7 +28,7 @@ struct FailbackScriptTests {
         printf "$NET.%s %s -\n" 1 a 2 a 3 b 4 b 5 c 6 c >$DIR/places
         run() {
             env FAILBACK_PLACES=$DIR/places FAILBACK_QUIET_SECONDS=0 "$@" \
-                sh Sources/Analysis/Advice/Scripts/failback.sh 2>&1
+                sh Sources/Domain/Runbook/Scripts/failback.sh 2>&1
         }
         masters() { for n in 1 2 3 4 5 6; do [ "$(cli $n role | head -n 1)" != master ] || printf $n; done; }
         until run FAILBACK_DRY_RUN=true | grep -q '^dry run'; do sleep 0.3; done
@@ -73,7 +73,7 @@ struct FailbackScriptTests {
                 cli 4 config set min-replicas-to-write 0 >/dev/null
                 for n in 1 2 3; do cli $n config set repl-diskless-sync-delay 600 >/dev/null; done
                 FAILBACK_PLACES=$DIR/places FAILBACK_QUIET_SECONDS=0 \
-                    sh Sources/Analysis/Advice/Scripts/failback.sh >/dev/null & job=$!
+                    sh Sources/Domain/Runbook/Scripts/failback.sh >/dev/null & job=$!
                 until cli 5 role | grep -qx $NET.1; do sleep 0.1; done
                 kill -9 $job
                 run >/dev/null
@@ -138,7 +138,7 @@ struct FailbackRuleTests {
         return try Tool.shell(
             """
             chmod +x bin/*; PATH=$PWD/bin:$PATH FAILBACK_PLACES=places FAILBACK_QUIET_SECONDS=0 \
-            sh "\(Tool.package.path)/Sources/Analysis/Advice/Scripts/failback.sh" --dry-run
+            sh "\(Tool.package.path)/Sources/Domain/Runbook/Scripts/failback.sh" --dry-run
             """, in: scratch.url
         ).output
     }

@@ -11,6 +11,7 @@ import SystemModel
 import Testing
 
 @testable import Answers
+@testable import Studies
 
 /// Draws a true cluster, prints its files, drops some of them, and reads the rest with the real readers.
 @Suite("With less evidence, a cluster that truly fails never passes")

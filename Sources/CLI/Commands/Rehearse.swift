@@ -3,9 +3,11 @@ import ArgumentParser
 import Assessment
 import Experiments
 import Foundation
+import HelmCharts
 import Lab
 import LiveCapacity
 import LiveCluster
+import PatchFolders
 import RedisClient
 import SavedText
 import Wording

@@ -27,7 +27,8 @@ package final class RecordingWriter {
             part.version = Recording.formatVersion
         }
         let flags = O_WRONLY | O_CLOEXEC | O_CREAT | O_APPEND
-        let special = [Mode.create: O_EXCL, .replace: O_TRUNC][mode] ?? 0
+        let flagOfMode: [Mode: Int32] = [.create: O_EXCL, .replace: O_TRUNC]
+        let special = flagOfMode[mode, default: 0]
         descriptor = open(path, flags | special, 0o644)
         self.path = path
         guard descriptor >= 0 else { throw RecordingError(file: path, line: nil, what: systemError()) }

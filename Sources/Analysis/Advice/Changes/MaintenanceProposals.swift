@@ -2,6 +2,7 @@ import Assessment
 import Kubernetes
 import RedisCluster
 import Runbook
+import Studies
 import SystemModel
 
 /// Changes that reduce the downtime of a rolling restart, a drain or a pod deletion.
@@ -60,14 +61,5 @@ extension Proposals {
         return Proposal(
             kind: .disruptionBudget, title: "Add a PodDisruptionBudget with maxUnavailable 1",
             files: FileChange([.object(object)]))
-    }
-}
-
-extension KubernetesDeployment {
-    /// API servers support `policy/v1` since 1.21, and `policy/v1beta1` before 1.25.
-    var budgetVersion: String {
-        let release = release ?? KubernetesVersion.release(of: objects.nodes)
-        let isOld = release.map { $0 < KubernetesRelease(major: 1, minor: 21) } ?? (version == .v117)
-        return isOld ? "policy/v1beta1" : "policy/v1"
     }
 }

@@ -2,6 +2,7 @@ import Assessment
 import Kubernetes
 import RedisCluster
 import Runbook
+import Studies
 import SystemModel
 import Wording
 

@@ -1,6 +1,7 @@
 import Assessment
 import ClusterModel
 import Statistics
+import Studies
 package import Survival
 import SystemModel
 

@@ -4,6 +4,7 @@ import ClusterModel
 import DiscreteEvent
 import Quantities
 import Statistics
+import Studies
 import SystemModel
 
 /// Measures for changes whose benefit the standard faults don't show.

@@ -1,5 +1,6 @@
 package import Assessment
 import Statistics
+package import Studies
 import Survival
 import SystemModel
 
@@ -98,5 +99,12 @@ extension Planner {
         // A repair causes no finding. It only reveals those that the outage has hidden.
         let problems = fix.kind == .connection ? [] : new.newFindings.filter { !old.newFindings.contains($0) }
         return JudgedProposal(proposal: fix, measures: measures, after: after, problems: problems)
+    }
+}
+
+extension JudgedProposal {
+    /// The loss of each worker and zone with the change applied.
+    package var losses: WorkerLosses {
+        WorkerLosses(after.state, after.knownResults(of: .loseWorker) + after.knownResults(of: .loseZone))
     }
 }

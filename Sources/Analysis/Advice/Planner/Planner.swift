@@ -2,6 +2,7 @@ package import Assessment
 import Availability
 import RedisCluster
 import Statistics
+import Studies
 package import Survival
 import SystemModel
 

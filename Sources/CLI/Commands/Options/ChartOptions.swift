@@ -1,5 +1,6 @@
 import Answers
 import ArgumentParser
+import HelmCharts
 
 /// `--chart` and the options that Helm needs with it. Each command declares `--values` itself, because some use `-f`
 /// for another file.

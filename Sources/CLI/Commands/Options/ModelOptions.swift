@@ -1,6 +1,7 @@
 import Answers
 import ArgumentParser
 import Foundation
+import HelmCharts
 import SavedText
 
 /// The options of every command that reads a model.

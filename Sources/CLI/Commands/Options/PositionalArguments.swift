@@ -1,6 +1,7 @@
 import Answers
 import ArgumentParser
 import Foundation
+import HelmCharts
 
 /// The positional arguments of a command: a model's files and a scenario, as in `rehearse run MODEL drain` or `rehearse
 /// run drain MODEL`.

@@ -143,7 +143,7 @@ enum PodManifest {
             timeoutSeconds: fields.integer("timeoutSeconds") ?? 0,
             failureThreshold: fields.integer("failureThreshold") ?? 0,
             terminationGraceSeconds: fields.integer("terminationGracePeriodSeconds"),
-            demand: fields.has("exec") ? .answer : fields.has("tcpSocket") ? .connection : .nothing)
+            requirement: fields.has("exec") ? .answer : fields.has("tcpSocket") ? .connection : .nothing)
         fields.skip("httpGet", "grpc", "successThreshold")
         fields.finish()
         return probe

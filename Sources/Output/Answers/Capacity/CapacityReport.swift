@@ -1,4 +1,5 @@
 import Dataset
+import Studies
 import Wording
 import Assessment
 import Advice

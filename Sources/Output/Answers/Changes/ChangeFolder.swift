@@ -1,7 +1,9 @@
 import Assessment
 import Foundation
+import HelmCharts
 import Kubernetes
 import ModelFile
+import PatchFolders
 import Patching
 import Rollouts
 import SavedText
@@ -41,7 +43,8 @@ package struct ChangeFolder {
         }
         if let chart = survey.chart { change.release = try release(of: chart, study.after, sides: survey.sides) }
         try addRestart(to: &change, study, written: objects.map(\.key.reference))
-        var plan = safe.plan.aimed(at: study.today, survey.options.input)
+        var plan = safe.plan.aimed(
+            at: study.today, chart: survey.options.input.chart, overrides: survey.options.input.overrides)
         (plan.change, plan.reminder) = (change, Self.reminder(study.change))
         var readme = PlanReadme(plan: plan, model: study.today.model)
         readme.cost = cost.summary

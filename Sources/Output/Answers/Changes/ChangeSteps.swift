@@ -1,4 +1,5 @@
 import Kubernetes
+import PatchFolders
 import Rollouts
 import SystemModel
 import Wording
@@ -72,19 +73,5 @@ struct ChangeSteps {
             .init("Join the new servers", steps + [.spreadServers(without: [])] + (count > 0 ? roles : [])),
             .init("Move the slots to \(shards) shards", count > 0 ? [.balanceSlots] : []),
         ]
-    }
-}
-
-extension RolloutPlan {
-    mutating func setStrategies(of sets: [StatefulSet]) {
-        if !sets.isEmpty { strategies = Dictionary(sets.map { ($0.resource, $0.strategyJSON) }) { $1 } }
-    }
-}
-
-extension StatefulSet {
-    fileprivate var strategyJSON: String {
-        guard case .rollingUpdate(let partition) = updateStrategy else { return #"{"type":"OnDelete"}"# }
-        let several = maxUnavailable > 1 ? #","maxUnavailable":\#(maxUnavailable)"# : ""
-        return #"{"type":"RollingUpdate","rollingUpdate":{"partition":\#(partition)\#(several)}}"#
     }
 }

@@ -1,3 +1,4 @@
+import PatchFolders
 import Patching
 import Advice
 import Capacity

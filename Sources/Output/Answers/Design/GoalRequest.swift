@@ -2,6 +2,8 @@ package import Advice
 import Assessment
 import Design
 import Foundation
+package import HelmCharts
+import PatchFolders
 import Wording
 
 /// `capacity --goal`: a design for a new cluster, or the smallest change of an existing one.

@@ -1,3 +1,5 @@
+import HelmCharts
+import PatchFolders
 import Patching
 import Assessment
 import Capacity

@@ -2,7 +2,9 @@ import Advice
 import Assessment
 import Dataset
 import Design
+import HelmCharts
 import ModelFile
+import PatchFolders
 import Survival
 import SystemModel
 import Wording

@@ -1,6 +1,7 @@
 import Assessment
 import Dataset
 import Foundation
+package import HelmCharts
 import JSON
 import Kubernetes
 import ModelFile

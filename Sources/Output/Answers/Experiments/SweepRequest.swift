@@ -4,6 +4,7 @@ import Assessment
 package import Experiments
 import ModelFile
 import Quantities
+import Studies
 package import SystemModel
 
 /// A sweep with its alternatives read, ready to run here or in parts.

@@ -3,6 +3,7 @@ import Assessment
 import ClusterModel
 import Experiments
 import RedisCluster
+import Studies
 package import SystemModel
 
 /// A forecast with everything needed to reproduce it.

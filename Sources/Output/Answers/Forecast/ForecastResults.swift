@@ -5,6 +5,7 @@ import Experiments
 import Quantities
 import RedisCluster
 import Statistics
+import Studies
 import SystemModel
 
 /// The forecast as JSON and YAML, described in docs/schemas. Names and units are a stable interface.

@@ -1,4 +1,5 @@
 import Scenarios
+import Studies
 import Wording
 import Survival
 import Statistics

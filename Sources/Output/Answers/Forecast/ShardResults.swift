@@ -1,5 +1,6 @@
 import Advice
 import Statistics
+import Studies
 
 extension ShardRecovery {
     /// - Parameters:

@@ -1,3 +1,4 @@
+package import HelmCharts
 import Scenarios
 import Dataset
 package import ModelFile

@@ -1,6 +1,7 @@
 import Scenarios
 import Advice
 package import ModelFile
+import Studies
 package import SystemModel
 
 extension StudyOptions {

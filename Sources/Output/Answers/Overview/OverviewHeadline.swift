@@ -4,6 +4,7 @@ import Capacity
 import ClusterModel
 import RedisCluster
 import Statistics
+import Studies
 import Survival
 import SystemModel
 import Wording

@@ -8,6 +8,7 @@ import Indirection
 import Kubernetes
 import ModelFile
 import Statistics
+import Studies
 import Survival
 import SystemModel
 import Wording

@@ -4,6 +4,7 @@ import Availability
 import Clients
 import Findings
 import ModelFile
+import Studies
 import Survival
 import Synchronization
 import SystemModel

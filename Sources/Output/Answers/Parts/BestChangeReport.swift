@@ -1,5 +1,6 @@
 import Advice
 import Statistics
+import Studies
 
 /// The end of a result: the most helpful change, its figure before and after, and where to find more.
 struct BestChangeReport {

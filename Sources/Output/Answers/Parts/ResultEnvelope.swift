@@ -1,3 +1,4 @@
+import HelmCharts
 import ModelFile
 import RedisCluster
 import SavedText

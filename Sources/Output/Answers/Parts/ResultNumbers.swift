@@ -1,6 +1,7 @@
 import Advice
 import Assessment
 import Statistics
+import Studies
 
 // Conversions from the simulation's numbers to those of results, which are rounded and have times in ms.
 

@@ -1,4 +1,6 @@
+import HelmCharts
 import Parallelism
+import PatchFolders
 import Patching
 import Advice
 import Assessment
@@ -8,6 +10,7 @@ import Findings
 import ModelFile
 import RolloutSimulation
 import Rollouts
+import Runbook
 import SystemModel
 
 /// Applies fixes as the owner of the files would, and reads the cluster back.

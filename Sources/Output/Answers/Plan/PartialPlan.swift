@@ -1,6 +1,7 @@
 import Advice
 import Assessment
 import ModelFile
+import Studies
 import Survival
 import SystemModel
 

@@ -3,9 +3,11 @@ import Assessment
 import Availability
 import Capacity
 import ModelFile
+import PatchFolders
 import RedisCluster
 import Rollouts
 import Statistics
+import Studies
 import Survival
 import SystemModel
 import Wording

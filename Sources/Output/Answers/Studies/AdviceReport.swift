@@ -4,6 +4,7 @@ import Indirection
 import ModelFile
 import RedisCluster
 import Statistics
+import Studies
 import Survival
 import SystemModel
 import Wording

@@ -5,6 +5,7 @@ import Clients
 import ModelFile
 import SavedText
 import Statistics
+import Studies
 import SystemModel
 import Wording
 

@@ -1,3 +1,4 @@
+import Studies
 import SystemModel
 import Advice
 import ModelFile

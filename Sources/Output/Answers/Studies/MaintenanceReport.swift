@@ -2,8 +2,10 @@ package import Advice
 import Assessment
 import Kubernetes
 import ModelFile
+import Runbook
 import SavedText
 import Statistics
+import Studies
 import SystemModel
 import Wording
 
@@ -262,7 +264,7 @@ extension MaintenanceResult {
             let study = MaintenanceStudy(loaded.model, effort)
             let plan = PartialPlan(
                 for: MaintenanceStudy.events, reader, goal: goal, isWritten: isPatchWanted, effort)?.plan
-            let effect = plan.flatMap { $0.steps.isEmpty ? nil : study.effect(of: $0, effort) }
+            let effect = plan.flatMap { $0.steps.isEmpty ? nil : study.effect(ofChangeTo: $0.after.model, effort) }
             return (study, plan, plan.flatMap { plan in effect.map { BestChange(plan, measure: $0, reader) } })
         }
         return Answer(

@@ -3,6 +3,7 @@ import Assessment
 import ModelFile
 import RedisCluster
 import Statistics
+import Studies
 import SystemModel
 import Wording
 

@@ -1,5 +1,6 @@
 import Advice
 import Statistics
+import Studies
 import Survival
 import SystemModel
 import Wording

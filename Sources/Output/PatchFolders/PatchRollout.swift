@@ -1,33 +1,37 @@
-import Advice
+package import Advice
 import Foundation
+package import HelmCharts
 import Indirection
 import Kubernetes
-import ModelFile
-import Patching
-import Rollouts
+package import ModelFile
+package import Patching
+package import Rollouts
 import Runbook
 import SavedText
 import SystemModel
 import Wording
 
 /// The plans of a patch folder: the steps of its fixes, with the files that they apply and the cluster to reach.
-struct PatchRollout {
-    let steps: FixRollout
+package struct PatchRollout {
+    package let steps: FixRollout
     @Indirect private var changed: ChangedFiles
     @Indirect private(set) var layout: PatchLayout
     @Indirect private var loaded: LoadedModel
     private let chart: ChartSource?
-    @Indirect private var input: ClusterInput
+    private let overrides: [String]
 
-    init(_ fixes: [Proposal], _ files: ChangedFiles, _ layout: PatchLayout, model: LoadedModel, input: ClusterInput) {
-        (steps, changed, self.layout, loaded, chart) = (FixRollout(fixes, of: model), files, layout, model, input.chart)
-        self.input = input
+    package init(
+        _ fixes: [Proposal], _ files: ChangedFiles, _ layout: PatchLayout, model: LoadedModel, chart: ChartSource?,
+        overrides: [String]
+    ) {
+        (steps, changed, self.layout, loaded) = (FixRollout(fixes, of: model), files, layout, model)
+        (self.chart, self.overrides) = (chart, overrides)
     }
 
-    var recovery: RolloutPlan? { steps.recoveryPlan?.aimed(at: loaded, input) }
+    package var recovery: RolloutPlan? { steps.recoveryPlan?.aimed(at: loaded, chart: chart, overrides: overrides) }
 
-    var plan: RolloutPlan {
-        var plan = steps.plan(edits: edits).aimed(at: loaded, input)
+    package var plan: RolloutPlan {
+        var plan = steps.plan(edits: edits).aimed(at: loaded, chart: chart, overrides: overrides)
         guard plan.steps.contains(.applyChange) else { return withoutPlaceholderNames(plan) }
         plan.change = change
         plan.reminder = reminder
@@ -122,7 +126,7 @@ extension LoadedModel {
     fileprivate var isBeforeKustomize: Bool { isKustomized && !hasDump }
 
     /// A rendered chart lacks the values of `--set`, and an operator's objects are only our model of them.
-    var fingerprints: [ObjectChange.Fingerprint] {
+    package var fingerprints: [ObjectChange.Fingerprint] {
         let isOwn = if case .user = owner { !isBeforeKustomize } else { false }
         return (editable.workloads.map(\.node) + editable.configMaps)
             .filter { isOwn || $0["metadata"]?["resourceVersion"] != nil }
@@ -139,20 +143,20 @@ extension LoadedModel {
 
 extension RolloutPlan {
     /// `kubectl rehearse` passes on the cluster that it read, so that the plan does not change another one.
-    func aimed(at loaded: LoadedModel, _ input: ClusterInput) -> RolloutPlan {
+    package func aimed(at loaded: LoadedModel, chart: ChartSource?, overrides: [String]) -> RolloutPlan {
         let environment = ProcessInfo.processInfo.environment.filter { !$0.value.isEmpty }
         var plan = self
         plan.kubernetes?.kubeconfig = environment["REHEARSE_KUBECONFIG"]
         plan.kubernetes?.context = environment["REHEARSE_KUBE_CONTEXT"]
-        plan.kubernetes?.namespace = loaded.namespace(with: input.chart)
+        plan.kubernetes?.namespace = loaded.namespace(with: chart)
         plan.kubernetes?.asksForNamespace = loaded.isBeforeKustomize
         let kept = ["demand.", "environment.redis.statefulSet="]
-        plan.forecastOptions = input.overrides.filter { kept.contains(where: $0.hasPrefix) }.flatMap { ["--set", $0] }
+        plan.forecastOptions = overrides.filter { kept.contains(where: $0.hasPrefix) }.flatMap { ["--set", $0] }
         return plan
     }
 
     /// The plan as JSON, and a script that starts `rehearse apply` on it.
-    func files(isRecovery: Bool) -> [PatchFolder.File] {
+    package func files(isRecovery: Bool) -> [PatchFolder.File] {
         let encoder = JSONEncoder()
         encoder.outputFormatting = [.prettyPrinted, .sortedKeys, .withoutEscapingSlashes]
         guard let json = try? encoder.encode(self) else { preconditionFailure("a plan has only finite numbers") }

@@ -1,24 +1,24 @@
-import Advice
+package import Advice
 import Indirection
-import Kubernetes
-import ModelFile
+package import Kubernetes
+package import ModelFile
 import RedisCluster
-import Rollouts
+package import Rollouts
 import Runbook
 import Survival
-import SystemModel
+package import SystemModel
 
 /// Orders the steps of some fixes into one rollout. It needs no files, so its cost is known before they are written.
-struct FixRollout {
+package struct FixRollout {
     let method: RolloutMethod
     /// The fixes that end a current outage. They restart nothing, so that nobody waits for a rollout.
-    let recovery: [Proposal]
+    package let recovery: [Proposal]
     let fixes: [Proposal]
     @Indirect private var loaded: LoadedModel
     /// The cluster after the commands.
     private let after: SystemModel
 
-    init(_ all: [Proposal], of loaded: LoadedModel) {
+    package init(_ all: [Proposal], of loaded: LoadedModel) {
         self.loaded = loaded
         after = all.compactMap(\.layout).last ?? loaded.model
         method = RolloutMethod(all, of: loaded)
@@ -33,7 +33,7 @@ struct FixRollout {
     }
 
     /// - Parameter restartDowntime: see `RolloutMethod.sentence`.
-    func sentence(cost: RolloutCost?, restartDowntime: Double? = nil) -> String? {
+    package func sentence(cost: RolloutCost?, restartDowntime: Double? = nil) -> String? {
         let parts = [cost?.sentence, method.sentence(restartDowntime: restartDowntime)].compactMap(\.self)
         return parts.isEmpty ? nil : parts.joined(separator: " ")
     }
@@ -53,7 +53,7 @@ struct FixRollout {
     /// The commands come first, because they name today's masters and cost no restart. The files come last.
     ///
     /// - Parameter edits: changes of files that the user must make by hand.
-    func plan(edits: [RolloutStep] = []) -> RolloutPlan {
+    package func plan(edits: [RolloutStep] = []) -> RolloutPlan {
         let isOfOperator = if case .resource = loaded.owner { true } else { false }
         var afterFiles: [RolloutStep] = []
         let commands = fixes.map { fix in
@@ -141,7 +141,7 @@ struct FixRollout {
 }
 
 extension RolloutPlan {
-    init(from today: SystemModel, to after: SystemModel, sections: [Section]) {
+    package init(from today: SystemModel, to after: SystemModel, sections: [Section]) {
         let names = (0..<today.shape.nodes).map(today.name(ofProcess:))
         let servers = (0..<after.shape.nodes).map { number in
             var server = Server(name: after.name(ofProcess: number))
@@ -187,5 +187,19 @@ extension KubernetesTarget {
         let cli = RedisCLI(model)
         self.init(
             client: cli.arguments(for: .client), clusterManager: cli.arguments(for: .bus), port: cli.port(for: .bus))
+    }
+}
+
+extension RolloutPlan {
+    package mutating func setStrategies(of sets: [StatefulSet]) {
+        if !sets.isEmpty { strategies = Dictionary(sets.map { ($0.resource, $0.strategyJSON) }) { $1 } }
+    }
+}
+
+extension StatefulSet {
+    package var strategyJSON: String {
+        guard case .rollingUpdate(let partition) = updateStrategy else { return #"{"type":"OnDelete"}"# }
+        let several = maxUnavailable > 1 ? #","maxUnavailable":\#(maxUnavailable)"# : ""
+        return #"{"type":"RollingUpdate","rollingUpdate":{"partition":\#(partition)\#(several)}}"#
     }
 }

@@ -1,6 +1,6 @@
 import Foundation
-import ModelFile
-import SavedText
+package import ModelFile
+package import SavedText
 import Wording
 
 /// A Helm chart with its values, from `--chart` and `--values`.
@@ -8,14 +8,14 @@ import Wording
 /// The rendered text contains passwords, so it stays in memory. Readers find it under `word` among a model's paths.
 package struct ChartSource: Sendable {
     /// A folder or a packaged chart.
-    var chart: String
+    package var chart: String
     /// Later files win.
-    var valuesFiles: [String] = []
+    package var valuesFiles: [String] = []
     /// Nil leaves the choice to Helm.
-    var release: String?
-    var namespace: String?
+    package var release: String?
+    package var namespace: String?
     /// The HelmRelease or Application that describes the release.
-    var gitOps: GitOpsRelease?
+    package var gitOps: GitOpsRelease?
     /// The values of such objects, by the file of `valuesFiles` that has them.
     var unwrapped: [String: [YAMLNode]] = [:]
     /// The values of such an object among the model's files. They come first.
@@ -23,7 +23,7 @@ package struct ChartSource: Sendable {
     /// The other objects in those files, which are deployed with the release.
     var companions: [YAMLNode] = []
     /// Shared with the readers of the model, because a pipe can be read only once.
-    var files = InputFiles()
+    package var files = InputFiles()
 
     package init(chart: String, valuesFiles: [String], release: String?, namespace: String?) {
         (self.chart, self.valuesFiles, self.release, self.namespace) = (chart, valuesFiles, release, namespace)
@@ -34,7 +34,7 @@ package struct ChartSource: Sendable {
 
     /// The path of the rendered text in messages and results. It is also the key under which
     /// `ClusterInput.read(with:patch:)` takes another rendering.
-    var name: String { "<helm template \(PrintableText.line(of: chart))>" }
+    package var name: String { "<helm template \(PrintableText.line(of: chart))>" }
 
     /// The options that reproduce this chart source, quoted for a shell.
     package var word: String {
@@ -47,7 +47,7 @@ package struct ChartSource: Sendable {
 
     /// The same chart with the values of patch folders, and with the release and the namespace of a dump's servers
     /// unless they are given.
-    func matching(dump paths: [String]) throws -> ChartSource {
+    package func matching(dump paths: [String]) throws -> ChartSource {
         var source = try unwrapping(beside: paths)
         let (release, namespace) = (source.release, source.namespace)
         source.valuesFiles += PatchIndex.valuesFiles(among: paths)
@@ -70,7 +70,7 @@ package struct ChartSource: Sendable {
     /// The rendered chart for the readers.
     ///
     /// - Parameter source: this chart as `matching(dump:)` returns it.
-    func text(renderedAs source: ChartSource) throws -> GeneratedText {
+    package func text(renderedAs source: ChartSource) throws -> GeneratedText {
         let file = SourceFile(path: name, text: try source.render(), sha256: try source.digest())
         let title = release ?? URL(filePath: chart).standardizedFileURL.lastPathComponent.replacing(".tgz", with: "")
         let own = SourceFile.exists(chart + "/values.yaml") ? chart + "/values.yaml" : chart
@@ -81,7 +81,7 @@ package struct ChartSource: Sendable {
     /// Runs `helm template`.
     ///
     /// - Parameter extraValues: YAML that overrides the values files.
-    func render(extraValues: String? = nil) throws -> String {
+    package func render(extraValues: String? = nil) throws -> String {
         func texts(_ layers: [YAMLNode]) -> [Helm.Values] {
             layers.map { .text($0.valuesText, name: $0.place.fileAndLine) }
         }
@@ -121,7 +121,7 @@ package struct ChartSource: Sendable {
         return isPlain ? .file(path) : .text(file.text, name: file.path)
     }
 
-    func read(_ path: String) throws(ModelError) -> SourceFile {
+    package func read(_ path: String) throws(ModelError) -> SourceFile {
         do { return try files.read(named: path) } catch { throw ModelError([error]) }
     }
 

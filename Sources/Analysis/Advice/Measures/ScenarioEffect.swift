@@ -1,6 +1,7 @@
 package import Assessment
 package import ClusterModel
 import Statistics
+package import Studies
 package import Survival
 package import SystemModel
 

@@ -3,6 +3,7 @@ import ClusterModel
 import DiscreteEvent
 import Experiments
 import Kubernetes
+import Runbook
 package import Statistics
 package import Survival
 package import SystemModel
@@ -214,13 +215,13 @@ extension MaintenanceStudy {
     package static let events: Set<FaultKind> = Set(FaultKind.allCases.filter(\.isPlanned))
 
     /// The downtime of a rolling restart before and after a plan or, if that stays the same, of the worst other work.
-    package func effect(of plan: Plan, _ effort: Effort) -> Measure? {
+    package func effect(ofChangeTo changed: SystemModel, _ effort: Effort) -> Measure? {
         let plain = rows.filter { !$0.work.failoverFirst && !$0.work.hasBudget && $0.end == .done }
         let restart = plain.first { $0.work.work == .rollingRestart }
         // The order of evictions decides a drain's downtime, so its median may show nothing.
         let worst = plain.filter { $0.work.work != .rollingRestart }.max { $0.anySlot.p90.value < $1.anySlot.p90.value }
         let measures = [restart, worst].compactMap(\.self).lazy.compactMap { before -> Measure? in
-            guard let after = Self.row(plan.after.model, before.work, effort) else { return nil }
+            guard let after = Self.row(changed, before.work, effort) else { return nil }
             let isRestart = before.work.work == .rollingRestart
             let quantile: KeyPath<Durations, Estimate> = isRestart ? \.p50 : \.p90
             return Measure(

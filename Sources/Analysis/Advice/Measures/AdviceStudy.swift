@@ -1,6 +1,7 @@
 package import Assessment
 import ClusterModel
 package import Statistics
+package import Studies
 package import Survival
 import SystemModel
 

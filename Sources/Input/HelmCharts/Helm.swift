@@ -3,7 +3,7 @@ import SavedText
 import Synchronization
 
 /// Runs the `helm` found in PATH.
-enum Helm {
+package enum Helm {
     enum Values {
         case file(String)
         /// The text is piped to Helm, because values may hold passwords. `name` is used in messages.
@@ -86,4 +86,9 @@ enum Helm {
         let text = lines[start...].flatMap { $0.split(separator: " ") }.joined(separator: " ").trimmingPrefix("Error: ")
         return text.isEmpty ? nil : PrintableText.line(of: String(text.prefix(2000)))
     }
+}
+
+/// A program that the answer needs is not installed.
+package struct MissingProgramError: Error, CustomStringConvertible {
+    package let description: String
 }

@@ -1,3 +1,4 @@
+import PatchFolders
 import SavedText
 import Patching
 import SystemModel
@@ -36,7 +37,8 @@ package struct PlannedPatch {
     func contents(of folder: String) -> (files: [PatchFolder.File], summary: [String]) {
         let files = reader.files(with: fixes)
         let layout = PatchLayout(files, reader.loaded, outcome: reader.outcome(of: fixes))
-        let rollout = PatchRollout(fixes, files, layout, model: reader.loaded, input: input)
+        let rollout = PatchRollout(
+            fixes, files, layout, model: reader.loaded, chart: input.chart, overrides: input.overrides)
         var plan = rollout.plan
         plan.forecastOptions += acceptance
         plan.cost = plan.servers.isEmpty ? nil : reader.cost(of: fixes)

@@ -45,7 +45,7 @@ package struct TimeoutTradeoff: Sendable {
     }
 
     /// The curve whose knee is recommended.
-    static func decisive(for model: SystemModel, _ effort: Effort) throws(Interrupted) -> TimeoutTradeoff {
+    package static func decisive(for model: SystemModel, _ effort: Effort) throws(Interrupted) -> TimeoutTradeoff {
         let curve = TimeoutTradeoff(
             curveOf: model, timeouts: timeouts(of: model), effort.with(runCount: runsForDecision))
         guard curve.isComplete else { throw Interrupted() }

@@ -1,5 +1,5 @@
 import ModelFile
-import SavedText
+package import SavedText
 
 extension ChartSource {
     /// Helm reports the errors in a values file, unless it would take a broken object for values.
@@ -14,7 +14,7 @@ extension ChartSource {
     /// The same chart with the values, the name and the namespace of a Flux HelmRelease or an Argo CD Application.
     ///
     /// - Parameter paths: the model's other files, which may have that object or those that it refers to.
-    func unwrapping(beside paths: [String]) throws -> ChartSource {
+    package func unwrapping(beside paths: [String]) throws -> ChartSource {
         var source = self
         let objects = GitOpsRelease.objects(in: ModelInput(paths, files: files))
         for path in valuesFiles {
@@ -31,7 +31,7 @@ extension ChartSource {
     }
 
     /// A warning for each key of the values that changes nothing.
-    func unusedValues() throws -> [Diagnostic] {
+    package func unusedValues() throws -> [Diagnostic] {
         let layers = try baseValues + valuesFiles.flatMap { try unwrapped[$0] ?? documents(of: $0) }
         guard !layers.isEmpty, let file = try defaultValues, let defaults = try? YAMLReader.documents(of: file).first
         else { return [] }

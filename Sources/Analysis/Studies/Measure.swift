@@ -27,7 +27,7 @@ package struct Measure: Sendable {
     package let before: Estimate
     package let after: Estimate
     /// The 95 % interval of after minus before, from runs that share their random numbers; nil if they don't.
-    var pairedDifference: Interval?
+    package var pairedDifference: Interval?
 
     package init(
         name: String, unit: Unit, isBetterWhenSmaller: Bool, affectsSurvival: Bool = false,
@@ -76,7 +76,7 @@ package struct Measure: Sendable {
 
 extension Measure {
     /// The probability that a drain of any of these workers finishes.
-    static func drainFinishes(_ workers: [String], before: Estimate, after: Estimate) -> Measure {
+    package static func drainFinishes(_ workers: [String], before: Estimate, after: Estimate) -> Measure {
         let which = workers.count > 4 ? "any of \(workers.count) workers" : Phrase.list(workers, "or")
         return Measure(
             name: "a drain of \(which) is ever done", unit: .share, isBetterWhenSmaller: false, affectsSurvival: true,

@@ -1,9 +1,9 @@
 import Kubernetes
-import SystemModel
+package import SystemModel
 
 extension LabelSelector {
     /// The selector in manifest form. One without conditions matches every pod of its namespace.
-    var fragment: Fragment {
+    package var fragment: Fragment {
         var entries: [Fragment.Entry] = []
         if !matchLabels.entries.isEmpty || matchExpressions.isEmpty {
             entries.append(.init("matchLabels", .map(matchLabels.entries.map { .init($0.key, .string($0.value)) })))

@@ -23,7 +23,7 @@ package struct Intervention: Sendable {
     /// The setting that adds this remedy to the same scenario.
     package let setting: String?
 
-    static let riskOfMeeting =
+    package static let riskOfMeeting =
         "Risk: a replica may be elected in place of its master. It then lacks the master's last writes before the "
         + "outage, and those of the first seconds after the repair."
 }
@@ -55,7 +55,7 @@ package struct InterventionSearch {
         try? find(insteadOf: recovered, most: most, effort)
     }
 
-    func find(insteadOf recovered: Double, most: Int, _ effort: Effort) throws(Interrupted) -> Intervention? {
+    package func find(insteadOf recovered: Double, most: Int, _ effort: Effort) throws(Interrupted) -> Intervention? {
         guard recovered < 0.95 else { return nil }
         let count = max(1, min(most, InterventionSearch.most))
         var tried: [Intervention] = []

@@ -1,17 +1,16 @@
 import Kubernetes
-import Runbook
-import SystemModel
+package import SystemModel
 
 /// The CronJob that runs `FailbackScript`, and the rights that it needs: to list the namespace's pods, and to get
 /// nodes.
-struct FailbackManifests {
+package struct FailbackManifests {
     private let model: SystemModel
     private let deployment: KubernetesDeployment
 
     private static let curlImage = "docker.io/curlimages/curl:8.11.1"
     private static let placesFile = "/failback/places"
 
-    init(_ model: SystemModel, _ deployment: KubernetesDeployment) {
+    package init(_ model: SystemModel, _ deployment: KubernetesDeployment) {
         (self.model, self.deployment) = (model, deployment)
     }
 
@@ -22,7 +21,7 @@ struct FailbackManifests {
     private var login: ServerLogin { deployment.login }
 
     /// Steps for the user, if the manifests don't let another pod log in.
-    var manualSteps: [Step] {
+    package var manualSteps: [Step] {
         let password =
             "create Secret \(name) in namespace \(namespace), with the servers' password under the key password"
         let certificates = "mount the TLS certificates in CronJob \(name), at the paths in its FAILBACK_CLI_OPTIONS"
@@ -39,7 +38,7 @@ struct FailbackManifests {
         return steps
     }
 
-    var objects: [Fragment] {
+    package var objects: [Fragment] {
         let account = object("v1", "ServiceAccount", [.init("automountServiceAccountToken", .plain("false"))])
         return [account] + role("Role", verb: "list", resource: "pods")
             + role("ClusterRole", verb: "get", resource: "nodes") + networkPolicies + [cronJob]
@@ -92,7 +91,7 @@ struct FailbackManifests {
         ]
     }
 
-    var cronJob: Fragment {
+    package var cronJob: Fragment {
         // The servers' selector, Services and PodDisruptionBudget must not match the job's pods.
         let template: Fragment = ["metadata": mesh.metadata(name: name), "spec": pod]
         let spec: Fragment = [

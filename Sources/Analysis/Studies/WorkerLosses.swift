@@ -80,10 +80,3 @@ extension WorkerLosses.Loss {
             surprise: worse == nil ? nil : result?.obstacle?.rawValue, result: result)
     }
 }
-
-extension JudgedProposal {
-    /// The loss of each worker and zone with the change applied.
-    package var losses: WorkerLosses {
-        WorkerLosses(after.state, after.knownResults(of: .loseWorker) + after.knownResults(of: .loseZone))
-    }
-}

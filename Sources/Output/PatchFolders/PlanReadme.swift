@@ -1,25 +1,25 @@
 import Advice
 import Kubernetes
 import ModelFile
-import Rollouts
+package import Rollouts
 import Runbook
 import SavedText
-import SystemModel
+package import SystemModel
 import Wording
 
 /// The page of a patch folder that a reviewer approves.
-struct PlanReadme {
+package struct PlanReadme {
     private let plan: RolloutPlan
     private let shell: ServerShell
     private let name: String
     private var changes: [String]
-    var cost: String?
+    package var cost: String?
     private var paths: [String]
     private var commands: [String] = []
     private var hasPostRenderer: Bool = false
     private var hasRecovery: Bool = false
 
-    init(plan: RolloutPlan, model: SystemModel) {
+    package init(plan: RolloutPlan, model: SystemModel) {
         (self.plan, shell) = (plan, ServerShell(model))
         name = model.kubernetes?.roster.sets.first?.name ?? model.name
         changes = plan.sections.flatMap(\.summaries).map { "\($0.capitalizedFirst)." }
@@ -27,7 +27,7 @@ struct PlanReadme {
     }
 
     /// - Parameter benefits: the reason for each fix; it may be empty.
-    mutating func describe(_ rollout: PatchRollout, benefits: [String]) {
+    package mutating func describe(_ rollout: PatchRollout, benefits: [String]) {
         let fixes = rollout.steps.recovery + rollout.steps.fixes
         changes = fixes.enumerated().map { index, fix in
             ["\(fix.title).", benefits.dropFirst(index).first, fix.condition].compactMap(\.self).joined(separator: " ")
@@ -38,7 +38,7 @@ struct PlanReadme {
         (hasPostRenderer, hasRecovery) = (rollout.layout.hasPostRenderer, !rollout.steps.recovery.isEmpty)
     }
 
-    var file: PatchFolder.File {
+    package var file: PatchFolder.File {
         func text(_ words: String) -> String { MarkdownText.escaped(PrintableText.line(of: words)) }
         func code(_ lines: [String]) -> [String] { lines.map { "    \(PrintableText.line(of: $0))" } }
         let namespace = plan.kubernetes?.namespace.map { " in namespace \($0)" } ?? ""

@@ -1,13 +1,13 @@
-import Patching
+package import Patching
 import SavedText
 import Rollouts
 import Runbook
 import Foundation
-import ModelFile
+package import ModelFile
 import SystemModel
 
 /// The files of a patch folder, except the plan, its launcher and its README.
-struct PatchLayout {
+package struct PatchLayout {
     /// A file for `kubectl patch`.
     struct Patch {
         let path: String
@@ -17,12 +17,12 @@ struct PatchLayout {
         let resource: String
     }
 
-    private(set) var files: [PatchFolder.File] = []
+    package private(set) var files: [PatchFolder.File] = []
     /// The files that are new or differ from their originals.
-    private(set) var changedPaths: [String] = []
+    package private(set) var changedPaths: [String] = []
     private(set) var patches: [Patch] = []
     /// The folder has patches of objects that Helm owns. They are not among `patches`.
-    private(set) var hasPostRenderer = false
+    package private(set) var hasPostRenderer = false
     private(set) var hasComponent = false
     /// The files for `kubectl apply`.
     private(set) var manifests: [String] = []
@@ -31,7 +31,7 @@ struct PatchLayout {
     private var index: PatchIndex
     private let loaded: LoadedModel
 
-    init(_ changed: ChangedFiles, _ loaded: LoadedModel, outcome: PatchOutcome) {
+    package init(_ changed: ChangedFiles, _ loaded: LoadedModel, outcome: PatchOutcome) {
         (self.loaded, index) = (loaded, PatchIndex(outcome: outcome))
         addCopies(changed)
         addPatches(changed)

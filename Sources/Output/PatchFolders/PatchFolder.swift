@@ -1,18 +1,24 @@
 import Foundation
 
 /// Writes the files of a patch: all of them, or none.
-struct PatchFolder {
-    struct File {
+package struct PatchFolder {
+    package struct File {
         /// The path within the folder.
-        let path: String
-        let text: String
+        package let path: String
+        package let text: String
         /// The file that it is a copy of. Its permissions and line endings are kept.
         var original: String?
+
+        package init(path: String, text: String, original: String? = nil) {
+            (self.path, self.text, self.original) = (path, text, original)
+        }
     }
 
     let path: String
 
-    func write(_ files: [File]) throws {
+    package init(path: String) { self.path = path }
+
+    package func write(_ files: [File]) throws {
         let partial = "\(path.hasSuffix("/") ? String(path.dropLast()) : path).\(getpid()).partial"
         do {
             for file in files { try write(file, to: URL(filePath: "\(partial)/\(file.path)")) }
@@ -46,4 +52,11 @@ struct PatchFolder {
         let body = usesCRLF ? text.utf8.flatMap { $0 == 0x0A ? [0x0D, $0] : [$0] } : Array(text.utf8)
         return (original.starts(with: mark) ? mark : Data()) + body
     }
+}
+
+/// A file or a folder can't be written.
+package struct OutputError: Error, CustomStringConvertible {
+    package let description: String
+
+    package init(description: String) { self.description = description }
 }

@@ -24,6 +24,12 @@ package struct BestChange: Sendable {
         package let runNumber: Int
         /// The median downtime, ns; infinite if it does not end.
         package let outage: Double
+
+        package init(model: SystemModel, scenario: Scenario, names: [String]?, runNumber: Int, outage: Double) {
+            (self.model, self.scenario, self.names, self.runNumber, self.outage) = (
+                model, scenario, names, runNumber, outage
+            )
+        }
     }
 
     package init(title: String, measure: Measure, apply: [String] = [], command: String? = "advise") {

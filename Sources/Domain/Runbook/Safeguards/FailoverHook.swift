@@ -1,13 +1,12 @@
 import Assessment
 import Kubernetes
 import RedisCluster
-import Runbook
 package import SystemModel
 
 /// A preStop hook that implements "CLUSTER FAILOVER first": a master fails over to a replica in sync before it gets
 /// SIGTERM.
 package enum FailoverHook {
-    static let summary = "preStop hook that fails over to a replica first (CLUSTER FAILOVER)"
+    package static let summary = "preStop hook that fails over to a replica first (CLUSTER FAILOVER)"
 
     /// The YAML for the container in the StatefulSet's template, with its prerequisites.
     package static func lines(for model: SystemModel) -> [String] {
@@ -15,7 +14,7 @@ package enum FailoverHook {
         return ServerShell(model).passwordHint(for: yaml) + yaml
     }
 
-    static func change(for model: SystemModel) -> FileChange {
+    package static func change(for model: SystemModel) -> FileChange {
         FileChange([.preStop(HookScript(marker: "handover v1", definition: script(for: model), function: "hand_over"))])
     }
 

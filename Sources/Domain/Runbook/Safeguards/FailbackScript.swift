@@ -1,13 +1,12 @@
-import Runbook
-import Survival
+package import Survival
 import SystemModel
 
 /// The shell scripts of the failback job, from the folder Scripts. `FailbackPlan` is the same rule in Swift.
 ///
 /// The kubelet rewrites `$$` and `$(VARIABLE)` in a container's command, so the scripts contain neither.
-enum FailbackScript {
+package enum FailbackScript {
     /// - Parameter preamble: lines to run first, after the comment at the top.
-    static func lines(preamble: [String]) -> [String] {
+    package static func lines(preamble: [String]) -> [String] {
         let lines = split(PackageResources.failback_sh)
         let comment = lines.prefix { $0.hasPrefix("#") }
         return comment + preamble + lines.dropFirst(comment.count)
@@ -17,7 +16,7 @@ enum FailbackScript {
     static var places: [String] { split(PackageResources.places_sh) }
 
     /// The file that FAILBACK_PLACES names, for servers without Kubernetes.
-    static func places(ofHosts state: ClusterState) -> [String] {
+    package static func places(ofHosts state: ClusterState) -> [String] {
         let shell = ServerShell(state.model)
         return ["# ADDRESS HOST ZONE"]
             + state.servers.enumerated().map { number, server in

@@ -1,15 +1,14 @@
 import Kubernetes
-import Runbook
 package import SystemModel
 
 /// A readiness probe that keeps a restarted replica from being Ready until it has its master's data.
 ///
 /// Rolling updates and PodDisruptionBudgets go by readiness. Without the probe they stop a master whose replica runs
 /// but cannot take over yet.
-enum SyncProbe {
-    static let summary = "readiness probe that waits for a replica's sync"
+package enum SyncProbe {
+    package static let summary = "readiness probe that waits for a replica's sync"
 
-    static func change(for model: SystemModel) -> FileChange {
+    package static func change(for model: SystemModel) -> FileChange {
         FileChange([
             .readiness(HookScript(marker: "sync-probe v1", definition: script(for: model), function: "in_sync"))
         ])
