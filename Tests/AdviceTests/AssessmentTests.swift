@@ -9,6 +9,7 @@ import SystemModel
 import Testing
 
 @testable import Advice
+@testable import Studies
 
 @Suite("One assessment for all commands")
 struct AssessmentTests {

@@ -8,6 +8,7 @@ import SystemModel
 import Testing
 @testable import Advice
 @testable import Studies
+@testable import Runbook
 
 @Suite struct MaintenanceTests {
     private let effort = Effort(runCount: 8, seed: 1, threads: 2)

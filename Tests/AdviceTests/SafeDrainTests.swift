@@ -7,6 +7,7 @@ import SystemModel
 import Testing
 
 @testable import Advice
+@testable import Studies
 
 /// In the reference, node1 holds a master and its only replica.
 @Suite("A drain has no downtime only if the replica is in sync before its master is evicted")

@@ -11,6 +11,7 @@ import Survival
 import SystemModel
 import Rollouts
 import Testing
+@testable import Runbook
 
 @Suite("Operators by released version")
 struct OperatorReleaseTests {

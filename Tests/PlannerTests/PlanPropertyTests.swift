@@ -34,7 +34,9 @@ struct PlanPropertyTests {
         #expect(after.exceeding(study.before).allSatisfy(drifting.contains), context)
         #expect(try !study.plan.trades.isEmpty || study.isAcceptedByDiff(patch), context)
 
-        for kind in study.plan.recipe.kinds {
+        // The PDB that goes with worker-spread guards against runs that are too rare for this test.
+        let kinds = study.plan.recipe.kinds
+        for kind in kinds where kind != .disruptionBudget || !kinds.contains(.hostnameSpread) {
             let smaller = try study.write(study.fixes(without: kind), as: "without-\(kind)")
             let result = try study.overview(with: smaller, scope: .events)
             let isLessCertain = result.events.contains { $0.status == .unknown && !undecided.contains($0.id) }

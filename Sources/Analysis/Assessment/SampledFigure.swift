@@ -38,6 +38,6 @@ package struct SampledFigure: Sendable {
         case .yearlyDowntime: minimum = 30
         case .fraction: minimum = 0.005
         }
-        return low > old.high && value - old.value > max(0.1 * value, minimum)
+        return low > old.high && value - old.value > max(0.1 * old.value, minimum)
     }
 }

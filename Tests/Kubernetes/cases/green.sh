@@ -19,9 +19,7 @@ expect_no_downtime
 check "there was one rollout" [ "$(revisions)" = 2 ]
 check "each pod was replaced once" [ "$(count_replacements)" = 6 ]
 
-# An upgrade is at the edge of its limit, so 24 runs judge it differently from one cluster to the next (docs/fixes.md).
-ask kubectl rehearse -n shop --accept 'nfs-stall: the lab has no other storage' \
-    --accept 'upgrade-workers: two handovers on one worker sometimes collide'
+ask kubectl rehearse -n shop --accept 'nfs-stall: the lab has no other storage'
 check "the running cluster is green" answer '.clusters[0] | (.fixes | length) == 0 and .plan.meetsGoal'
 
 pod_ids() { kube get pods --selector app=cache -o json | jq -r '.items[].metadata.uid'; }

@@ -3,8 +3,7 @@
 add_workers node1 node2
 deploy node1 node2 node1 node2 node1 node2
 kubectl create namespace bystander
-# If two handovers collide in one of its runs, the planner prefers a worker for each pod (docs/fixes.md).
-ask kubectl rehearse -n shop --accept "upgrade-workers: rare collisions" --skip worker-per-pod --patch fix
+ask kubectl rehearse -n shop --patch fix
 
 # The patch must not bring back what was deleted after the dump, and must not write to other objects.
 kubectl delete namespace bystander
@@ -23,6 +22,13 @@ on_manual_step() {
 apply_patch 6
 check "no other object has changed" [ "$(other_objects)" = "$before" ]
 check "each worker has two pods" [ "$(list_pods | cut -d' ' -f2 | sort | uniq -c | awk '$1 == 2' | wc -l)" = 3 ]
+
+# A job that does not reassign replicas, as earlier releases wrote it, is updated in place.
+kube set env cronjob/cache-failback --containers failback FAILBACK_REASSIGN-
+rm -r fix
+ask kubectl rehearse -n shop --with failback --patch fix
+apply_patch 6
+check "the job reassigns replicas" grep -q FAILBACK_REASSIGN=true <<<"$(kube set env cronjob/cache-failback --list)"
 
 delete_master "$(promised delete-master)"
 run_failback_job

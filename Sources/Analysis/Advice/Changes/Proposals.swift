@@ -24,7 +24,7 @@ struct Proposals {
     func proposal(_ kind: Proposal.Kind) -> Proposal? {
         switch kind {
         case .connection: nextRepair
-        case .anotherReplica: lacksPods ? nil : anotherReplica
+        case .anotherReplica: lacksPods || model.kubernetes?.placement?.contains(nil) == true ? nil : anotherReplica
         case .anotherWorker: anotherWorker
         case .spareWorker: spareWorker
         case .shardSpread: shardSpread

@@ -19,7 +19,11 @@ extension Proposals {
             return running(
                 broken, in: repaired, steps: [.manual("fix the errors logged by \(displayName(broken)); \(next)")])
         }
-        let lost = LostWorkers(model, servers: broken)
+        let lost = WorkerRecovery(model, servers: broken)
+        if var pods = repaired.kubernetes {
+            for worker in lost.names { pods.restart(worker: worker) }
+            repaired.deployment = .kubernetes(pods)
+        }
         let queries = broken.filter { !lost.servers.contains($0) }.map {
             shell.command("describe pod", [faults.name(of: $0)])
         }

@@ -233,6 +233,13 @@ struct PlanSearch {
         // A step that is needed usually shows that in the first event that it cures.
         let stages = [Array(cured.prefix(1)), Array(cured.dropFirst()), examiner.checks.filter { !cured.contains($0) }]
         if let (_, deficit) = try firstDeficit(of: smaller, in: stages, worseThan: candidate) { return deficit }
+        // With worker-spread, pods that are evicted together sometimes cost minutes, which a few upgrades can miss.
+        let layout = candidate.sequence.layout
+        if kind == .disruptionBudget, candidate.recipe.kinds.contains(.hostnameSpread),
+            layout.servers.count > layout.usableWorkers.count
+        {
+            return .finding("a drain can evict two masters, or a whole shard, at once")
+        }
         for event in kind.traits.cures where !kind.traits.changesLayout && kind != .moreMemory {
             if try examiner.losesAcceptedKeys(event, in: smaller), try !examiner.losesAcceptedKeys(event, in: candidate)
             {

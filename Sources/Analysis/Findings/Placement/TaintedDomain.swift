@@ -22,7 +22,7 @@ extension PossiblePlacements {
                 .problem, set.reference,
                 "node \(node.name), which is tainted, counts as an empty domain of \(constraint.topologyKey): "
                     + "maxSkew \(constraint.maxSkew) then allows \(constraint.maxSkew) pods in each other domain",
-                advice: "add nodeTaintsPolicy: Honor to the constraint")
+                advice: "exclude the node with a node affinity, or add nodeTaintsPolicy: Honor to the constraint")
         }
         return nil
     }

@@ -218,13 +218,22 @@ require_close() {
 exchange() {
   if [ "$dry_run" = true ]; then echo "dry run: exchange the masters of $1 and $3"; exit 0; fi
   needed=$(ask "$1" 'CONFIG GET min-slaves-to-write' | sed -n 2p)
-  [ "${needed:-0}" -le "$5" ] || fail "$1 and $3 should exchange masters, but min-replicas-to-write would stop writes"
-  if ! ban "$1" || ! ban "$3"; then end_bans "$1" "$3"; fail "CONFIG SET failed on $1 or $3"; fi
+  if [ "${needed:-0}" -gt "$5" ]; then
+    echo "warning: $1 and $3 should exchange masters, but min-replicas-to-write would stop writes" >&2
+    return 1
+  fi
+  if [ -z "$needed" ] || ! ban "$1" || ! ban "$3"; then
+    end_bans "$1" "$3"
+    echo "warning: $1 and $3 should exchange masters, but CONFIG has failed" >&2
+    return 1
+  fi
   echo "exchange: $1 and $3 get each other's master"
   reply=$(ask "$1" "CLUSTER REPLICATE $2")
   [ "$reply" != OK ] || reply=$(ask "$3" "CLUSTER REPLICATE $4")
   if [ "$reply" != OK ]; then
     ask "$1" "CLUSTER REPLICATE $4" >/dev/null
+    # A command that has timed out may still have run.
+    [ -n "$reply" ] || ask "$3" "CLUSTER REPLICATE $2" >/dev/null
     end_bans "$1" "$3"
     fail "CLUSTER REPLICATE on $1 or $3: ${reply:-timeout}"
   fi
@@ -237,12 +246,12 @@ exchange() {
 }
 
 # shellcheck disable=SC2046 # One word for each server.
-[ "$reassign" = false ] || [ "$dry_run" = true ] || end_bans $(echo "$places" | cut -d ' ' -f 1)
+[ "$dry_run" = true ] || end_bans $(echo "$places" | cut -d ' ' -f 1)
 [ -z "$reason" ] || postpone "$reason"
 report=$(survey "$quiet")
 while pair=$(echo "$report" | sed -n 's/^exchange //p'); [ -n "$pair" ]; do
   # shellcheck disable=SC2086 # Five words.
-  exchange $pair
+  exchange $pair || reassign=false
   report=$(survey 0)
 done
 case $report in

@@ -40,7 +40,8 @@ struct FailbackJobReader {
                 }
                 if listsLostNodes {
                     throw Problem(
-                        why: "it does nothing while CLUSTER NODES lists a lost node", instead: "run CLUSTER FORGET")
+                        why: "it does nothing while CLUSTER NODES lists a lost node",
+                        instead: "bring it back, or run CLUSTER FORGET if it has no slots and is gone for good")
                 }
                 working[name] = try read(object, container)
             } catch {

@@ -149,7 +149,8 @@ package enum DemandReader {
         demand.keySize = reader.sizes("keySize", standard: demand.keySize)
         demand.expiring = reader.quantity(
             "expiring", UnitText.share, "a percentage such as 20%", standard: 0, origin: "default")
-        demand.lifetime = reader.optional("lifetime", seconds, "a duration such as 1h or 30d")
+        demand.lifetime = reader.optional(
+            "lifetime", { seconds($0).flatMap { $0 > 0 ? $0 : nil } }, "a duration above 0 such as 1h or 30d")
         demand.reads = reader.amount("reads", UnitText.rate, Self.rates)
         demand.writes = reader.amount("writes", UnitText.rate, Self.rates)
         demand.connections = reader.amount("connections", UnitText.count)

@@ -1,3 +1,4 @@
+import Runbook
 import Kubernetes
 import SavedText
 package import SystemModel
@@ -25,6 +26,7 @@ package struct PatchOutcome: Sendable {
     private var original: (servers: [String], namespace: String?) = ([], nil)
     private var workers: [Worker] = []
     private var uncordoned: [String] = []
+    private var restarted: [String] = []
     private var growth = ClusterGrowth()
     /// Masters first, in the order of their slots. Empty if nothing changes, or if the placement is not known.
     private var servers: [Server] = []
@@ -49,6 +51,7 @@ package struct PatchOutcome: Sendable {
         for node in after.nodes {
             if let known = old.first(where: { $0.name == node.name }) {
                 if known.unschedulable, !node.unschedulable { uncordoned.append(node.name) }
+                if !known.ready, node.ready { restarted.append(node.name) }
                 continue
             }
             let copies = old.filter { $0.taints == node.taints && $0.allocatable == node.allocatable }.map { other in
@@ -98,6 +101,7 @@ package struct PatchOutcome: Sendable {
         return [
             ("settings", settings.map(Fragment.string)), ("newWorkers", newWorkers),
             ("uncordoned", uncordoned.map(Fragment.string)), ("servers", lines),
+            ("restartedWorkers", restarted.map(Fragment.string)),
             ("updatedPods", updatedPods.map(Fragment.string)), ("chosenByApply", choosesRoles ? ["roles"] : []),
         ] + growth.lists
     }
@@ -112,6 +116,7 @@ package struct PatchOutcome: Sendable {
         choosesRoles = list("chosenByApply").contains { $0.text == "roles" }
         updatedPods = list("updatedPods").compactMap(\.text)
         uncordoned = list("uncordoned").compactMap(\.text)
+        restarted = list("restartedWorkers").compactMap(\.text)
         workers = list("newWorkers").map { node in
             let labels = node["labels"].map(Fragment.init)?.entries ?? []
             return Worker(name: node["name"]?.text ?? "", like: node["like"]?.text ?? "", labels: labels)
@@ -198,6 +203,7 @@ package struct PatchOutcome: Sendable {
             deployment.objects.nodes.append(node)
         }
         for worker in uncordoned { deployment.uncordon(worker) }
+        for worker in restarted { deployment.restart(worker: worker) }
     }
 }
 

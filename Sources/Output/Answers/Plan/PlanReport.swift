@@ -156,6 +156,10 @@ struct PlanReport {
         let after = plan.after.state
         switch deficit.kind {
         case .storageStall: return "Only volumes that are not on NFS avoid that."
+        case _ where after.kubernetes?.placement?.contains(nil) == true:
+            return "A pod is Pending. Fix that first: rehearse check says how."
+        case .restartAll where after.kubernetes?.files.contains { $0.identity == .worker } == true:
+            return "Pods may land on other workers than their hostPath files. That needs PersistentVolumes."
         case .loseZone where !after.situations.isKnown, .loseWorker where !after.situations.isKnown:
             return "That depends on where the pods land and on their roles: run kubectl rehearse after the install."
         case .loseZone where after.faults(of: .loseZone).count < 3: return "That needs servers in three zones."

@@ -28,6 +28,11 @@ package struct PlannedPatch {
 
     /// Writes the whole patch or nothing, and returns the lines that describe it.
     package func write(to folder: String) throws -> [String] {
+        guard !input.overrides.contains(where: { Override($0, log: DiagnosticLog())?.reach == .workers }) else {
+            throw UsageError(
+                "--patch writes nothing with cluster.workers, because the plan would not fit the real cluster: "
+                    + "change the workers first, and save a new dump")
+        }
         let patch = contents(of: folder)
         try PatchFolder(path: folder).write(patch.files)
         return patch.summary

@@ -53,7 +53,8 @@ struct ClientsReport {
         }
         let isOneClient = best.client.name == worst.client.name
         func called(_ row: ClientStudy.Row) -> String {
-            isOneClient && best.access != worst.access ? "\(row.client.name), \(row.access.words)" : row.client.name
+            row.access == .service || isOneClient && best.access != worst.access
+                ? "\(row.client.name), \(row.access.words)" : row.client.name
         }
         let isSame = back(best) == back(worst) && isOneClient
         let others = isSame ? "" : " and after \(back(worst)) with \(called(worst))"

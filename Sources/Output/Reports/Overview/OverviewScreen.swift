@@ -83,7 +83,9 @@ package struct OverviewScreen {
             let text = "\(event.id) \(event.downtimeText); \(ClusterOverview.acceptance(reason))"
             notes.append(.init(status: event.status, text: text, isAccepted: true))
         }
-        let fine = worst.filter { $0.status == .ok }.map { "\($0.id) \($0.downtimeText)" }
+        let fine = worst.filter { $0.status == .ok }.map { event in
+            "\(event.id) \(event.downtimeText)" + (event.downtime.p50 ?? 0 > event.limit ? " (unavoidable)" : "")
+        }
         return notes + (fine.isEmpty ? [] : [.init(status: .ok, text: fine.joined(separator: ", "))])
     }
 

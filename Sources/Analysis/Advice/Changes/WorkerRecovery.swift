@@ -5,9 +5,10 @@ import Wording
 
 /// The commands that start the pods of dead workers elsewhere. A person runs them, because only a person can know that
 /// a worker is off and not merely cut off.
-struct LostWorkers {
+struct WorkerRecovery {
     /// The servers whose worker is not Ready.
     private(set) var servers: [Int] = []
+    private(set) var names: [String] = []
     private(set) var steps: [Step] = []
 
     init(_ model: SystemModel, servers down: [Int]) {
@@ -17,7 +18,7 @@ struct LostWorkers {
         }.map(\.name)
         let stranded = down.filter { placement[$0].map(workers.contains) ?? false }
         guard !stranded.isEmpty else { return }
-        servers = stranded
+        (servers, names) = (stranded, workers)
         let pods = stranded.map { Phrase.shellQuoted(model.name(ofProcess: $0)) }.joined(separator: " ")
         var commands = [ServerShell(model).kubectl("delete pod", "\(pods) --force --grace-period=0")]
         var (moved, withoutNodes) = (deployment, deployment)
@@ -30,9 +31,8 @@ struct LostWorkers {
         if !placesAll(moved), placesAll(withoutNodes) {
             commands.insert("kubectl delete node \(workers.map(Phrase.shellQuoted).joined(separator: " "))", at: 0)
         }
-        let names = Phrase.list(workers)
         let room = placesAll(withoutNodes) ? "" : " add a worker that can take the pods and their volumes,"
-        let text = "start \(names) again; if you can't,\(room) make sure that the power is off, and run"
+        let text = "start \(Phrase.list(workers)) again; if you can't,\(room) make sure that the power is off, and run"
         steps = [.manual(text, details: commands)]
     }
 }
