@@ -41,9 +41,13 @@ extension KubernetesModelReader {
         let blocked = policies.obstacles(toJob: ["app.kubernetes.io/name": deployment.failbackName], port: port)
         deployment.login.client.needsIngressRule = blocked.contains(.ingress)
         deployment.login.client.needsEgressRule = blocked.contains(.egress)
+        // The server of a pod that is down looks lost too, but returns with its pod.
+        let lostNodes = (directory.listing?.leftOut ?? []).count { $0.flags.has([.fail, .noAddress]) }
+        let absentPods = Set(servers.down.map(deployment.roster.name) + directory.outcomes.flatMap(\.repairedServers))
+            .count
         let failback = FailbackJobReader(
             directory.manifests, deployment, port: port, policies: policies,
-            listsLostNodes: (directory.listing?.leftOut ?? []).contains { $0.flags.has([.fail, .noAddress]) })
+            listsLostNodes: lostNodes > absentPods)
         notes += failback.notes
         return failback.job
     }
