@@ -9,6 +9,8 @@ on_manual_step() {
     add_workers spare
 }
 apply_patch 6
+# A replica runs for election at most once in four node timeouts.
+sleep 21
 drain node1 "$(answer .bestChange.outage)"
 wait_until "the drained pods run again" is_healthy 6
 # The plan's rollout has let the scheduler choose which ones.

@@ -29,7 +29,9 @@ extension Proposals {
         }
         let others: [Step] =
             queries.isEmpty ? [] : [.manual("fix the errors in the pod events; \(next)", details: queries)]
-        return running(broken, in: repaired, steps: lost.steps + others)
+        // A master and its replica that get new addresses together may not find each other.
+        let reconnection = lost.servers.count > 1 && broken == model.servers.down ? shell.reconnection : []
+        return running(broken, in: repaired, steps: lost.steps + others + reconnection)
     }
 
     /// A master that was replaced comes back as a replica. If several could replace it, the worst one is assumed.
