@@ -12,7 +12,7 @@ extension Proposals {
         var constraint = TopologySpreadConstraint(
             maxSkew: 1, topologyKey: first.key, labelSelector: deployment.serverSelector)
         // A dead zone, or one with only tainted workers, must not count as empty. But if a zone has a single worker,
-        // its drain would then move the pods to other zones for good.
+        // its drain would then move the pods to other zones permanently.
         if deployment.simulatedRelease >= KubernetesRelease(major: 1, minor: 26),
             faults.domains.allSatisfy({ $0.key != first.key || $0.workers.count > 1 })
         {

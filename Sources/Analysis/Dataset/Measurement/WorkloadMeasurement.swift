@@ -6,7 +6,7 @@ package import SystemModel
 /// Derives a workload from the servers' replies, whether they come from a live cluster or from saved reports.
 package struct WorkloadMeasurement {
     private let servers: [ServerSample]
-    /// The servers that stand for the shards: the masters, or all servers if some masters are missing.
+    /// The servers that represent the shards: the masters, or all servers if some masters are missing.
     private let shards: [ServerSample]
     private let shardCount: Int
     private let version: ServerVersion

@@ -41,7 +41,7 @@ struct FailbackJobReader {
                 if listsLostNodes {
                     throw Problem(
                         why: "it does nothing while CLUSTER NODES lists a lost node",
-                        instead: "bring it back, or run CLUSTER FORGET if it has no slots and is gone for good")
+                        instead: "bring it back, or run CLUSTER FORGET if it has no slots and will not return")
                 }
                 working[name] = try read(object, container)
             } catch {
