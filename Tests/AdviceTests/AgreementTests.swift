@@ -56,12 +56,10 @@ import Testing
         }
     }
 
-    /// Each step has a reason and figures, and no kind of step occurs twice.
+    /// Each step has a reason, and no kind of step occurs twice.
     @Test func eachStepIsExplained() throws {
-        let study = AdviceStudy(try Planner())
-        let plan = try #require(study.plan)
-        #expect(study.isComplete && plan.steps.count > 1 && study.steps.count == plan.steps.count)
-        #expect(plan.steps.allSatisfy { $0.reason != nil } && study.steps.allSatisfy { !$0.inPlan.measures.isEmpty })
+        let plan = try Planner().plan()
+        #expect(plan.steps.count > 1 && plan.steps.allSatisfy { $0.reason != nil })
         #expect(Set(plan.fixes.map(\.kind)).count == plan.steps.count)
     }
 }

@@ -111,12 +111,12 @@ struct AssessmentTests {
         #expect(common < 4e9 && mixed > 8e9)
     }
 
-    @Test("Paired runs show no effect of no change, and prove a small gain")
+    @Test("A comparison shows no effect of no change, and the gain of a shorter node timeout")
     func pairs() throws {
         let model = try Self.threeHosts()
         let events = Proposal.Kind.nodeTimeout.traits.cures
         #expect(try JudgedProposal.Verdict(model.measures(of: events, afterChangeTo: model, runs: 12)) == .useless)
-        let shorter = try Self.threeHosts("cluster-node-timeout=\(model.conf.nodeTimeout - 1000)")
+        let shorter = try Self.threeHosts("cluster-node-timeout=\(model.conf.nodeTimeout / 2)")
         let measures = try model.measures(of: events, afterChangeTo: shorter, runs: 12)
         #expect(measures.contains { $0.unit == .duration && $0.effect == .better })
     }

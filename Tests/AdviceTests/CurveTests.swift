@@ -4,6 +4,7 @@ import DiscreteEvent
 import RedisCluster
 import Statistics
 import SystemModel
+import Experiments
 import Testing
 @testable import Advice
 @testable import Studies
@@ -40,7 +41,8 @@ import Testing
             ServingChange(time: -5, part: 0, process: 1), ServingChange(time: 10, part: 0, process: -1),
             ServingChange(time: 30, part: 0, process: 2), ServingChange(time: 40, part: 0, process: -1),
         ]
-        #expect(MaintenanceStudy.downtimeByPod(changes, pods: 3, until: 100) == [0, 20, 60])
+        let spans = UnservedSpan.ofEachRange(changes, until: 100)
+        #expect(spans == [.init(from: 10, until: 30, server: 1), .init(from: 40, until: 100, server: 2)])
     }
 
     /// A pause shorter than 0.8 node timeouts causes no promotion; one of twice the timeout does.

@@ -1,3 +1,4 @@
+import Answers
 import Scenarios
 import Survival
 import ScratchModels
@@ -18,8 +19,6 @@ import Testing
     /// Long times for loading the dataset and for a full resync.
     private let large = ["environment.process.loading=100s", "environment.process.fullCopy=120s"]
 
-    private let brief = Effort(runCount: 6, seed: 1, threads: 2)
-
     /// The end states of four runs.
     private func endDetails(_ model: SystemModel, _ scenario: Scenario) -> RunEndDetails {
         let endDetails = RunEndDetails(model, scenario)
@@ -28,19 +27,17 @@ import Testing
         return endDetails
     }
 
-    private func restart(_ model: SystemModel) throws -> MaintenanceStudy.Row {
-        let work = MaintenanceStudy.Case(work: .rollingRestart, failoverFirst: false, hasBudget: false)
-        return try #require(MaintenanceStudy.row(model, work, brief))
+    /// The median downtime of a rolling restart, ms.
+    private func restart(_ model: SystemModel) throws -> Double {
+        try #require(try model.operation(.rollingRestart, runs: 6).anySlot.p50)
     }
 
     @Test func aRestartIsDoneHoweverLongItTakes() throws {
         let model = try ThreeZones().load(large[0], large[1]).model
-        let row = try restart(model)
-        #expect(row.end == .done && row.done.count == row.done.trials)
-        let length = try #require(row.length)
+        let row = try model.operation(.rollingRestart, runs: 6)
+        #expect(row.end == .done && row.aftermath.recovered.value == 1)
         // Six restarts, each of which spends 100 s loading.
-        #expect(length.p50.value > 600e9 && length.p50.value < 1500e9)
-        #expect(length.unended == 0)
+        #expect((600e3..<1500e3).contains(try #require(row.takes?.p50)))
     }
 
     /// Six servers, each of which is down for 3 s. All of them are checked once a second.
@@ -56,21 +53,19 @@ import Testing
         let files = try ThreeZones().files()
         defer { withExtendedLifetime(files) {} }
         let planner = try Planner(at: files.path, large)
-        #expect(try restart(planner.today.model).anySlot.p50.value > 1e9)
-        #expect(try restart(planner.model(with: [.dataBeforeNext])).anySlot.p50.value < 0.2e9)
+        #expect(try restart(planner.today.model) > 1000)
+        #expect(try restart(planner.model(with: [.dataBeforeNext])) < 200)
     }
 
     @Test func aDrainSaysWhatItLeavesBehind() throws {
         let model = try ThreeZones().load().model
-        let work = MaintenanceStudy.Case(work: .drain(workers: ["w3"]), failoverFirst: false, hasBudget: false)
-        let row = try #require(MaintenanceStudy.row(model, work, effort))
-        #expect(row.end == .done && row.anySlot.p50.value < 0.2e9)
-        let sentence = try #require(row.remains?.sentence)
+        let row = try model.operation(.drain("w3"))
+        #expect(row.end == .done && row.anySlot.p50 ?? .infinity < 200)
+        let sentence = try #require(row.remains)
         #expect(sentence.hasPrefix("Slots 10923-16383 have no replica at the end: redis-2 stays Pending until w3"))
         #expect(sentence.contains("its volume is bound to c") && sentence.contains("anti-affinity keeps it off w6"))
         #expect(try model.proposal(.spareWorker).title == "Add a spare worker like w1 in a")
-        let first = MaintenanceStudy.Case(work: .drain(workers: ["w1"]), failoverFirst: false, hasBudget: false)
-        let spared = try #require(MaintenanceStudy.row(try model.layout(after: .spareWorker), first, effort))
+        let spared = try model.layout(after: .spareWorker).operation(.drain("w1"))
         #expect(spared.remains == nil)
     }
 

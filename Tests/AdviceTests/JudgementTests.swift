@@ -199,15 +199,10 @@ struct JudgementTests {
         #expect(Set(model.proposals().map(\.kind)).isDisjoint(with: [.replicasElsewhere, .mastersElsewhere]))
     }
 
-    @Test("A storage outage is simulated with idle and with busy servers, and its name says which")
+    @Test("A storage outage is simulated with writes, because idle servers would not notice it")
     func storage() throws {
-        let model = try Models.load("two-nodes-six-pods")
-        let effort = Effort(runCount: 3, seed: 1, threads: 2)
-        let (idle, busy) = (StandardFaults(model).storageOutage, StandardFaults(model.underLoad).storageOutage)
-        #expect(
-            idle.name.hasSuffix("with no writes") && busy.name.hasSuffix("with 60 writes/s per master"))
-        #expect(try #require(effort.settledOutcomes(model, idle)).allSatisfy { $0.anySlotOutage == 0 })
-        #expect(try #require(effort.settledOutcomes(model.underLoad, busy)).allSatisfy { $0.anySlotOutage > 50e9 })
+        let idle = try Models.load("two-nodes-six-pods").configured { $0.environment.load = 0 }
+        #expect(try Assessment(idle).result(of: .storageStall).trials.allSatisfy { $0.downtime > 20e9 })
     }
 
     /// The handover makes drains cheaper, and the PDB only serializes them. Each is evaluated for its own effect.
@@ -227,7 +222,7 @@ struct JudgementTests {
     func vital() {
         func measure(affectsSurvival: Bool, _ before: Double, _ after: Double) -> Measure {
             Measure(
-                name: "x", unit: .share, isBetterWhenSmaller: false, affectsSurvival: affectsSurvival,
+                name: "x", unit: affectsSurvival ? .share : .amount, isBetterWhenSmaller: false,
                 before: Estimate(exactly: before), after: Estimate(exactly: after))
         }
         typealias Verdict = JudgedProposal.Verdict
@@ -239,7 +234,7 @@ struct JudgementTests {
     }
 
     /// As many pods as workers, and at most one pod per worker.
-    @Test("More replicas come with the workers that they need, and leaving a pod unschedulable is harmful")
+    @Test("More replicas come with the workers that they need")
     func roomForReplicas() throws {
         let model = try ThreeZones().load("min-replicas-to-write=1").model
         let proposal = try model.proposal(.anotherReplica)
@@ -247,13 +242,7 @@ struct JudgementTests {
         #expect(proposal.instructions(for: model).count { $0.hasPrefix("# add worker") } == 3)
         let workers = try Situations(model.layout(after: .anotherReplica)).likeliest.workers.compactMap(\.self)
         #expect(Set(workers).count == 9, "\(workers)")
-        func measure(_ mustNotRegress: Bool, _ before: Double, _ after: Double) -> Measure {
-            Measure(
-                name: "x", unit: .share, isBetterWhenSmaller: false, affectsSurvival: true,
-                mustNotRegress: mustNotRegress,
-                before: Estimate(exactly: before), after: Estimate(exactly: after))
-        }
-        #expect(JudgedProposal.Verdict([measure(false, 0, 1), measure(true, 1, 0)]) == .harms)
+
     }
 
     /// Six pods on six workers, spread evenly over zones: a third zone takes two of them.

@@ -6,32 +6,54 @@ import ModelFile
 import Statistics
 import SystemModel
 import Testing
+import Experiments
+import Survival
 @testable import Advice
+@testable import Answers
 @testable import Studies
 @testable import Runbook
 
 @Suite struct MaintenanceTests {
-    private let effort = Effort(runCount: 8, seed: 1, threads: 2)
+    private static let reference = Result {
+        try MaintenanceResult.answer(StudyOptions(model: "two-nodes-six-pods", runs: 8), goal: PlanGoal()).result
+    }
 
-    private func row(_ work: MaintenanceStudy.Work, failover: Bool, budget: Bool) throws -> MaintenanceStudy.Row {
-        let model = try Models.load("two-nodes-six-pods")
-        let work = MaintenanceStudy.Case(work: work, failoverFirst: failover, hasBudget: budget)
-        return try #require(MaintenanceStudy.row(model, work, effort))
+    private func row(_ name: String) throws -> MaintenanceResult.Operation {
+        try #require(try Self.reference.get().works.first { $0.name == name })
+    }
+
+    private func median(_ name: String) throws -> Double { try #require(try row(name).anySlot.p50) }
+
+    @Test("maintenance, restart and advise show the figures of the overview")
+    func sameFigures() throws {
+        let options = try StudyOptions(model: "two-nodes-six-pods", runs: 8)
+        let overview = try OverviewSurvey(options: options, scope: .events).answer().result.clusters[0]
+        func downtime(_ id: String) throws -> Double {
+            try #require(overview.events.first { $0.id == id }?.downtime.p50)
+        }
+        #expect(try median("rolling restart") == downtime("rolling-restart"))
+        #expect(try max(median("draining node1"), median("draining node2")) >= downtime("drain"))
+        let restart = try RestartResult.answer(options, times: nil).result
+        #expect(try restart.asModelled?.outage.p50 == downtime("delete-master"))
+        #expect(try restart.crashed?.outage.p50 == downtime("kill-master"))
+        let advice = try AdviseResult.answer(options, plan: PlanRequest()).result
+        #expect(advice.study.answer.lowercased().hasPrefix(overview.headline))
+        #expect(try advice.faults.first { $0.fault.hasPrefix("NFS") }?.outage.p50 == downtime("nfs-stall"))
+        let steps = advice.proposals.compactMap(\.afterEarlierSteps)
+        #expect(steps.count > 1 && steps.allSatisfy { $0.benefit != nil && !$0.measures.isEmpty })
     }
 
     @Test func handingOverFirstLeavesHardlyAnOutage() throws {
-        let plain = try row(.rollingRestart, failover: false, budget: false)
-        let kind = try row(.rollingRestart, failover: true, budget: false)
-        #expect(plain.anySlot.p50.value > 10e9)
-        #expect(kind.anySlot.p50.value < plain.anySlot.p50.value / 5)
-        #expect(plain.byPod.map(\.value).reduce(0, +) >= plain.anySlot.p50.value / 2)
+        let plain = try median("rolling restart")
+        #expect(try plain > 10e3 && median("rolling restart with CLUSTER FAILOVER first") < plain / 5)
+        #expect(try row("rolling restart").pods.compactMap(\.unserved.value).reduce(0, +) >= plain / 2)
     }
 
     @Test func chargesEachMomentToOnePodThatWent() throws {
-        let drain = try row(.drain(workers: ["node1"]), failover: false, budget: false)
-        let caused = drain.caused.map(\.value)
-        let mean = try #require(drain.anySlot.mean?.value)
-        #expect((caused.reduce(0, +) - mean).magnitude < 1e6)
+        let drain = try row("draining node1")
+        let caused = drain.pods.compactMap(\.caused.value)
+        let mean = try #require(drain.anySlot.mean)
+        #expect((caused.reduce(0, +) - mean).magnitude < 1)
         // redis-app-1, 2 and 4 stay on node2.
         #expect(caused[0] > 0.9 * mean && caused[1] + caused[2] + caused[4] < 0.05 * mean)
     }
@@ -39,10 +61,17 @@ import Testing
     /// node2 holds two of three masters. Evicting them together loses the quorum; evicted one at a time, they fail
     /// over.
     @Test func aBudgetKeepsTheMajority() throws {
-        let together = try row(.drain(workers: ["node2"]), failover: false, budget: false)
-        let inTurn = try row(.drain(workers: ["node2"]), failover: true, budget: true)
-        #expect(inTurn.anySlot.p50.value < together.anySlot.p50.value)
-        #expect(inTurn.aftermath.recovered.count == inTurn.aftermath.recovered.trials)
+        let inTurn = "draining node2 with a PodDisruptionBudget and CLUSTER FAILOVER first"
+        #expect(try median(inTurn) < median("draining node2"))
+        #expect(try row(inTurn).aftermath.recovered.value == 1)
+    }
+
+    @Test("An upgrade's duration includes the waiting that the simulation skips")
+    func upgradeDuration() throws {
+        let model = try Planner().model(with: [.handOver, .disruptionBudget, .dataBeforeNext, .rejoin])
+        let duration = try #require(try model.operation(.upgrade(["node1", "node2"]), runs: 2).takes?.p50) * 1e6
+        let waiting = Double(2 * UpgradeProcedure(model).timeBetweenDrains)
+        #expect(duration > waiting && duration < waiting + 300e9)
     }
 
     @Test func evictsEveryPodOfTheWorkerAndNoOther() throws {
@@ -95,10 +124,10 @@ import Testing
 
     /// If the StatefulSets restart together, a master and its replica may be down at the same time.
     @Test func severalSetsCanBeRestartedInTurn() throws {
-        let several = try Models.load("../Tests/FixedModels/leaders-and-followers")
-        let one = try Models.load("two-nodes-six-pods")
-        #expect(MaintenanceStudy.cases(several).map(\.work).contains(.restartInTurn))
-        #expect(!MaintenanceStudy.cases(one).map(\.work).contains(.restartInTurn))
+        let options = try StudyOptions(model: "../Tests/FixedModels/leaders-and-followers", runs: 1)
+        let several = try MaintenanceResult.answer(options, goal: PlanGoal()).result
+        #expect(several.works.contains { $0.work == Maintenance.restartInTurn.name })
+        #expect(try !Self.reference.get().works.contains { $0.work == Maintenance.restartInTurn.name })
     }
 
     private func changed(_ change: (inout KubernetesDeployment) -> Void) throws -> SystemModel {
@@ -109,9 +138,8 @@ import Testing
         return model
     }
 
-    private func end(_ work: MaintenanceStudy.Work, _ model: SystemModel) throws -> MaintenanceStudy.End {
-        let work = MaintenanceStudy.Case(work: work, failoverFirst: false, hasBudget: false)
-        return try #require(MaintenanceStudy.row(model, work, effort)).end
+    private func end(_ fault: Fault, _ model: SystemModel) throws -> MaintenanceResult.End {
+        try model.operation(fault).end
     }
 
     @Test func aRolloutWithAPodThatFitsNowhereIsNeverDone() throws {
@@ -122,14 +150,14 @@ import Testing
                 roster.changeSets { $0.template.spec.affinity.podAnti.required = [apart] }
             }
         }
-        #expect(try end(.rollingRestart, crowded) == .never)
+        #expect(try end(.rollingRestart, crowded) == .hangs)
         #expect(try end(.rollingRestart, Models.load("two-nodes-six-pods")) == .done)
     }
 
     @Test func underOnDeleteNobodyIsReplaced() throws {
         let model = try changed { $0.changeRoster { $0.changeSets { $0.updateStrategy = .onDelete } } }
-        #expect(try end(.rollingRestart, model) == .nobodyReplaced)
-        #expect(try end(.drain(workers: ["node1"]), model) == .done)
+        #expect(try end(.rollingRestart, model) == .nothingReplaced)
+        #expect(try end(.drain("node1"), model) == .done)
     }
 
     @Test func drainsAskTheBudgetThatThereIs() throws {
@@ -138,22 +166,20 @@ import Testing
             strict.rule = .maxUnavailable(.count(0))
             deployment.objects.podDisruptionBudgets = [strict]
         }
-        #expect(try end(.drain(workers: ["node1"]), model) == .never)
-        #expect(MaintenanceStudy.cases(model).allSatisfy { !$0.hasBudget })
+        #expect(try end(.drain("node1"), model) == .hangs)
+        #expect(!model.proposals().contains { $0.kind == .disruptionBudget })
     }
 
     @Test func whatWasOverBeforeTheFaultIsNotCharged() {
         let changes = [(-9, 0), (-5, -1), (-2, 1), (4, -1), (10, 0)].map { time, process in
             ServingChange(time: time, part: 0, process: process)
         }
-        #expect(MaintenanceStudy.downtimeByPod(changes, pods: 2, until: 20) == [0, 6])
+        #expect(UnservedSpan.ofEachRange(changes, until: 20) == [UnservedSpan(from: 4, until: 10, server: 1)])
     }
 
     @Test func bareProcessesAreNotDrained() throws {
-        let model = try Models.load("six-processes")
-        #expect(
-            MaintenanceStudy.row(
-                model, MaintenanceStudy.Case(work: .rollingRestart, failoverFirst: false, hasBudget: false), effort)
-                == nil)
+        #expect(throws: (any Error).self) {
+            try MaintenanceResult.answer(StudyOptions(model: "six-processes", runs: 1), goal: PlanGoal())
+        }
     }
 }

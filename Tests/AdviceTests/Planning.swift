@@ -64,3 +64,16 @@ extension PlanGoal {
         self.events = events
     }
 }
+
+extension SystemModel {
+    /// A row of `maintenance`.
+    func operation(_ fault: Fault, runs: Int = 8) throws -> MaintenanceResult.Operation {
+        try #require(try MaintenanceResult.Operation(fault, with: [], in: Assessment(self, runs: runs)))
+    }
+}
+
+extension StudyOptions {
+    init(model name: String, runs: Int) throws {
+        self.init(try ClusterInput(["\(Models.directory)/\(name)"]), runs: runs, threads: 2)
+    }
+}

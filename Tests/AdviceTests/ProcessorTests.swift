@@ -22,8 +22,8 @@ struct ProcessorTests {
         #expect(proposal.title == "limits.cpu 1 instead of 200m, and requests.cpu 500m instead of none")
         #expect(
             proposal.instructions(for: model).contains("  requests: {cpu: \"100m\"}") && proposal.files.restartsPods)
-        let effort = Effort(runCount: 8, seed: 1, threads: 2)
-        return try ExtraMeasures(before: model, after: faster, effort: effort).of(.moreProcessor)
+        return try Comparison(before: Assessment(model), after: Assessment(faster), runs: 8)
+            .otherMeasures(of: .moreProcessor)
     }
 
     @Test("The time saved is simulated")

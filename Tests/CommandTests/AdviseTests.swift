@@ -14,7 +14,7 @@ struct AdviseTests {
     @Test("If the scheduler places the pods, the result covers all placements")
     func placements() throws {
         let text = try advise("models/incidents/operator-pods", "--replications", "2")
-        #expect(text.contains("The loss of at least one worker is fatal in 66.7 % of the placements"))
+        #expect(text.contains("the probability of surviving the loss of any one worker is 33.3 %"))
         #expect(text.contains("This is one of 36 about equally likely placements"))
         #expect(text.contains("First: spread the pods evenly over the workers"))
     }
@@ -34,7 +34,7 @@ struct AdviseTests {
     func minReplicas() throws {
         let text = try advise(
             "models/two-hosts", "--set", "environment.redisConf.min-replicas-to-write=1", "--replications", "10")
-        #expect(text.contains("if b dies, a master refuses writes"))
+        #expect(text.contains("If any host dies, all writes stop"))
         #expect(text.contains("writes are refused: a master has fewer replicas than min-replicas-to-write requires"))
         #expect(text.contains("min-replicas-to-write 0 instead of 1"))
     }
@@ -119,7 +119,7 @@ struct AdviseTests {
             try scratch.write("cluster.yaml", manifest), try scratch.write("nodes.txt", lines.joined()),
             "--replications", "2")
         #expect(text.contains("1. Make r-3, r-4 and r-5 eligible replicas for failover ("), "\(text)")
-        #expect(text.contains("If n0 dies, you keep the quorum but lose the slots of r-0"), "\(text)")
+        #expect(text.contains("n0 r-0 2 left, 2 needed: yes r-0 only manually"), "\(text)")
         #expect(
             text.contains("add-node \"$(kubectl get pod r-3 ") && !text.contains("kubectl scale"))
     }

@@ -204,10 +204,9 @@ struct ResultReportTests {
     func maintenanceInVain() throws {
         let settings = ["--set", "cluster.replicas-per-master=2", "--replications", "2"]
         let reported = try report(["maintenance", Tool.twoNodes] + settings)
-        #expect(reported.page.contains("A rolling restart hangs"))
+        #expect(reported.page.contains("WARN rolling-restart: kubectl hangs"))
         #expect(reported.page.contains("| draining node1 with a PodDisruptionBudget | hangs | - | - |"))
-        let answer = try #require(reported.json["answer"] as? String)
-        #expect(answer.contains("would make the drain of node1 hang") && !answer.contains("with a PodDisruptionBudget"))
+        #expect(!reported.page.contains("Add a PodDisruptionBudget"))
     }
 
     @Test("place: the probabilities, and every placement")

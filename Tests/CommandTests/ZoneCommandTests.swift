@@ -85,15 +85,14 @@ struct ZoneCommandTests {
         #expect((json["answer"] as? String)?.contains("a zone holds a master and all its replicas in") == true)
     }
 
-    @Test("advise mentions a fatal zone when it says that any worker may be lost")
+    @Test("advise names a fatal zone, and the assumption about roles")
     func advise() throws {
         let scratch = try Scratch()
         try Self.write(into: scratch)
         let json = try Tool.run("advise", scratch.url.path, "--replications", "2", "--quiet", "-o", "json").object()
         let answer = try #require(json["answer"] as? String)
         let expected =
-            "Losing any one worker is survived only if every master has a replica on another worker. "
-            + "Losing a whole zone is fatal: if zone a dies, you keep the quorum but lose the slots of redis-0. "
+            "If the roles are as assumed, if zone a dies, all writes stop until it is back. "
             + "If every master has a replica, first: let rehearse apply read the real roles and make them safe."
         #expect(answer == expected)
         #expect(json["dangerousZones"] as? [String] == ["zone a"] && json["survivesAnyZone"] as? Double == 0)

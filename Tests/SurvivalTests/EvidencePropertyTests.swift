@@ -91,11 +91,7 @@ struct EvidencePropertyTests {
         #expect(overview.workers?.allSatisfy { $0.verdict.verdict == .survives } == rule.isSurvival)
         // A gate that may pass takes 300 runs, which AssessmentTests covers.
         if !rule.isSurvival { #expect(try assessment.judge(.loseWorker, within: 3600e9).verdict == rule) }
-        let losses = WorkerLosses(state, assessment.knownResults(of: .loseWorker))
-        let advice = WorkerLossesText(losses: losses, table: SafetyTable(state)).verdict
-        for place in ["worker", "host"] {
-            #expect(rule.isSurvival || !advice.hasPrefix("The loss of any one \(place) is survived."), "\(advice)")
-        }
+        #expect(rule.isSurvival || !overview.headline.hasPrefix("survives"), "\(overview.headline)")
         if rule.harm != nil { #expect(loaded.findings.contains { $0.severity == .problem }, "\(rule)") }
         // The simulation is a second opinion on the rules.
         for result in assessment.knownResults(of: .loseWorker) where evidence == .all && result.verdict.isSurvival {

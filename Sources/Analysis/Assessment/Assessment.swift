@@ -8,7 +8,7 @@ import Synchronization
 package import SystemModel
 
 /// The verdict and the durations of each fault of one cluster, computed when they are first asked for. The overview,
-/// gates, `advise`, `diff` and `watch` are all views of it.
+/// gates, `advise`, `maintenance`, `diff` and `watch` are all views of it.
 ///
 /// Several threads may ask at once. No answer depends on the order of the questions, except that a kind of fault is
 /// shown with at least the runs of a gate that has judged it before.
@@ -72,6 +72,12 @@ package final class Assessment: Sendable {
             .flatMap(\.self)
     }
 
+    /// The result of one fault, sampled like those of its kind.
+    package func result(of fault: Fault) throws(Interrupted) -> FaultResult {
+        let alone = FaultClass(members: [fault], simulated: [fault])
+        return separate(alone, try sample(alone, of: fault.kind))[0]
+    }
+
     /// The results from a fixed number of runs, to compare with those of another model.
     package func results(of kind: FaultKind, runs: Int) throws(Interrupted) -> [FaultResult] {
         try effort.concurrently(classes(of: kind)) { [self] faults in
@@ -88,7 +94,11 @@ package final class Assessment: Sendable {
     /// The run with the median downtime, and a simulation that repeats it.
     package func medianRun(of result: FaultResult) -> (simulation: ClusterSimulation, run: Int) {
         let median = result.trials.sorted { $0.downtime < $1.downtime }[result.trials.count / 2]
-        return (store(of: median.fault.kind).simulation(repeating: median), median.outcome.runNumber)
+        return (simulation(repeating: median), median.outcome.runNumber)
+    }
+
+    package func simulation(repeating run: FaultRun) -> ClusterSimulation {
+        store(of: run.fault.kind).simulation(repeating: run)
     }
 
     /// The faults that a run of a kind can have: one for each class, since the runs take a class's faults in turn.
@@ -98,8 +108,7 @@ package final class Assessment: Sendable {
 
     /// A simulation that repeats one run of a fault.
     package func simulation(of fault: Fault, run: Int) throws(Interrupted) -> ClusterSimulation {
-        let store = store(of: fault.kind)
-        return store.simulation(repeating: try store.trial(of: fault, run: run))
+        simulation(repeating: try store(of: fault.kind).trial(of: fault, run: run))
     }
 
     // MARK: Sampling

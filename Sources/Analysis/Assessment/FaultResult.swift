@@ -46,11 +46,13 @@ package struct FaultResult: Sendable {
     /// The most frequent reason why a run did not recover.
     package var obstacle: Outcome.Obstacle? { Outcome.Obstacle.mostFrequent(in: trials.map(\.outcome)) }
 
-    /// The median time until every server is back in sync, ns; nil unless that happens in most runs that show it.
-    package var restoredAfter: Double? {
-        let times = trials.filter(\.isFinal).map { $0.restoredAt.map(Double.init) ?? .infinity }
-        return Durations(times).flatMap { $0.p50.value.isFinite ? $0.p50.value : nil }
+    /// The time until every server is back in sync, from the runs that show it.
+    package var timeToRestore: Durations? {
+        Durations(trials.filter(\.isFinal).map { $0.restoredAt.map(Double.init) ?? .infinity })
     }
+
+    /// The median of `timeToRestore`, ns; nil if it is infinite.
+    package var restoredAfter: Double? { timeToRestore.flatMap { $0.p50.value.isFinite ? $0.p50.value : nil } }
 }
 
 extension Outcome.Obstacle {

@@ -8,21 +8,37 @@ package struct FaultRun: Sendable {
     package let fault: Fault
     package let outcome: Outcome
     /// False for a drain or a rolling restart that did not finish.
-    package let isDone: Bool
+    package internal(set) var isDone: Bool = true
     /// The run went on until Kubernetes had nothing left to restart, so it shows what stays missing.
-    package let isFinal: Bool
+    package internal(set) var isFinal: Bool = true
     /// When every server was back in sync, ns after the fault; nil if that was not seen.
-    package let restoredAt: Int64?
+    package internal(set) var restoredAt: Int64?
     /// The simulated time after the fault, ns.
-    let length: Int64
+    package let length: Int64
     /// Something that matters happened after the run would normally have ended.
-    let changedLate: Bool
+    var changedLate: Bool = false
     /// The placement and roles before the fault, and once all servers are back; see `ClusterSimulation.lastSituation`.
     package let situations: (first: Situation, last: Situation?)
     /// Why a server never gets back in sync: in this run, or once a server that is still away returns.
     package let resyncFailure: ResyncFailure?
     /// Lost keys are no harm, because the user accepts them.
     let acceptsLostKeys: Bool
+    /// Set for a drain, an upgrade or a rolling restart.
+    package internal(set) var work: Work?
+
+    package struct Work: Sendable {
+        /// Until the last pod is Ready again, or the drained worker is empty, ns; infinite if it did not finish.
+        package let duration: Double
+        /// It has finished, or nothing changes any more.
+        package let hasEnded: Bool
+        package let servingChanges: [ServingChange]
+    }
+
+    init(_ fault: Fault, _ outcome: Outcome, _ simulation: ClusterSimulation, _ model: SystemModel, length: Int64) {
+        (self.fault, self.outcome, self.length) = (fault, outcome, length)
+        situations = (simulation.firstSituation, simulation.lastSituation)
+        (resyncFailure, acceptsLostKeys) = (model.resyncFailure(after: outcome), model.evidence.acceptsLostKeys)
+    }
 
     /// The time in which some slot had no master that accepts writes, ns; infinite if that did not end.
     package var downtime: Double { outcome.anySlotOutage }

@@ -86,22 +86,22 @@ final class RunStore: Sendable {
         let trials = effort.map(model, scenarios, jobs: jobs) { simulation, run in
             let member = run % faults.count
             simulation.skipsIdleUpgradeTime = true
+            simulation.recorder.keepsServing = goals[member] != nil
             if var watch = workWatches[member], let goal = goals[member] {
                 let outcome = simulation.replicate(run, observedBy: &watch, from: -1)
-                return FaultRun(
-                    fault: faults[member], outcome: outcome,
-                    isDone: goal.replacesNoPod || goal.isReached(outcome, simulation), isFinal: true,
-                    restoredAt: nil, length: watch.lastPoll, changedLate: false,
-                    situations: (simulation.firstSituation, simulation.lastSituation),
-                    resyncFailure: model.resyncFailure(after: outcome), acceptsLostKeys: model.evidence.acceptsLostKeys)
+                var result = FaultRun(faults[member], outcome, simulation, model, length: watch.lastPoll)
+                result.isDone = goal.replacesNoPod || goal.isReached(outcome, simulation)
+                result.work = FaultRun.Work(
+                    duration: watch.doneAt.map { Double($0 + simulation.skippedUpgradeTime) } ?? .infinity,
+                    hasEnded: watch.canStop, servingChanges: simulation.recorder.servingChanges)
+                return result
             }
             var watch = SettlingObserver(scenarios[member], stallTimeout: stallTimeout, waitsForKubernetes: waits)
             let outcome = simulation.replicate(run, observedBy: &watch, from: 0)
-            return FaultRun(
-                fault: faults[member], outcome: outcome, isDone: true, isFinal: waits || !simulation.mayRestartServers,
-                restoredAt: watch.restoredAt, length: watch.lastPoll, changedLate: watch.hasChangedLate(outcome),
-                situations: (simulation.firstSituation, simulation.lastSituation),
-                resyncFailure: model.resyncFailure(after: outcome), acceptsLostKeys: model.evidence.acceptsLostKeys)
+            var result = FaultRun(faults[member], outcome, simulation, model, length: watch.lastPoll)
+            result.isFinal = waits || !simulation.mayRestartServers
+            (result.restoredAt, result.changedLate) = (watch.restoredAt, watch.hasChangedLate(outcome))
+            return result
         }
         guard let trials else { throw Interrupted() }
         return trials
@@ -132,15 +132,17 @@ extension Fault {
         case .master(let what, let master): what.action(on: master.map(Target.process) ?? .masters(count: 1))
         case .restartAll: .deletePod(.all, graceSeconds: nil)
         case .rollingRestart: Maintenance.rollingRestart.action
+        case .restartInTurn: Maintenance.restartInTurn.action
         case .storageStall: .nfs(.stall, .all, duration: 30_000_000_000)
         }
     }
 
-    fileprivate var maintenance: Maintenance? {
+    package var maintenance: Maintenance? {
         switch self {
         case .drain(let worker): .drain(workers: [worker])
         case .upgrade(let workers): .upgrade(workers: workers)
         case .rollingRestart: .rollingRestart
+        case .restartInTurn: .restartInTurn
         default: nil
         }
     }
@@ -166,7 +168,7 @@ extension SystemModel {
     }
 
     /// A server that is still away at the end needs a full resync when it returns.
-    fileprivate func resyncFailure(after outcome: Outcome) -> ResyncFailure? {
+    func resyncFailure(after outcome: Outcome) -> ResyncFailure? {
         // A master that has too few replicas refuses writes, so nothing accumulates.
         let takesWrites = conf.minReplicasToWrite < max(1, shape.replicasPerMaster)
         let isAway = outcome[.serversAway] > 0 && !outcome.unservedAtHorizon && takesWrites

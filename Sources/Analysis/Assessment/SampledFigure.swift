@@ -1,8 +1,7 @@
 package import Statistics
 package import Survival
 
-/// A simulated figure with its sampling error. It has the only definition of "worse" for the planner, `diff` and the
-/// year.
+/// A simulated figure with its sampling error. It has the only definition of "worse".
 package struct SampledFigure: Sendable {
     package enum Kind: Sendable {
         /// The median downtime of an event and its limit, in seconds.
@@ -11,6 +10,7 @@ package struct SampledFigure: Sendable {
         case yearlyDowntime
         /// Of the year, or of the runs.
         case fraction
+        case count
     }
 
     private let value: Double
@@ -37,6 +37,7 @@ package struct SampledFigure: Sendable {
         case .downtime: minimum = 1
         case .yearlyDowntime: minimum = 30
         case .fraction: minimum = 0.005
+        case .count: minimum = 0
         }
         return low > old.high && value - old.value > max(0.1 * old.value, minimum)
     }

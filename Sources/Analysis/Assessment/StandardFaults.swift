@@ -71,20 +71,6 @@ package struct StandardFaults: Sendable {
         scenario("lose \(worker)", .crashNode(.node(worker), duration: nil))
     }
 
-    /// The storage server stops responding for a minute. The name states the write load, because idle servers do not
-    /// notice.
-    package var storageOutage: Scenario {
-        let length: Int64 = 60_000_000_000
-        let load = model.environment.load
-        let writes = load > 0 ? "with \(load.formatted) writes/s per master" : "with no writes"
-        return scenario(
-            "storage stalls for 1 min \(writes)", .nfs(.stall, .all, duration: length), horizon: horizon + length)
-    }
-}
-
-extension Double {
-    /// Whole numbers have no decimal point.
-    fileprivate var formatted: String { Int(exactly: self).map(String.init) ?? "\(self)" }
 }
 
 extension SystemModel {

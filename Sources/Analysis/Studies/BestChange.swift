@@ -40,13 +40,13 @@ package struct BestChange: Sendable {
     }
 
     /// The change with the best figure among the significant improvements; the first one on a tie. Durations that
-    /// differ negligibly are a tie, so that a larger change does not win by chance.
+    /// differ by less than 100 ms are a tie, so that a larger change does not win by chance.
     package static func best(of changes: [BestChange]) -> BestChange? {
         let helpful = changes.filter { $0.measure.effect == .better }
         return helpful.dropFirst().reduce(helpful.first) { best, change in
             guard let best else { return change }
             let decrease = best.measure.after.value - change.measure.after.value
-            let margin = change.measure.unit == .duration ? Measure.negligible : 0
+            let margin = change.measure.unit == .duration ? 100e6 : 0
             let gain = change.measure.isBetterWhenSmaller ? decrease : -decrease
             return gain > margin ? change : best
         }

@@ -123,7 +123,7 @@ extension ClientStudy {
                 BestChange(
                     title: "If you use \(plain.client.name) with its defaults: \(other.client.summary)",
                     measure: Measure(
-                        name: "the application is back, p50", unit: .duration, isBetterWhenSmaller: true,
+                        name: "the application is back, p50", unit: .duration,
                         before: plain.back.p50, after: other.back.p50),
                     command: nil)
             }

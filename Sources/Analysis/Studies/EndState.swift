@@ -1,4 +1,4 @@
-import Assessment
+package import Assessment
 import ClusterModel
 import Kubernetes
 import RedisCluster
@@ -30,6 +30,18 @@ package struct EndState: Sendable, Equatable {
         guard let first = counts.first else { return nil }
         let most = counts.dropFirst().reduce(first) { $1.count > $0.count ? $1 : $0 }
         (sentence, count, same) = (most.sentence, said.count, most.count)
+    }
+
+    /// Repeats the first runs of a result that end with a problem.
+    package init?(of result: FaultResult, in assessment: Assessment) {
+        let runs = result.trials.filter { !$0.isRecovered || !$0.outcome.missing.isEmpty }.prefix(Self.inspectedRuns)
+        self.init(
+            runs.map { run in
+                let scenario = StandardFaults(assessment.model).scenario(of: run.fault, horizon: run.length)
+                let simulation = assessment.simulation(repeating: run)
+                let outcome = simulation.replicate(run.outcome.runNumber)
+                return EndStateReader(assessment.model, scenario).sentence(simulation, outcome)
+            })
     }
 }
 

@@ -5,7 +5,7 @@ package import SystemModel
 
 /// How long the rolling restart or the drain of a scenario takes, and for how long it has to be watched.
 package struct MaintenanceDuration: Sendable {
-    package let work: MaintenanceStudy.Work
+    package let work: Maintenance
     /// From its beginning until a restart's last pod is Ready again, or its last server in sync, or until the drained
     /// worker is empty; ns.
     package let length: Durations
@@ -46,7 +46,7 @@ package struct MaintenanceDuration: Sendable {
         for step in scenario.timeline {
             switch step.action {
             case .rollingRestart(let inTurn):
-                let work = inTurn ? MaintenanceStudy.Work.restartInTurn : .rollingRestart
+                let work = inTurn ? Maintenance.restartInTurn : .rollingRestart
                 return (MaintenanceGoal(work: work, deployment: deployment), step.at)
             case .upgradeWorkers(let target, _):
                 return (MaintenanceGoal(work: .upgrade(workers: target.workers), deployment: deployment), step.at)
@@ -88,5 +88,16 @@ package struct MaintenanceDuration: Sendable {
         // Round up to whole seconds, because results print the horizon.
         scenario.horizon = (scenario.horizon + 999_999_999) / 1_000_000_000 * 1_000_000_000
         return scenario
+    }
+}
+
+extension Maintenance {
+    package var name: String {
+        switch self {
+        case .rollingRestart: "rolling restart"
+        case .restartInTurn: "rolling restart of one StatefulSet after another"
+        case .upgrade: "upgrade of all workers"
+        case .drain(let workers): "drain of \(EndStateReader.list(workers))"
+        }
     }
 }

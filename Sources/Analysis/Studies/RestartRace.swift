@@ -31,20 +31,9 @@ package struct RestartRace: Sendable {
     }
 
     package let curves: [Curve]
-    /// The result of deleting a pod with the model's own durations.
-    package let asModelled: (promoted: Share, outage: Durations)?
-    /// The result if only the server's process dies, and the kubelet restarts its container.
-    package let crashed: (promoted: Share, outage: Durations)?
-    package let isComplete: Bool
-
-    /// The number of runs needed, with `each` runs per case.
-    package static func runCount(times: [Int64], each: Int) -> Int {
-        (times.count * Return.allCases.count + 2) * each
-    }
 
     /// - Parameter times: ns, ascending, at least one.
     package init(_ model: SystemModel, times: [Int64], _ effort: Effort) {
-        let faults = StandardFaults(model)
         var curves: [Curve] = []
         for how in Return.allCases {
             var points: [Point] = []
@@ -57,22 +46,7 @@ package struct RestartRace: Sendable {
             curves.append(Curve(how: how, points: points, crossing: crossing))
         }
         self.curves = curves
-        let deletion = faults.lose(.masters(count: 1), named: "a master")
-        let crash = faults.scenario(
-            "crash of a master", .kill(.masters(count: 1), restartAfter: nil, newAddress: false))
-        asModelled = faults.isKubernetes ? RestartRace.baseline(model, deletion, effort) : nil
-        crashed = faults.isKubernetes ? RestartRace.baseline(model, crash, effort) : nil
-        isComplete = curves.count == Return.allCases.count && curves.allSatisfy { $0.points.count == times.count }
-    }
 
-    private static func baseline(
-        _ model: SystemModel, _ scenario: Scenario, _ effort: Effort
-    ) -> (promoted: Share, outage: Durations)? {
-        guard let outcomes = effort.lasting(model, scenario),
-            let promoted = Share(outcomes.count(where: \.promoted), of: outcomes.count),
-            let outage = Durations(outcomes.map(\.anySlotOutage))
-        else { return nil }
-        return (promoted, outage)
     }
 
     private static func point(_ model: SystemModel, _ how: Return, _ away: Int64, _ effort: Effort) -> Point? {

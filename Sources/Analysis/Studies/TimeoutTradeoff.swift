@@ -117,7 +117,7 @@ extension TimeoutTradeoff {
                 title: "cluster-node-timeout \(point.timeout) instead of \(present)",
                 measure: Measure(
                     name: "some slot takes no writes after the loss of a master, p50", unit: .duration,
-                    isBetterWhenSmaller: true, before: now.outage.p50, after: point.outage.p50),
+                    before: now.outage.p50, after: point.outage.p50),
                 apply: ["cluster-node-timeout \(point.timeout)    # in redis.conf, or with CONFIG SET on every server"])
         ])
     }

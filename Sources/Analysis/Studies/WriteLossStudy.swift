@@ -181,7 +181,7 @@ extension WriteLossStudy {
                 BestChange(
                     title: row.protection.title,
                     measure: Measure(
-                        name: "acknowledged writes lost (\(worst.fault))", unit: .amount, isBetterWhenSmaller: true,
+                        name: "acknowledged writes lost (\(worst.fault))", unit: .amount,
                         before: worst.lost, after: row.lost),
                     apply: row.protection.directives.map { "\($0)    # in redis.conf, or with CONFIG SET" })
             })

@@ -87,7 +87,8 @@ extension ClusterState {
         case .restartAll where kubernetes?.isFlushedAfterFullRestart == true && !model.evidence.acceptsLostKeys:
             return .keysLost
         case .restartAll where !model.podsBlockingRestarts.isEmpty: return .noRecovery
-        case .master, .drain, .upgrade, .spotInterruption, .restartAll, .rollingRestart, .storageStall: return nil
+        case .master, .drain, .upgrade, .spotInterruption, .restartAll, .rollingRestart, .restartInTurn, .storageStall:
+            return nil
         }
     }
 
@@ -175,7 +176,7 @@ extension ClusterState {
         if case .loseDomain = fault, !model.evidence.workers.isKnown { needs.append(.zones) }
         if hasUnreadConfiguration { needs.append(.configuration) }
         if !unreadItems(affecting: fault.kind).isEmpty { needs.append(.notUnderstood) }
-        if fault == .rollingRestart, kubernetes?.restartsEveryPod == false { needs.append(.restartProcedure) }
+        if fault.kind == .rollingRestart, kubernetes?.restartsEveryPod == false { needs.append(.restartProcedure) }
         if servers.contains(where: { $0.health.origin == .unknown }) { needs.append(.replicaSync) }
         if servers.contains(where: { $0.writeRefusal.origin == .unknown }) { needs.append(.writeHealth) }
         return needs
@@ -189,7 +190,7 @@ extension ClusterState {
             // More masters at once take longer to replace, so the simulation must have covered as many.
             return !worst.isSafe || worst.masters > maxMastersSimulated(like: fault)
         // The order in which masters and replicas restart decides the total downtime.
-        case .rollingRestart, .upgrade: return true
+        case .rollingRestart, .restartInTurn, .upgrade: return true
         case .master, .restartAll, .storageStall: return !areServersAlike
         }
     }

@@ -20,6 +20,8 @@ package enum Fault: Sendable, Hashable {
     /// All pods are deleted at once.
     case restartAll
     case rollingRestart
+    /// A rolling restart of one StatefulSet after another.
+    case restartInTurn
     /// The NFS server hangs for 30 s.
     case storageStall
 
@@ -39,7 +41,7 @@ package enum Fault: Sendable, Hashable {
         case .master(.crash, _): .crash
         case .master(.outOfMemory, _): .outOfMemory
         case .restartAll: .restartAll
-        case .rollingRestart: .rollingRestart
+        case .rollingRestart, .restartInTurn: .rollingRestart
         case .storageStall: .storageStall
         }
     }
@@ -50,7 +52,7 @@ package enum Fault: Sendable, Hashable {
         case .loseWorker(let worker), .loseUnknownZone(let worker), .drain(let worker), .spotInterruption(let worker):
             [worker]
         case .loseDomain(let domain): domain.workers
-        case .loseWorkerOfMaster, .master, .restartAll, .rollingRestart, .storageStall, .upgrade: nil
+        case .loseWorkerOfMaster, .master, .restartAll, .rollingRestart, .restartInTurn, .storageStall, .upgrade: nil
         }
     }
 

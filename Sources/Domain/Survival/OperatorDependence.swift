@@ -10,7 +10,7 @@ extension ClusterState {
         guard let clusterOperator, let kubernetes else { return false }
         if clusterOperator.rejoinsServers, kubernetes.files.contains(where: { $0.identity < .volume }) { return true }
         switch fault {
-        case .rollingRestart: return true
+        case .rollingRestart, .restartInTurn: return true
         // These may give many pods new addresses at once.
         case .restartAll, .drain, .upgrade, .spotInterruption: return clusterOperator.repairsAddresses
         case .loseWorker, .loseWorkerOfMaster, .loseDomain, .loseUnknownZone, .master, .storageStall: return false
@@ -22,7 +22,9 @@ extension ClusterState {
         guard let resource = kubernetes?.resource, !resource.release.isKnown,
             model.evidence.vouched[MissingEvidence.clusterOperator.rawValue] == nil
         else { return false }
-        if fault == .restartAll || fault == .rollingRestart { return clusterOperator != nil || resource.hasDerivedPods }
+        if fault == .restartAll || fault.kind == .rollingRestart {
+            return clusterOperator != nil || resource.hasDerivedPods
+        }
         return fault.kind.isPlanned && resource.hasDerivedPods || !fault.kind.isLasting && dependsOnOperator(fault)
     }
 

@@ -17,6 +17,7 @@ extension Phrase {
 
 extension String {
     package var capitalizedFirst: String { prefix(1).uppercased() + dropFirst() }
+    package var lowercasedFirst: String { prefix(1).lowercased() + dropFirst() }
 
     package var withoutTrailingBlanks: String {
         var text = self

@@ -63,3 +63,8 @@ extension Proposals {
             files: FileChange([.object(object)]))
     }
 }
+
+extension KubernetesDeployment {
+    /// Every master hands its role to a replica before it stops, by its own preStop hook.
+    var handsOver: Bool { stops.allSatisfy { $0.hook.contains { if case .failover = $0 { true } else { false } } } }
+}

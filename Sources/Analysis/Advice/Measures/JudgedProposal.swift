@@ -32,17 +32,9 @@ package struct JudgedProposal {
 extension JudgedProposal.Verdict {
     /// No gain makes up for surviving fewer faults.
     init(_ measures: [Measure]) {
-        let survival = measures.filter(\.affectsSurvival).map(\.effect)
-        let regresses = measures.contains { $0.mustNotRegress && $0.effect == .worse }
-        let (isBetter, isWorse) = (
-            measures.contains { $0.effect == .better }, measures.contains { $0.effect == .worse }
-        )
-        if regresses || survival.contains(.worse) && !survival.contains(.better) {
-            self = .harms
-            return
-        }
-        switch (isBetter, isWorse) {
-        case (true, true): self = .costs
+        let (effects, survival) = (measures.map(\.effect), measures.filter { $0.unit == .share }.map(\.effect))
+        switch (effects.contains(.better), effects.contains(.worse)) {
+        case (true, true): self = survival.contains(.worse) && !survival.contains(.better) ? .harms : .costs
         case (true, false): self = .helps
         case (false, true): self = .harms
         case (false, false): self = .useless
@@ -76,25 +68,21 @@ extension Planner {
         guard let fix = changed.sequence.fixes.first(where: { $0.kind == .nodeTimeout }) else { return judged }
         let measures = [
             Measure(
-                name: "outage of a master that hangs, p50", unit: .duration, isBetterWhenSmaller: true,
+                name: "outage of a master that hangs, p50", unit: .duration,
                 before: now.outage.p50, after: then.outage.p50),
             Measure(
-                name: "false failovers a month", unit: .amount, isBetterWhenSmaller: true, dependsOn: "disturbances",
+                name: "false failovers a month", unit: .amount, dependsOn: "disturbances",
                 before: now.falseFailovers.total, after: then.falseFailovers.total),
         ]
         return judged + [JudgedProposal(proposal: fix, measures: measures, after: changed.assessment, problems: [])]
     }
 
     private func judge(_ fix: Proposal, from old: Candidate, to new: Candidate) throws(Interrupted) -> JudgedProposal {
-        let (before, after) = (old.assessment, new.assessment)
-        let runs = SampleSize(today.model).comparisons
-        var measures = try Comparison(before: before, after: after, runs: runs).measures(of: fix.kind.traits.cures)
-        measures += try ExtraMeasures(
-            before: before.model, after: after.model, effort: today.effort.with(runCount: runs)
-        )
-        .of(fix.kind)
+        let after = new.assessment
+        let comparison = Comparison(before: old.assessment, after: after, runs: SampleSize(today.model).comparisons)
+        var measures = try comparison.measures(of: fix.kind.traits.cures) + comparison.otherMeasures(of: fix.kind)
         if let now = try old.year?.forecast(), let then = try new.year?.forecast() {
-            measures += ExtraMeasures.ofYear(now, then, hasZones: !before.state.domains.isEmpty)
+            measures += comparison.measures(from: now, to: then)
         }
         // A repair causes no finding. It only reveals those that the outage has hidden.
         let problems = fix.kind == .connection ? [] : new.newFindings.filter { !old.newFindings.contains($0) }

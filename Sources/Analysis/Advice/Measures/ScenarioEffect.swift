@@ -48,7 +48,7 @@ package struct ScenarioEffect {
                 name: name, unit: .share, isBetterWhenSmaller: false, before: old.estimate, after: new.estimate)
         }
         let downtime = Measure(
-            name: "some slot takes no writes, p50", unit: .duration, isBetterWhenSmaller: true, before: now.p50,
+            name: "some slot takes no writes, p50", unit: .duration, before: now.p50,
             after: then.p50)
         let measures = [
             share("all is well again", \.hasRecovered), downtime,

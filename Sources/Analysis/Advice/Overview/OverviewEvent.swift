@@ -32,8 +32,10 @@ package struct OverviewEvent: Sendable {
     package let notSimulated: Int
     /// The number of subjects of this kind in all.
     package let total: Int
-    /// The usual downtime limit, ns.
-    package let limit: Double
+    /// The default downtime limit, or a lower one of a gate that the event misses, ns.
+    package internal(set) var limit: Double
+    /// Its downtime fails a gate.
+    var missesGate: Bool = false
     /// The worker or zone whose loss becomes fatal after the event.
     package let drift: Drift?
     /// The operator's action that ends the downtime, if it does not end by itself.
@@ -110,7 +112,7 @@ package struct OverviewEvent: Sendable {
 
     /// The downtime is over the default limit for a reason that no change removes.
     package var isSlowByNature: Bool {
-        result.downtime.p99.value > limit && result.trials.allSatisfy { $0.avoidableDowntime <= limit }
+        !missesGate && result.downtime.p99.value > limit && result.trials.allSatisfy { $0.avoidableDowntime <= limit }
     }
 
     private var leavesServerMissing: Bool {

@@ -1,7 +1,7 @@
 package import Assessment
 import ClusterModel
 import Statistics
-import Studies
+package import Studies
 package import Survival
 import SystemModel
 
@@ -21,6 +21,10 @@ package struct OverviewStudy: Sendable {
     package func verdict(of kind: FaultKind) -> Verdict {
         Verdict.worst(of: [assessment.state.verdict(of: kind)] + (results[kind] ?? []).map(\.verdict))
             ?? assessment.state.verdict(of: kind)
+    }
+
+    package var losses: WorkerLosses {
+        WorkerLosses(assessment.state, [.loseWorker, .loseZone].flatMap { results[$0] ?? [] })
     }
 
     /// Whether this cluster's overview has events of a kind.
@@ -48,6 +52,16 @@ package struct OverviewStudy: Sendable {
         if finished.contains(where: { $0 == nil }) { throw Interrupted() }
     }
 
+    /// Makes each event that is too slow for a gate WARN, so that the table agrees with the gate.
+    package mutating func apply(_ requirements: [RequirementResult]) {
+        for missed in requirements where missed.verdict == .fails(.tooSlow) {
+            for (index, event) in events.enumerated()
+            where event.kind == missed.kind && event.result.downtime.p99.value > missed.limit {
+                (events[index].limit, events[index].missesGate) = (min(event.limit, missed.limit), true)
+            }
+        }
+    }
+
     /// A search for the others would take too long in a large cluster.
     package var kindsWithBreakingPoint: [FaultKind] {
         let size = SampleSize(assessment.model)
@@ -73,19 +87,23 @@ package struct OverviewStudy: Sendable {
 
     /// Finds the operator's action for each event whose downtime does not end by itself.
     package mutating func findInterventions() throws(Interrupted) {
-        let rescues = try assessment.effort.concurrently(events) { [assessment] event -> Intervention? in
-            let (result, faults) = (event.result, StandardFaults(assessment.model))
+        let rescues = try assessment.effort.concurrently(events) { [self] event -> Intervention? in
+            let result = event.result
             guard result.isDown, !result.hangs, result.resyncFailure == nil,
                 !(event.kind.evictsPods && event.kind.visitsEveryPod)
             else {
                 return nil
             }
-            let scenario = faults.scenario(of: result.trials[0].fault, horizon: 2 * faults.horizon)
-            return try InterventionSearch(faults.model, scenario).find(
-                insteadOf: result.aftermath.recovered.value, most: SampleSize(faults.model).comparisons,
-                assessment.effort)
+            return try intervention(after: result.trials[0].fault, recoveryRate: result.aftermath.recovered.value)
         }
         for index in events.indices { events[index].rescue = rescues[index] }
+    }
+
+    /// The operator's action that ends a fault more often than waiting does.
+    package func intervention(after fault: Fault, recoveryRate: Double) throws(Interrupted) -> Intervention? {
+        let faults = StandardFaults(assessment.model)
+        return try InterventionSearch(faults.model, faults.scenario(of: fault, horizon: 2 * faults.horizon))
+            .find(insteadOf: recoveryRate, most: SampleSize(faults.model).comparisons, assessment.effort)
     }
 
     /// Adds each event's result after a plan.

@@ -40,6 +40,12 @@ package final class Planner: Sendable {
         return try plan(of: pruned, search, offer: choice.offer)
     }
 
+    /// Today's cluster with only these fixes; nil if one of them does not apply to it.
+    package func assessment(with fixes: Set<Proposal.Kind>) -> Assessment? {
+        let candidate = pool[Recipe(kinds: fixes)]
+        return candidate.recipe.kinds == fixes && candidate.patched != nil ? candidate.assessment : nil
+    }
+
     func confirmedSearch(for goal: PlanGoal) throws(Interrupted) -> (PlanSearch, PlanSearch.Result) {
         try confirmed(goal, from: pool[try baseRecipe(goal)], thorough: []) { search throws(Interrupted) in
             try search.run()

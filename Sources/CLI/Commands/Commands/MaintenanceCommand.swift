@@ -10,12 +10,11 @@ struct MaintenanceCommand: ParsableCommand {
             EXAMPLES
               rehearse maintenance models/two-nodes-six-pods
 
-            Shows the downtime in total, for the worst shard and per pod, with and without a preStop hook that sends
-            CLUSTER FAILOVER to a replica and waits for it.
+            Shows the overview's maintenance events in detail: the downtime in total, for the worst shard and per pod.
+            Each is repeated with the plan's steps hook (a preStop hook that fails over first) and pdb (a
+            PodDisruptionBudget with maxUnavailable 1), if the cluster lacks them and can take them.
 
-            Drains use the model's PodDisruptionBudget (PDB). If it has none, they run with and without a PDB with
-            maxUnavailable 1. Like kubectl, a drain evicts all pods of a worker at once, and retries blocked evictions
-            every 5 s.
+            Like kubectl, a drain evicts all pods of a worker at once, and retries blocked evictions every 5 s.
             """.reflowed)
 
     @OptionGroup var options: StudyArguments<DetailedFormats>
@@ -25,8 +24,7 @@ struct MaintenanceCommand: ParsableCommand {
     @OptionGroup var patch: PatchOptions
 
     func run() throws {
-        let answer = try MaintenanceResult.answer(
-            options.values(), goal: steps.goal(), isPatchWanted: patch.folder != nil)
+        let answer = try MaintenanceResult.answer(options.values(), goal: steps.goal())
         try patch.write(answer.patch)
         try options.finish(answer)
     }

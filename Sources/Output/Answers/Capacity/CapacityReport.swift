@@ -84,7 +84,7 @@ struct CapacityReport {
         var change: BestChange?
         if let sizing, let resizing {
             let measure = Measure(
-                name: "limits that are reached", unit: .amount, isBetterWhenSmaller: true,
+                name: "limits that are reached", unit: .amount,
                 before: Estimate(exactly: Double(sizing.reached.count)),
                 after: Estimate(exactly: Double(sizing.unsolved.count)))
             let apply = resizing.proposal.instructions(for: plan.model.model)

@@ -1,6 +1,7 @@
 import JSON
 import ModelFile
 import SavedText
+import Wording
 
 /// Writes findings as SARIF 2.1.0, for tools that annotate source lines, such as GitHub and GitLab.
 enum SARIF {
@@ -38,7 +39,7 @@ enum SARIF {
     private static func rules(of findings: [Finding], _ roles: RoleNotice) -> [JSONValue] {
         let names = (roles.text == nil ? [] : [rolesRule]) + findings.map(\.rule)
         return Set(names).sorted().map { name in
-            let words = name.prefix(1).uppercased() + name.dropFirst().replacing("-", with: " ")
+            let words = name.capitalizedFirst.replacing("-", with: " ")
             return .object([("id", .text(name)), ("shortDescription", .object([("text", .text(words))]))])
         }
     }

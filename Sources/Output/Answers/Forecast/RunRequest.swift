@@ -23,10 +23,10 @@ package struct RunRequest {
     package var isDetailed = true
     private let options: StudyOptions
     private let scenarioName: String?
-    private let plan: RunCountPlan
+    private let runCounts: RunCountPlan
 
     package init(_ options: StudyOptions, scenario: String?, plan: RunCountPlan) {
-        (self.options, scenarioName, self.plan) = (options, scenario, plan)
+        (self.options, scenarioName, runCounts) = (options, scenario, plan)
     }
 
     private var input: ClusterInput { options.input }
@@ -47,9 +47,9 @@ package struct RunRequest {
         var report = ForecastReport(
             model: loaded.model, modelPath: input.arguments, scenario: scenario, overrides: input.overrides, seed: seed,
             forecast: forecast, table: table, verdicts: verdicts,
-            precision: plan.reached(by: table),
+            precision: runCounts.reached(by: table),
             envelope: envelope(of: loaded, scenario, runCount: table.count),
-            sensitivity: try examined(table, scenario, of: loaded))
+            sensitivity: try studySensitivity(table, scenario, of: loaded))
         (report.keys, report.writes) = (loaded.demand?.keys.value, loaded.demand?.writes.value)
         if let details { examineRuns(&report, loaded, scenario, details) }
         if details != nil || isPatchWanted { addPlan(to: &report, loaded, scenario) }
@@ -87,7 +87,7 @@ package struct RunRequest {
         report.picture = StoryScene(of: typical, in: simulation).picture
     }
 
-    /// Adds the part of the cluster's plan that the scenario needs, and writes it if asked to.
+    /// Adds the part of the cluster's plan that the scenario needs.
     private func addPlan(to report: inout ForecastReport, _ loaded: LoadedModel, _ scenario: Scenario) {
         let ends = (0..<min(report.table.count, Self.maxExaminedRuns)).map { run in
             let row = report.table[run]
@@ -105,11 +105,15 @@ package struct RunRequest {
         let reader = FilePatchReader(loaded, input.rereader()) { [name = scenario.name] in
             $0.withLayout(forScenario: name).model
         }
-        guard
-            let part = PartialPlan(for: events, reader, goal: goal ?? PlanGoal(), isWritten: isPatchWanted, effort)
-        else { return }
-        report.best = part.change(to: scenario, before: ends, effort)
-        report.patch = PlannedPatch(fixes: part.plan.fixes, reader: reader, input: input)
+        // A plan that will be applied is confirmed with as many runs as the overview's.
+        let size = SampleSize(loaded.model)
+        let runs = isPatchWanted ? size.runCount : size.comparisons
+        let today = Assessment(ClusterState(loaded.model), effort.adaptive(upTo: runs))
+        guard let plan = try? Planner(today, goal: goal ?? PlanGoal(), reader: reader).plan(for: events) else { return }
+        report.patch = PlannedPatch(fixes: plan.fixes, reader: reader, input: input)
+        guard let effect = ScenarioEffect(of: plan, on: scenario, before: ends, effort) else { return }
+        report.best = BestChange(plan, measure: effect.measure, reader)
+        report.best?.trial = effect.trial
     }
 
     /// The envelope lists everything that affects the numbers, which excludes threads and output formats.
@@ -124,7 +128,9 @@ package struct RunRequest {
     }
 
     /// Nil if it is not requested, or if there are too few runs to compare.
-    private func examined(_ table: OutcomeTable, _ scenario: Scenario, of loaded: LoadedModel) throws -> Sensitivity? {
+    private func studySensitivity(_ table: OutcomeTable, _ scenario: Scenario, of loaded: LoadedModel) throws
+        -> Sensitivity?
+    {
         guard sensitivity, table.count >= 2, !input.host.isInterrupted else { return nil }
         let study = SensitivityStudy(
             scenario: scenario, seed: UInt64(seed), table: table,
@@ -136,17 +142,17 @@ package struct RunRequest {
     private func simulate(
         _ model: SystemModel, _ scenario: Scenario, _ details: RunEndDetails?
     ) -> OutcomeTable {
-        var bar = input.host.progress(total: plan.fixedCount, unit: "run")
-        let table = OutcomeTable(capacity: plan.maximum, counted: Self.maxExaminedRuns)
+        var bar = input.host.progress(total: runCounts.fixedCount, unit: "run")
+        let table = OutcomeTable(capacity: runCounts.maximum, counted: Self.maxExaminedRuns)
         var onEnd: Runner.OnEnd?
         if let details { onEnd = { details.note($0, $1) } }
         let runner = Runner(model: model, scenario: scenario, seed: UInt64(seed), onEnd: onEnd)
         let isComplete = runner.run(
-            plan, into: table, threads: options.threads, shouldStop: options.shouldStop,
+            runCounts, into: table, threads: options.threads, shouldStop: options.shouldStop,
             onProgress: { bar?.show($0) })
         bar?.clear()
         if !isComplete {
-            input.host.report("interrupted after \(Phrase.count(table.count, "run")) of \(plan.maximum)")
+            input.host.report("interrupted after \(Phrase.count(table.count, "run")) of \(runCounts.maximum)")
         }
         return table
     }

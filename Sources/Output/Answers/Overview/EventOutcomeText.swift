@@ -38,7 +38,7 @@ extension ClusterOverview.Event {
         if ends == .alone, downtime.unended > 0 {
             return "\(Phrase.percent(Double(downtime.unended) / Double(downtime.count))) of runs never recover"
         }
-        if let title = then?.title { return title.prefix(1).lowercased() + title.dropFirst() }
+        if let title = then?.title { return title.lowercasedFirst }
         return withoutKeys?.value ?? 0 > 0 ? ResidualRiskText.withoutKeys : ""
     }
 }

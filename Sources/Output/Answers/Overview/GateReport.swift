@@ -87,6 +87,8 @@ struct GateReport {
         case .survives where result.aftermath.withoutKeys.value > 0:
             return "\(downtime); \(result.lostKeysClause(in: state.model)), as accepted"
         case .survives: return downtime
+        case .fails(.tooSlow) where result.trials.allSatisfy { $0.avoidableDowntime <= requirement.limit }:
+            return "\(downtime); \(result.kind.unavoidableDelay), so consider \(result.generousCondition)"
         case .fails(.tooSlow): return downtime + subject
         case .fails(let harm):
             return
@@ -109,4 +111,16 @@ struct GateReport {
         return isOfWorker && state.occupiedWorkers.count == 1
             ? "all servers are on one \(state.kubernetes == nil ? "host" : "worker")" : nil
     }
+}
+
+extension FaultKind {
+    /// The reason for downtime that no fix removes.
+    var unavoidableDelay: String {
+        self == .restartAll ? "writes must wait until the pods are back" : "it is the sum of many short handovers"
+    }
+}
+
+extension FaultResult {
+    /// A condition with twice the p99 as its limit, because a gate's many runs find a longer tail.
+    var generousCondition: String { "\(kind.rawValue):\(Int(min(2 * downtime.p99.value / 1e9, 1e9).rounded(.up)))s" }
 }

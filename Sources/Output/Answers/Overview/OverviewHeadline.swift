@@ -132,7 +132,7 @@ struct OverviewHeadline {
                 ?? "with as much data as fits, \(BreakingPoint.Cause(trial).words)"
         }
         if !result.isDown, result.endless > 0 { return "\(Phrase.percent(result.endless)) of runs never recover" }
-        if let title = event.rescue?.title { return title.prefix(1).lowercased() + title.dropFirst() }
+        if let title = event.rescue?.title { return title.lowercasedFirst }
         let isAccepted = state.model.evidence.acceptsLostKeys
         if aftermath.withoutKeys.value > 0, !isAccepted || result.trials.harm == nil {
             return result.lostKeysClause(in: state.model) + (isAccepted ? ", as accepted" : "")
@@ -148,9 +148,7 @@ struct OverviewHeadline {
         if let harm = event.verdict.harm { return harm == .noRecovery && result.isDown ? nil : failure(event, harm) }
         guard event.kind != .freeze else { return nil }
         if event.isSlowByNature, event.problem() == nil {
-            return event.kind == .restartAll
-                ? "over the limit, but unavoidable: writes wait until the pods are back"
-                : "over the limit only as the sum of many handovers: each shard stays within it"
+            return "over the limit, but unavoidable: \(event.kind.unavoidableDelay)"
         }
         if aftermath.withoutReplica.value > 0.5 { return "a shard has no replica in the meantime" }
         if aftermath.withoutPod.value > 0.5 { return "a pod stays Pending" }

@@ -76,7 +76,7 @@ struct OverviewReport {
 
     var overview: ClusterOverview {
         let kinds = kinds
-        let losses = WorkerLosses(state, [.loseWorker, .loseZone].flatMap { study.results[$0] ?? [] })
+        let losses = study.losses
         let needs = Set(study.events.flatMap(\.verdict.needs))
         var overview = ClusterOverview(
             name: cluster, headline: headline.text + (isGateOnly ? " (only the gate's events were simulated)" : ""),
@@ -130,12 +130,12 @@ struct OverviewReport {
     private var gateCommand: String {
         let conditions = FaultKind.allCases.filter { accepted[$0] == nil }.compactMap { kind -> String? in
             guard let event = study.events.first(where: { $0.kind == kind }) else { return nil }
-            // A gate's many runs find a longer tail than the overview's few.
+
             let tail = event.result.downtime.p99.value
             guard event.status == .close || event.isSlowByNature || kind == .restartAll && 2 * tail > event.limit else {
                 return kind.rawValue
             }
-            return "\(kind.rawValue):\(Int((2 * tail / 1e9).rounded(.up)))s"
+            return event.result.generousCondition
         }
         return "\(command) --no-advice --fail-on \(conditions.joined(separator: ","))"
     }

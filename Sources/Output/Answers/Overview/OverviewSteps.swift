@@ -81,6 +81,7 @@ extension OverviewSurvey {
         }
         defer { report.pending = report.pending.filter { [study = report.study] in study.results[$0] == nil } }
         try report.study.simulate(report.pending) { progress.begin($0.phrase(in: state)) }
+        report.study.apply(report.requirements)
         // The line of an event that fails with a full dataset names the size at which it does.
         let failingIfFull = report.study.events.filter { $0.result.failureIfFull != nil }.map(\.kind)
         report.study.add(try report.study.breakingPoints(of: failingIfFull))

@@ -25,7 +25,7 @@ struct CurrentDowntime {
         }
     }
 
-    var sentence: String { "\(clause.prefix(1).uppercased())\(clause.dropFirst())." }
+    var sentence: String { "\(clause.capitalizedFirst)." }
 
     /// - Parameter mayBeCutOff: a server that is cut off sees the majority as failing.
     private static func unreplacedMasters(_ state: ClusterState, mayBeCutOff: Bool) -> String {

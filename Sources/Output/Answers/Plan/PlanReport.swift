@@ -223,11 +223,28 @@ extension BestChange {
     /// The steps of a plan as one change, for a command that asks about one event.
     init(_ plan: Plan, measure: Measure, _ reader: FilePatchReader) {
         let titles = plan.fixes.enumerated().map { index, fix in
-            index == 0 ? fix.title : fix.title.prefix(1).lowercased() + fix.title.dropFirst()
+            index == 0 ? fix.title : fix.title.lowercasedFirst
         }
         let isShort = plan.fixes.count == 1 && plan.fixes[0].layout == nil
         self.init(
             title: titles.joined(separator: "; "), measure: measure, apply: plan.fixes.flatMap(reader.instructions),
             command: isShort ? nil : "advise")
+    }
+
+    /// The plan with the first of these events whose downtime it shortens; nil if it has no steps.
+    ///
+    /// - Parameter events: today's results, each with the words that name it in the measure.
+    init?(_ plan: Plan, downtimeOf events: [(result: FaultResult, name: String)], _ reader: FilePatchReader) {
+        let measures = events.compactMap { today, name -> Measure? in
+            guard let after = plan.events.first(where: { $0.kind == today.kind })?.result else { return nil }
+            // The order of evictions decides a drain's downtime, so its median may show nothing.
+            let (label, quantile) = today.kind.evictsPods ? ("p90", \Durations.p90) : ("p50", \Durations.p50)
+            return Measure(
+                name: "some slot takes no writes\(name), \(label)", unit: .duration,
+                before: today.downtime[keyPath: quantile], after: after.downtime[keyPath: quantile])
+        }
+        guard !plan.steps.isEmpty, let measure = measures.first(where: { $0.effect == .better }) ?? measures.first
+        else { return nil }
+        self.init(plan, measure: measure, reader)
     }
 }

@@ -1,5 +1,6 @@
 import Advice
 import Assessment
+import ClusterModel
 import Indirection
 import ModelFile
 import RedisCluster
@@ -9,65 +10,88 @@ import Survival
 import SystemModel
 import Wording
 
-/// The output of `advise`.
+/// The output of `advise`: the overview's events, the rules behind their verdicts, and its plan step by step.
 struct AdviceReport {
-    let model: SystemModel
-    @Indirect private(set) var study: AdviceStudy
+    @Indirect private var loaded: LoadedModel
+    private let table: SafetyTable
+    private var study: OverviewStudy
+    private var lostServers: [AdviseResult.Fault] = []
+    private var rescue: AdviseResult.Rescue?
     /// Nil if the study was interrupted.
     @Indirect private(set) var plan: PlanReport?
-    let options: StudyOptions
-    let arguments: [String]
-    @Indirect private(set) var loaded: LoadedModel
+    private var steps: [(alone: JudgedProposal, inPlan: JudgedProposal)] = []
+    private var offers: [JudgedProposal] = []
 
-    private var faults: StandardFaults { StandardFaults(model) }
-    private var table: SafetyTable { study.table }
-    private var state: ClusterState { study.state }
-
+    private var state: ClusterState { study.assessment.state }
+    private var model: SystemModel { loaded.model }
     /// The assumption about roles that the advice depends on.
     private var onlyIf: String? { RoleCondition(state).forAdvice }
 
-    // MARK: The answer
-
-    private var answer: String {
-        let first = onlyIf.map { "If \($0), first" } ?? "First"
-        let advice = study.plan?.fixes.first.map { " \(first): \(lowered($0.title))." } ?? ""
-        guard let losses = study.losses else { return "Interrupted before every worker or host failure was simulated." }
-        let text = WorkerLossesText(losses: losses, table: table)
-        return lostIdentityText + (CurrentDowntime(state)?.sentence ?? text.verdict) + advice
+    init(_ today: Assessment, _ reader: FilePatchReader, _ request: PlanRequest) {
+        (table, study) = (SafetyTable(today.state), OverviewStudy(today))
+        loaded = reader.loaded
+        do {
+            try study.simulate(FaultKind.allCases)
+            try study.findInterventions()
+            if let worst = study.losses.fatal.first {
+                rescue = try study.intervention(after: worst.fault, recoveryRate: worst.survived.value)
+                    .map { .init(machine: worst.name, intervention: OperatorAction($0)) }
+            }
+            let (verb, loss): (String, Fault.MasterFault) =
+                state.kubernetes == nil ? ("kill", .crash) : ("delete", .deletePod)
+            lostServers = try SampleSize(model).lostServers.map { server in
+                .init("\(verb) \(model.name(ofProcess: server))", try today.result(of: .master(loss, server)))
+            }
+            let planner = Planner(today, goal: request.goal, reader: reader)
+            let plan = try planner.plan()
+            steps = try plan.steps.indices.map { try planner.judge(step: $0, of: plan) }
+            offers = try planner.judgeOffers(of: plan)
+            self.plan = PlanReport(plan: plan, today: today, reader: reader, conditions: request.conditions)
+        } catch {
+            // After an interruption, the result has the parts that were finished.
+        }
     }
 
-    /// Describes servers that come back with a new identity: the other results hold only until one of them restarts.
-    private var lostIdentityText: String {
-        let lost = study.faults.filter(\.losesIdentity)
-        guard !lost.isEmpty, faults.isKubernetes else { return "" }
-        let whose =
-            lost.count < SampleSize(model).lostServers.count
-            ? "Some deleted pods come" : "A deleted pod comes"
-        return "\(whose) back without nodes.conf and can't rejoin the cluster: the shard loses a server. "
+    private func answer(accepting accepted: Set<FaultKind>) -> String {
+        let pending = FaultKind.allCases.filter { study.hasEvents(of: $0) && study.results[$0] == nil }
+        let headline = OverviewHeadline(
+            study: study, pending: pending, accepted: accepted, ignoresZones: state.hasNoZones)
+        let first = onlyIf.map { "If \($0), first" } ?? "First"
+        let advice = plan?.plan.fixes.first.map { " \(first): \(lowered($0.title))." } ?? ""
+        return "\(headline.text.capitalizedFirst).\(advice)"
+    }
+
+    /// The footnotes to which an undecided headline refers.
+    private var notes: [String] {
+        let needs = MissingEvidence.allCases.filter(study.events.flatMap(\.verdict.needs).contains)
+        return MissingEvidenceText(state: state, rolesCommand: nil).joined(needs).map { "* Unknown: \($0.text)." }
     }
 
     private func lowered(_ title: String) -> String {
         let isName = title.contains("-") && title.first?.isLowercase == true
-        return isName ? title : title.prefix(1).lowercased() + title.dropFirst()
+        return isName ? title : title.lowercasedFirst
     }
 }
 
 /// The result's fields are described in docs/schemas.
 extension AdviceReport {
-    var result: AdviseResult {
+    func result(_ options: StudyOptions, _ request: PlanRequest, arguments: [String]) -> AdviseResult {
         let envelope = options.envelope("advise", loaded, arguments: arguments)
-        let losses = study.losses
+        let (losses, answer) = (study.losses, answer(accepting: Set(request.accepted.keys)))
+        let all = losses.losses + losses.domains
+        let lostWorkers = all.compactMap { loss in loss.result.map { AdviseResult.Fault("lose \(loss.name)", $0) } }
+        let others = study.events.filter { ![.loseWorker, .loseZone, .deletePod].contains($0.kind) }
         var result = AdviseResult(
             header: envelope.header,
-            study: options.summary(loaded, answer: answer, notes: [], isComplete: study.isComplete),
-            dangerous: losses?.fatal.map(\.name) ?? [], survivesAnyMachine: losses?.anySurvived.finite(decimals: 6),
-            dangerousZones: losses?.fatalDomains.map(\.name) ?? [],
-            survivesAnyZone: losses?.anyDomainSurvived?.finite(decimals: 6), placement: placement,
-            machines: table.workers.map(safety), zones: table.domains.compactMap(zone),
-            servers: table.servers.map(safety),
-            faults: study.faults.map(fault), proposals: proposals, proposed: proposed,
-            rescue: study.rescue.map { .init(machine: $0.worker, intervention: OperatorAction($0.intervention)) },
-            provenance: envelope.provenance)
+            study: options.summary(loaded, answer: answer, notes: notes, isComplete: plan != nil),
+            dangerous: losses.fatal.map(\.name), survivesAnyMachine: losses.anySurvived.finite(decimals: 6),
+            dangerousZones: losses.fatalDomains.map(\.name),
+            survivesAnyZone: losses.anyDomainSurvived?.finite(decimals: 6), placement: placement,
+            machines: table.workers.map { safety($0, all) }, zones: table.domains.compactMap { zone($0, all) },
+            servers: table.servers.map { safety($0, []) },
+            faults: lostWorkers + lostServers + others.map { .init($0.words, $0.result) }, proposals: proposals,
+            proposed: proposed, rescue: rescue, provenance: envelope.provenance)
+
         result.plan = plan?.summary
         return result
     }
@@ -82,7 +106,7 @@ extension AdviceReport {
 
     /// The placement after the plan.
     private var proposed: AdviseResult.Proposed? {
-        guard let plan = study.plan, let first = plan.fixes.first else { return nil }
+        guard let plan = plan?.plan, let first = plan.fixes.first else { return nil }
         let after = plan.after.state
         let servers = servers(of: after.situations.likeliest) { after.situations.isKnown ? after.servers[$0].id : nil }
         let others = plan.fixes.count > 1 ? ", and \(Phrase.count(plan.fixes.count - 1, "more step"))" : ""
@@ -106,15 +130,14 @@ extension AdviceReport {
         let alike = situations.isKnown ? 1 : all.count { $0.probability > 0.9 * all[0].probability }
         return AssumedPlacement(
             known: situations.isKnown, probability: all[0].probability.rounded(decimals: 6), trials: situations.trials,
-            servers: servers(of: situations.likeliest, name: faults.name(of:)), slots: slots,
+            servers: servers(of: situations.likeliest, name: model.name(ofProcess:)), slots: slots,
             fullCoverage: model.conf.requireFullCoverage, alike: alike > 1 ? alike : nil)
     }
 
-    private func names(_ servers: [Int]) -> [String] { servers.map(faults.name(of:)) }
+    private func names(_ servers: [Int]) -> [String] { servers.map(model.name(ofProcess:)) }
 
-    private func safety(_ row: SafetyTable.Row) -> PermanentLoss {
+    private func safety(_ row: SafetyTable.Row, _ losses: [WorkerLosses.Loss]) -> PermanentLoss {
         let shards = table.situations.likeliest.shards
-        let losses = study.losses.map { $0.losses + $0.domains } ?? []
         let loss = losses.first { $0.name == row.name }
         let probabilities = PermanentLoss.Probabilities(
             losesMajority: row.losesMajority.finite(decimals: 6), losesShard: row.losesShard.finite(decimals: 6),
@@ -128,28 +151,22 @@ extension AdviceReport {
             simulated: loss?.surprise == nil ? nil : loss?.survived.value.finite(decimals: 6))
     }
 
-    private func zone(_ row: SafetyTable.Row) -> ZoneLoss? {
+    private func zone(_ row: SafetyTable.Row, _ losses: [WorkerLosses.Loss]) -> ZoneLoss? {
         row.domain.map {
-            ZoneLoss(loss: safety(row), kind: $0.kind, label: $0.key, value: $0.name, machines: $0.workers)
+            ZoneLoss(loss: safety(row, losses), kind: $0.kind, label: $0.key, value: $0.name, machines: $0.workers)
         }
-    }
-
-    private func fault(_ row: AdviceStudy.FaultRow) -> AdviseResult.Fault {
-        AdviseResult.Fault(
-            fault: row.fault, aftermath: AftermathShares(row.aftermath), outage: DurationSummary(row.outage),
-            why: row.obstacle)
     }
 
     /// The plan's steps, and then the offers.
     private var proposals: [ProposedChange] {
-        let steps = zip(study.steps, study.plan?.steps ?? []).enumerated().map { index, pair in
+        let planned = zip(steps, plan?.plan.steps ?? []).enumerated().map { index, pair in
             let (judged, benefit) = (pair.0, plan?.benefit(of: pair.1))
             return ProposedChange(
                 alone: trial(judged.alone, step: index + 1, benefit: benefit),
-                afterEarlierSteps: study.steps.count > 1 ? trial(judged.inPlan, step: index + 1, benefit: benefit) : nil
+                afterEarlierSteps: steps.count > 1 ? trial(judged.inPlan, step: index + 1, benefit: benefit) : nil
             )
         }
-        return steps + study.offers.map { ProposedChange(alone: trial($0, step: nil, benefit: nil)) }
+        return planned + offers.map { ProposedChange(alone: trial($0, step: nil, benefit: nil)) }
     }
 
     private func trial(_ judged: JudgedProposal, step: Int?, benefit: String?) -> ChangeTrial {
@@ -165,7 +182,15 @@ extension AdviceReport {
     }
 
     private func outlook(_ judged: JudgedProposal) -> String {
-        let text = WorkerLossesText.outlook(judged.losses)
+        let losses = judged.losses
+        let fatal = (losses.fatal + losses.fatalDomains).map(\.name)
+        let risk = 1 - min(losses.anySurvived, losses.anyDomainSurvived ?? 1)
+        var text = "No single point of failure is left afterwards."
+        if !fatal.isEmpty {
+            text = "Single points of failure afterwards: \(fatal.joined(separator: ", "))."
+        } else if risk > 1e-9 {
+            text = "Afterwards, the probability of a single point of failure is \(Phrase.percent(risk))."
+        }
         return RoleCondition(state).sentence == nil ? text : "With the assumed roles: \(lowered(text))"
     }
 
@@ -217,15 +242,19 @@ extension AdviseResult {
         let loaded = try options.input.loadForSimulation()
         let options = options.withDefaultRuns(to: loaded.model)
         let reader = options.input.patchReader(of: loaded)
-        let (study, today) = options.study(total: nil) { effort in
-            let today = Assessment(ClusterState(risks.declared(for: loaded.model)), effort)
-            return (AdviceStudy(Planner(today, goal: request.goal, reader: reader)), today)
+        let report = options.study(total: nil) { effort in
+            AdviceReport(Assessment(ClusterState(risks.declared(for: loaded.model)), effort), reader, request)
         }
-        let plan = study.plan.map { PlanReport(plan: $0, today: today, reader: reader, conditions: request.conditions) }
-        let patch = plan?.patch(for: options.input)
-        let report = AdviceReport(
-            model: loaded.model, study: study, plan: plan, options: options, arguments: arguments,
-            loaded: loaded)
-        return Answer(result: report.result, patch: patch, isComplete: study.isComplete)
+        return Answer(
+            result: report.result(options, request, arguments: arguments),
+            patch: report.plan?.patch(for: options.input), isComplete: report.plan != nil)
+    }
+}
+
+extension AdviseResult.Fault {
+    fileprivate init(_ name: String, _ result: FaultResult) {
+        self.init(
+            fault: name, aftermath: AftermathShares(result.aftermath), outage: DurationSummary(result.downtime),
+            why: result.obstacle?.rawValue)
     }
 }

@@ -31,7 +31,7 @@ struct LossesReport {
         let rows = study.rows.filter { $0.protection == .none && $0.wholeShard.count > 0 }
         guard let worst = rows.max(by: { $0.wholeShard.value < $1.wholeShard.value }) else { return nil }
         return "Not counted: a whole shard's data is lost if all its servers and volumes were on the lost "
-            + "worker or host. \(worst.fault.prefix(1).uppercased() + worst.fault.dropFirst()): in "
+            + "worker or host. \(worst.fault.capitalizedFirst): in "
             + "\(Phrase.percent(worst.wholeShard.value)) of runs; neither WAIT nor min-replicas-to-write "
             + "prevents that."
     }

@@ -1,5 +1,7 @@
+import Survival
 import Advice
 import Assessment
+import ClusterModel
 import ModelFile
 import RedisCluster
 import Statistics
@@ -10,6 +12,9 @@ import Wording
 /// The result of `restart`.
 struct RestartReport {
     let race: RestartRace
+    /// The overview's events in which a master comes back; nil without Kubernetes.
+    let deleted: FaultResult?
+    let crashed: FaultResult?
     let options: StudyOptions
     let loaded: LoadedModel
     /// This command's own arguments, as given.
@@ -27,9 +32,9 @@ struct RestartReport {
     /// The answer if no replica can take over.
     private var answerWithoutReplicas: String {
         let lead = "No master has a replica: while a master is down, its slots refuse writes."
-        guard let deleted = race.asModelled, let crashed = race.crashed else { return lead }
-        return "\(lead) This lasts \(Phrase.duration(deleted.outage.p50.value)) after its pod is deleted (p50), and "
-            + "\(Phrase.duration(crashed.outage.p50.value)) after its process crashes."
+        guard let deleted, let crashed else { return lead }
+        return "\(lead) This lasts \(Phrase.duration(deleted.downtime.p50.value)) after its pod is deleted (p50), and "
+            + "\(Phrase.duration(crashed.downtime.p50.value)) after its process crashes."
     }
 
     private var answer: String {
@@ -69,10 +74,10 @@ struct RestartReport {
 
     /// The results of both kinds of restart with the environment's durations.
     private var asModelled: String? {
-        guard let deleted = race.asModelled, let crashed = race.crashed else { return nil }
+        guard let deleted = deleted?.promoted, let crashed = crashed?.promoted else { return nil }
         return
-            "Deleting a master's pod causes a failover in \(Phrase.share(deleted.promoted)) of runs, and a "
-            + "server crash in \(Phrase.share(crashed.promoted))."
+            "Deleting a master's pod causes a failover in \(Phrase.share(deleted)) of runs, and a "
+            + "server crash in \(Phrase.share(crashed))."
     }
 
     private var notes: [String] {
@@ -94,6 +99,9 @@ struct RestartReport {
         func outcome(_ promoted: Share, _ outage: Durations) -> RestartResult.Outcome {
             RestartResult.Outcome(promoted: ShareValue(promoted), outage: DurationSummary(outage))
         }
+        func outcome(of event: FaultResult) -> RestartResult.Outcome? {
+            event.promoted.map { outcome($0, event.downtime) }
+        }
         let curves = race.curves.map { curve in
             RestartResult.Curve(
                 returns: curve.how.rawValue, words: words(curve.how),
@@ -105,8 +113,9 @@ struct RestartReport {
         let envelope = options.envelope("restart", loaded, arguments: arguments)
         return RestartResult(
             header: envelope.header,
-            study: options.summary(loaded, answer: answer, notes: notes, isComplete: race.isComplete), curves: curves,
-            asModelled: race.asModelled.map(outcome), crashed: race.crashed.map(outcome),
+            study: options.summary(loaded, answer: answer, notes: notes, isComplete: !options.host.isInterrupted),
+            curves: curves,
+            asModelled: deleted.flatMap(outcome(of:)), crashed: crashed.flatMap(outcome(of:)),
             advice: envelope.advice(options.ending(best).change), provenance: envelope.provenance)
     }
 }
@@ -118,24 +127,23 @@ extension RestartResult {
         let timeout = loaded.model.conf.nodeTimeout * 1_000_000
         let multiples = [2, 4, 6, 8, 9, 10, 11, 12, 13, 14, 16, 20]
         let asked = times?.values ?? multiples.map { timeout / 10 * Int64($0) }
-        let total = RestartRace.runCount(times: asked, each: options.runCount)
-        let (race, best) = options.study(total: total) { effort in
+        let reader = options.input.patchReader(of: loaded)
+        return options.study(total: nil) { effort in
             let race = RestartRace(loaded.model, times: asked, effort)
-            return (race, race.isComplete ? change(for: loaded, options.input, effort) : nil)
+            let today = Assessment(ClusterState(loaded.model), effort)
+            let (deleted, crashed) = (try? today.results(of: .deletePod).worst, try? today.results(of: .crash).worst)
+            var best: BestChange?
+            if let event = deleted ?? crashed, let plan = try? Planner(today, reader: reader).plan(for: [event.kind]) {
+                best = BestChange(plan, downtimeOf: [(event, "")], reader)
+            }
+            let report = RestartReport(
+                race: race, deleted: deleted, crashed: loaded.model.kubernetes == nil ? nil : crashed, options: options,
+                loaded: loaded, arguments: times.map { ["--times", $0.text] } ?? [], best: best)
+            return Answer(result: report.result, isComplete: !effort.isInterrupted)
         }
-        let arguments = times.map { ["--times", $0.text] } ?? []
-        let report = RestartReport(race: race, options: options, loaded: loaded, arguments: arguments, best: best)
-        return Answer(result: report.result, isComplete: race.isComplete)
     }
+}
 
-    /// The part of the plan for a master's pod that is deleted, or for its process that is killed.
-    private static func change(for loaded: LoadedModel, _ input: ClusterInput, _ effort: Effort) -> BestChange? {
-        let fault = StandardFaults(loaded.model).lose(.masters(count: 1), named: "a master")
-        guard effort.runCount >= ScenarioEffect.leastRuns,
-            let before = effort.limited(to: 40).outcomes(loaded.model, fault)
-        else { return nil }
-        let reader = input.patchReader(of: loaded)
-        return PartialPlan(for: fault.events(in: loaded.model), reader, goal: PlanGoal(), isWritten: false, effort)?
-            .change(to: fault, before: before.map(ScenarioEffect.End.init), effort)
-    }
+extension FaultResult {
+    fileprivate var promoted: Share? { Share(trials.count(where: \.outcome.promoted), of: trials.count) }
 }

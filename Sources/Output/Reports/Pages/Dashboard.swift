@@ -87,8 +87,7 @@ enum Tone: String, CaseIterable, Comparable, Sendable {
     var label: String {
         switch self {
         case .neutral: "INFO"
-        case .down: "FAILED"
-        case .ok, .close, .unknown, .warn: rawValue.uppercased()
+        case .ok, .close, .unknown, .warn, .down: rawValue.uppercased()
         }
     }
 

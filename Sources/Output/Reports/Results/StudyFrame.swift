@@ -25,7 +25,7 @@ struct StudyFrame {
 
     private func caption(_ subject: String) -> String {
         let changes = study.set.isEmpty ? "" : ", with \(study.set.joined(separator: ", "))"
-        return "\(subject)\(changes): \(Phrase.count(study.replications, "run")) per case, "
+        return "\(subject)\(changes): up to \(Phrase.count(study.replications, "run")) of each fault, "
             + "seed \(study.seed), \(study.engine). Ranges in brackets are 95 % intervals."
     }
 }

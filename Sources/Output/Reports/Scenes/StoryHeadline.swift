@@ -34,7 +34,7 @@ struct StoryHeadline {
         let isName =
             names.contains { !$0.contains(" ") && text.hasPrefix($0) }
             || ["kubectl", "redis-cli"].contains(where: text.hasPrefix)
-        return isName ? text : text.prefix(1).uppercased() + text.dropFirst()
+        return isName ? text : text.capitalizedFirst
     }
 
     // MARK: Effect
