@@ -14,13 +14,13 @@ let layers: [String: [String]] = [
     "Input": ["SavedText", "ContainerScripts", "ModelFile", "Scenarios", "Patching", "HelmCharts"],
     "Simulation": ["ClusterModel", "Clients", "Experiments", "RolloutSimulation"],
     "Analysis": [
-        "Assessment", "Availability", "Studies", "Advice", "Findings", "Capacity", "Dataset", "Design", "Replay",
+        "Assessment", "Availability", "Studies", "Planning", "Findings", "Capacity", "Dataset", "Design", "Replay",
     ],
     "Live": [
         "RESP", "RedisClient", "LiveCluster", "LiveModel", "LiveCapacity", "FlightRecorder",
         "StatusServer", "RequestTap", "Lab", "Watch", "Apply",
     ],
-    "Output": ["PatchFolders", "Answers", "Reports"],
+    "Output": ["Results", "Requests", "SceneCapture", "PatchFolders", "DesignFolders", "SafeChanges", "Answers", "Reports"],
     "CLI": ["Commands", "rehearse"],
     "Tools": ["rehearse-bench", "measure-capacity", "CapacityChecks"],
     "C": [
@@ -120,7 +120,7 @@ let package = Package(
         // A thread pool, and values that threads compute once. Imports nothing.
         busy("Parallelism"),
         // The simulation kernel: event list, distributions and tallies. Independent of Redis.
-        hot("DiscreteEvent", ["Randomness", "CGSL", "CProcessor"]),
+        hot("DiscreteEvent", ["CGSL", "CProcessor", "Randomness"]),
         // Estimates with confidence intervals. Independent of the simulation.
         busy("Statistics", ["CGSL", "Randomness"]),
         // The protocol of Redis Cluster as a value: no clock, no socket, no file.
@@ -135,8 +135,7 @@ let package = Package(
         // A plan as typed steps, and the controller that carries it out. No I/O.
         hot("Rollouts", ["SystemModel", "Kubernetes", "RedisCluster", "Wording"]),
         // The steps of a fix, as commands to paste and as steps of a plan, and the hooks and jobs that fixes add.
-        seldom(
-            "Runbook", ["Assessment", "Kubernetes", "RedisCluster", "Rollouts", "Survival", "SystemModel", "Wording"],
+        seldom("Runbook", ["Kubernetes", "RedisCluster", "Rollouts", "Survival", "SystemModel", "Wording"],
             resources: ["helm", "failback", "places"].map { .embedInCode("Scripts/\($0).sh") }),
         // Required and available capacity: memory, files, traffic, threads, and simulated load.
         hot(
@@ -181,25 +180,15 @@ let package = Package(
                 "CProcessor",
             ]),
         // Runs on all cores, with summaries and forecasts.
-        busy(
-            "Experiments",
-            [
-                "ClusterModel", "SystemModel", "Quantities", "Statistics", "DiscreteEvent", "RedisCluster",
-                "Kubernetes", "Parallelism", "Randomness",
-            ]),
+        busy("Experiments", ["ClusterModel", "DiscreteEvent", "Parallelism", "Quantities", "Statistics", "SystemModel"]),
         // Runs a plan's rollout in the simulator.
         hot(
             "RolloutSimulation",
             ["Rollouts", "ClusterModel", "SystemModel", "Kubernetes", "RedisCluster", "DiscreteEvent", "Quantities"]),
         // How an application's client library experiences a simulated failover.
-        hot("Clients", ["ClusterModel", "SystemModel", "RedisCluster", "Randomness"]),
+        hot("Clients", ["ClusterModel", "Randomness", "RedisCluster"]),
         // The verdict and the durations of each fault, from runs that are simulated once and on demand.
-        busy(
-            "Assessment",
-            [
-                "Experiments", "ClusterModel", "Survival", "SystemModel", "Statistics", "DiscreteEvent", "RedisCluster",
-                "Kubernetes", "Capacity", "Quantities", "Parallelism",
-            ]),
+        busy("Assessment", ["Capacity", "ClusterModel", "DiscreteEvent", "Kubernetes", "Parallelism", "Quantities", "RedisCluster", "Statistics", "Survival", "SystemModel"]),
         // Years of failures and maintenance, one after another on the same cluster.
         hot(
             "Availability",
@@ -217,7 +206,7 @@ let package = Package(
             ]),
         // The planner: the fixes, and the search for the cheapest that meet a goal.
         seldom(
-            "Advice",
+            "Planning",
             [
                 "Assessment", "Availability", "ClusterModel", "DiscreteEvent", "Indirection", "Kubernetes",
                 "Parallelism", "Quantities", "Randomness", "RedisCluster", "Runbook", "Statistics", "Studies",
@@ -226,7 +215,7 @@ let package = Package(
         // The search for a new cluster that meets a goal, and its files.
         seldom(
             "Design",
-            ["Advice", "Capacity", "ModelFile", "Rollouts", "Survival", "SystemModel", "RedisCluster", "Wording"]),
+            ["Planning", "Capacity", "ModelFile", "Rollouts", "Survival", "SystemModel", "RedisCluster", "Wording"]),
         // Bytes in, values out: RESP2 and RESP3. No I/O.
         busy("RESP"),
         // One connection to one server: sockets by Dispatch, TLS, AUTH, timeouts.
@@ -281,29 +270,28 @@ let package = Package(
         seldom(
             "PatchFolders",
             [
-                "Advice", "HelmCharts", "Indirection", "Kubernetes", "ModelFile", "Patching", "RedisCluster",
+                "Planning", "HelmCharts", "Indirection", "Kubernetes", "ModelFile", "Patching", "RedisCluster",
                 "Rollouts", "Runbook", "SavedText", "Survival", "SystemModel", "Wording",
             ]),
-        // The answer of each command: a function from a cluster to a typed result, and its JSON.
-        seldom(
-            "Answers",
-            [
-                "HelmCharts", "PatchFolders", "Studies",
-                "Indirection", "Advice", "Assessment", "Availability", "Capacity", "Clients", "ClusterModel", "Dataset",
-                "Design", "DiscreteEvent", "Experiments", "Findings", "JSON", "Kubernetes", "ModelFile", "Patching",
-                "Scenarios", "Quantities", "Randomness", "Recording", "RedisCluster", "Replay",
-                "Runbook", "SavedText", "Statistics", "Survival", "SystemModel", "Wording", "YAML", "Parallelism",
-                "Rollouts", "RolloutSimulation",
-            ]),
+        // The typed results of all commands, and their JSON. Swift makes memberwise initialisers internal, so the files
+        // that build results import it with `@testable`. That saves writing out some 200 initialisers.
+        .target(
+            name: "Results", dependencies: ["JSON", "Quantities", "Wording"], path: path("Results"),
+            swiftSettings: settings + unoptimised + [.unsafeFlags(["-enable-testing"])]),
+        // A user's request: the cluster, the effort, the gate and the goal.
+        seldom("Requests", ["Assessment", "Capacity", "Dataset", "Findings", "HelmCharts", "Indirection", "ModelFile", "Planning", "Results", "SavedText", "Scenarios", "Studies", "Survival", "SystemModel", "Wording"]),
+        // Follows a run or a recording, and keeps the changes that a page draws.
+        seldom("SceneCapture", ["ClusterModel", "Kubernetes", "Recording", "RedisCluster", "Replay", "Results", "SystemModel"]),
+        // Writes a design as manifests or values, and reads it back.
+        seldom("DesignFolders", ["Capacity", "Dataset", "Design", "HelmCharts", "Kubernetes", "ModelFile", "PatchFolders", "Patching", "Planning", "RedisCluster", "Requests", "Rollouts", "Runbook", "SavedText", "Survival", "SystemModel", "Wording"]),
+        // Simulates the rollout of a user's change, and writes the plan that makes it safely.
+        seldom("SafeChanges", ["Assessment", "Capacity", "ClusterModel", "Dataset", "HelmCharts", "Indirection", "Kubernetes", "ModelFile", "PatchFolders", "Patching", "Planning", "RedisCluster", "Requests", "Results", "RolloutSimulation", "Rollouts", "SavedText", "Survival", "SystemModel", "Wording"]),
+        // The answer of each command: a function from a request to a result.
+        seldom("Answers", ["Assessment", "Availability", "Capacity", "Clients", "ClusterModel", "Dataset", "Design", "DesignFolders", "DiscreteEvent", "Experiments", "Findings", "HelmCharts", "Indirection", "JSON", "Kubernetes", "ModelFile", "Parallelism", "PatchFolders", "Patching", "Planning", "Quantities", "Randomness", "Recording", "RedisCluster", "Replay", "Requests", "Results", "RolloutSimulation", "Rollouts", "Runbook", "SafeChanges", "SavedText", "Scenarios", "SceneCapture", "Statistics", "Studies", "Survival", "SystemModel", "Wording"]),
         // Renders results as pages, terminal text and data. It imports no simulation module.
-        seldom("Reports", ["Answers", "SystemModel", "CCrypto", "Quantities", "Wording", "JSON"]),
+        seldom("Reports", ["CCrypto", "JSON", "Quantities", "Results", "SystemModel", "Wording"]),
         // Monitors a cluster: its incidents, forecasts, metrics and status page.
-        seldom(
-            "Watch",
-            [
-                "Answers", "FlightRecorder", "JSON", "Kubernetes", "LiveCluster", "ModelFile", "Recording",
-                "RedisClient", "RedisCluster", "Reports", "SavedText", "StatusServer", "SystemModel", "Wording", "YAML",
-            ]),
+        seldom("Watch", ["Answers", "FlightRecorder", "JSON", "Kubernetes", "LiveCluster", "ModelFile", "Recording", "RedisClient", "RedisCluster", "Reports", "Results", "SavedText", "StatusServer", "SystemModel", "Wording", "YAML"]),
         // Runs a plan's rollout on a real cluster. It has every call that changes a user's cluster, and only the
         // command `apply` imports it.
         seldom(
@@ -315,17 +303,7 @@ let package = Package(
         // Name resolution for builds that link glibc statically.
         c("CNameLookup"),
         // The command line: options, subcommands and exit statuses.
-        seldom(
-            "Commands",
-            [
-                "HelmCharts", "PatchFolders",
-                "Advice", "Answers", "Apply", "Assessment", "Clients", "Dataset", "Experiments", "FlightRecorder",
-                "JSON",
-                "Kubernetes", "Lab", "LiveCapacity", "LiveCluster", "LiveModel", "ModelFile", "Quantities", "Recording",
-                "RedisClient", "RedisCluster", "Replay", "Reports", "Runbook", "SavedText", "Scenarios", "Statistics",
-                "StatusServer", "SystemModel", "Watch", "Wording",
-                .product(name: "ArgumentParser", package: "swift-argument-parser"),
-            ]),
+        seldom("Commands", ["Answers", "Apply", "Assessment", "Clients", "Dataset", "Experiments", "FlightRecorder", "HelmCharts", "JSON", "Kubernetes", "Lab", "LiveCapacity", "LiveCluster", "LiveModel", "ModelFile", "PatchFolders", "Planning", "Quantities", "Recording", "RedisClient", "RedisCluster", "Replay", "Reports", "Requests", "Results", "Runbook", "SafeChanges", "SavedText", "Scenarios", "SceneCapture", "Statistics", "StatusServer", "Survival", "SystemModel", "Watch", "Wording", .product(name: "ArgumentParser", package: "swift-argument-parser")]),
         .executableTarget(
             name: "rehearse", dependencies: ["Commands", "CNameLookup"], path: path("rehearse"),
             swiftSettings: settings + unoptimised),
@@ -343,122 +321,44 @@ let package = Package(
             name: "measure-capacity", dependencies: ["CapacityChecks", "Capacity"], path: path("measure-capacity"),
             swiftSettings: settings),
         tests("ParallelismTests", ["Parallelism"]),
-        tests("DiscreteEventTests", ["DiscreteEvent", "Randomness", "Statistics"]),
-        tests("StatisticsTests", ["Statistics", "Randomness"]),
-        tests(
-            "RedisClusterTests", ["RedisCluster", "Randomness"], resources: [.copy("Fixtures"), .copy("Transcripts")]),
-        tests("KubernetesTests", ["Kubernetes", "Randomness"], resources: [.copy("Cases")]),
-        tests("SavedTextTests", ["SavedText", "YAML"]),
-        tests("ContainerScriptsTests", ["ContainerScripts", "Kubernetes"]),
+        tests("DiscreteEventTests", ["DiscreteEvent", "Statistics"]),
+        tests("StatisticsTests", ["Statistics"]),
+        tests("RedisClusterTests", ["RedisCluster"], resources: [.copy("Fixtures"), .copy("Transcripts")]),
+        tests("KubernetesTests", ["Kubernetes"], resources: [.copy("Cases")]),
+        tests("SavedTextTests", ["SavedText"]),
+        tests("ContainerScriptsTests", ["ContainerScripts"]),
         // Models that tests may break.
         .target(
             name: "ScratchModels", dependencies: ["ModelFile", "Scenarios", "SavedText"], path: "Tests/ScratchModels",
             swiftSettings: settings),
-        tests(
-            "ModelFileTests",
-            [
-                "Runbook", "ModelFile", "Patching", "Scenarios", "ContainerScripts", "SavedText", "Findings",
-                "ScratchModels", "SystemModel", "Quantities", "RedisCluster", "Kubernetes", "DiscreteEvent",
-                "Randomness", "Survival",
-            ]),
-        tests("FindingsTests", ["Findings", "ModelFile", "SavedText", "ScratchModels", "SystemModel"]),
-        tests(
-            "ClusterModelTests",
-            [
-                "ClusterModel", "ModelFile", "DiscreteEvent", "Kubernetes", "Scenarios", "SystemModel", "Quantities",
-                "Experiments", "Statistics", "RedisCluster", "Randomness",
-            ],
+        tests("ModelFileTests", ["Findings", "Patching", "ScratchModels"]),
+        tests("FindingsTests", ["Findings", "ScratchModels"]),
+        tests("ClusterModelTests", ["Experiments", "Scenarios"],
             resources: [.copy("Truth")]),
         tests("RESPTests", ["RESP"]),
-        tests("RedisClientTests", ["RedisClient", "RESP"]),
-        tests("RecordingTests", ["Recording", "RedisCluster"]),
-        tests("FlightRecorderTests", ["FlightRecorder", "Recording", "RedisCluster"]),
+        tests("RedisClientTests", ["RedisClient"]),
+        tests("RecordingTests", ["Recording"]),
+        tests("FlightRecorderTests", ["FlightRecorder"]),
         tests("StatusServerTests", ["StatusServer"]),
-        tests("LiveClusterTests", ["LiveCluster", "Recording", "RedisClient", "RESP", "RedisCluster"]),
-        tests(
-            "LiveModelTests",
-            [
-                "LiveModel", "LiveCapacity", "ModelFile", "Patching", "RedisCluster", "RedisClient", "RESP",
-                "SystemModel", "DiscreteEvent", "ScratchModels", "SavedText",
-            ]),
-        tests("RequestTapTests", ["RequestTap", "RedisClient", "RESP"]),
-        tests(
-            "LabTests",
-            [
-                "Lab", "Recording", "ModelFile", "Scenarios", "SystemModel", "Quantities", "DiscreteEvent",
-                "RedisCluster", "Randomness",
-            ]),
-        tests(
-            "ReplayTests",
-            [
-                "Replay", "Recording", "Experiments", "ModelFile", "Scenarios", "SystemModel", "Quantities",
-                "ClusterModel", "Statistics", "RedisCluster",
-            ]),
-        tests(
-            "AdviceTests",
-            [
-                "Studies",
-                "Advice", "Answers", "ScratchModels", "Runbook", "Assessment", "Survival", "Clients", "Experiments",
-                "ClusterModel", "SystemModel", "ModelFile", "Scenarios", "Kubernetes", "Statistics", "DiscreteEvent",
-                "RedisCluster", "Randomness",
-            ]),
-        tests(
-            "AvailabilityTests",
-            [
-                "PatchFolders",
-                "Availability", "Advice", "Answers", "Assessment", "Rollouts", "Survival", "ModelFile", "Patching",
-                "SavedText",
-                "ScratchModels", "Findings", "SystemModel", "Kubernetes", "ClusterModel", "Statistics", "DiscreteEvent",
-                "Randomness",
-            ]),
-        tests(
-            "ExperimentTests",
-            [
-                "Experiments", "ModelFile", "Scenarios", "SystemModel", "Quantities", "ClusterModel", "Statistics",
-                "DiscreteEvent", "Randomness",
-            ]),
-        tests(
-            "CapacityTests",
-            [
-                "Capacity", "LiveCapacity", "CapacityChecks", "Dataset", "ModelFile", "SavedText", "ScratchModels",
-                "SystemModel", "Kubernetes",
-                "DiscreteEvent", "RedisCluster", "RedisClient", "RESP", "Statistics", "Randomness",
-            ]),
-        tests(
-            "SurvivalTests",
-            [
-                "Studies",
-                "Survival", "Assessment", "Advice", "Findings", "Answers", "ModelFile", "Scenarios", "SavedText",
-                "ClusterModel", "ScratchModels", "SystemModel", "Statistics", "Randomness",
-            ]),
-        tests(
-            "LoadedClusterTests",
-            [
-                "Advice", "Assessment", "Availability", "Capacity", "ClusterModel", "Answers", "Dataset", "ModelFile",
-                "Randomness", "SavedText", "ScratchModels", "Statistics", "Survival", "SystemModel",
-            ]),
-        tests(
-            "PlannerTests",
-            [
-                "Advice", "Assessment", "Survival", "Answers", "Randomness", "Rollouts", "RolloutSimulation",
-                "ClusterModel", "SystemModel", "Kubernetes", "RedisCluster", "ModelFile", "Dataset",
-            ]),
-        tests(
-            "ApplyTests",
-            ["Apply", "Rollouts", "Patching", "ModelFile", "SavedText", "SystemModel", "RedisCluster"]),
-        tests(
-            "AccountingTests",
-            [
-                "Advice", "Assessment", "Experiments", "Findings", "ModelFile", "Randomness",
-                "RedisCluster", "Parallelism", "Answers", "SavedText", "ScratchModels", "Survival", "SystemModel",
-            ], resources: [.copy("trial.sh")]),
-        tests("SchemaTests", ["Answers", "Quantities", "JSON"], resources: [.copy("validate.py")]),
-        tests("IncidentTests", ["Experiments", "ModelFile", "Scenarios", "SystemModel", "Quantities", "Statistics"]),
-        tests("ReportTests", ["Reports", "Answers", "JSON"], resources: [.copy("OldResults")]),
-        tests("DesignTests", ["Design", "Capacity", "ModelFile", "SystemModel", "Survival", "RedisCluster"]),
-        tests(
-            "CommandTests",
-            ["Commands", "Reports", "Answers", "JSON", "Wording", "Rollouts", "SystemModel", "Randomness"],
+        tests("LiveClusterTests", ["LiveCluster"]),
+        tests("LiveModelTests", ["LiveModel", "Patching", "ScratchModels"]),
+        tests("RequestTapTests", ["RequestTap"]),
+        tests("LabTests", ["Lab", "Scenarios"]),
+        tests("ReplayTests", ["Replay", "Scenarios"]),
+        tests("AdviceTests", ["Answers", "ScratchModels"]),
+        tests("AvailabilityTests", ["Answers", "ScratchModels"]),
+        tests("ExperimentTests", ["Experiments", "Scenarios"]),
+        tests("CapacityTests", ["CapacityChecks", "LiveCapacity", "ScratchModels"]),
+        tests("SurvivalTests", ["Answers", "ScratchModels"]),
+        tests("LoadedClusterTests", ["Answers", "ScratchModels"]),
+        tests("PlannerTests", ["Answers"]),
+        tests("ApplyTests", ["Apply"]),
+        tests("AccountingTests", ["Answers", "ScratchModels"], resources: [.copy("trial.sh")]),
+        tests("SchemaTests", ["Results"], resources: [.copy("validate.py")]),
+        tests("IncidentTests", ["Experiments", "Scenarios"]),
+        tests("ReportTests", ["Reports"], resources: [.copy("OldResults")]),
+        tests("DesignTests", ["Design"]),
+        tests("CommandTests", ["Commands"],
             resources: [.copy("Answers")]),
     ]
 )

@@ -5,7 +5,7 @@ import Survival
 import SystemModel
 import Testing
 
-@testable import Advice
+@testable import Planning
 @testable import Runbook
 
 @Suite("Logins, TLS, probes and NetworkPolicies decide whether a cluster works")

@@ -7,7 +7,7 @@ import Survival
 import SystemModel
 import Testing
 
-@testable import Advice
+@testable import Planning
 
 /// Debian's redis-server, and those in REHEARSE_SERVERS.
 private let servers =

@@ -9,7 +9,7 @@ import Survival
 import SystemModel
 import Testing
 
-@testable import Advice
+@testable import Planning
 @testable import Studies
 
 /// The rules and the simulation give the same verdict for a fault on randomly generated clusters.

@@ -8,7 +8,7 @@ import Synchronization
 import SystemModel
 import Testing
 
-@testable import Advice
+@testable import Planning
 @testable import Studies
 
 @Suite("One assessment for all commands")

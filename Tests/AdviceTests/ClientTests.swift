@@ -5,7 +5,7 @@ import Statistics
 import SystemModel
 import Testing
 
-@testable import Advice
+@testable import Planning
 @testable import Clients
 @testable import Studies
 

@@ -6,7 +6,7 @@ import Statistics
 import SystemModel
 import Experiments
 import Testing
-@testable import Advice
+@testable import Planning
 @testable import Studies
 
 @Suite struct CurveTests {

@@ -1,6 +1,8 @@
 import Testing
 
 @testable import Answers
+@testable import Results
+@testable import Requests
 
 @Suite("The table of events agrees with the gate")
 struct GateAgreementTests {

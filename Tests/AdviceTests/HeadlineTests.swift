@@ -10,8 +10,9 @@ import ModelFile
 import Statistics
 import SystemModel
 import Testing
-@testable import Advice
+@testable import Planning
 @testable import Studies
+@testable import Results
 
 /// The headline of a result: how long an operation takes, the problems that remain at its end, and the best fix.
 @Suite struct HeadlineTests {

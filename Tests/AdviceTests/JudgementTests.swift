@@ -7,7 +7,7 @@ import Survival
 import SystemModel
 import Testing
 
-@testable import Advice
+@testable import Planning
 @testable import Studies
 
 @Suite("A proposal's measures and commands match the simulated change")

@@ -4,7 +4,7 @@ import ModelFile
 import Statistics
 import SystemModel
 import Testing
-@testable import Advice
+@testable import Planning
 @testable import Studies
 
 @Suite struct LossTests {

@@ -8,10 +8,12 @@ import SystemModel
 import Testing
 import Experiments
 import Survival
-@testable import Advice
+@testable import Planning
 @testable import Answers
 @testable import Studies
 @testable import Runbook
+@testable import Results
+@testable import Requests
 
 @Suite struct MaintenanceTests {
     private static let reference = Result {

@@ -4,9 +4,11 @@ import Survival
 import SystemModel
 import Testing
 
-@testable import Advice
+@testable import Planning
 @testable import Answers
 @testable import Studies
+@testable import Results
+@testable import Requests
 
 extension SystemModel {
     /// Every fix that applies to this model.

@@ -4,7 +4,7 @@ import Statistics
 import SystemModel
 import Testing
 
-@testable import Advice
+@testable import Planning
 @testable import Studies
 
 @Suite("More CPU is proposed if it shortens the servers' recovery")

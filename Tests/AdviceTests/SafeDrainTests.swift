@@ -6,7 +6,7 @@ import Survival
 import SystemModel
 import Testing
 
-@testable import Advice
+@testable import Planning
 @testable import Studies
 
 /// In the reference, node1 holds a master and its only replica.

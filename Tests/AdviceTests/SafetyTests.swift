@@ -4,7 +4,7 @@ import Randomness
 import Survival
 import SystemModel
 import Testing
-@testable import Advice
+@testable import Planning
 @testable import Studies
 
 @Suite struct SafetyTests {

@@ -5,7 +5,7 @@ import Statistics
 import SystemModel
 import Testing
 
-@testable import Advice
+@testable import Planning
 @testable import Studies
 
 @Suite("Shards without a master, across runs")

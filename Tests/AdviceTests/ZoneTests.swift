@@ -6,7 +6,7 @@ import Statistics
 import SystemModel
 import Testing
 
-@testable import Advice
+@testable import Planning
 @testable import Studies
 
 @Suite("Zone losses and their fixes")

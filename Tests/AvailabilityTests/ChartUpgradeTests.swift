@@ -12,7 +12,7 @@ import SystemModel
 import Rollouts
 import Testing
 
-@testable import Advice
+@testable import Planning
 @testable import Answers
 
 @Suite("Fixes beside a chart's Jobs, and in its later upgrades")

@@ -10,7 +10,7 @@ import Survival
 import SystemModel
 import Testing
 
-@testable import Advice
+@testable import Planning
 @testable import Answers
 
 @Suite("Advice against drift")

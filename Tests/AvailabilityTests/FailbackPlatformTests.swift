@@ -1,4 +1,4 @@
-import Advice
+import Planning
 import Assessment
 import ClusterModel
 import Findings

@@ -1,4 +1,4 @@
-import Advice
+import Planning
 import ModelFile
 import Patching
 import ScratchModels

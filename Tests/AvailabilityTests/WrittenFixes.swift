@@ -7,7 +7,7 @@ import Survival
 import SystemModel
 import Testing
 
-@testable import Advice
+@testable import Planning
 @testable import Answers
 @testable import PatchFolders
 

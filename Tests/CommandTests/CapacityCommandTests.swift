@@ -2,6 +2,7 @@ import Foundation
 import Reports
 import Answers
 import Testing
+@testable import Results
 
 @Suite("rehearse capacity")
 struct CapacityCommandTests {

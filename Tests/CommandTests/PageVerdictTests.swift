@@ -3,6 +3,7 @@ import Foundation
 import Testing
 
 @testable import Reports
+@testable import Results
 
 @Suite("A page is never better than its result")
 struct PageVerdictTests {

@@ -3,6 +3,7 @@ import JSON
 import Reports
 
 @testable import Answers
+@testable import Results
 
 /// A result's JSON, and the other forms of it, made in this process.
 struct SavedResult {

@@ -1,6 +1,6 @@
 import ClusterModel
 import SavedText
-import Advice
+import Planning
 import Assessment
 import Availability
 import Capacity
@@ -13,6 +13,7 @@ import SystemModel
 import Testing
 
 @testable import Answers
+@testable import Requests
 
 struct WorkloadVerdictTests {
     /// Twice the keys and twice the writes buffer four times as much.

@@ -1,10 +1,12 @@
-import Advice
+import Planning
 import Assessment
 import Foundation
 import Survival
 import Testing
 
 @testable import Answers
+@testable import Results
+@testable import Requests
 
 @Suite("A plan weighs costs and benefits")
 struct JudgementOfPlansTests {

@@ -6,8 +6,10 @@ import Survival
 import SystemModel
 import Testing
 
-@testable import Advice
+@testable import Planning
 @testable import Answers
+@testable import Requests
+@testable import Studies
 
 /// Each event begins with the placement and the roles that the last one left, after the failback job has run.
 /// `PLAN_SEEDS=200` draws more clusters, and `PLAN_SEEDS=101-200` a part of them.

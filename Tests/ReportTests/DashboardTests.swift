@@ -1,5 +1,5 @@
 import Foundation
-import Answers
+import Results
 import Testing
 
 @testable import Reports

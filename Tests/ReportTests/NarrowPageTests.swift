@@ -1,4 +1,4 @@
-import Answers
+import Results
 import Testing
 
 @testable import Reports

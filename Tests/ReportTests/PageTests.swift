@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-@testable import Answers
+@testable import Results
 @testable import Reports
 
 @Suite("Reports of results")

@@ -1,6 +1,6 @@
 import Testing
 
-@testable import Answers
+@testable import Results
 @testable import Reports
 
 @Suite("Pictures of a placement")

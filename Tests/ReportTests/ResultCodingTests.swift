@@ -1,6 +1,6 @@
 import Foundation
 import JSON
-import Answers
+import Results
 import Testing
 
 @testable import Reports

@@ -1,7 +1,7 @@
 import JSON
 import Testing
 
-@testable import Answers
+@testable import Results
 @testable import Reports
 
 /// Two shards on two workers. The fault hits the master of the first.

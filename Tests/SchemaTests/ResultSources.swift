@@ -2,7 +2,7 @@ import Foundation
 
 enum Checkout {
     static let root = URL(filePath: #filePath).resolvingSymlinksInPath().appending(path: "../../..").standardized
-    static let resultSources = root.appending(path: "Sources/Output/Answers")
+    static let resultSources = root.appending(path: "Sources/Output/Results")
     static let schemas = root.appending(path: "docs/schemas")
 
     static func files(in folder: URL, ending suffix: String) throws -> [URL] {

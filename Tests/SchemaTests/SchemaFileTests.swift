@@ -1,5 +1,5 @@
 import Foundation
-import Answers
+import Results
 import Testing
 
 /// `make answers` regenerates the files, and git shows what has changed.

@@ -1,4 +1,4 @@
-import Answers
+import Results
 
 /// A decoder that answers every request with a placeholder, and records the requests as the structure of a type.
 final class TypeProbe: Decoder, SingleValueDecodingContainer, UnkeyedDecodingContainer {

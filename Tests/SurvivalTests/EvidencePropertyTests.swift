@@ -1,4 +1,4 @@
-import Advice
+import Planning
 import Assessment
 import Findings
 import ModelFile
@@ -12,6 +12,7 @@ import Testing
 
 @testable import Answers
 @testable import Studies
+@testable import Results
 
 /// Draws a true cluster, prints its files, drops some of them, and reads the rest with the real readers.
 @Suite("With less evidence, a cluster that truly fails never passes")

@@ -1,4 +1,4 @@
-package import Advice
+package import Planning
 import ModelFile
 package import Rollouts
 package import SystemModel

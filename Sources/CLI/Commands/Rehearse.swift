@@ -9,6 +9,8 @@ import LiveCapacity
 import LiveCluster
 import PatchFolders
 import RedisClient
+import Requests
+import Results
 import SavedText
 import Wording
 

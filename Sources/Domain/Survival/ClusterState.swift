@@ -166,3 +166,8 @@ extension RoleKnowledge {
         }
     }
 }
+
+extension ClusterState {
+    /// Whether some server's configuration could not be read.
+    package var hasUnknownConfiguration: Bool { servers.contains { $0.conf.origin == .unknown } }
+}

@@ -2,6 +2,7 @@ import FlightRecorder
 import Foundation
 import JSON
 import Answers
+import Results
 
 /// The folder in which `watch` keeps its latest overview.
 struct ForecastFolder {

@@ -3,6 +3,7 @@ import FlightRecorder
 import Foundation
 import LiveCluster
 import RedisClient
+import Results
 import StatusServer
 import Synchronization
 

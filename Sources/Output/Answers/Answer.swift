@@ -1,3 +1,5 @@
+@testable package import Results
+
 /// The result of a command, with the fixes that `--patch` writes.
 package struct Answer<Result: CommandResult> {
     package var result: Result
@@ -7,10 +9,7 @@ package struct Answer<Result: CommandResult> {
     package var isComplete = true
 }
 
-extension ResultHeader {
-    /// The version of Rehearse.
-    package static let currentVersion = "0.1.0"
-}
+
 
 extension OverviewResult.Gate {
     init(_ conditions: [OverviewResult.Condition]) {

@@ -1,4 +1,4 @@
-package import Advice
+package import Planning
 import Indirection
 package import Kubernetes
 package import ModelFile

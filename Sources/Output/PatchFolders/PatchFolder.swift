@@ -60,3 +60,21 @@ package struct OutputError: Error, CustomStringConvertible {
 
     package init(description: String) { self.description = description }
 }
+
+extension PatchFolder {
+    /// Writes files to a private temporary folder, which is removed once `body` has read them.
+    package static func withTemporary<Value>(_ files: [File], _ body: (String) throws -> Value) throws -> Value {
+        let parent = FileManager.default.temporaryDirectory.appending(path: "rehearse-\(UUID().uuidString)")
+        do {
+            try FileManager.default.createDirectory(
+                at: parent, withIntermediateDirectories: false, attributes: [.posixPermissions: 0o700])
+        } catch {
+            throw OutputError(
+                description: "\(parent.path): can't create a temporary folder: set TMPDIR to a writable folder")
+        }
+        defer { try? FileManager.default.removeItem(at: parent) }
+        let folder = parent.appending(path: "design").path
+        try PatchFolder(path: folder).write(files)
+        return try body(folder)
+    }
+}

@@ -1,4 +1,4 @@
-package import Advice
+package import Planning
 import Foundation
 package import HelmCharts
 import Indirection

@@ -1,4 +1,4 @@
-import Advice
+import Planning
 import Kubernetes
 import ModelFile
 package import Rollouts

@@ -1,5 +1,7 @@
 import Answers
 import ArgumentParser
+import Requests
+import Results
 
 /// Finds the single failures that are fatal, and recommends fixes.
 struct AdviseCommand: ParsableCommand {

@@ -2,6 +2,8 @@ import Answers
 import ArgumentParser
 import Assessment
 import Reports
+import Requests
+import Results
 import SavedText
 
 /// Simulates years of failures and maintenance on one cluster.

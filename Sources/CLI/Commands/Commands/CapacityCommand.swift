@@ -5,6 +5,8 @@ import Foundation
 import LiveCapacity
 import RedisClient
 import Reports
+import Requests
+import Results
 import SystemModel
 
 /// Reports whether a cluster is large enough, and which sizes it needs.

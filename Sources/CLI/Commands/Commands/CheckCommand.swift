@@ -3,6 +3,8 @@ import Answers
 import ArgumentParser
 import ModelFile
 import Reports
+import Requests
+import Results
 import Runbook
 import SavedText
 import SystemModel

@@ -1,6 +1,7 @@
 import Answers
 import ArgumentParser
 import Clients
+import Results
 import SavedText
 
 /// Forecasts when the application recovers from a fault.

@@ -1,3 +1,5 @@
+import Requests
+import SceneCapture
 import SystemModel
 import Wording
 import Answers

@@ -2,6 +2,9 @@ import Answers
 import ArgumentParser
 import Assessment
 import Reports
+import Requests
+import Results
+import SafeChanges
 
 /// Compares two versions of a cluster.
 struct DiffCommand: ParsableCommand {

@@ -1,3 +1,4 @@
+import Requests
 import SystemModel
 import ModelFile
 import SavedText

@@ -1,5 +1,6 @@
 import Answers
 import ArgumentParser
+import Results
 
 /// Forecasts the loss of acknowledged writes.
 struct LossesCommand: ParsableCommand {

@@ -1,5 +1,6 @@
 import Answers
 import ArgumentParser
+import Results
 
 /// Forecasts rolling restarts and drains.
 struct MaintenanceCommand: ParsableCommand {

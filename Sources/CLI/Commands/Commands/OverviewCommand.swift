@@ -2,6 +2,8 @@ import Answers
 import ArgumentParser
 import Clients
 import Reports
+import Requests
+import Results
 import SavedText
 
 /// The overview of a cluster on one screen, which `rehearse CLUSTER` runs.

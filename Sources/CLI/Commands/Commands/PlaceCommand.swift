@@ -1,6 +1,8 @@
 import Answers
 import ArgumentParser
 import Kubernetes
+import Requests
+import Results
 import SavedText
 
 /// Shows where the scheduler puts pods.

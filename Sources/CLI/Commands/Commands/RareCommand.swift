@@ -1,3 +1,5 @@
+import Requests
+import Results
 import Scenarios
 import ArgumentParser
 import Experiments

@@ -2,6 +2,7 @@ import Answers
 import ArgumentParser
 import Recording
 import Replay
+import SceneCapture
 import Wording
 
 /// Compares recordings with the simulation.

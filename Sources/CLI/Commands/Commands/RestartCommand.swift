@@ -1,5 +1,7 @@
 import Answers
 import ArgumentParser
+import Requests
+import Results
 
 /// Simulates the race between a server's restart and the failover that replaces it.
 struct RestartCommand: ParsableCommand {

@@ -1,4 +1,6 @@
 import JSON
+import Requests
+import Results
 import SystemModel
 import Answers
 import ArgumentParser

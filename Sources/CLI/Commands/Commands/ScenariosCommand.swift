@@ -1,5 +1,6 @@
 import Answers
 import ArgumentParser
+import Results
 import SavedText
 
 /// Lists the scenarios of a model.

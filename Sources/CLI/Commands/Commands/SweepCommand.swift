@@ -1,3 +1,4 @@
+import Requests
 import Scenarios
 import Answers
 import ArgumentParser

@@ -1,3 +1,5 @@
+import Requests
+import Results
 import SystemModel
 import Answers
 import ArgumentParser

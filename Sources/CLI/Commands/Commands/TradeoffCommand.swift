@@ -1,5 +1,7 @@
 import Answers
 import ArgumentParser
+import Requests
+import Results
 
 /// Helps to choose a node timeout.
 struct TradeoffCommand: ParsableCommand {

@@ -1,5 +1,6 @@
 import Answers
 import ArgumentParser
+import Requests
 import SavedText
 
 /// A duration on the command line: a number with its unit, as in models.

@@ -1,5 +1,7 @@
 import Answers
 import ArgumentParser
+import Requests
+import Results
 
 /// The options of the commands that can be a gate.
 struct GateOptions: ParsableArguments {

@@ -2,6 +2,7 @@ import Answers
 import ArgumentParser
 import Foundation
 import HelmCharts
+import Requests
 import SavedText
 
 /// The options of every command that reads a model.

@@ -2,6 +2,7 @@ import JSON
 import Answers
 import ArgumentParser
 import Reports
+import Results
 
 /// How results are written.
 enum OutputFormat: String, ExpressibleByArgument, CaseIterable {

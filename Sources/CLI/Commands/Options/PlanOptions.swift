@@ -1,6 +1,7 @@
-import Advice
+import Planning
 import Answers
 import ArgumentParser
+import Requests
 import SavedText
 import Survival
 

@@ -1,6 +1,7 @@
 import Answers
 import ArgumentParser
 import Foundation
+import Requests
 import SavedText
 
 /// Finds the recordings and the model in the arguments of `replay`.

@@ -1,6 +1,7 @@
 import Answers
 import ArgumentParser
 import Assessment
+import Requests
 import Wording
 
 /// `--quiet`. Every command that reads a cluster takes it, so that a script can always pass it.

@@ -2,6 +2,7 @@ import Answers
 import ArgumentParser
 import Foundation
 import Reports
+import Requests
 
 /// The options of every command that answers one question with many simulations.
 struct StudyArguments<Formats: OutputFormats>: ParsableArguments {

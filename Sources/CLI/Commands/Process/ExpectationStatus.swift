@@ -1,3 +1,4 @@
+import Results
 import Wording
 import Answers
 import ArgumentParser

@@ -1,4 +1,5 @@
 import Answers
+import Requests
 import Wording
 
 /// A progress line on a terminal's standard error, shown if the work takes longer than 1 s.

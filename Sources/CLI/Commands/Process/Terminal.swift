@@ -1,4 +1,5 @@
 import Answers
+import Requests
 import SavedText
 import Synchronization
 import Wording

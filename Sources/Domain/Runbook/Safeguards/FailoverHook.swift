@@ -1,4 +1,3 @@
-import Assessment
 import Kubernetes
 import RedisCluster
 package import SystemModel

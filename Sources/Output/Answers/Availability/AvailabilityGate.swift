@@ -1,5 +1,7 @@
 import Capacity
 import Availability
+import Requests
+@testable import Results
 import Statistics
 import Survival
 import SystemModel
@@ -7,7 +9,7 @@ import Wording
 
 /// The gate condition for a target such as `availability:99.95%`.
 struct AvailabilityGate {
-    static let id = "availability"
+    
 
     let state: ClusterState
     /// Nil if the cluster has no meaningful year.
@@ -22,7 +24,7 @@ struct AvailabilityGate {
 
     func condition(_ target: Double) -> OverviewResult.Condition {
         var condition = OverviewResult.Condition(
-            id: Self.id, cluster: cluster, verdict: .failed, found: Self.obstacle(state),
+            id: AvailabilityTarget.id, cluster: cluster, verdict: .failed, found: Self.obstacle(state),
             allowed: "at least \(YearFormat.target(target))")
         guard let study else { return condition }
         let range = study.availabilityRange

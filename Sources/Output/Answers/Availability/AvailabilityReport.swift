@@ -1,7 +1,9 @@
-import Advice
+import Planning
 import Assessment
 import Availability
 import ModelFile
+import Requests
+@testable import Results
 import Statistics
 import Survival
 import SystemModel

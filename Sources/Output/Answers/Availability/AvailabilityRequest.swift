@@ -1,6 +1,8 @@
+package import Requests
+@testable package import Results
 import SystemModel
 import ModelFile
-import Advice
+import Planning
 import Assessment
 import Availability
 import Survival
@@ -37,7 +39,7 @@ package struct AvailabilityRequest: Sendable {
         guard Assessment(state, options.effort()).hasYear else {
             throw NoYear(
                 condition: .init(
-                    id: AvailabilityGate.id, cluster: state.model.name, verdict: .failed,
+                    id: AvailabilityTarget.id, cluster: state.model.name, verdict: .failed,
                     found: AvailabilityGate.obstacle(state), allowed: "-"))
         }
         let options = options.withDefaultRuns(to: loaded.model)

@@ -1,5 +1,6 @@
 import Availability
 import DiscreteEvent
+@testable import Results
 import Statistics
 import Survival
 import SystemModel

@@ -1,6 +1,7 @@
 import Availability
 import Foundation
 import ModelFile
+@testable import Results
 package import SavedText
 import SystemModel
 import Wording

@@ -1,6 +1,7 @@
 import Assessment
 import Capacity
 import ClusterModel
+@testable import Results
 import Survival
 import SystemModel
 import Wording

@@ -1,4 +1,5 @@
 import Capacity
+@testable import Results
 import SystemModel
 import Wording
 

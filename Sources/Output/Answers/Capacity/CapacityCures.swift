@@ -2,6 +2,7 @@ import Assessment
 import Capacity
 import DiscreteEvent
 import RedisCluster
+@testable import Results
 import RolloutSimulation
 import Rollouts
 import Survival

@@ -1,5 +1,6 @@
 import Dataset
 import Capacity
+@testable import Results
 import SystemModel
 import Wording
 

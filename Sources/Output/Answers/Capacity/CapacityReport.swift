@@ -1,8 +1,9 @@
 import Dataset
+@testable import Results
 import Studies
 import Wording
 import Assessment
-import Advice
+import Planning
 import Capacity
 import ModelFile
 import Statistics

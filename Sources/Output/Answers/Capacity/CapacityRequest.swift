@@ -1,10 +1,13 @@
-import Advice
+import Planning
 import Assessment
 import Capacity
 import Dataset
 import Findings
 import ModelFile
+package import Requests
+@testable package import Results
 import SavedText
+import Studies
 import Survival
 package import SystemModel
 

@@ -1,4 +1,5 @@
 import Capacity
+@testable import Results
 import Statistics
 import SystemModel
 

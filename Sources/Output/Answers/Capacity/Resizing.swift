@@ -1,5 +1,6 @@
-import Advice
+import Planning
 import Capacity
+@testable import Results
 import Runbook
 import SystemModel
 import Wording

@@ -1,5 +1,6 @@
 import Capacity
 import RedisCluster
+@testable import Results
 import SystemModel
 import Wording
 

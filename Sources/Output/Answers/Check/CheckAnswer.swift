@@ -1,3 +1,5 @@
+package import Requests
+@testable package import Results
 import Scenarios
 package import JSON
 import SystemModel

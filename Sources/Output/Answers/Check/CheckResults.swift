@@ -1,4 +1,5 @@
 import ModelFile
+@testable import Results
 import SavedText
 
 extension CheckResult {

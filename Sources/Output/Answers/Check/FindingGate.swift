@@ -1,4 +1,5 @@
 import ModelFile
+@testable import Results
 import Survival
 import SystemModel
 
@@ -42,7 +43,4 @@ package enum FindingGate: String, CaseIterable, Sendable {
     }
 }
 
-extension ClusterState {
-    /// Whether some server's configuration could not be read.
-    var hasUnknownConfiguration: Bool { servers.contains { $0.conf.origin == .unknown } }
-}
+

@@ -1,5 +1,6 @@
 import JSON
 import ModelFile
+@testable import Results
 import SavedText
 import Wording
 

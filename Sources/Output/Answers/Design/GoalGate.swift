@@ -1,6 +1,8 @@
 import Assessment
 import Availability
 import Design
+import Requests
+@testable import Results
 import Statistics
 import Survival
 import SystemModel
@@ -95,7 +97,7 @@ struct GoalGate {
         var cause = Shortfall.Cause.other
         if missed.harm == Harm.tooSlow.rawValue || needs == [MissingEvidence.moreRuns.rawValue] {
             cause = .slowEvent
-        } else if missed.id == AvailabilityGate.id, needs.allSatisfy(["rates", "moreYears"].contains) {
+        } else if missed.id == AvailabilityTarget.id, needs.allSatisfy(["rates", "moreYears"].contains) {
             cause = .slowYear
         }
         let limit = cause == .slowEvent ? "; the limit is \(missed.allowed)" : ""

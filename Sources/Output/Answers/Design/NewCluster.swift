@@ -1,3 +1,4 @@
+import DesignFolders
 import HelmCharts
 import PatchFolders
 import Patching
@@ -5,6 +6,8 @@ import Assessment
 import Capacity
 import Design
 import ModelFile
+import Requests
+@testable import Results
 import Runbook
 import Survival
 import SystemModel
@@ -112,7 +115,7 @@ struct NewCluster {
         answer.files = best.written.files
         answer.instructions = [
             "\(folder): \(answer.files.map(\.path).joined(separator: ", "))",
-            "To check the goal in CI: \(ResultEnvelope.command("overview", check, []))",
+            "To check the goal in CI: \(CommandText.of("overview", check, []))",
             "To create the cluster: rehearse apply \(Phrase.shellQuoted(folder))",
         ]
     }

@@ -1,10 +1,13 @@
-import Advice
+import DesignFolders
+import Planning
 import Assessment
 import Dataset
 import Design
 import HelmCharts
 import ModelFile
 import PatchFolders
+import Requests
+@testable import Results
 import Survival
 import SystemModel
 import Wording

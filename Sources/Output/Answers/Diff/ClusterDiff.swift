@@ -3,6 +3,9 @@ import Availability
 import Capacity
 import Findings
 import ModelFile
+import Requests
+@testable import Results
+import SafeChanges
 import Survival
 import SystemModel
 

@@ -1,3 +1,5 @@
+import Requests
+@testable import Results
 import SavedText
 import Survival
 import Wording

@@ -5,7 +5,10 @@ package import HelmCharts
 import JSON
 import Kubernetes
 import ModelFile
+package import Requests
+@testable package import Results
 import Rollouts
+package import SafeChanges
 import SavedText
 import SystemModel
 
@@ -55,7 +58,7 @@ package struct DiffSurvey {
         let gone = comparison.gone.map { "\($0): only in the old files." }
         var result = DiffResult(
             format: DiffResult.format, version: ResultHeader.currentVersion, roles: comparison.roles,
-            command: ResultEnvelope.command(
+            command: CommandText.of(
                 "diff", sides + on.flatMap { ["--on", $0] } + options.input.demandOption + gate.arguments,
                 options.input.overrides)
                 + chart,

@@ -1,3 +1,4 @@
+@testable package import Results
 import Survival
 import Assessment
 import Wording

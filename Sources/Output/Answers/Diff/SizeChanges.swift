@@ -1,4 +1,5 @@
 import Capacity
+@testable import Results
 import Wording
 
 /// The limits and breaking points that differ between two versions of a cluster by more than 10 %.

@@ -1,5 +1,6 @@
 import Assessment
 import Availability
+@testable import Results
 import Statistics
 
 /// Compares the forecasts of a year.

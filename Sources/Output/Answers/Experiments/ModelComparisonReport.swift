@@ -2,6 +2,7 @@ import Patching
 import Experiments
 import ModelFile
 import Quantities
+@testable import Results
 import Statistics
 import SystemModel
 import Wording

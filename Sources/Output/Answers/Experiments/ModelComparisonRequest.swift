@@ -1,4 +1,6 @@
 import Patching
+package import Requests
+@testable package import Results
 import Scenarios
 import Wording
 package import Experiments

@@ -1,5 +1,7 @@
 package import Experiments
 package import ModelFile
+package import Requests
+@testable package import Results
 import Statistics
 package import SystemModel
 

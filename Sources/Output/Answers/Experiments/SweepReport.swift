@@ -1,3 +1,4 @@
+@testable package import Results
 import Scenarios
 import JSON
 import Experiments

@@ -1,5 +1,7 @@
+package import Requests
+@testable import Results
 package import Scenarios
-import Advice
+import Planning
 import Assessment
 package import Experiments
 import ModelFile

@@ -1,5 +1,6 @@
 import Experiments
 import Quantities
+@testable import Results
 import Statistics
 import SystemModel
 

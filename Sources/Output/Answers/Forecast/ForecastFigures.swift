@@ -1,6 +1,8 @@
 import Experiments
 import Kubernetes
 import Quantities
+import Requests
+@testable import Results
 import Statistics
 import SystemModel
 import Wording
@@ -65,7 +67,7 @@ extension ForecastReport {
         return [
             RunResult.RelatedQuestion(
                 question: "What if only the server process crashes and its container restarts?",
-                command: ResultEnvelope.next("restart", modelPath, modelOverrides))
+                command: CommandText.followUp("restart", modelPath, modelOverrides))
         ]
     }
 

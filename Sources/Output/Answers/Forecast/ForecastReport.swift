@@ -1,8 +1,10 @@
-import Advice
+import Planning
 import Assessment
 import ClusterModel
 import Experiments
 import RedisCluster
+@testable package import Results
+import SceneCapture
 import Studies
 package import SystemModel
 
@@ -67,7 +69,4 @@ package struct ForecastReport {
     }
 }
 
-extension [RunResult.Example] {
-    /// The run that pages draw. It is listed separately only if the median run is unlike most runs.
-    package var typical: Element? { first { $0.case == "typical" } ?? first }
-}
+

@@ -1,9 +1,10 @@
 import Assessment
-import Advice
+import Planning
 import ClusterModel
 import Experiments
 import Quantities
 import RedisCluster
+@testable package import Results
 import Statistics
 import Studies
 import SystemModel

@@ -2,6 +2,7 @@ package import JSON
 import ClusterModel
 import Experiments
 import Quantities
+@testable package import Results
 import Statistics
 
 /// A forecast's rows: CSV, and the samples of JSON and YAML. Each row is made when it is written, because there may be

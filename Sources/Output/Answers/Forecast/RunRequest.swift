@@ -1,10 +1,13 @@
+package import Requests
+import Results
 import Scenarios
+import SceneCapture
 import Studies
 import Wording
 import Survival
 import Statistics
 import Quantities
-package import Advice
+package import Planning
 import Assessment
 import ClusterModel
 package import Experiments

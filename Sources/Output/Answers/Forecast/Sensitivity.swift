@@ -1,5 +1,7 @@
 import Experiments
 import ModelFile
+import Requests
+@testable import Results
 import Statistics
 import SystemModel
 import Wording

@@ -1,4 +1,5 @@
-import Advice
+import Planning
+@testable import Results
 import Statistics
 import Studies
 

@@ -1,6 +1,9 @@
 import Quantities
 import ClusterModel
 package import ModelFile
+package import Requests
+@testable package import Results
+import SceneCapture
 package import SystemModel
 
 /// The timeline of one run, line by line.

@@ -1,5 +1,7 @@
-import Advice
+import Planning
+import Results
 import SavedText
+import Studies
 import Survival
 import SystemModel
 import Wording

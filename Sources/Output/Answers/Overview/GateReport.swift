@@ -1,8 +1,10 @@
-import Advice
+import Planning
 import Assessment
 import Availability
 import ClusterModel
+@testable import Results
 import Statistics
+import Studies
 import Survival
 import SystemModel
 import Wording

@@ -1,8 +1,9 @@
 import Capacity
 import Assessment
-import Advice
+import Planning
 import Kubernetes
 import ModelFile
+@testable import Results
 import Survival
 import SystemModel
 import Wording

@@ -1,5 +1,7 @@
 import Assessment
 import ClusterModel
+@testable import Results
+import SceneCapture
 import Survival
 import SystemModel
 

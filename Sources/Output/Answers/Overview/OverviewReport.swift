@@ -1,5 +1,5 @@
 import Dataset
-import Advice
+import Planning
 import Assessment
 import Availability
 import Capacity
@@ -7,6 +7,8 @@ import Clients
 import Indirection
 import Kubernetes
 import ModelFile
+import Requests
+@testable import Results
 import Statistics
 import Studies
 import Survival

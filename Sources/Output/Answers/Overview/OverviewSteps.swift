@@ -1,9 +1,11 @@
-import Advice
+import Planning
 import Assessment
 import Availability
 import Clients
 import Findings
 import ModelFile
+import Requests
+@testable import Results
 import Studies
 import Survival
 import Synchronization

@@ -1,7 +1,10 @@
-import Advice
+import Planning
 import Assessment
 import Capacity
 import ModelFile
+package import Requests
+@testable package import Results
+import Studies
 import Survival
 import SystemModel
 
@@ -107,7 +110,7 @@ package struct OverviewSurvey: Sendable {
                 loaded: loaded, envelope: envelope, limits: limits,
                 study: OverviewStudy(Assessment(state, effort).using(limits)))
             (report.accepted, report.acceptedLostKeys) = (request.accepted, gate.acceptedLostKeys)
-            report.command = ResultEnvelope.next("overview", options.input.arguments + gateArguments, overrides)
+            report.command = CommandText.followUp("overview", options.input.arguments + gateArguments, overrides)
             report.replay = RunReplay(options.input.replacing(overrides: overrides), seed: options.seed)
             report.isGateOnly = scope == .gate
             report.asksAboutZones =
@@ -123,7 +126,7 @@ package struct OverviewSurvey: Sendable {
         let passed = isComplete && conditions.allSatisfy { $0.verdict == .passed }
         return OverviewResult(
             header: ResultHeader(format: OverviewResult.format, version: ResultHeader.currentVersion),
-            command: ResultEnvelope.command("overview", options.input.arguments + arguments, options.input.overrides),
+            command: CommandText.of("overview", options.input.arguments + arguments, options.input.overrides),
             seed: UInt64(options.seed),
             replications: reports.map(\.study.assessment.effort.runCount).min() ?? options.runCount,
             complete: isComplete, answer: clusters.map { "\($0.name): \($0.headline)." }.joined(separator: " "),

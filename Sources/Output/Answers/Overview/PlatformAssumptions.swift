@@ -1,4 +1,5 @@
 import Kubernetes
+@testable import Results
 import SystemModel
 import Wording
 

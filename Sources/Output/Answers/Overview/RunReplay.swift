@@ -1,7 +1,10 @@
-import Advice
+import Planning
 import Assessment
 import ModelFile
+package import Requests
+@testable package import Results
 import SavedText
+import Studies
 import Survival
 import SystemModel
 import Wording
@@ -14,7 +17,7 @@ struct RunReplay: Sendable {
     init(_ input: ClusterInput, seed: Int) { (self.input, self.seed) = (input, seed) }
 
     func command(_ kind: FaultKind, subject: String?, run: Int) -> String {
-        ResultEnvelope.command("timeline", arguments(kind, subject: subject, run: run), input.overrides)
+        CommandText.of("timeline", arguments(kind, subject: subject, run: run), input.overrides)
     }
 
     func arguments(_ kind: FaultKind, subject: String?, run: Int) -> [String] {

@@ -1,3 +1,4 @@
+import Results
 import SavedText
 import RedisCluster
 import Capacity
@@ -33,19 +34,7 @@ extension LoadedModel {
         }.map { "the \($0.subject) is too small (see rehearse capacity)" }
     }
 
-    var isTooLargeToSimulate: Bool { demand.flatMap { WorkloadModel(model)?.isTooLargeToSimulate($0) } == true }
-
-    func refuseIfTooLarge() throws(ModelError) {
-        guard isTooLargeToSimulate else { return }
-        throw ModelError([
-            Diagnostic(
-                at: demandPlace, "a shard that takes more than \(WorkloadModel.maxHours) hours to copy and load",
-                "that is the limit of the simulation",
-                instead:
-                    "check the keys and the speeds of the workload, or find the number of shards with rehearse capacity"
-            )
-        ])
-    }
+    
 }
 
 extension LimitUse {

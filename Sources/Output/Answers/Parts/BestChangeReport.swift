@@ -1,4 +1,6 @@
-import Advice
+import Planning
+import Requests
+@testable import Results
 import Statistics
 import Studies
 
@@ -16,7 +18,7 @@ struct BestChangeReport {
         return AdvisedChange(
             title: best.title,
             measure: best.measure.name, unit: unit, before: before, after: after, apply: best.apply,
-            command: best.command.map { ResultEnvelope.next($0, modelPath, overrides) })
+            command: best.command.map { CommandText.followUp($0, modelPath, overrides) })
     }
 }
 

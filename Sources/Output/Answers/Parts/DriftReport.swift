@@ -1,4 +1,5 @@
 import Assessment
+@testable import Results
 import Statistics
 import Survival
 import SystemModel

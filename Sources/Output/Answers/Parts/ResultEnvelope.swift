@@ -1,6 +1,8 @@
 import HelmCharts
 import ModelFile
 import RedisCluster
+import Requests
+@testable import Results
 import SavedText
 import SystemModel
 import Wording
@@ -34,7 +36,7 @@ struct ResultEnvelope {
         notModelled: [String] = SimulatorLimitations.notModelled, evidence: [String]
     ) {
         self.name = name
-        command = ResultEnvelope.command(name, arguments, settings)
+        command = CommandText.of(name, arguments, settings)
         self.inputs = inputs
         self.settings = settings
         self.assumptions = assumptions
@@ -42,17 +44,7 @@ struct ResultEnvelope {
         self.evidence = evidence
     }
 
-    /// The shell command that reproduces a result.
-    static func command(_ name: String, _ arguments: [String], _ settings: [String]) -> String {
-        // A chart's word consists of its options, which are already quoted.
-        (["rehearse", name] + arguments + settings.flatMap { ["--set", $0] })
-            .map { ChartSource.isWord($0) ? $0 : Phrase.shellQuoted($0) }.joined(separator: " ")
-    }
-
-    /// The command for a follow-up question about the same model.
-    static func next(_ name: String, _ paths: [String], _ settings: [String]) -> String {
-        command(name, paths.map(PipedModel.named), settings)
-    }
+    
 
     /// The envelope for simulations of one model.
     ///
@@ -107,5 +99,30 @@ extension ResultProvenance.Assumption {
             case .stated: .stated
             }
         self.init(subject: assumption.subject, value: assumption.value, source: assumption.source, kind: kind)
+    }
+}
+
+extension StudyOptions {
+    /// The envelope of a study's result.
+    ///
+    /// - Parameters:
+    ///   - name: the name of the command and of its result format.
+    ///   - arguments: this command's own arguments that affect the result.
+    ///   - scenario: the scenario whose file was read, if any.
+    func envelope(
+        _ name: String, _ loaded: LoadedModel, arguments: [String] = [], scenario: String? = nil
+    ) -> ResultEnvelope {
+        let common = ["--runs", "\(runCount)", "--seed", "\(seed)"]
+        return ResultEnvelope(
+            name, arguments: input.arguments + arguments + common, loaded: loaded, scenario: scenario,
+            settings: input.overrides)
+    }
+
+    /// - Parameter notes: explanations of the study's terms and numbers.
+    func summary(_ loaded: LoadedModel, answer: String, notes: [String], isComplete: Bool) -> StudySummary {
+        StudySummary(
+            model: loaded.model.name, engine: loaded.model.engine.rawValue, seed: UInt64(seed),
+            replications: runCount, set: input.overrides, guesses: loaded.guessed.count, complete: isComplete,
+            answer: answer, notes: notes)
     }
 }

@@ -1,19 +1,14 @@
-import Advice
+import Planning
 import Assessment
+@testable import Results
 import Statistics
 import Studies
 
 // Conversions from the simulation's numbers to those of results, which are rounded and have times in ms.
 
-extension Int64 {
-    /// Nanoseconds as milliseconds with three decimals.
-    var inMilliseconds: Double { (Double(self) / 1e6).rounded(decimals: 3) }
-}
 
-extension Double {
-    /// Nanoseconds as milliseconds with three decimals; nil if not finite.
-    var inMilliseconds: Double? { (self / 1e6).finite(decimals: 3) }
-}
+
+
 
 extension Bounds {
     init(_ interval: Interval, scale: Double = 1, decimals: Int = 6) {

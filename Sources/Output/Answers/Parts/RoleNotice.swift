@@ -1,5 +1,7 @@
 import Assessment
 import ModelFile
+import Requests
+@testable import Results
 import Runbook
 import Survival
 import SystemModel
@@ -89,7 +91,7 @@ struct RoleNotice {
                 options.append(option)
             }
         }
-        return "\(query) | \(ResultEnvelope.command(name, paths + ["-"] + options, settings))"
+        return "\(query) | \(CommandText.of(name, paths + ["-"] + options, settings))"
     }
 }
 

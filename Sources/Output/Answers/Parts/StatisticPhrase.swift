@@ -1,5 +1,6 @@
 import JSON
 import Quantities
+@testable import Results
 import Statistics
 import SystemModel
 import Wording

@@ -1,3 +1,5 @@
+package import Requests
+@testable package import Results
 import SystemModel
 package import Kubernetes
 import ModelFile

@@ -1,6 +1,7 @@
 import Kubernetes
 import ModelFile
 import Quantities
+@testable import Results
 import Statistics
 import Survival
 import SystemModel

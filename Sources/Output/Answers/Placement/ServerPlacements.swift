@@ -1,4 +1,5 @@
 import ClusterModel
+@testable import Results
 import SystemModel
 
 extension ServerPlacement {

@@ -1,4 +1,7 @@
-import Advice
+import Planning
+import Requests
+@testable import Results
+import Studies
 import Survival
 import SystemModel
 import Wording
@@ -51,7 +54,7 @@ struct DeficitText {
 
 extension Deficit {
     /// The ID of the condition that it misses.
-    var id: String { kind?.rawValue ?? AvailabilityGate.id }
+    var id: String { kind?.rawValue ?? AvailabilityTarget.id }
 
     var isOfCapacity: Bool { if case .event(_, let problem) = self { problem.isOfCapacity } else { false } }
 

@@ -1,13 +1,16 @@
+import SafeChanges
 import HelmCharts
 import Parallelism
 import PatchFolders
 import Patching
-import Advice
+import Planning
 import Assessment
 import Capacity
 import Dataset
 import Findings
 import ModelFile
+import Requests
+@testable import Results
 import RolloutSimulation
 import Rollouts
 import Runbook

@@ -1,10 +1,12 @@
-import Advice
+import Planning
 import Assessment
 import Availability
 import Capacity
 import ModelFile
 import PatchFolders
 import RedisCluster
+import Requests
+@testable import Results
 import Rollouts
 import Statistics
 import Studies

@@ -1,8 +1,9 @@
 import PatchFolders
+import Requests
 import SavedText
 import Patching
 import SystemModel
-import Advice
+import Planning
 import ModelFile
 import Rollouts
 import Wording
@@ -78,7 +79,7 @@ package struct PlannedPatch {
         let forecast =
             input.arguments.contains(where: SourceFile.isPiped)
             ? "run the same command with \(Phrase.shellQuoted(folder)) after the input"
-            : ResultEnvelope.command(
+            : CommandText.of(
                 preview.command, input.paths + [folder] + input.demandOption + preview.options + acceptance,
                 input.overrides)
         let apply = "rehearse apply \(Phrase.shellQuoted(folder))"

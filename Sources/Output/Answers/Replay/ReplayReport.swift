@@ -1,6 +1,8 @@
 import Recording
 import RedisCluster
 package import Replay
+@testable package import Results
+package import SceneCapture
 import Statistics
 import SystemModel
 

@@ -1,6 +1,7 @@
 import Recording
 import RedisCluster
 import Replay
+@testable import Results
 import SystemModel
 
 extension ReplayedRecording {

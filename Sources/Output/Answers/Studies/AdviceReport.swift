@@ -1,9 +1,11 @@
-import Advice
+import Planning
 import Assessment
 import ClusterModel
 import Indirection
 import ModelFile
 import RedisCluster
+package import Requests
+@testable package import Results
 import Statistics
 import Studies
 import Survival

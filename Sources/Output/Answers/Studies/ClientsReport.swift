@@ -1,5 +1,7 @@
+package import Requests
+@testable package import Results
 import Scenarios
-import Advice
+import Planning
 import Assessment
 import Clients
 import ModelFile

@@ -1,6 +1,8 @@
+package import Requests
+@testable package import Results
 import Studies
 import SystemModel
-import Advice
+import Planning
 import ModelFile
 import Statistics
 import Wording

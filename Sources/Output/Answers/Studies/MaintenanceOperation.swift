@@ -1,7 +1,8 @@
-import Advice
+import Planning
 import Assessment
 import ClusterModel
 import Experiments
+@testable import Results
 import Statistics
 import Studies
 import Survival

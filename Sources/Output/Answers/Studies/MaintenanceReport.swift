@@ -1,7 +1,9 @@
-package import Advice
+package import Planning
 import Assessment
 import Kubernetes
 import ModelFile
+package import Requests
+@testable package import Results
 import Runbook
 import SavedText
 import Statistics

@@ -1,5 +1,7 @@
+package import Requests
+@testable package import Results
 import Survival
-import Advice
+import Planning
 import Assessment
 import ClusterModel
 import ModelFile

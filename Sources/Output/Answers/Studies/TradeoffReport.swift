@@ -1,7 +1,9 @@
-import Advice
+import Planning
 import Assessment
 import ModelFile
 import RedisCluster
+package import Requests
+@testable package import Results
 import Statistics
 import Studies
 import SystemModel

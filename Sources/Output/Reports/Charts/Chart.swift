@@ -1,5 +1,5 @@
 import Foundation
-import Answers
+import Results
 
 /// The data of a chart: axes and marks. `ChartScript` determines its appearance.
 package struct Chart: Sendable, Equatable {

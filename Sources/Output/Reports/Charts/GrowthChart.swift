@@ -1,4 +1,4 @@
-import Answers
+import Results
 import Wording
 
 /// The use of the fullest resources over time, as percentages of their limits. It needs no gnuplot.

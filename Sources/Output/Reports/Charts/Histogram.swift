@@ -1,4 +1,4 @@
-import Answers
+import Results
 import Wording
 
 /// The distribution of a downtime as columns in plain HTML. Times are in ms.

@@ -1,4 +1,4 @@
-import Answers
+import Results
 import Wording
 
 /// The first screen of a year: its downtime against the SLO and by cause, before and after the plan.

@@ -1,4 +1,4 @@
-import Answers
+import Results
 import Wording
 
 /// The first screen of a sizing: how long the workload fits, its growth towards the limits, and the options.

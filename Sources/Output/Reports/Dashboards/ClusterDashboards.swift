@@ -1,4 +1,4 @@
-import Answers
+import Results
 import Wording
 
 // The first screens of the results that judge a cluster's files and layout.

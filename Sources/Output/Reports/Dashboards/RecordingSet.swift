@@ -1,4 +1,4 @@
-import Answers
+import Results
 import Wording
 
 /// One comparison with real servers, as a row in the chart of all comparisons on a page.

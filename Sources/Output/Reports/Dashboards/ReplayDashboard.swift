@@ -1,4 +1,4 @@
-import Answers
+import Results
 import Wording
 
 /// The first screen of a comparison with a real cluster: the verdict, and the observations in their forecast ranges.

@@ -1,5 +1,5 @@
 import Quantities
-import Answers
+import Results
 import Wording
 
 /// The first screen of a forecast: the downtime against its limit, a typical run, and the distribution.

@@ -1,4 +1,4 @@
-import Answers
+import Results
 import Wording
 
 // The first screens of the studies that measure without a limit. None of them is ever green.

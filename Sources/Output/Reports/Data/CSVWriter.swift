@@ -1,5 +1,5 @@
 import JSON
-package import Answers
+package import Results
 
 /// Writes rows as CSV (RFC 4180, but with line feeds), a header first; null is an empty field.
 package struct CSVWriter {

@@ -1,5 +1,5 @@
 import Wording
-package import Answers
+package import Results
 
 /// Writes expectations and gates as JUnit XML, for test report viewers. Durations are 0, so that the output is
 /// reproducible.

@@ -1,4 +1,4 @@
-import Answers
+import Results
 import Wording
 
 /// The events of an overview in HTML, each with its downtime as bars and a run to replay.

@@ -1,4 +1,4 @@
-import Answers
+import Results
 import Wording
 
 /// The events that need attention, as a table for a terminal. The explanation of an event is on the line below it.

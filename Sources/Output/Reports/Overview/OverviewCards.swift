@@ -1,5 +1,5 @@
 import Foundation
-import Answers
+import Results
 import Wording
 
 /// The availability in a year, on a scale of nines with the objective.

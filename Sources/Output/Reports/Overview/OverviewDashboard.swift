@@ -1,4 +1,4 @@
-import Answers
+import Results
 import Wording
 
 /// One cluster of an overview in HTML: the verdict, today's problems, and then the plan and its result.

@@ -1,4 +1,4 @@
-import Answers
+import Results
 import Wording
 
 /// The words for one event of an overview, shared by the screen, the page and `diff`.

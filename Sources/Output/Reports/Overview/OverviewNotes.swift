@@ -1,4 +1,4 @@
-import Answers
+import Results
 import Wording
 
 /// The sentences of an overview that are not about one event.

@@ -1,4 +1,4 @@
-package import Answers
+package import Results
 import Wording
 
 /// `rehearse.overview/v1` as a report. An HTML page shows a dashboard in place of the sections.

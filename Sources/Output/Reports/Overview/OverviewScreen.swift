@@ -1,4 +1,4 @@
-package import Answers
+package import Results
 import Wording
 
 /// A cluster on one screen: the verdict, the events that need attention, the plan and the next command. `-o wide` has

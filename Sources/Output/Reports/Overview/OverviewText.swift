@@ -1,4 +1,4 @@
-package import Answers
+package import Results
 import Wording
 
 /// `rehearse.overview/v1` on a terminal: the screen of one cluster, or a line for each of several.

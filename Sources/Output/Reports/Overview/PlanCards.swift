@@ -1,4 +1,4 @@
-import Answers
+import Results
 import Wording
 
 /// The steps of an overview's plan, beside their result.

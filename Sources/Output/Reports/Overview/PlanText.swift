@@ -1,4 +1,4 @@
-import Answers
+import Results
 import Wording
 
 /// The sentences about a plan, shared by the screen and the pages.

@@ -1,4 +1,4 @@
-import Answers
+import Results
 import Wording
 
 /// A line for a terminal. Its styles say what each part means, and the terminal's writer chooses the colours.

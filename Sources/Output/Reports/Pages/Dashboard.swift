@@ -1,4 +1,4 @@
-import Answers
+import Results
 
 /// The first screen of an HTML page: a verdict, a few large figures, and the pictures that answer the question.
 struct Dashboard: Sendable, Equatable {

@@ -1,4 +1,4 @@
-import Answers
+import Results
 import Wording
 
 /// The small parts that all pages share. Each is empty if it has no content.

@@ -1,4 +1,4 @@
-import Answers
+import Results
 import Wording
 
 /// The risks and the advice (`rehearse.advise/v1`) as a report.

@@ -1,5 +1,5 @@
 import Quantities
-import Answers
+import Results
 import Wording
 
 /// Formats a result's numbers for display. A result has its times in ms, and null for an open end of an interval.

@@ -1,4 +1,4 @@
-import Answers
+import Results
 import Wording
 
 /// One simulated year as a timeline.

@@ -1,4 +1,4 @@
-import Answers
+import Results
 import Wording
 
 /// A year of a cluster (`rehearse.availability/v1`) as a report.

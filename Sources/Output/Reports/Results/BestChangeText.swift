@@ -1,4 +1,4 @@
-import Answers
+import Results
 import Wording
 
 /// Describes the most helpful change of a result.

@@ -1,4 +1,4 @@
-package import Answers
+package import Results
 import Wording
 
 /// The workload up to which each event is survived, as sentences and as a chart.

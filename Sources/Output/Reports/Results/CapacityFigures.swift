@@ -1,4 +1,4 @@
-import Answers
+import Results
 import Wording
 
 /// The charts of a sizing.

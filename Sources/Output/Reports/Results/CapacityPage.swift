@@ -1,4 +1,4 @@
-import Answers
+import Results
 import Wording
 
 /// A sizing (`rehearse.capacity/v1`) as a report.

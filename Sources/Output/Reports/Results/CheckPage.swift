@@ -1,4 +1,4 @@
-import Answers
+import Results
 import Wording
 
 /// The result of `check` (`rehearse.check/v1`) as a report: the findings, then how the files were interpreted.

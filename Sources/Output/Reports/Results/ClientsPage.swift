@@ -1,4 +1,4 @@
-import Answers
+import Results
 import Wording
 
 /// The recovery times of applications after a fault (`rehearse.clients/v1`) as a report.

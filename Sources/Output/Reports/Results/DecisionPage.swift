@@ -1,4 +1,4 @@
-import Answers
+import Results
 import Wording
 
 /// The scheduler's decision for one pod (`rehearse.place-one/v1`) as a report, with each worker's filters and scores if

@@ -1,4 +1,4 @@
-package import Answers
+package import Results
 import Wording
 
 extension DesignResult: Reportable {

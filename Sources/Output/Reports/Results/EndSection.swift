@@ -1,4 +1,4 @@
-import Answers
+import Results
 import Wording
 
 /// The placement and roles at the end of a scenario, and which loss would then be fatal.

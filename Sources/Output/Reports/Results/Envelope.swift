@@ -1,4 +1,4 @@
-import Answers
+import Results
 import Wording
 
 /// The parts that all results share: how to reproduce them, their assumptions and their validation.

@@ -1,4 +1,4 @@
-import Answers
+import Results
 import Wording
 
 /// The commands for an operator during a fault that does not end by itself.

@@ -1,4 +1,4 @@
-import Answers
+import Results
 import Wording
 
 /// Lost acknowledged writes (`rehearse.losses/v1`) as a report.

@@ -1,4 +1,4 @@
-import Answers
+import Results
 import Wording
 
 /// Rolling restarts and drains (`rehearse.maintenance/v1`) as a report.

@@ -1,4 +1,4 @@
-import Answers
+import Results
 import Wording
 
 /// Two models side by side (`rehearse.compare-models/v1`) as a report.

@@ -1,4 +1,4 @@
-import Answers
+import Results
 import Wording
 
 /// The observations of a real incident (`observed` of a forecast), beside the forecast.

@@ -1,4 +1,4 @@
-package import Answers
+package import Results
 import Wording
 
 /// `rehearse.diff/v1` as a report, and as a pull request comment.

@@ -1,4 +1,4 @@
-import Answers
+import Results
 import SystemModel
 import Wording
 

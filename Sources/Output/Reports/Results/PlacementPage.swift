@@ -1,4 +1,4 @@
-import Answers
+import Results
 import Wording
 
 /// The scheduler's placements of the pods (`rehearse.place/v1`) as a report.

@@ -1,4 +1,4 @@
-import Answers
+import Results
 import Wording
 
 /// The probability of a rare event (`rehearse.rare/v1`) as a report.

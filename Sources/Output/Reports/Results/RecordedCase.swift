@@ -1,4 +1,4 @@
-import Answers
+import Results
 import Wording
 
 /// One recording of a replay: its faults, whether it matches the simulation, and each stage beside its prediction.

@@ -1,4 +1,4 @@
-import Answers
+import Results
 import Wording
 
 /// Recordings compared with the simulation (`rehearse.replay/v1`) as a report.

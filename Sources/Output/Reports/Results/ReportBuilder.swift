@@ -1,4 +1,4 @@
-import Answers
+import Results
 
 /// Builds reports from results.
 package enum ReportBuilder {

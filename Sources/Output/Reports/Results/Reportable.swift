@@ -1,4 +1,4 @@
-package import Answers
+package import Results
 
 /// A result that has a page.
 package protocol Reportable: CommandResult {

@@ -1,5 +1,5 @@
 import JSON
-import Answers
+import Results
 
 /// A result as a command printed it with `-o json`.
 package struct ResultFile: Sendable {

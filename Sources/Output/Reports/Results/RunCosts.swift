@@ -1,5 +1,5 @@
 import Quantities
-import Answers
+import Results
 import Wording
 
 /// The costs of a fault besides write downtime: lost data, failed reads, frozen servers and elections.

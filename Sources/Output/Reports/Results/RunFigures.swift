@@ -1,5 +1,5 @@
 import Quantities
-import Answers
+import Results
 import Wording
 
 /// The charts of a forecast; nil if the result lacks their numbers.

@@ -1,5 +1,5 @@
 import Quantities
-import Answers
+import Results
 import Wording
 
 /// A forecast (`rehearse.run/v1`) as a report.

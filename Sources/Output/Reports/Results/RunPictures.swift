@@ -1,4 +1,4 @@
-import Answers
+import Results
 import Wording
 
 /// The pictures of a forecast: the cluster before the fault, the outcome of the typical run, and the outcome with the

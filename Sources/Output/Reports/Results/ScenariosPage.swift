@@ -1,4 +1,4 @@
-import Answers
+import Results
 import Wording
 
 /// The scenarios of a model (`rehearse.scenarios/v1`) as a report.

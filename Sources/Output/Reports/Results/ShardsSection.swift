@@ -1,5 +1,5 @@
 import Quantities
-import Answers
+import Results
 import Wording
 
 /// The number of shards that are down at each moment after a fault (`shards` of a forecast).

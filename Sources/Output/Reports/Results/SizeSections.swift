@@ -1,4 +1,4 @@
-import Answers
+import Results
 import Wording
 
 /// The answer of a capacity report: the table of sizes, their use over time, and the load after a loss.

@@ -1,4 +1,4 @@
-package import Answers
+package import Results
 import Wording
 
 /// The values of a statistic in words. Times are in ns here.

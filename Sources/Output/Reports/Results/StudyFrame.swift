@@ -1,4 +1,4 @@
-import Answers
+import Results
 import Wording
 
 /// The common frame around the tables of every study's report.

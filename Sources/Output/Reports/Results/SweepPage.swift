@@ -1,4 +1,4 @@
-import Answers
+import Results
 import Wording
 
 /// Alternatives side by side (`rehearse.sweep/v1`) as a report: a chart for each statistic.

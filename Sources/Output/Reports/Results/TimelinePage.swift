@@ -1,4 +1,4 @@
-import Answers
+import Results
 import Wording
 
 /// The timeline of one run (`rehearse.timeline/v1`) as a report. A narrow page has only the main events.

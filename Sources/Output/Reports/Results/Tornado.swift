@@ -1,4 +1,4 @@
-import Answers
+import Results
 import Wording
 
 /// A tornado chart of the assumptions that affect the answer most. It shows the change of the mean downtime when each

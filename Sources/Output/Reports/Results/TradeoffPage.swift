@@ -1,4 +1,4 @@
-import Answers
+import Results
 import Wording
 
 /// Downtime against false failovers (`rehearse.tradeoff/v1`) as a report.

@@ -1,4 +1,4 @@
-import Answers
+import Results
 import Wording
 
 /// The main events of a timeline, chosen so that they fit one screen of 80 columns.

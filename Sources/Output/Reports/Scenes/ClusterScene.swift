@@ -1,4 +1,4 @@
-import Answers
+import Results
 
 /// The placement and roles at one moment, as a picture shows them.
 package struct ClusterScene: Sendable, Equatable {

@@ -1,4 +1,4 @@
-import Answers
+import Results
 
 /// A result's picture over time, from which single moments can be taken.
 struct SceneHistory {

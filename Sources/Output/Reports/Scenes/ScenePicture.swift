@@ -1,4 +1,4 @@
-import Answers
+import Results
 
 /// A still picture of a cluster, with a description.
 package struct ScenePicture: Sendable, Equatable {

@@ -1,4 +1,4 @@
-import Answers
+import Results
 
 /// Reads a result's picture of the cluster at the start of its story, and then applies one change at a time.
 struct SceneReader {

@@ -1,4 +1,4 @@
-import Answers
+import Results
 import Wording
 
 /// An element of the picture.

@@ -1,4 +1,4 @@
-import Answers
+import Results
 import Wording
 
 /// The lines of a story in words (`story` of `rehearse.timeline/v1`).

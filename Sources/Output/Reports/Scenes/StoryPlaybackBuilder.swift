@@ -1,4 +1,4 @@
-import Answers
+import Results
 import Wording
 
 /// Walks through a result's story and its scene changes in parallel.

@@ -1,0 +1,49 @@
+import Assessment
+import Studies
+import Survival
+
+/// Finds out why a plan leaves a condition unmet.
+struct LeftoverCauses {
+    let goal: PlanGoal
+    let search: PlanSearch
+    let result: PlanSearch.Result
+    let offer: Plan.WorkerOffer?
+
+    func cause(of miss: Deficit, in check: Check) throws(Interrupted) -> Plan.Leftover.Cause {
+        func cures(_ kind: Proposal.Kind) -> Bool {
+            if case .event(_, .drifts) = miss { return kind == .failback || kind.traits.stage == .layout }
+            return miss.kind.map(kind.traits.cures.contains) ?? true
+        }
+        let unused = Proposal.Kind.allCases.filter { cures($0) && !result.candidate.recipe.kinds.contains($0) }
+        if let offer, miss.kind.map(offer.events.contains) == true { return .moreWorkers(offer) }
+        if let (candidate, regression) = result.rejected {
+            let more = unused.filter(candidate.recipe.kinds.contains)
+            if !more.isEmpty { return .harmful(more, regression) }
+        }
+        let skipped = unused.filter(goal.skipped.contains)
+        if !skipped.isEmpty { return .skipped(skipped) }
+        if let blocked = unused.compactMap(search.pool.builder.obstacle).last { return .unwritable(blocked) }
+        if goal.maxNewWorkers == 0, !Proposal.Kind.addingWorkers.isDisjoint(with: unused) { return .needsWorkers }
+        return try furtherStep(among: unused, against: miss, in: check) ?? .noFix
+    }
+
+    /// The search does not try every combination. So before a plan says that no step helps, each is tried on top of it.
+    private func furtherStep(among kinds: [Proposal.Kind], against miss: Deficit, in check: Check) throws(Interrupted)
+        -> Plan.Leftover.Cause?
+    {
+        guard case .event(_, let problem) = miss, !problem.isOfCapacity else { return nil }
+        let (examiner, plan) = (search.examiner, result.candidate)
+        // The later kinds are the cheaper ones.
+        for kind in kinds.reversed() {
+            let larger = search.pool[plan.recipe.adding(goal.withCompanions([kind]))]
+            guard larger.recipe.kinds.contains(kind) else { continue }
+            let deficits = try examiner.concurrently([(check, larger)]) {
+                try examiner.deficit(in: $0.check, of: $0.candidate, worseThan: Grade())
+            }
+            guard deficits[0] == nil else { continue }
+            let regression = try examiner.grades(of: larger).compactMap(\.regression).first
+            return regression.map { .harmful([kind], $0) } ?? .optional(kind)
+        }
+        return nil
+    }
+}

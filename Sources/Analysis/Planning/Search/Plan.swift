@@ -1,0 +1,125 @@
+package import Assessment
+package import Availability
+package import Indirection
+import Statistics
+package import Studies
+package import Survival
+import SystemModel
+
+/// The steps that take a cluster to its goal, and the cluster afterwards.
+package struct Plan: Sendable {
+    package struct Step: Sendable {
+        package let fix: Proposal
+        /// A deficit that the plan would have without it; nil for a repair, and for a step that the user insists on.
+        package let reason: Deficit?
+    }
+
+    /// A condition of the goal that the plan does not meet.
+    package struct Leftover: Sendable {
+        package enum Cause: Sendable {
+            /// These further steps would meet it, but would also do this harm.
+            case harmful([Proposal.Kind], Deficit)
+            case skipped([Proposal.Kind])
+            /// The user has ruled out new workers.
+            case needsWorkers
+            /// The files can't take a fix, for this reason.
+            case unwritable(String)
+            /// More workers would meet it, and are only offered.
+            case moreWorkers(WorkerOffer)
+            /// This step would meet it without harm, but costs more than a plan spends unasked, or misses something
+            /// else.
+            case optional(Proposal.Kind)
+            case noFix
+        }
+
+        package let deficit: Deficit
+        package let cause: Cause
+    }
+
+    /// New workers that only remove warnings.
+    package struct WorkerOffer: Sendable {
+        package let kind: Proposal.Kind
+        package let count: Int
+        /// The downtime per year that they save, s; nil if that is within the sampling error.
+        package let saving: Double?
+        /// The events that they improve.
+        let events: [FaultKind]
+    }
+
+    package struct Saving {
+        /// The steps that achieve it together, from 1.
+        package let steps: [Int]
+        /// Downtime per year.
+        package let seconds: Double
+    }
+
+    package let goal: PlanGoal
+    let recipe: Recipe
+    /// The cluster with the patch, as it is read back.
+    package let after: Assessment
+    /// Its quick forecast; nil if it has none.
+    package let year: YearForecast?
+    package internal(set) var stepsAsApplied: [Step] = []
+    /// The small regressions that the plan accepts in order to end a DOWN.
+    package internal(set) var trades: [Deficit] = []
+    /// The events afterwards. The worst of each kind comes first.
+    package internal(set) var events: [OverviewEvent] = []
+    package internal(set) var left: [Leftover] = []
+    /// The misses of the best plan without new workers; nil if this plan adds none.
+    package internal(set) var withoutNewWorkers: [Deficit]?
+    /// Changes of roles that make the loss of any worker safe today, if the plan needs new workers for more than that.
+    package internal(set) var commandsFirst: [Proposal]?
+    /// One more step that would make the cluster safer than the goal asks.
+    @Indirect package internal(set) var safer: Proposal?
+    package internal(set) var offers: [Proposal] = []
+    /// Steps that the user insists on, but that don't apply to this cluster.
+    package internal(set) var inapplicable: [Proposal.Kind] = []
+    /// The harm that the steps which the user insists on do.
+    package internal(set) var tradeOff: Deficit?
+
+    init(goal: PlanGoal, recipe: Recipe, after: Assessment, year: YearForecast?) {
+        (self.goal, self.recipe, self.after, self.year) = (goal, recipe, after, year)
+    }
+
+    /// In the order in which they are applied.
+    package var fixes: [Proposal] { stepsAsApplied.map(\.fix) }
+
+    /// The free steps first. Those that add workers or pods follow, with the layout that depends on them.
+    package var steps: [Step] {
+        let costly = Proposal.Kind.addingWorkers.union([.anotherReplica])
+        let first = stepsAsApplied.firstIndex { costly.contains($0.fix.kind) } ?? stepsAsApplied.count
+        let later = stepsAsApplied[first...]
+        return Array(stepsAsApplied[..<first]) + later.filter { !$0.fix.kind.traits.changesLayout }
+            + later.filter(\.fix.kind.traits.changesLayout)
+    }
+
+    /// The number of the step that helps most with an event, from 1.
+    package func step(curing kind: FaultKind) -> Int? {
+        let helpful = steps.indices.filter { steps[$0].fix.kind.traits.cures.contains(kind) }
+        // Maintenance needs the handover first. Other steps only keep it working.
+        let handover = helpful.first { kind.isPlanned && [.handOver, .shutdownFailover].contains(steps[$0].fix.kind) }
+        let index = handover ?? steps.firstIndex { $0.reason?.kind == kind } ?? helpful.first ?? steps.indices.first
+        return index.map { $0 + 1 }
+    }
+
+    /// Divides the difference between two years among the steps. The steps for maintenance share the downtime that
+    /// maintenance no longer causes, and the others share the rest.
+    package func savings(from before: YearForecast, to after: YearForecast) -> [Saving] {
+        func maintenance(_ year: YearForecast) -> Double {
+            let planned = EventRate.Cause.allCases.filter(\.isPlanned)
+            // Maintenance stops writes for long only if it takes too many servers at once.
+            let isLayoutFixed = steps.contains(where: \.fix.kind.traits.changesLayout)
+            let causes = planned.map(DowntimeCause.brief) + (isLayoutFixed ? [] : planned.map(DowntimeCause.lasting))
+            return year.causes.filter { causes.contains($0.cause) }.reduce(0) { $0 + $1.downtime }
+        }
+        // No event of a year restarts all pods at once.
+        let counted = steps.indices.filter { steps[$0].reason?.kind != .restartAll }
+        let forMaintenance = counted.filter { steps[$0].fix.kind.traits.helpsMaintenance }
+        let forFailures = counted.filter { !forMaintenance.contains($0) }
+        let total = before.downtime.value - after.downtime.value
+        let part = maintenance(before) - maintenance(after)
+        let isDivisible = !forMaintenance.isEmpty && !forFailures.isEmpty && part >= 0 && part <= total
+        let groups = isDivisible ? [(forFailures, total - part), (forMaintenance, part)] : [(counted, total)]
+        return groups.filter { !$0.0.isEmpty }.map { Saving(steps: $0.0.map { $0 + 1 }, seconds: $0.1) }
+    }
+}

@@ -1,0 +1,88 @@
+import Assessment
+package import Studies
+package import Survival
+
+/// The conditions that a plan must meet, and the user's choices of steps.
+package struct PlanGoal: Sendable {
+    /// The events that must be neither DOWN nor WARN.
+    package var events = Set(FaultKind.allCases)
+    /// Limits in addition to the default ones, ns.
+    package var limits: [FaultKind: Double] = [:]
+    /// The events whose default limit does not apply, because `limits` replaces it.
+    package var relaxed: Set<FaultKind> = []
+    /// The events that are sampled as a gate samples them.
+    package var gated: Set<FaultKind> = []
+    /// The availability that a year must reach, a fraction.
+    package var availability: Double?
+    /// Steps that the plan must have, and steps that it must not have.
+    package var forced: Set<Proposal.Kind> = []
+    package var skipped: Set<Proposal.Kind> = []
+    /// The events that the user has named in a gate or a goal.
+    package var required: Set<FaultKind> = []
+    /// Nil allows as many as a DOWN or the user's own conditions need.
+    package var maxNewWorkers: Int?
+
+    package init() {}
+
+    /// These fixes, and those that they need and that the user has not skipped.
+    func withCompanions(_ kinds: Set<Proposal.Kind>) -> Set<Proposal.Kind> {
+        kinds.union(kinds.flatMap(\.companions).filter { !skipped.contains($0) })
+    }
+
+    /// Whether a miss is worth new workers: it is DOWN, or it fails a condition of the user's own.
+    func isEssential(_ miss: Deficit) -> Bool {
+        switch miss {
+        case .event(_, .drifts), .event(_, .leavesServerMissing): false
+        case .event(let kind, let problem): problem.isDown || required.contains(kind)
+        case .availability: true
+        case .unprovenPlacement: required.contains(.loseWorker)
+        case .slower, .moreDowntime, .moreExposure, .finding: false
+        }
+    }
+
+    /// The way in which an event misses the goal; nil if it does not.
+    package func problem(of event: OverviewEvent) -> OverviewEvent.Problem? {
+        let explicit = limits[event.kind].flatMap { event.problem(within: $0) }
+        let problem = explicit ?? (relaxed.contains(event.kind) ? nil : event.problem())
+        var ifFull = event.result.failureIfFull
+        if let trial = ifFull, trial.harm == nil, relaxed.contains(event.kind),
+            trial.downtime <= limits[event.kind] ?? 0
+        {
+            ifFull = nil
+        }
+        let doubt =
+            event.verdict.needs.contains(.capacity) ? .mayNotFit : ifFull.map { OverviewEvent.Problem(ifFull: $0) }
+        // A gate only asks about writes and keys.
+        switch problem {
+        case .drifts?, .leavesServerMissing?:
+            return gated.contains(event.kind) ? doubt : problem
+        default: return problem ?? doubt
+        }
+    }
+}
+
+/// A way in which a cluster misses the goal, or is worse than today.
+package enum Deficit: Sendable, Equatable {
+    case event(FaultKind, OverviewEvent.Problem)
+    /// Nothing keeps the scheduler from choosing a fatal placement.
+    case unprovenPlacement
+    /// The median downtime rises, ns.
+    case slower(FaultKind, from: Double, to: Double)
+    /// The availability that the year reaches, at the high rates if the expected ones meet the goal.
+    case availability(Double, atHighRates: Bool)
+    /// The downtime in a year rises, s.
+    case moreDowntime(from: Double, to: Double)
+    /// The fraction of the year in which this kind of loss is fatal rises.
+    case moreExposure(FaultKind, from: Double, to: Double)
+    /// `check` has a new problem or warning.
+    case finding(String)
+
+    /// The event that it is about.
+    package var kind: FaultKind? {
+        switch self {
+        case .event(let kind, _), .slower(let kind, _, _): kind
+        case .unprovenPlacement: .loseWorker
+        case .availability, .moreDowntime, .moreExposure, .finding: nil
+        }
+    }
+}

@@ -1,0 +1,149 @@
+package import Assessment
+import ClusterModel
+import Statistics
+package import Survival
+import SystemModel
+
+/// One line of the overview: faults of one kind that have a similar result.
+package struct OverviewEvent: Sendable {
+    /// The word that leads the line.
+    package enum Status: String, Sendable, CaseIterable {
+        /// In some runs, writes don't resume by themselves or keys are lost.
+        case down
+        /// Writes resume late or damage remains, and the user can do something about it.
+        case warn
+        /// The simulation found nothing wrong, but the input does not show all that the result depends on.
+        case unknown
+        /// The downtime is within 10 % of its limit.
+        case close
+        case ok
+    }
+
+    /// "worker node2 dies"
+    package let words: String
+    /// The worst result among its faults.
+    package let result: FaultResult
+    /// The worst verdict among its faults.
+    package let verdict: Verdict
+    /// The workers, zones or masters that this event covers, worst first; empty if it has no subject.
+    package let subjects: [String]
+    /// The subjects that no run simulated, because they are like others that were.
+    package let notSimulated: Int
+    /// The number of subjects of this kind in all.
+    package let total: Int
+    /// The default downtime limit, or a lower one of a gate that the event misses, ns.
+    package internal(set) var limit: Double
+    /// Its downtime fails a gate.
+    var missesGate: Bool = false
+    /// The worker or zone whose loss becomes fatal after the event.
+    package let drift: Drift?
+    /// The operator's action that ends the downtime, if it does not end by itself.
+    package internal(set) var rescue: Intervention?
+    package internal(set) var fix: Fix?
+
+    /// The result with all advised changes applied.
+    package struct Fix: Sendable {
+        /// The step that brings the improvement, from 1.
+        package let step: Int
+        package let result: FaultResult
+
+        package init(step: Int, result: FaultResult) { (self.step, self.result) = (step, result) }
+    }
+
+    package var kind: FaultKind { result.kind }
+
+    /// The reason why an event is DOWN or WARN, the worst first.
+    package enum Problem: Sendable, Equatable {
+        case stopsWrites, losesKeys, neverResyncs, neverRecovers, doesNotFit
+        case hangs
+        /// The 99th percentile of the downtime, ns, is over the limit.
+        case slow(Double)
+        /// A replica or a pod stays missing, although its worker is there.
+        case leavesServerMissing
+        /// The loss of a worker or zone is fatal afterwards.
+        case drifts(FaultKind)
+
+        /// The size of the dataset is unknown, and the event has this problem with as much data as fits.
+        indirect case ifFull(Problem)
+        /// The workload is beyond a hard limit that the runs did not reach.
+        case mayNotFit
+
+        package var isDown: Bool {
+            [.stopsWrites, .losesKeys, .neverResyncs, .neverRecovers, .doesNotFit].contains(self)
+        }
+
+        /// It is the same for every event.
+        package var isOfCapacity: Bool { self == .doesNotFit || self == .mayNotFit }
+
+        /// - Parameter downtime: ns.
+        package init(_ harm: Harm, downtime: Double) {
+            switch harm {
+            case .downAlready, .noQuorum, .shardLost, .writesRefused: self = .stopsWrites
+            case .keysLost: self = .losesKeys
+            case .resyncFails: self = .neverResyncs
+            case .noRecovery: self = .neverRecovers
+            case .doesNotFit: self = .doesNotFit
+            case .hangs: self = .hangs
+            case .tooSlow: self = .slow(downtime)
+            }
+        }
+
+        package init(ifFull trial: FaultRun) { self = .ifFull(Problem(trial.harm ?? .tooSlow, downtime: trial.downtime)) }
+    }
+
+    /// - Parameter explicitLimit: ns; nil for the default limit.
+    package func problem(within explicitLimit: Double? = nil) -> Problem? {
+        let harms = [verdict.harm, result.trials.harm].compactMap(\.self)
+        if result.endless > 0 || harms.contains(where: \.stopsWrites) { return .stopsWrites }
+        if harms.contains(.keysLost) { return .losesKeys }
+        if harms.contains(.resyncFails) { return .neverResyncs }
+        if harms.contains(.noRecovery) { return .neverRecovers }
+        if harms.contains(.doesNotFit) { return .doesNotFit }
+        if harms.contains(.hangs) { return .hangs }
+        let tail = result.downtime.p99.value
+        if let explicitLimit {
+            if tail > explicitLimit { return .slow(tail) }
+        } else if tail > limit, !isSlowByNature {
+            return .slow(tail)
+        }
+        if leavesServerMissing { return .leavesServerMissing }
+        if let drift, drift.isLasting { return .drifts(drift.kind) }
+        return nil
+    }
+
+    /// The downtime is over the default limit for a reason that no change removes.
+    package var isSlowByNature: Bool {
+        !missesGate && result.downtime.p99.value > limit && result.trials.allSatisfy { $0.avoidableDowntime <= limit }
+    }
+
+    private var leavesServerMissing: Bool {
+        let (lacksReplica, lacksPod) = (
+            result.aftermath.withoutReplica.value > 0.5, result.aftermath.withoutPod.value > 0.5
+        )
+        if kind.takesServers { return false }
+        // A pod may wait for its drained worker.
+        return kind == .drain ? lacksReplica && !lacksPod : lacksReplica || lacksPod
+    }
+
+    package var status: Status {
+        if let problem = problem() { return problem.isDown ? .down : .warn }
+        guard verdict.isSurvival else { return .unknown }
+        return result.downtime.p99.value > 0.9 * limit && !isSlowByNature ? .close : .ok
+    }
+
+    fileprivate var severity: Int {
+        if result.isDown { return 3 }
+        if status == .down { return 2 }
+        return result.hangs || verdict.harm != nil ? 1 : 0
+    }
+}
+
+extension [OverviewEvent] {
+    /// First by whether writes resume at all, then by downtime. The order of equals is kept.
+    package var worstFirst: [OverviewEvent] {
+        enumerated().sorted { one, other in
+            (one.element.severity, one.element.result.downtime.p50.value, other.offset)
+                > (other.element.severity, other.element.result.downtime.p50.value, one.offset)
+        }.map(\.element)
+    }
+}

@@ -1,0 +1,114 @@
+package import Assessment
+import ClusterModel
+import Statistics
+package import Survival
+import SystemModel
+
+/// An overview of a cluster: the result of every event, the recommended changes, and the results with those changes.
+package struct OverviewStudy: Sendable {
+    /// The worst first.
+    package private(set) var events: [OverviewEvent] = []
+    /// The results of each kind that was simulated.
+    package private(set) var results: [FaultKind: [FaultResult]] = [:]
+    /// The nearest first.
+    package private(set) var breakingPoints: [BreakingPoint] = []
+    package let assessment: Assessment
+
+    package init(_ assessment: Assessment) { self.assessment = assessment }
+
+    /// The verdict for all faults of a kind, including the simulation if there was one.
+    package func verdict(of kind: FaultKind) -> Verdict {
+        Verdict.worst(of: [assessment.state.verdict(of: kind)] + (results[kind] ?? []).map(\.verdict))
+            ?? assessment.state.verdict(of: kind)
+    }
+
+    package var losses: WorkerLosses {
+        WorkerLosses(assessment.state, [.loseWorker, .loseZone].flatMap { results[$0] ?? [] })
+    }
+
+    /// Whether this cluster's overview has events of a kind.
+    package func hasEvents(of kind: FaultKind) -> Bool {
+        EventGrouping(assessment: assessment).isShown(kind) && !assessment.state.faults(of: kind).isEmpty
+    }
+
+    /// Simulates these kinds of fault. After an interruption, the study has those that were finished.
+    ///
+    /// - Parameter onStart: called for each kind when its runs begin, on any thread.
+    package mutating func simulate(_ kinds: [FaultKind], onStart: @escaping @Sendable (FaultKind) -> Void = { _ in })
+        throws(Interrupted)
+    {
+        let grouping = EventGrouping(assessment: assessment)
+        let shown = kinds.filter(grouping.isShown)
+        let finished = assessment.effort.finishedResults(of: shown) { [assessment] kind in
+            onStart(kind)
+            let results = try assessment.results(of: kind)
+            return (results: results, events: grouping.events(results))
+        }
+        for case (let kind, let found?) in zip(shown, finished) {
+            results[kind] = found.results
+            events = (events + found.events).worstFirst
+        }
+        if finished.contains(where: { $0 == nil }) { throw Interrupted() }
+    }
+
+    /// Makes each event that is too slow for a gate WARN, so that the table agrees with the gate.
+    package mutating func apply(_ requirements: [RequirementResult]) {
+        for missed in requirements where missed.verdict == .fails(.tooSlow) {
+            for (index, event) in events.enumerated()
+            where event.kind == missed.kind && event.result.downtime.p99.value > missed.limit {
+                (events[index].limit, events[index].missesGate) = (min(event.limit, missed.limit), true)
+            }
+        }
+    }
+
+    /// A search for the others would take too long in a large cluster.
+    package var kindsWithBreakingPoint: [FaultKind] {
+        let size = SampleSize(assessment.model)
+        return size.isHuge ? [.crash] : FaultKind.allCases.filter { !(size.isLarge && $0.visitsEveryPod) }
+    }
+
+    /// The workloads up to which these kinds of event are survived, if they were simulated.
+    package func breakingPoints(of kinds: [FaultKind]) throws(Interrupted) -> [BreakingPoint] {
+        try assessment.effort.concurrently(kindsWithBreakingPoint.filter(kinds.contains)) {
+            try assessment.breakingPoint(of: results[$0] ?? [])
+        }.compactMap(\.self)
+    }
+
+    package mutating func add(_ points: [BreakingPoint]) {
+        func rank(_ point: BreakingPoint) -> (Double, Int) {
+            (point.factor, FaultKind.allCases.firstIndex(of: point.kind) ?? 0)
+        }
+        breakingPoints = (breakingPoints + points).sorted { rank($0) < rank($1) }
+    }
+
+    /// Finds the workload up to which each simulated kind of event is survived.
+    package mutating func findBreakingPoints() throws(Interrupted) { add(try breakingPoints(of: FaultKind.allCases)) }
+
+    /// Finds the operator's action for each event whose downtime does not end by itself.
+    package mutating func findInterventions() throws(Interrupted) {
+        let rescues = try assessment.effort.concurrently(events) { [self] event -> Intervention? in
+            let result = event.result
+            guard result.isDown, !result.hangs, result.resyncFailure == nil,
+                !(event.kind.evictsPods && event.kind.visitsEveryPod)
+            else {
+                return nil
+            }
+            return try intervention(after: result.trials[0].fault, recoveryRate: result.aftermath.recovered.value)
+        }
+        for index in events.indices { events[index].rescue = rescues[index] }
+    }
+
+    /// - Parameter fixes: one for each event.
+    package mutating func setFixes(_ fixes: [OverviewEvent.Fix?]) {
+        for (index, fix) in zip(events.indices, fixes) { events[index].fix = fix }
+    }
+
+    /// The operator's action that ends a fault more often than waiting does.
+    package func intervention(after fault: Fault, recoveryRate: Double) throws(Interrupted) -> Intervention? {
+        let faults = StandardFaults(assessment.model)
+        return try InterventionSearch(faults.model, faults.scenario(of: fault, horizon: 2 * faults.horizon))
+            .find(insteadOf: recoveryRate, most: SampleSize(faults.model).comparisons, assessment.effort)
+    }
+
+    
+}

@@ -1,0 +1,60 @@
+import Planning
+import Assessment
+import Design
+import Foundation
+import HelmCharts
+import PatchFolders
+import Requests
+@testable package import Results
+import Wording
+
+
+
+    extension GoalRequest {
+    package func answer() throws -> GoalOutput {
+        let gate = GoalGate(try Gate(text, file: nil, option: "--goal").accepting(accepted), options)
+        input.host.willSimulate(context: "It happened in capacity --goal \(text) with --seed \(options.seed).")
+        return try input.paths.isEmpty ? NewCluster(self, gate).answer() : SmallestChange(self, gate).answer()
+    }
+}
+
+/// A result, and the files that `--patch` writes for it.
+package struct GoalOutput {
+    package var result: DesignResult
+    var files: [PatchFolder.File] = []
+    /// Lines for standard error once the files are written.
+    package var instructions: [String] = []
+
+    init(_ gate: GoalGate) {
+        let header = ResultHeader(format: DesignResult.format, version: ResultHeader.currentVersion)
+        result = DesignResult(header: header, seed: gate.seed, goal: gate.gate.texts)
+    }
+
+    package var isInterrupted: Bool { result.interrupted == true }
+
+    package var hasFiles: Bool { !files.isEmpty }
+
+    package func write(to folder: String) throws { try PatchFolder(path: folder).write(files) }
+
+    mutating func accept(_ proof: GoalGate.Judgement) {
+        (result.outcome, result.proofSeed) = (.met, proof.seed)
+        result.gate = OverviewResult.Gate(passed: true, conditions: proof.conditions)
+    }
+
+    mutating func refuse(because obstacle: Rejection) {
+        (result.outcome, result.obstacle) = (obstacle.isUndecided ? .undecided : .unmet, .init(obstacle))
+    }
+}
+
+
+
+extension DesignResult.Rejection {
+    init(_ rejection: Rejection) {
+        let others = rejection.similar > 0 ? ", nor \(Phrase.count(rejection.similar, "similar layout"))" : ""
+        self.init(subject: rejection.subject + others, reason: rejection.reason, condition: rejection.condition)
+    }
+}
+
+
+
+

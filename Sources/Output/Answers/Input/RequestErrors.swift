@@ -1,6 +1,0 @@
-/// The options contradict each other or the input.
-package struct UsageError: Error, CustomStringConvertible {
-    package let description: String
-
-    init(_ description: String) { self.description = description }
-}

@@ -1,0 +1,105 @@
+package import HelmCharts
+package import PatchFolders
+import Patching
+import Planning
+import Dataset
+package import Design
+import Foundation
+package import ModelFile
+package import Requests
+import Rollouts
+import SavedText
+import SystemModel
+import Wording
+
+/// A design as values for a chart whose keys are known.
+package struct ChartForm: DesignForm {
+    package let sample: LoadedModel
+    package let createsCluster = true
+    private let settings: DesignSettings
+    private let chart: ChartSource
+    private let input: ClusterInput
+    /// The values that every design has.
+    private let release: NewRelease
+
+    private static let objectsName = "objects.yaml"
+
+    package init(_ settings: DesignSettings, chart named: ChartSource, host: any StudyHost) throws {
+        var chart = named
+        (chart.release, chart.namespace) = (settings.name, settings.namespace)
+        input = try ClusterInput([], chart: chart, files: chart.files, host: host)
+        var sampleInput = input.replacing(overrides: settings.modelOverrides).forReader
+        var start: Fragment = [:]
+        var loaded = Result { try ModelReader.read(sampleInput) }
+        if case .failure = loaded {
+            sampleInput.files.edited = [
+                chart.name: try chart.render(extraValues: Fragment.file(of: [NewRelease.clusterMode]))
+            ]
+            if let cluster = try? ModelReader.read(sampleInput) {
+                (loaded, start) = (.success(cluster), NewRelease.clusterMode)
+            }
+        }
+        sample = try loaded.get()
+        guard var release = NewRelease(of: sample) else {
+            throw ModelError([
+                Diagnostic(
+                    at: .start(of: chart.chart), "unsupported chart",
+                    "a design needs Bitnami's redis-cluster or valkey-cluster, or CloudPirates' redis",
+                    instead: "leave out --chart to get plain manifests")
+            ])
+        }
+        release.add(start)
+        (self.settings, self.chart, self.release) = (settings, chart, release)
+    }
+
+    package func deployment(of design: ClusterDesign, plan: [PatchFolder.File]) throws -> DesignDeployment {
+        var release = release
+        release.setSize(pods: design.layout.servers, replicasPerMaster: design.layout.replicas)
+        release.setResources(design.resources, volume: design.volume)
+        if !design.hasWorkerPerPod { release.removeDisruptionBudget() }
+        let sized = try PatchFolder.withTemporary(plan + [valuesFile(release)], read)
+        let safeguards = PlannedSite(design, name: settings.name).safeguards(for: sized.model)
+        let directives = try settings.directives(of: design, like: sample).map(FileChange.Edit.directive)
+        let changed = sized.files(with: FileChange(directives) + safeguards.change)
+        release.add(changed.values ?? [:])
+        var deployment = DesignDeployment(
+            files: [valuesFile(release)], installation: installation, manualSteps: safeguards.manualSteps)
+        if !changed.objects.isEmpty {
+            deployment.files.append(.init(path: Self.objectsName, text: Fragment.file(of: changed.objects)))
+            deployment.installation.manifests = [Self.objectsName]
+        }
+        // Patches of the chart's objects would not last, so the gate judges the design without them.
+        if !changed.patches.isEmpty || !changed.omissions.isEmpty {
+            let missing = changed.unsupportedByChart + changed.omissions.map(\.what)
+            deployment.notes = [
+                "The chart has no key for \(Phrase.list(missing)), so the goal was checked without that."
+            ]
+        }
+        return deployment
+    }
+
+    private func valuesFile(_ release: NewRelease) -> PatchFolder.File {
+        let comment = "Values for \(sample.owner.displayName). Pass this file after your own values."
+        return .init(path: PatchIndex.valuesName, text: Fragment.file(of: [release.values], comments: [comment]))
+    }
+
+    private var installation: ObjectChange {
+        func absolute(_ path: String) -> String { URL(filePath: path).standardizedFileURL.path }
+        var change = ObjectChange()
+        change.release = .init(
+            name: settings.name, chart: absolute(chart.chart),
+            valuesFiles: chart.valuesFiles.map(absolute) + [PatchIndex.valuesName])
+        return change
+    }
+
+    package func read(_ folder: String) throws -> LoadedModel {
+        var source = chart
+        source.valuesFiles.append("\(folder)/\(PatchIndex.valuesName)")
+        return try input.replacing(paths: [folder, chart.word]).read(with: [chart.name: try source.render()])
+    }
+
+    package func words(reading folder: String) -> [String] {
+        let values = (chart.valuesFiles + ["\(folder)/\(PatchIndex.valuesName)"]).flatMap { ["-f", $0] }
+        return [folder, "--chart", chart.chart] + values + ["--release", settings.name, "-n", settings.namespace]
+    }
+}

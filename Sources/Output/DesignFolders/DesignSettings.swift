@@ -1,0 +1,111 @@
+package import Patching
+package import Design
+import ModelFile
+import RedisCluster
+package import Requests
+import SavedText
+import SystemModel
+
+/// The command line's choices for a new cluster, validated.
+package struct DesignSettings {
+    let name: String
+    let namespace: String
+    package let inputs: PlannedInputs
+    package let fixed: DesignSpace.Fixed
+    /// The `--set` options that are neither the workload nor a choice of the menu.
+    let modelOverrides: [String]
+
+    private typealias Choice = (key: String, field: WritableKeyPath<DesignSpace.Fixed, Int?>, range: ClosedRange<Int>)
+
+    private static var choices: [Choice] {
+        [
+            ("cluster.masters", \.shards, 3...DesignSpace.maxShards),
+            ("cluster.replicas-per-master", \.replicas, 0...5),
+            ("cluster.workers", \.workers, 3...600), ("cluster.zones", \.zones, 1...9),
+            ("cluster-node-timeout", \.nodeTimeout, 500...600_000),
+        ]
+    }
+
+    package init(_ request: GoalRequest) throws {
+        name = try Self.label(request.release ?? "redis", option: "--release")
+        namespace = try Self.label(request.namespace ?? "redis", option: "--namespace")
+        var (fixed, others) = (DesignSpace.Fixed(), [String]())
+        for text in request.input.overrides {
+            guard let choice = Self.choices.first(where: { text.hasPrefix("\($0.key)=") }) else {
+                others.append(text)
+                continue
+            }
+            guard let value = Int(text.dropFirst(choice.key.count + 1)), choice.range.contains(value) else {
+                let range = "\(choice.range.lowerBound) to \(choice.range.upperBound)"
+                throw Self.error(
+                    at: .option(text), "expected a whole number from \(range)", instead: "use a value in that range")
+            }
+            fixed[keyPath: choice.field] = value
+        }
+        (self.fixed, modelOverrides) = (fixed, DemandReader.split(others).model)
+        inputs = try PlannedInputs(overrides: others, demandFile: request.input.demand)
+        try validate(hasChart: request.chart != nil)
+    }
+
+    private func validate(hasChart: Bool) throws {
+        guard inputs.demand.keys.value > 0 else {
+            throw ModelError([
+                Diagnostic(
+                    at: .start(of: "--goal"), "no workload", "a new cluster is sized for its keys and writes",
+                    instead: "add --set demand.keys=40M --set demand.writes=20k, or pass a file with --demand")
+            ])
+        }
+        let menu = Self.choices.map(\.key).joined(separator: ", ")
+        for (name, value, place) in inputs.directives {
+            if DesignManifests.isReserved(name) || name == "cluster-node-timeout" {
+                // The option may hold a password, so it is not repeated.
+                throw Self.error(
+                    at: .start(of: "--set \(name)"), "the design sets \(name) itself",
+                    instead: "edit the generated files, then check them again with --policy")
+            }
+            if value.contains(where: \.isNewline) {
+                throw Self.error(at: place, "a directive must be one line", instead: "use one --set for each")
+            }
+        }
+        for (path, _, place) in inputs.environment {
+            if path.first == "cluster" || path.starts(with: ["kubernetes", "placement"]) {
+                throw Self.error(at: place, "the design decides the layout", instead: "constrain it with \(menu)")
+            }
+            if hasChart, path == ["engine"] {
+                throw Self.error(at: place, "the chart's image decides the engine", instead: "set it with --values")
+            }
+        }
+    }
+
+    /// The engine of the manifests. The readers refuse an unknown one.
+    var engine: Engine {
+        inputs.environment.last { $0.path == ["engine"] }.flatMap { Engine(rawValue: $0.value) }
+            ?? Engine.nearest(to: ServerVersion(.redis, 8, 8))
+    }
+
+    /// The user's directives; the last one of a name counts.
+    var directives: [(name: String, value: String)] {
+        let all = inputs.directives
+        return all.indices.filter { index in all.lastIndex { $0.name == all[index].name } == index }
+            .map { (all[$0].name, all[$0].value.isEmpty ? "\"\"" : all[$0].value) }
+    }
+
+    /// The options that choose this design again.
+    package static func options(choosing layout: ClusterLayout) -> String {
+        zip(choices, [layout.shards, layout.replicas, layout.workers, layout.zones]).map { "--set \($0.key)=\($1)" }
+            .joined(separator: " ")
+    }
+
+    private static func label(_ text: String, option: String) throws -> String {
+        guard text.wholeMatch(of: /[a-z]([-a-z0-9]{0,38}[a-z0-9])?/) != nil else {
+            throw UsageError(
+                "\(option) \(PrintableText.line(of: text)): expected a letter followed by up to 39 lower-case "
+                    + "letters, digits and hyphens")
+        }
+        return text
+    }
+
+    private static func error(at place: InputLocation, _ why: String, instead: String) -> ModelError {
+        ModelError([Diagnostic(at: place, "not possible with --goal", why, instead: instead)])
+    }
+}

@@ -1,0 +1,189 @@
+package import PatchFolders
+import Patching
+import Planning
+import Capacity
+import Dataset
+package import Design
+import Kubernetes
+package import ModelFile
+import RedisCluster
+package import Requests
+import Rollouts
+import Runbook
+import SavedText
+import Survival
+import SystemModel
+import Wording
+
+/// The form in which a design is deployed: plain manifests, or values for a chart.
+package protocol DesignForm {
+    /// A cluster with the engine and the configuration to size for.
+    var sample: LoadedModel { get }
+    /// A chart creates the cluster itself.
+    var createsCluster: Bool { get }
+
+    /// The files to deploy, and the steps that install them.
+    ///
+    /// - Parameter plan: the files that describe the workers, the roles and the workload.
+    func deployment(of design: ClusterDesign, plan: [PatchFolder.File]) throws -> DesignDeployment
+
+    /// Reads a folder that has the files of `deployment` and of the plan.
+    func read(_ folder: String) throws -> LoadedModel
+
+    /// The words that name such a folder as a model on the command line.
+    func words(reading folder: String) -> [String]
+}
+
+package struct DesignDeployment {
+    var files: [PatchFolder.File]
+    var installation: ObjectChange
+    var manualSteps: [Step]
+    var notes: [String] = []
+}
+
+/// Writes all files of a design, and reads them back.
+package struct DesignWriter {
+    package struct Written {
+        package let files: [PatchFolder.File]
+        package let loaded: LoadedModel
+        package let policy: Gate
+        package let notes: [String]
+        /// The temporary folder that `loaded` names.
+        package let folder: String
+    }
+
+    package let form: any DesignForm
+    let settings: DesignSettings
+    let gate: Gate
+    let months: Double?
+
+    package init(form: any DesignForm, settings: DesignSettings, gate: Gate, months: Double?) {
+        (self.form, self.settings, self.gate, self.months) = (form, settings, gate, months)
+    }
+
+    package func write(_ design: ClusterDesign) throws -> Written {
+        let site = PlannedSite(design, name: settings.name)
+        let plan = plan(site)
+        let deployment = try form.deployment(of: design, plan: plan)
+        let files = deployment.files + plan + [gate.policyFile]
+        return try PatchFolder.withTemporary(files) { folder in
+            let loaded = try form.read(folder)
+            try checkSizes(of: loaded, design)
+            let rollout = rollout(site, deployment, loaded.model)
+            let readme = PlanReadme(plan: rollout, model: loaded.model).file
+            return Written(
+                files: files + [readme] + rollout.files(isRecovery: false), loaded: loaded,
+                policy: try Gate(nil, file: "\(folder)/\(Gate.policyName)"),
+                notes: deployment.notes, folder: folder)
+        }
+    }
+
+    /// They are in a subfolder, where `kubectl apply -f FOLDER` does not see the Node objects.
+    private func plan(_ site: PlannedSite) -> [PatchFolder.File] {
+        let set = ClusterState(form.sample.model).kubernetes?.roster.sets.first?.name ?? settings.name
+        let comment = "The planned placement and roles. rehearse apply assigns the roles wherever the pods land."
+        let environment = settings.inputs.environmentText(
+            named: settings.name, spec: site.environment(statefulSet: set), comments: [comment])
+        return [
+            .init(path: "plan/workers.yaml", text: site.workersText),
+            .init(path: "plan/environment.yaml", text: environment),
+            .init(path: "plan/demand.yaml", text: settings.inputs.demandText(after: months)),
+        ]
+    }
+
+    /// The gate does not look at sizes, and a chart may ignore a value.
+    private func checkSizes(of loaded: LoadedModel, _ design: ClusterDesign) throws {
+        let deployment = ClusterState(loaded.model).kubernetes
+        let checks: [(String, Double?, Double)] = [
+            ("memory limit", deployment?.containers[0].limits.memoryBytes.map(Double.init), design.sizes.memoryLimit),
+            ("maxmemory", try loaded.sizingDirectives().maxMemory, design.sizes.maxMemory),
+            ("volume size", loaded.dataVolumeBytes.map(Double.init), design.volumeBytes),
+            ("node timeout", Double(loaded.model.conf.nodeTimeout), Double(design.nodeTimeout)),
+            ("number of pods", Double(loaded.model.shape.nodes), Double(design.layout.servers)),
+        ]
+        guard let wrong = checks.first(where: { $0.1 != $0.2 }) else { return }
+        throw ModelError([
+            Diagnostic(
+                at: .start(of: "--goal"), "the files don't have the design's \(wrong.0)",
+                "another value overrides it", instead: "remove that setting from your values")
+        ])
+    }
+
+    private func rollout(_ site: PlannedSite, _ deployment: DesignDeployment, _ model: SystemModel) -> RolloutPlan {
+        var plan = RolloutPlan(
+            from: model, to: model,
+            sections: [
+                .init("Check the workers", [site.workerCheck]),
+                .init("Create the objects", [.applyChange] + deployment.manualSteps.flatMap(\.planned)),
+                .init("Form the cluster", site.formation(createsCluster: !form.createsCluster)),
+                .init("Verify the result", [.verify]),
+            ])
+        (plan.precondition, plan.change) = (.none, deployment.installation)
+        plan.change?.isInstallation = true
+        plan.kubernetes?.namespace = settings.namespace
+        plan.irreversible = "it creates a cluster, and Rehearse never deletes one"
+        return plan
+    }
+}
+
+/// A design as plain manifests.
+package struct ManifestForm: DesignForm {
+    package let sample: LoadedModel
+    package let createsCluster = false
+    private let settings: DesignSettings
+    private let manifests: DesignManifests
+
+    private static let fileName = "manifests.yaml"
+
+    package init(_ settings: DesignSettings) throws {
+        let manifests = DesignManifests(name: settings.name, namespace: settings.namespace, engine: settings.engine)
+        let file = PatchFolder.File(path: Self.fileName, text: manifests.text(of: nil, directives: []))
+        (self.settings, self.manifests) = (settings, manifests)
+        // As options, the user's settings are named in errors.
+        sample = try PatchFolder.withTemporary([file]) {
+            var input = ModelInput([$0], overrides: settings.modelOverrides)
+            input.isForSizing = true
+            return try ModelReader.read(input)
+        }
+    }
+
+    package func deployment(of design: ClusterDesign, plan: [PatchFolder.File]) throws -> DesignDeployment {
+        let text = manifests.text(of: design, directives: try settings.directives(of: design, like: sample))
+        let plain = try PatchFolder.withTemporary(plan + [.init(path: Self.fileName, text: text)], read)
+        let safeguards = PlannedSite(design, name: settings.name).safeguards(for: plain.model)
+        let edited = plain.files(with: safeguards.change).texts.first?.value ?? text
+        let release = settings.engine.release
+        let caution = "The image is a release candidate, \(release). Choose a stable version with --set engine."
+        var installation = ObjectChange()
+        (installation.manifests, installation.passwordSecret) = ([Self.fileName], settings.name)
+        return DesignDeployment(
+            files: [.init(path: Self.fileName, text: edited)],
+            installation: installation, manualSteps: safeguards.manualSteps,
+            notes: release.contains("-rc") ? [caution] : [])
+    }
+
+    package func read(_ folder: String) throws -> LoadedModel { try ClusterInput([folder]).read() }
+
+    package func words(reading folder: String) -> [String] { [folder] }
+}
+
+extension DesignSettings {
+    /// The design's directives, and those of the user that it does not derive.
+    func directives(of design: ClusterDesign, like sample: LoadedModel) throws -> [(name: String, value: String)] {
+        let derived = design.directives(like: sample.model, try sample.sizingDirectives())
+        return directives.filter { own in !derived.contains { $0.name == own.name } } + derived
+    }
+}
+
+extension Gate {
+    /// The name has no extension that the readers of a model's folder open.
+    package static let policyName = "rehearse.policy"
+
+    package var policyFile: PatchFolder.File {
+        let lines =
+            ["# The goal that these files were designed for. Pass this file to --policy."]
+            + texts.map { $0.replacing(":", with: ": ") }
+            + (acceptedLostKeys.map { ["accept \(AcceptedRisk.lostKeys): \($0.isEmpty ? "it is a cache" : $0)"] } ?? [])
+        return PatchFolder.File(path: Self.policyName, text: lines.joined(separator: "\n") + "\n")
+    }
+}

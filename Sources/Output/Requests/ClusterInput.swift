@@ -1,0 +1,99 @@
+package import HelmCharts
+import Scenarios
+import Dataset
+package import ModelFile
+package import SavedText
+package import SystemModel
+
+/// A cluster as the user names it: files, a chart and `--set` options.
+package struct ClusterInput: Sendable {
+    /// The directories and files, followed by the chart's word (see `ChartSource`).
+    package var paths: [String]
+    package var overrides: [String]
+    /// The file of `--demand`.
+    package let demand: String?
+    package let host: any StudyHost
+    package private(set) var files: InputFiles
+    /// The chart as it is rendered, with the release and the namespace of the dump.
+    package private(set) var chart: ChartSource?
+    private let traces = TraceCache()
+
+    /// Runs Helm if there is a chart, and throws if that fails. The model itself is read later.
+    package init(
+        _ paths: [String], overrides: [String] = [], demand: String? = nil, chart: ChartSource? = nil,
+        files: InputFiles = InputFiles(),
+        host: any StudyHost = SilentHost()
+    ) throws {
+        (self.paths, self.overrides, self.files, self.host) = (paths, overrides, files, host)
+        self.demand = demand
+        guard let chart else { return }
+        self.chart = try render(chart, beside: paths)
+        self.paths.append(chart.word)
+    }
+
+    /// Makes the chart's word readable as a path, and returns the chart as it was rendered.
+    package mutating func render(_ named: ChartSource, beside paths: [String]) throws -> ChartSource {
+        var chart = named
+        chart.files = files
+        let source = try chart.matching(dump: paths)
+        guard files.generated[chart.word] == nil else { return source }
+        files.generated[chart.word] = try chart.text(renderedAs: source)
+        for warning in try chart.unwrapping(beside: paths).unusedValues() { host.report("warning: \(warning)") }
+        return source
+    }
+
+    package var forReader: ModelInput {
+        var input = ModelInput(paths, overrides: overrides, files: files)
+        (input.demand, input.traces) = (demand, traces)
+        return input
+    }
+
+    package var demandOption: [String] { demand.map { ["--demand", $0] } ?? [] }
+
+    /// The arguments that name this cluster in another command, apart from `--set`.
+    package var arguments: [String] { paths + demandOption }
+
+    /// The paths in messages.
+    package var name: String { paths.joined(separator: " ") }
+
+    /// The command line that runs a command with only this input.
+    package func command(_ name: String) -> String { CommandText.of(name, arguments, overrides) }
+
+    package func replacing(paths: [String]? = nil, overrides: [String]? = nil) -> ClusterInput {
+        var input = self
+        (input.paths, input.overrides) = (paths ?? self.paths, overrides ?? self.overrides)
+        return input
+    }
+
+    /// Reads the files, and derives the dataset's times from the workload. Warnings are not reported.
+    ///
+    /// - Parameter texts: other texts for some of the files, by path.
+    package func read(with texts: [String: String] = [:], patch: ModelPatch? = nil) throws(ModelError) -> LoadedModel {
+        var input = forReader
+        (input.files.edited, input.patch) = (texts, patch)
+        return try ModelReader.read(input).withDataset
+    }
+
+    /// Reads the model, and reports its warnings.
+    package func load() throws -> LoadedModel {
+        var reporter = WarningReporter(host: host)
+        return try reporter.read(self)
+    }
+
+    /// Loads the model for a command that simulates it, and also warns about pods that never start.
+    ///
+    /// - Parameter scenario: the scenario that will run, if known.
+    package func loadForSimulation(scenario: String? = nil) throws -> LoadedModel {
+        var reporter = WarningReporter(host: host)
+        let loaded = try reporter.readForSimulation(self, scenario: scenario)
+        for item in loaded.model.evidence.unread {
+            host.report("warning: \(item.location): \(item.clause); the simulation leaves it out")
+        }
+        return loaded
+    }
+
+    /// The scenario of that name, or the default one.
+    package func scenario(_ name: String?, of loaded: LoadedModel) throws -> Scenario {
+        try loaded.scenario(named: name ?? loaded.firstScenario, overrides: overrides)
+    }
+}

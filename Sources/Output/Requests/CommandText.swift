@@ -1,0 +1,18 @@
+import HelmCharts
+@testable import Results
+import Wording
+
+/// Command lines of Rehearse, for the user to copy.
+package enum CommandText {
+    /// The shell command that reproduces a result.
+    package static func of(_ name: String, _ arguments: [String], _ settings: [String]) -> String {
+        // A chart's word consists of its options, which are already quoted.
+        (["rehearse", name] + arguments + settings.flatMap { ["--set", $0] })
+            .map { ChartSource.isWord($0) ? $0 : Phrase.shellQuoted($0) }.joined(separator: " ")
+    }
+
+    /// The command for a follow-up question about the same model.
+    package static func followUp(_ name: String, _ paths: [String], _ settings: [String]) -> String {
+        of(name, paths.map(PipedModel.named), settings)
+    }
+}

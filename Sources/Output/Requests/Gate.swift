@@ -1,0 +1,171 @@
+package import SystemModel
+import Planning
+package import Assessment
+import Foundation
+import ModelFile
+package import SavedText
+package import Survival
+
+/// The faults that must be survived, and their downtime limits: `--fail-on` and policy files.
+package struct Gate: Sendable {
+    package struct Condition: Sendable {
+        package let kind: FaultKind
+        /// The limit in ns; nil uses the event's default limit.
+        package let limit: Int64?
+    }
+
+    package private(set) var conditions: [Condition] = []
+    /// The availabilities that a year must reach, as fractions.
+    package private(set) var availabilityTargets: [Double] = []
+    /// Each condition as it was given: `lose-worker:15s`.
+    package private(set) var texts: [String] = []
+
+    /// The risks that the policy file accepts, with their reasons. They don't change the gate's own conditions.
+    package private(set) var accepted: [FaultKind: String] = [:]
+
+    package private(set) var acceptedRollout: String?
+    /// The reason if lost keys are accepted. Unlike an accepted event, this does change the conditions.
+    package var acceptedLostKeys: String?
+    /// The items that are not understood and that the policy file declares harmless, with their reasons.
+    package var vouched: [String: String] = [:]
+
+    private var count: Int { conditions.count + availabilityTargets.count }
+    package var isEmpty: Bool { count == 0 }
+
+    package init() {}
+
+    /// - Parameters:
+    ///   - text: `lose-worker:15s,drain`
+    ///   - file: of such conditions, one a line; what follows `#` is a comment.
+    ///   - option: the option that `text` comes from.
+    package init(_ text: String?, file: String?, option: String = "--fail-on") throws {
+        // A comma between digits is a decimal comma.
+        let list = text?.replacing(/([0-9]),([0-9])/) { "\($0.1).\($0.2)" }
+        for part in list?.split(separator: ",") ?? [] { try add(String(part), .start(of: option)) }
+        // An empty variable in a pipeline must not make the gate pass.
+        if text != nil, isEmpty { throw UsageError("\(option) names no event; write one, as in lose-worker:15s") }
+        guard let file else { return }
+        let before = count
+        guard let source = try? InputFiles().read(named: file) else {
+            throw UsageError("--policy \(file): the file can't be read")
+        }
+        for (index, line) in source.lines.enumerated() {
+            // The file may be written as YAML: with document markers, as a list, or with quotes.
+            let words = line.prefix { $0 != "#" }.filter { !"\"'".contains($0) }.drop { $0.isWhitespace || $0 == "-" }
+            guard words.contains(where: { !$0.isWhitespace && $0 != "." }) else { continue }
+            let place = InputLocation.file(file, line: index + 1, column: 1)
+            if let risk = line.firstMatch(of: /^[\s"'-]*accept[:\s]\s*(.*?)(\s+#\s.*)?$/) {
+                let risk = try AcceptedRisk(String(risk.1), at: place, needsReason: true)
+                accept(risk)
+            } else if let entry = words.wholeMatch(of: /vouch[:\s]\s*([^\s:]*)[\s:]*(.*?)\s*/) {
+                try vouch(for: String(entry.1), because: String(entry.2), place)
+            } else {
+                try add(String(words), place)
+            }
+        }
+        if count == before, accepted.isEmpty, acceptedRollout == nil, acceptedLostKeys == nil, vouched.isEmpty {
+            throw UsageError(
+                "--policy \(file): the file has no condition; write one per line, as in lose-worker: 15s")
+        }
+    }
+
+    private mutating func accept(_ risk: AcceptedRisk) {
+        switch risk.subject {
+        case .event(let kind): accepted[kind] = risk.reason
+        case .rollout: acceptedRollout = risk.reason
+        case .lostKeys: acceptedLostKeys = risk.reason
+        }
+    }
+
+    /// The gate with the values of `--accept`.
+    package func accepting(_ texts: [String]) throws -> Gate {
+        var gate = self
+        for text in texts { gate.accept(try AcceptedRisk(text, at: .start(of: "--accept"), needsReason: false)) }
+        return gate
+    }
+
+    /// The model with the user's declarations that change verdicts.
+    package func declared(for model: SystemModel) -> SystemModel {
+        model.vouching(for: vouched, acceptingLostKeys: acceptedLostKeys != nil)
+    }
+
+    private mutating func vouch(for id: String, because reason: String, _ place: InputLocation) throws {
+        guard !id.isEmpty, !reason.isEmpty, reason != "REASON" else {
+            throw ModelError([
+                Diagnostic(
+                    at: place, "vouch without an ID and a reason",
+                    "the next reader needs to know why the item is harmless",
+                    instead: "write, for example, vouch sidecar/agent: it only ships logs")
+            ])
+        }
+        vouched[id] = PrintableText.line(of: reason)
+    }
+
+    private mutating func add(_ text: String, _ place: InputLocation) throws {
+        let parts = text.split(separator: ":", maxSplits: 1).map { $0.trimmingCharacters(in: .whitespaces) }
+            .filter { !$0.isEmpty }
+        texts.append(parts.joined(separator: ":"))
+        guard parts.first == AvailabilityTarget.id else { return conditions.append(try Gate.condition(parts, place)) }
+        guard parts.count > 1, let target = AvailabilityTarget.fraction(parts[1]) else {
+            throw ModelError([
+                Diagnostic(
+                    at: place, "\(parts.count > 1 ? PrintableText.line(of: parts[1]) : "nothing") as the availability",
+                    AvailabilityTarget.expectation, instead: "write availability:99.95%")
+            ])
+        }
+        availabilityTargets.append(target)
+    }
+
+    /// - Parameter others: further names that are valid in this place.
+    package static func kind(named name: String, _ place: InputLocation, among others: [String]) throws -> FaultKind {
+        if let kind = FaultKind(rawValue: ["lose-host": "lose-worker", "rollout": "rolling-restart"][name] ?? name) {
+            return kind
+        }
+        let names = FaultKind.allCases.map(\.rawValue) + others
+        let hint = Suggestion.nearest(to: name, among: names).map { "did you mean \"\($0)\"? " } ?? ""
+        throw ModelError([
+            Diagnostic(
+                at: place, "no event \"\(PrintableText.line(of: name))\"",
+                "\(hint)events are named by the IDs that the overview shows",
+                instead: "the IDs are \(names.joined(separator: ", "))")
+        ])
+    }
+
+    private static func condition(_ parts: [String], _ place: InputLocation) throws -> Condition {
+        let name = parts.first ?? ""
+        let kind = try kind(named: name, place, among: [AvailabilityTarget.id])
+        guard parts.count > 1 else { return Condition(kind: kind, limit: nil) }
+        guard let limit = DurationText.nanoseconds(parts[1]) else {
+            throw ModelError([
+                Diagnostic(
+                    at: place, "\(PrintableText.line(of: parts[1])) as a limit", "a duration is needed",
+                    instead: "write \(name):15s")
+            ])
+        }
+        return Condition(kind: kind, limit: limit)
+    }
+
+    /// The kinds of fault whose events show the gate's results, in the overview's order.
+    package func kinds(in state: ClusterState) -> [FaultKind] {
+        // If no zone has several workers, losing a zone is the same as losing a worker.
+        let asked = conditions.map { $0.kind == .loseZone && state.domains.isEmpty ? .loseWorker : $0.kind }
+        return FaultKind.allCases.filter(asked.contains)
+    }
+
+    /// - Parameter maxRuns: a condition that is not decided after this many runs of a fault is left undecided.
+    package func judge(_ assessment: Assessment, maxRuns: Int = .max) throws(Interrupted) -> [RequirementResult] {
+        try assessment.effort.concurrently(conditions) {
+            try assessment.judgeForAnyOperator($0.kind, within: $0.limit.map(Double.init), maxRuns: maxRuns)
+        }
+    }
+}
+
+extension Gate {
+    /// The IDs and the meanings of all events, for a command's help.
+    package static var eventList: String {
+        FaultKind.allCases.map { kind in
+            let padding = String(repeating: " ", count: max(1, 19 - kind.rawValue.count))
+            return "  \(kind.rawValue)\(padding)\(kind.facts.subject) \(kind.facts.verb)"
+        }.joined(separator: "\n")
+    }
+}

@@ -1,0 +1,37 @@
+package import Planning
+package import Survival
+
+/// The user's wishes for a plan.
+package struct PlanRequest: Sendable {
+    package var goal = PlanGoal()
+    /// The user's reason for each accepted risk; it may be empty.
+    package var accepted: [FaultKind: String] = [:]
+    /// The conditions of `--goal`, as they were given.
+    package private(set) var conditions: [String] = []
+
+    /// The ID that skips all steps that add workers.
+    package static let newWorkers = "new-workers"
+
+    package init(goal: PlanGoal = PlanGoal(), accepted: [FaultKind: String] = [:]) {
+        (self.goal, self.accepted) = (goal, accepted)
+    }
+
+    package mutating func replaceGoal(by gate: Gate) {
+        (goal.events, conditions) = ([], gate.texts)
+        require(gate, isExact: true)
+    }
+
+    /// - Parameter isExact: the gate's limits replace the default ones, and its events get as many runs as a gate.
+    ///   Otherwise the default limits hold too.
+    package mutating func require(_ gate: Gate, isExact: Bool) {
+        for condition in gate.conditions {
+            let isNew = goal.events.insert(condition.kind).inserted
+            goal.required.insert(condition.kind)
+            if isExact { goal.gated.insert(condition.kind) }
+            guard let limit = condition.limit.map(Double.init) else { continue }
+            if isExact || isNew { goal.relaxed.insert(condition.kind) }
+            goal.limits[condition.kind] = min(limit, goal.limits[condition.kind] ?? .infinity)
+        }
+        goal.availability = (gate.availabilityTargets + [goal.availability].compactMap(\.self)).max()
+    }
+}

@@ -1,0 +1,23 @@
+import Scenarios
+import Planning
+package import ModelFile
+import Studies
+package import SystemModel
+
+extension StudyOptions {
+    /// Loads the model, and the scenario of that name. Without a name it takes the default one, and reports that.
+    package func load(scenario name: String?) throws -> (loaded: LoadedModel, scenario: Scenario) {
+        let loaded = try input.loadForSimulation(scenario: name)
+        if name == nil, !loaded.isScenarioGiven {
+            let others = CommandText.followUp("scenarios", input.arguments, input.overrides)
+            host.report("no scenario given: using \(loaded.firstScenario); to list the others, run \(others)")
+        }
+        return (loaded, withFullHorizon(try input.scenario(name, of: loaded), of: loaded))
+    }
+
+    /// A rolling restart or a drain is observed until it finishes, unless the file sets a horizon.
+    package func withFullHorizon(_ scenario: Scenario, of loaded: LoadedModel) -> Scenario {
+        guard !loaded.setsHorizon(ofScenario: scenario.name) else { return scenario }
+        return MaintenanceDuration.withFullHorizon(scenario, loaded.model, effort())
+    }
+}

@@ -1,0 +1,56 @@
+package import Assessment
+package import Indirection
+import ModelFile
+package import SystemModel
+
+/// A cluster, and the effort to spend on simulating it.
+package struct StudyOptions: Sendable {
+    @Indirect package var input: ClusterInput
+    /// The number of runs of each event, if the user has chosen it.
+    package var requestedRuns: Int?
+    package let seed: Int
+    package let threads: Int
+    /// Shared by all copies.
+    package let pool: SimulationPool
+    private var defaultRuns = SampleSize.usual
+
+    package init(_ input: ClusterInput, runs: Int? = nil, seed: Int = 1, threads: Int = 1) {
+        (self.input, requestedRuns, self.seed, self.threads) = (input, runs, seed, threads)
+        pool = SimulationPool(threads: threads)
+    }
+
+    /// The simulations of all studies with these options so far.
+    package var work: SimulationPool.Work { pool.work }
+
+    package var runCount: Int { requestedRuns ?? defaultRuns }
+    package var hasRequestedRuns: Bool { requestedRuns != nil }
+    package var host: any StudyHost { input.host }
+    package var shouldStop: @Sendable () -> Bool { { [host] in host.isInterrupted } }
+
+    /// The same options, with the default number of runs for a cluster of this size.
+    package func withDefaultRuns(to model: SystemModel) -> Self {
+        var options = self
+        options.defaultRuns = SampleSize(model).runCount
+        return options
+    }
+
+    /// For simulations that show no progress.
+    package func effort(runs: Int = 1, isFixed: Bool = true) -> Effort {
+        Effort(runCount: runs, isFixed: isFixed, seed: UInt64(seed), pool: pool, shouldStop: shouldStop)
+    }
+
+    /// Runs a study, and reports its progress to the host.
+    ///
+    /// - Parameter total: the number of runs; nil if it depends on their results.
+    package func study<Study>(total: Int?, _ study: (Effort) throws -> Study) rethrows -> Study {
+        host.willSimulate(context: "It happened with \(input.name) and --seed \(seed).")
+        host.show(.began(total: total))
+        defer { host.show(.ended) }
+        return try study(
+            Effort(
+                runCount: runCount, isFixed: hasRequestedRuns, seed: UInt64(seed), pool: pool,
+                shouldStop: shouldStop, onProgress: { [host] in host.show(.finishedRuns($0)) }))
+    }
+
+    
+}

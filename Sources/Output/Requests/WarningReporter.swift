@@ -1,0 +1,64 @@
+package import SavedText
+import Capacity
+import SystemModel
+import Findings
+package import ModelFile
+import Survival
+
+/// Reads models, and reports their warnings: each one once, however many alternatives share it.
+package struct WarningReporter {
+    private let host: any StudyHost
+    private var reported: Set<String> = []
+
+    package init(host: any StudyHost) { self.host = host }
+
+    mutating func read(_ input: ClusterInput) throws -> LoadedModel {
+        let loaded = try input.read()
+        let replaced = "note: the manifests replace \(loaded.replacedObjects.joined(separator: ", ")) of the dump"
+        if !loaded.replacedObjects.isEmpty, reported.insert(replaced).inserted { host.report(replaced) }
+        warn(loaded.warnings)
+        return loaded
+    }
+
+    /// Reads a model for a command that simulates it, and also warns about pods that never start.
+    package mutating func readForSimulation(
+        _ input: ClusterInput, scenario: String? = nil
+    ) throws -> LoadedModel {
+        var loaded = try read(input).withLayout(forScenario: scenario)
+        try loaded.refuseIfTooLarge()
+        if scenario.flatMap(FaultKind.init)?.needsWrites == true { loaded = loaded.withWrites }
+        warn(loaded.warnings)
+        warn(UnschedulablePods.warnings(of: loaded.model, path: input.forReader.location))
+        if !input.overrides.isEmpty { warnOfProblems(of: loaded, in: input) }
+        return loaded
+    }
+
+    /// Warns about `check` problems that only the settings introduce, because they can make results look better.
+    private mutating func warnOfProblems(of loaded: LoadedModel, in input: ClusterInput) {
+        guard let plain = try? input.replacing(overrides: []).read() else { return }
+        for finding in loaded.newProblems(since: plain) {
+            let text = "warning: with --set, \(finding.object): \(finding.sentence); \(finding.advice)"
+            if reported.insert(text).inserted { host.report(text) }
+        }
+    }
+
+    package mutating func warn(_ warnings: [Diagnostic]) {
+        for warning in warnings where reported.insert("\(warning)").inserted { host.report("warning: \(warning)") }
+    }
+}
+
+extension LoadedModel {
+    package var isTooLargeToSimulate: Bool { demand.flatMap { WorkloadModel(model)?.isTooLargeToSimulate($0) } == true }
+
+    func refuseIfTooLarge() throws(ModelError) {
+        guard isTooLargeToSimulate else { return }
+        throw ModelError([
+            Diagnostic(
+                at: demandPlace, "a shard that takes more than \(WorkloadModel.maxHours) hours to copy and load",
+                "that is the limit of the simulation",
+                instead:
+                    "check the keys and the speeds of the workload, or find the number of shards with rehearse capacity"
+            )
+        ])
+    }
+}

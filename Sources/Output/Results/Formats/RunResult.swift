@@ -1,0 +1,178 @@
+/// The forecast for one scenario. Times are in ms.
+package struct RunResult: CommandResult {
+    package static let format = "rehearse.run/v1"
+
+    package struct Probabilities: Codable, Sendable {
+        /// The runs in which a replica is promoted.
+        package var promoted: ShareValue
+        /// The runs that end with every slot accepting writes, and `cluster_state:ok` on every running server.
+        package var recovered: ShareValue
+        /// The runs that recover, but leave some master without a replica in sync.
+        package var withoutReplica: ShareValue
+        /// The runs that recover, but leave some pod waiting for a worker.
+        package var withoutPod: ShareValue
+        /// The runs that recover, but in which a PodDisruptionBudget still blocks the drain.
+        package var undrained: ShareValue
+        /// The runs that lose some shard's keys, whether or not the cluster recovers.
+        package var withoutKeys: ShareValue?
+    }
+
+    package struct Outages: Codable, Sendable {
+        /// The total time in which at least one slot refuses writes, in ms.
+        package var anySlot: Downtime
+        /// The total downtime of the worst slot, in ms.
+        package var worstSlot: Downtime
+    }
+
+    /// A reason why the cluster does not recover.
+    package struct Obstacle: Codable, Sendable {
+        /// The reason, as text.
+        package var why: String
+        @Inline package var share: ShareValue
+    }
+
+    package struct MilestoneTimes: Codable, Sendable {
+        /// The number of runs that reach the milestone.
+        package var count: Int
+        @Inline package var spread: Spread
+    }
+
+    /// A single run, such as the one with the median downtime.
+    package struct Example: Codable, Sendable {
+        /// The quantile of the downtime that this run represents, or `typical`.
+        package var `case`: String
+        /// The run's number, for `timeline --run`.
+        package var replication: Int
+        /// The total time in which at least one slot refuses writes, in ms.
+        package var anySlotUnserved: Double
+        /// True if the downtime lasts beyond the horizon.
+        package var unended: Bool
+        /// True if the cluster has recovered at the end.
+        package var recovered: Bool
+        /// The time of each milestone that was reached, in ms after the fault.
+        package var milestones: OrderedMap<Double>
+        /// The periods in which some slot refuses writes, as `[from, to]` in ms.
+        package var unserved: [Bounds]
+    }
+
+    package struct RelatedQuestion: Codable, Sendable {
+        /// The follow-up question.
+        package var question: String
+        /// The command that answers it.
+        package var command: String
+    }
+
+    /// The most frequent problem at the end: `count` of the `of` runs that were examined have it.
+    package struct Remains: Codable, Sendable {
+        /// The problem, as text.
+        package var sentence: String
+        /// The number of runs with this problem.
+        package var count: Int
+        /// The number of runs that were examined.
+        package var of: Int
+        /// The number of runs with any problem; omitted if all have one.
+        @OmittedIfNil package var wrong: Int?
+
+        package init(sentence: String, count: Int, of: Int, wrong: Int? = nil) {
+            self.sentence = sentence
+            self.count = count
+            self.of = of
+            self.wrong = wrong
+        }
+    }
+
+    /// A rolling restart or a drain.
+    package struct Operation: Codable, Sendable {
+        /// The operation's name.
+        package var name: String
+        /// The duration of the operation, in ms.
+        package var takes: DurationSummary
+    }
+
+    package struct Keys: Codable, Sendable {
+        /// The number of keys.
+        package var count: Double
+        /// The number of writes per second.
+        package var writesPerSecond: Double
+        /// The number of shards.
+        package var shards: Int
+    }
+
+    @Inline package var header: ResultHeader
+    /// The name of the model.
+    package var model: String
+    /// The name of the scenario.
+    package var scenario: String
+    /// The random seed.
+    package var seed: UInt64
+    /// The number of completed runs.
+    package var replications: Int
+    /// The server and its version, such as `redis:7.0`.
+    package var engine: String
+    /// The question that the scenario answers.
+    package var question: String
+    /// The values of the scenario's parameters, by name.
+    package var parameters: OrderedMap<String>
+    /// The `--set` options.
+    package var set: [String]
+    /// The simulated time of a run, in ms.
+    package var horizon: Double
+    /// A gate's default limit on the p99 downtime of this kind of event, in ms. It does not affect the exit status. It
+    /// is omitted if the scenario has no such event, or has events with different limits.
+    @OmittedIfNil package var defaultLimit: Double?
+    /// The probability of each state at the horizon.
+    package var probabilities: Probabilities
+    /// The downtime, in ms.
+    package var outage: Outages
+    /// The reasons why runs did not recover, the most frequent first.
+    package var obstacles: [Obstacle]
+    /// The shards that are down over time; nil unless two or more are down at once in half of the runs. Text and
+    /// reports show it from five shards on. A shard here is the slots that one master has, or had last.
+    package var shards: ShardDowntime?
+    @Inline package var figures: FigureSpreads
+    /// The time of each milestone in ms after the fault, over the runs that reach it. Milestones are observed by the
+    /// servers that the fault did not hit. They are about the masters that it hit, or about the replicas if it hit no
+    /// master, also in rolling restarts and drains. If it hit no server, `demoted` and `resynchronised` are about any
+    /// server. A pod that never started has no milestones. `promoted` counts only servers that were not hit, so it
+    /// differs from `probabilities.promoted` and `promotions` if a host that is cut off holds the majority.
+    package var milestones: OrderedMap<MilestoneTimes>
+    /// The runs with the median and the p99 downtime, and a typical one if the median run takes an unusual course.
+    package var cases: [Example]
+    /// The initial placement. If its probability is below 1, it is the scheduler's likeliest.
+    package var placement: ServerPlacement?
+    /// The follow-up questions.
+    package var related: [RelatedQuestion]
+    package var remains: Remains?
+    /// The rolling restart or drain, if there is one. Without `until`, it is simulated to its end.
+    package var work: Operation?
+    package var end: FinalPlacement?
+    @OmittedIfNil package var drift: RoleDrift?
+    @Inline package var advice: ChangeAdvice
+    /// The scene of the typical run, or else of the median one; nil with more than 60 servers.
+    package var picture: Scene?
+    /// The manual action for a cluster that does not recover by itself. It is simulated with a delay of one minute, and
+    /// is nil if no action is needed or none helps.
+    package var intervention: OperatorAction?
+    @OmittedIfNil package var precision: PrecisionOutcome?
+    /// The verdicts for `--expect` and the scenario's `expect`.
+    @OmittedIfNil package var expectations: [ExpectationOutcome]?
+    @OmittedIfNil package var observed: ObservedIncident?
+    /// The result of `--sensitivity`, which halves and doubles each estimate, and flips each switch, one at a time.
+    @OmittedIfNil package var sensitivity: SensitivityTable?
+    /// `min-replicas-to-write`, if it is in effect.
+    @OmittedIfNil package var minReplicas: Int?
+    /// The workload, if the model has one.
+    @OmittedIfNil package var keys: Keys?
+    /// True if the scheduler places the pods anew in each run.
+    @OmittedIfNil package var drawn: Bool?
+    /// The meaning of the milestones if the fault hits no server.
+    @OmittedIfNil package var stagesMean: String?
+    /// True if the command was stopped early; otherwise omitted.
+    @OmittedIfNil package var interrupted: Bool?
+    @Inline package var provenance: ResultProvenance
+}
+
+extension [RunResult.Example] {
+    /// The run that pages draw. It is listed separately only if the median run is unlike most runs.
+    package var typical: Element? { first { $0.case == "typical" } ?? first }
+}

@@ -1,0 +1,107 @@
+import Foundation
+import Wording
+
+/// The headline and the gate of `rehearse.diff/v1`.
+extension DiffResult.Cluster {
+    /// Regressions first, in one line.
+    package var summary: String {
+        let subject = rollout?.atNextRestart == true ? "the next restart" : "the rollout"
+        let harm = harms.prefix(1).map { "\(subject) \($0.words.prefix { $0 != "(" }.trimmingCharacters(in: [" "]))" }
+        let limits = exceededLimits.isEmpty ? [] : ["\(Phrase.count(exceededLimits.count, "limit")) exceeded"]
+        let others =
+            harm + limits + Self.counts(newFindings, of: [.problem, .warning], "new") + yearPhrases(.worse, "rises")
+        let regressions = others + eventPhrases(.worse, "WORSE")
+        let doubts = (unknown ?? []).isEmpty ? [] : ["\(Phrase.count(unknown?.count ?? 0, "point")) undecided"]
+        let gains =
+            eventPhrases(.better, "better") + Self.counts(resolvedFindings, of: [.problem, .warning], "resolved")
+            + yearPhrases(.better, "falls")
+        guard !(regressions + gains).isEmpty else {
+            let isSame =
+                affectsServers != true && sizes == nil && changes.isEmpty && (newFindings ?? []).isEmpty
+                && (resolvedFindings ?? []).isEmpty
+            let verdict = isSame ? "nothing changes" : "nothing gets worse or better"
+            return doubts.isEmpty ? verdict : "\(verdict) as far as is known, \(doubts[0])"
+        }
+        return (others.isEmpty ? "" : "WORSE: ") + (regressions + doubts + gains).joined(separator: ", ")
+    }
+
+    private var harms: [RolloutResult.Damage] { rollout?.harms.filter { $0.accepted == nil } ?? [] }
+
+    private var exceededLimits: [DiffResult.Size] { sizes?.filter { $0.verdict == .worse } ?? [] }
+
+    private static func counts(
+        _ findings: [CheckResult.Finding]?, of severities: [CheckResult.Finding.Severity], _ word: String
+    ) -> [String] {
+        severities.compactMap { severity in
+            let count = (findings ?? []).count { $0.severity == severity }
+            return count == 0 ? nil : Phrase.count(count, "\(word) \(severity.rawValue)")
+        }
+    }
+
+    private func eventPhrases(_ direction: DiffResult.Change.Direction, _ word: String) -> [String] {
+        let count = changes.count { $0.verdict == direction && $0.accepted == nil }
+        return count == 0 ? [] : ["\(Phrase.count(count, "event")) \(count == 1 ? "gets" : "get") \(word)"]
+    }
+
+    private func yearPhrases(_ direction: DiffResult.Change.Direction, _ verb: String) -> [String] {
+        (year ?? []).filter { $0.verdict == direction }.map { "\($0.shortName) \(verb)" }
+    }
+
+    /// One condition for each regression and each open point, or one passed condition if there is neither.
+    fileprivate var conditions: [OverviewResult.Condition] {
+        func condition(_ id: String, _ verdict: OverviewResult.Condition.Outcome, _ found: String)
+            -> OverviewResult.Condition
+        {
+            OverviewResult.Condition(id: id, cluster: name, verdict: verdict, found: found, allowed: "no regression")
+        }
+        var all = harms.map { condition($0.id.rawValue, .failed, "the rollout \($0.words)") }
+        all += exceededLimits.map { condition($0.id, .failed, "the \($0.words) needs \($0.after)") }
+        all += (newFindings ?? []).filter { $0.severity != .note }.map { finding in
+            condition("finding", .failed, "new \(finding.severity.rawValue): \(finding.object): \(finding.finding)")
+        }
+        for change in changes where change.verdict == .worse && change.accepted == nil {
+            let found = "\(change.words): \(change.before) before, \(change.after) after"
+            all.append(condition(change.id, change.becomesUndecided == true ? .undecided : .failed, found))
+        }
+        for figure in year ?? [] where figure.verdict == .worse {
+            let found = "\(figure.shortName) rises from \(figure.text(figure.before)) to \(figure.text(figure.after))"
+            all.append(condition(figure.id.rawValue, .failed, found))
+        }
+        all += (unknown ?? []).map { condition("unknown", .undecided, $0) }
+        return all.isEmpty ? [condition("worse", .passed, "nothing gets worse")] : all
+    }
+}
+
+extension DiffResult {
+    /// The conditions of `--fail-on worse`.
+    package var conditions: [OverviewResult.Condition] {
+        clusters.flatMap(\.conditions)
+            + gone.map { name in
+                OverviewResult.Condition(
+                    id: "gone", cluster: name, verdict: .failed, found: "it is only in the old files",
+                    allowed: "no regression")
+            }
+    }
+}
+
+extension DiffResult.YearFigure {
+    package var shortName: String {
+        switch id {
+        case .workerExposure: "worker exposure"
+        case .zoneExposure: "zone exposure"
+        case .downtimeMinutes: "yearly downtime"
+        }
+    }
+
+    package var words: String {
+        switch id {
+        case .workerExposure: "time in which one worker's loss is fatal"
+        case .zoneExposure: "time in which one zone's loss is fatal"
+        case .downtimeMinutes: "downtime"
+        }
+    }
+
+    package func text(_ value: Double) -> String {
+        id == .downtimeMinutes ? YearFormat.time(minutes: value) : YearFormat.percent(value)
+    }
+}

@@ -1,0 +1,137 @@
+import Assessment
+import Foundation
+package import HelmCharts
+import Kubernetes
+package import ModelFile
+import PatchFolders
+import Patching
+package import Requests
+@testable package import Results
+package import Rollouts
+import SavedText
+import SystemModel
+import Wording
+
+/// The folder of `diff --patch`: the user's changed objects or values, and the plan that rolls them out.
+package struct ChangeFolder {
+    package static let manifestName: String = "change.yaml"
+    private static let restartName: String = "patches/restart.json"
+
+    package let cost: RolloutResult
+    private var files: [PatchFolder.File] = []
+
+    /// - Parameters:
+    ///   - chart: the chart whose values the `sides` of the comparison are; nil if they are manifests.
+    ///   - shards: the number of shards that the user asks for.
+    /// - Throws: `NoSafeWay` or `Interrupted`.
+    package init(
+        _ study: MergeStudy, _ manifests: PlannedChange, chart: ChartSource?, sides: [String], shards: Int?,
+        _ options: StudyOptions
+    ) throws {
+        for set in study.change.sets where !manifests.immutableFields(changedIn: set).isEmpty {
+            throw NoSafeWay("Kubernetes refuses to update \(Phrase.list(manifests.immutableFields(changedIn: set)))")
+        }
+        if let secret = manifests.changedSecret(of: study.after) { throw NoSafeWay(secret) }
+        let objects = chart == nil ? manifests.changedObjects.filter { Self.isNeeded($0.key, study) } : []
+        let sets = manifests.changedObjects.map(\.key).filter { $0.kind == "StatefulSet" }
+        if chart != nil, let other = sets.first(where: { !Self.isNeeded($0, study) }) {
+            throw NoSafeWay("the upgrade would also roll out \(other.reference); change one at a time")
+        }
+        let secrets = objects.filter { $0.key.kind == "Secret" }.map { secret in
+            RolloutStep.manual(text: "apply \(secret.key.reference), because a plan holds no Secret", details: [])
+        }
+        let safe = try SafeChange(for: study, shards: shards, edits: secrets, options.effort())
+        cost = safe.cost
+        var change = ObjectChange()
+        (change.changesImages, change.fingerprints) = (study.changesImages, study.today.fingerprints)
+        let documents = objects.filter { $0.key.kind != "Secret" }.map { Fragment($0.node) }
+        if !documents.isEmpty {
+            files.append(.init(path: Self.manifestName, text: Fragment.file(of: documents)))
+            change.manifests = [Self.manifestName]
+        }
+        if let chart { change.release = try release(of: chart, study.after, sides: sides) }
+        try addRestart(to: &change, study, written: objects.map(\.key.reference))
+        var plan = safe.plan.aimed(
+            at: study.today, chart: options.input.chart, overrides: options.input.overrides)
+        (plan.change, plan.reminder) = (change, Self.reminder(study.change))
+        var readme = PlanReadme(plan: plan, model: study.today.model)
+        readme.cost = cost.summary
+        files += [readme.file] + plan.files(isRecovery: false)
+    }
+
+    /// Jobs, other workloads and other resources may do anything, so they are left to the user's own deployment.
+    private static func isNeeded(_ key: ObjectKey, _ study: MergeStudy) -> Bool {
+        switch key.kind {
+        case "StatefulSet": study.change.sets.contains { $0.name == key.name }
+        case "ConfigMap", "Secret", "ServiceAccount", "PriorityClass", "PersistentVolumeClaim": study.after.uses(key)
+        case "Service", "PodDisruptionBudget", "PersistentVolume": true
+        default: false
+        }
+    }
+
+    /// Writes the whole folder or nothing, and returns the line that tells the user how to go on.
+    package func write(to folder: String) throws -> String {
+        try PatchFolder(path: folder).write(files)
+        return "To apply it: read \(folder)/\(PatchIndex.readmeName), and run rehearse apply "
+            + "\(Phrase.shellQuoted(folder)) before you merge"
+    }
+
+    /// The plan in a folder of any `--patch`; nil if there is none.
+    package static func plan(in folder: String) -> RolloutPlan? {
+        let file = try? SourceFile.read("\(folder)/\(RolloutPlan.fileName)")
+        return file.flatMap { try? JSONDecoder().decode(RolloutPlan.self, from: Data($0.text.utf8)) }
+    }
+
+    /// A new configuration alone restarts no pod, so their template gets the annotation of `kubectl rollout restart`.
+    private mutating func addRestart(to change: inout ObjectChange, _ study: MergeStudy, written: [String]) throws {
+        let pods = study.change.replacedPods.filter { study.today.model.outdatedPods[$0] == nil }
+        let sets = study.change.sets.filter { set in
+            !study.templates.contains(set.name) && pods.contains { set.ordinal(ofPod: $0) != nil }
+        }
+        guard !sets.isEmpty else { return }
+        guard !sets.contains(where: { written.contains($0.resource) }) else {
+            throw NoSafeWay(
+                "the configuration changes together with the StatefulSet, but not with its pod template; make two "
+                    + "changes of that, or add an annotation to the template")
+        }
+        var patch: Fragment = [:]
+        let settings = study.after.writtenDirectives.map { "\($0) \($1)" }.sorted()
+        let digest = ObjectChange.Fingerprint.digest(of: (settings + files.map(\.text)).joined())
+        patch[at: LoadedModel.restartAnnotation] = .string("rehearse-\(digest)")
+        files.append(.init(path: Self.restartName, text: patch.json + "\n"))
+        change.patches = sets.map { .init(resource: $0.resource, file: Self.restartName) }
+    }
+
+    /// `apply` upgrades with `--reuse-values`, which can't remove a value.
+    private mutating func release(of chart: ChartSource, _ after: LoadedModel, sides: [String]) throws
+        -> ObjectChange.Release
+    {
+        var chart = chart
+        let sources = try sides.map(chart.read)
+        let values = sources.map { (try? YAMLReader.documents(of: $0))?.first.map(Fragment.init) ?? [:] }
+        guard let old = values.first, let new = values.last, new["apiVersion"] == nil else {
+            throw NoSafeWay("Flux or Argo CD renders these values; pass the output of helm template for both sides")
+        }
+        guard old.overlaid(with: new).isSame(as: new) else {
+            throw NoSafeWay(
+                "the new values lack a key of the old ones, which the release would keep; state its default")
+        }
+        let changed = values.count == 2 ? MergePatch.difference(old, new) : new
+        guard !changed.json.contains(/(?i)password":\s*"[^"]/) else {
+            throw NoSafeWay("the values set a password, so a restarted server may be unable to log in to the others")
+        }
+        files.append(.init(path: PatchIndex.valuesName, text: Fragment.file(of: [changed])))
+        if case .chart(let owner) = after.owner, owner.release != "release-name" {
+            chart.release = chart.release ?? owner.release
+        }
+        return ObjectChange.Release(
+            name: chart.release, chart: URL(filePath: chart.chart).standardizedFileURL.path,
+            valuesFiles: [PatchIndex.valuesName])
+    }
+
+    private static func reminder(_ change: ClusterChange) -> String {
+        "Now merge your change, or the next deployment undoes it. That restarts none of these pods, and makes "
+            + "the rest of the change, such as Jobs, other workloads and deletions."
+            + (change.removedPods.isEmpty ? "" : " Delete the claims of the removed pods before you add pods again.")
+    }
+}

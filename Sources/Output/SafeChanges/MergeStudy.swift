@@ -1,0 +1,198 @@
+package import Assessment
+import ClusterModel
+package import Indirection
+import Kubernetes
+package import ModelFile
+import RedisCluster
+@testable package import Results
+import RolloutSimulation
+import Rollouts
+import Survival
+package import SystemModel
+import Wording
+
+/// What happens to a running cluster if new manifests are simply applied.
+package struct MergeStudy {
+    @Indirect private(set) var today: LoadedModel
+    @Indirect private(set) var after: LoadedModel
+    @Indirect package private(set) var change: ClusterChange
+    package let mover: SlotMover?
+    /// The sets that get a new pod template.
+    package let templates: Set<String>
+    /// The pods that Kubernetes or the operator replaces without being asked.
+    let restartedPods: Int
+
+    /// Old and new servers may be unable to connect, or to find each other's files, if these differ.
+    private static let sharedDirectives: [String] = [
+        "requirepass", "masterauth", "primaryauth", "masteruser", "primaryuser", "port", "cluster-port", "tls-port",
+        "tls-cluster", "tls-replication", "dir", "dbfilename", "appendfilename", "appenddirname",
+    ]
+
+    /// Nil if no server is affected, or if there is no working cluster on Kubernetes to begin with.
+    package init?(from today: LoadedModel, to after: LoadedModel) {
+        guard let old = today.model.kubernetes, let new = after.model.kubernetes, today.model.defect == nil else {
+            return nil
+        }
+        let changesSettings =
+            today.writtenDirectives != after.writtenDirectives || after.model.defect != nil
+            || old.stops.first != new.stops.first
+        let all = Set(new.roster.sets.map(\.name))
+        let templates = changesSettings && after.model.hasFixedShards ? all : after.changedTemplates(since: today)
+        let replaced = changesSettings ? all : templates
+        guard let change = ClusterChange(from: today.model, to: after.model, replacing: replaced) else { return nil }
+        restartedPods = change.replacedPods.count { name in
+            guard let pod = new.roster.number(ofPod: name) else { return false }
+            let set = new.roster.set(of: pod)
+            guard templates.contains(set.name) || today.model.outdatedPods[name] != nil else { return false }
+            return set.replacedOrdinals.contains(new.roster.seats[pod].ordinal)
+        }
+        guard restartedPods > 0 || !replaced.isEmpty || change.changesSize else { return nil }
+        (self.templates, mover) = (templates, SlotMover(from: today, to: after))
+        (self.today, self.after, self.change) = (today, after, change)
+    }
+
+    // MARK: Versions and settings
+
+    private var oldRevisions: [PodRevision] { change.replacedPods.compactMap { change.model.outdatedPods[$0] } }
+
+    /// In any container of the servers' pods.
+    var changesImages: Bool {
+        let images = [today, after].map {
+            Set($0.model.kubernetes?.roster.sets.flatMap(\.template.spec.containers).map(\.image) ?? [])
+        }
+        return images[0] != images[1]
+    }
+
+    var changesVersion: Bool { oldRevisions.contains { $0.engine != after.model.engine } }
+
+    /// Why the old version can't be rolled out again; nil if it can.
+    var oneWay: String? {
+        let new = after.model.dataFormat
+        return oldRevisions.first { !$0.dataFormat.readsRDB(of: new) && new.start(after: $0.dataFormat) != .exits }.map
+        {
+            "\($0.container.image.prefix { $0 != "@" }) can't read the files of \(after.model.versionName)"
+        }
+    }
+
+    private var strandsReplicas: Bool { oldRevisions.contains { !$0.dataFormat.canSync(from: after.model.dataFormat) } }
+
+    /// A clause if the change alters how the servers connect or where their data is, which is not simulated.
+    var unsimulatedSettings: String? {
+        if after.movesVolumes(since: today) {
+            return "a volume or its mount changes, so a new server may not find its files"
+        }
+        guard ![today, after].contains(where: { ClusterState($0.model).hasUnknownConfiguration }) else { return nil }
+        let names = Self.sharedDirectives.filter { today.writtenDirectives[$0] != after.writtenDirectives[$0] }
+        guard !names.isEmpty else { return nil }
+        return
+            "\(Phrase.list(names)) \(names.count == 1 ? "changes" : "change"), so a new server may not "
+            + "reach the old ones or find their files"
+    }
+
+    /// A clause if the image changes, and the simulated versions may not be the real ones.
+    var unknownVersion: String? {
+        guard today.model.kubernetes?.containers.first?.image != after.model.kubernetes?.containers.first?.image else {
+            return nil
+        }
+        let unclear = [after.model, today.model].first { model in
+            let image = ImageVersion(of: model.versionName)
+            return !image.agrees(with: model.engine) || image.written?.contains(".") != true && !changesVersion
+        }
+        return unclear.map { "\($0.versionName) is simulated as \($0.engine.rawValue), which its tag does not confirm" }
+    }
+
+    /// The same as `doubts`, for a plan.
+    package var doubtsAboutAnyOrder: [String] {
+        [unsimulatedSettings, unknownVersion].compactMap(\.self).map { "The rollout may do harm: \($0)." }
+            + [DataFit(change)?.doubt].compactMap(\.self)
+    }
+
+    /// Harms that the input can't rule out, as sentences.
+    package var doubts: [String] {
+        let fit = DataFit(change)
+        var clauses: [String] = []
+        if !ClusterState(today.model).knowsRoles {
+            if strandsReplicas {
+                clauses.append("it empties a replica whose master restarts first, and the roles are not known")
+            }
+            if !change.removedPods.isEmpty, mover == nil {
+                clauses.append("the deleted pods may be masters, and the roles are not known")
+            }
+        }
+        if mover != nil, after.model.shape.masters < change.shards, fit?.isSizeKnown != true {
+            clauses.append("one master must hold several shards, and the size of the data is not known")
+        }
+        return clauses.map { "The rollout may do harm: \($0)." } + doubtsAboutAnyOrder
+    }
+
+    // MARK: The cost
+
+    package func result(_ effort: Effort) throws(Interrupted) -> RolloutResult {
+        var result = try simulate(change, effort)
+        result.atNextRestart = restartedPods == 0 && !change.changesSize
+        var remarks = mover?.addCost(of: change, to: &result) ?? []
+        try compareWithRestart(&result, effort)
+        if after.model.defect == .refusedReplicas {
+            result.add(.neverFinishes, "never finishes (\(Defect.refusedReplicas.rawValue))")
+            (result.seconds, result.exposureSeconds) = (nil, nil)
+        }
+        if let harm = DataFit(change)?.harm { result.harms.append(harm) }
+        let losesData = result.harms.contains { [.lostKeys, .doesNotFit].contains($0.id) && $0.accepted == nil }
+        result.canRollBack = unknownVersion == nil ? true : nil
+        if oneWay != nil || losesData { result.canRollBack = false }
+        if let oneWay {
+            remarks.append("The image \(oneWay)\(strandsReplicas ? ", or make a full resync from it" : "").")
+        }
+        let later = change.replacedPods.count - restartedPods
+        if later > 0, !result.atNextRestart {
+            remarks.append(
+                "The figures include \(Phrase.count(later, "pod")) that will change only at the next restart. "
+                    + "Until then, any harm from mixing old and new pods lasts.")
+        }
+        if mover == nil, !change.addedPods.isEmpty { remarks.append("Nothing gives the new pods any slots.") }
+        let deferred = "Merging this restarts no pod: it takes effect at the next restart. A rolling restart then"
+        result.summarize(
+            result.atNextRestart ? deferred : "Merging this",
+            actions(restarting: result.seconds == nil ? 0 : restartedPods), isInDoubt: !doubts.isEmpty,
+            remarks: remarks + sizeRemark(result))
+        return result
+    }
+
+    private func compareWithRestart(_ result: inout RolloutResult, _ effort: Effort) throws(Interrupted) {
+        guard !result.harms.isEmpty,
+            let restart = ClusterChange(from: today.model, to: today.model, replacing: Set(change.sets.map(\.name)))
+        else { return }
+        let usual = try simulate(restart, effort).harms
+        for (index, harm) in result.harms.enumerated() {
+            result.harms[index].ofAnyRestart = usual.contains { $0.id == harm.id }
+            // If the change does not cause the restart, only the harm that it adds counts.
+            guard result.atNextRestart, usual.contains(where: { $0.words == harm.words }) else { continue }
+            result.harms[index].accepted = "a restart does that without this change too"
+        }
+    }
+
+    func actions(restarting pods: Int) -> [String] {
+        [("restarts", pods), ("adds", change.addedPods.count), ("deletes", change.removedPods.count)]
+            .filter { $0.1 > 0 }.map { "\($0.0) \(Phrase.count($0.1, "pod"))" }
+    }
+
+    func sizeRemark(_ result: RolloutResult) -> [String] {
+        guard result.reshardingSeconds != nil, DataFit(change)?.isSizeKnown != true else { return [] }
+        return ["The time is for empty servers, because the input does not show the number of keys."]
+    }
+
+    private func simulate(_ change: ClusterChange, _ effort: Effort) throws(Interrupted) -> RolloutResult {
+        let model = change.model.underLoad
+        let patience = model.kubernetes.map { Double(PodReplacementTime(model, $0).longest) / 1e9 } ?? 0
+        let forecast = MergeForecast(change, resizes: mover == nil, patience: patience)
+        let count = SampleSize(model).isHuge ? 1 : SampleSize(model).isLarge ? 4 : 16
+        var runs = effort.map(model, RemoteControl.scenario, count: count, forecast.effects) ?? []
+        // Now and then any restart leaves a replica at its master's old address, which costs no write.
+        let strays = runs.indices.filter {
+            runs[$0].cost.failure?.hasSuffix(MergeForecast.outOfService) == true && !runs[$0].staysDown
+        }
+        for run in strays where 4 * strays.count < count { runs[run].cost.failure = nil }
+        guard let effects = RolloutEffects(ofRuns: runs) else { throw Interrupted() }
+        return RolloutResult(effects, restartedPods: restartedPods, shards: change.shards)
+    }
+}

@@ -1,0 +1,139 @@
+import Planning
+package import Assessment
+import ClusterModel
+import Dataset
+import Kubernetes
+package import ModelFile
+@testable package import Results
+package import RolloutSimulation
+package import Rollouts
+import Survival
+import SystemModel
+import Wording
+
+/// The reason why no plan is written for a change, as a clause.
+package struct NoSafeWay: Error {
+    package let reason: String
+
+    init(_ reason: String) { self.reason = reason }
+}
+
+/// A plan for a user's own change, and its simulated cost.
+package struct SafeChange {
+    private(set) var plan: RolloutPlan
+    package let cost: RolloutResult
+    /// The cluster at the end of one simulated run; nil if that run did not finish.
+    package let end: LoadedModel?
+
+    /// Simulates a plan.
+    package init(_ plan: RolloutPlan, for study: MergeStudy, _ effort: Effort, warnings: [String] = []) throws(Interrupted) {
+        let (change, after) = (study.change, study.after.model)
+        guard let effects = RolloutForecast(plan, on: change.model.underLoad).effects(effort) else {
+            throw Interrupted()
+        }
+        var cost = RolloutResult(effects, restartedPods: change.replacedPods.count, shards: change.shards)
+        if let harm = DataFit(change)?.harm { cost.harms.append(harm) }
+        cost.canRollBack = study.unknownVersion == nil ? true : nil
+        if plan.oneWay != nil { cost.canRollBack = false }
+        let resharding = plan.movesSlots ? ["goes from \(change.shards) to \(effects.shards.count) shards"] : []
+        let method = cost.reshardingSeconds.map { seconds in
+            let version = (change.addedPods.isEmpty ? change.today : after).engine.version
+            return ["Moving the slots \(MigrationMethod(version).words) takes \(RolloutResult.time(seconds)) of that."]
+        }
+        cost.summarize(
+            "With rehearse apply, the plan", study.actions(restarting: cost.restartedPods) + resharding,
+            isInDoubt: !study.doubtsAboutAnyOrder.isEmpty,
+            remarks: (method ?? []) + study.sizeRemark(cost) + warnings)
+        (self.plan, self.cost) = (plan, cost)
+        self.plan.cost = effects.cost
+        let names = (0..<after.shape.nodes).map(after.name(ofProcess:))
+        let shards = effects.shards.map { $0.compactMap(names.firstIndex) }
+        let situation = Situation(workers: names.map { effects.workers[$0] }, shards: shards)
+        let isComplete = effects.cost.failure == nil && shards.joined().count == names.count
+        end = isComplete ? study.after.resharded(as: situation).withDataset : nil
+    }
+
+    /// Finds the plan, and proves in the simulator that it does no harm.
+    ///
+    /// - Throws: `NoSafeWay` or `Interrupted`.
+    init(for study: MergeStudy, shards wanted: Int?, edits: [RolloutStep] = [], _ effort: Effort) throws {
+        var steps = ChangeSteps(change: study.change, shards: wanted ?? study.change.impliedShards, edits: edits)
+        if let reason = Self.obstacle(to: study) ?? Self.obstacle(to: steps) { throw NoSafeWay(reason) }
+        func simulated(surviving losses: [FaultKind], warnings: [String]) throws -> SafeChange {
+            let secure = RolloutStep.secureLayout(coversZones: losses.contains(.loseZone), keepsShards: false)
+            steps.layout = study.change.changesSize ? .separateReplicas : nil
+            if losses.contains(.loseWorker) { steps.layout = secure }
+            var plan = steps.plan
+            (plan.changesVersion, plan.oneWay) = (study.changesVersion || study.unknownVersion != nil, study.oneWay)
+            (plan.oldRoom, plan.newRoom) = DataFit(study.change)?.rooms ?? (nil, nil)
+            plan.sections.insert(contentsOf: warnings.map { .init($0, [.note(text: $0)]) }, at: 0)
+            return try SafeChange(plan, for: study, effort, warnings: warnings)
+        }
+        let today = Self.survivedLosses(of: study.today.model)
+        var safe = try simulated(surviving: today, warnings: [])
+        if let kept = safe.end.map({ today.filter(Self.survivedLosses(of: $0.model).contains) }), kept != today {
+            let place = kept.contains(.loseWorker) ? "zone" : "worker"
+            let warning =
+                "WARNING: the cluster survives the loss of a \(place) today, and does not afterwards. No \(place) may "
+                + "have a whole shard or half of the masters: change the number of \(place)s, shards or replicas."
+            safe = try simulated(surviving: kept, warnings: [warning])
+        }
+        if let harm = safe.cost.harms.first { throw NoSafeWay("even with handovers, the change \(harm.words)") }
+        self = safe
+    }
+
+    private static func survivedLosses(of model: SystemModel) -> [FaultKind] {
+        let state = ClusterState(model)
+        let kinds: [FaultKind] = state.zones.count > 1 ? [.loseWorker, .loseZone] : [.loseWorker]
+        return Array(kinds.prefix { state.survivalProbability(of: state.faults(of: $0)) > 0.99 })
+    }
+
+    private static func obstacle(to study: MergeStudy) -> String? {
+        let (today, after) = (study.today.model, study.after.model)
+        guard after.dataFormat.canSync(from: today.dataFormat) else {
+            return "\(after.versionName) can't sync from \(today.versionName), so there is no way through replication; "
+                + "copy the keys into a new cluster"
+        }
+        if let mover = study.mover { return "\(mover.name) moves the slots itself, so merge the change instead" }
+        if case .resource = study.today.owner {
+            return "the operator rolls out its pods itself, and can't be held back"
+        }
+        if let set = study.change.sets.first(where: { !$0.isSteerable }) {
+            return "the rollout of \(set.resource) can't be steered, because it is a Deployment or has a partition"
+        }
+        if !study.change.removedPods.isEmpty, study.changesImages || DataFit(study.change)?.rooms.new != nil {
+            return "removing pods can't be undone, so make the new image or the lower memory a change of its own"
+        }
+        if let defect = after.defect { return defect.rawValue }
+        if !today.servers.down.isEmpty || !today.impairedReplicas.isEmpty {
+            return "the cluster is not healthy; repair it first, with the plan of rehearse CLUSTER"
+        }
+        let resizing = ["cluster|replicate", "cluster|meet", "cluster|forget", "cluster|setslot", "migrate"]
+        let commands = Proposal.Kind.handoverCommands + (study.change.changesSize ? resizing : [])
+        return study.unsimulatedSettings
+            ?? [today, after].compactMap { $0.kubernetes?.login.obstacle(toRunning: commands) }.first
+    }
+
+    private static func obstacle(to steps: ChangeSteps) -> String? {
+        let (change, shards) = (steps.change, steps.shards)
+        if !change.addedPods.isEmpty, !change.removedPods.isEmpty || shards < change.shards {
+            return "it adds pods and removes others; make two changes of that, and add first"
+        }
+        let most = min(change.after.shape.nodes, change.shards + change.addedPods.count)
+        if shards > most { return "these pods allow at most \(most) shards, because each new shard needs a new pod" }
+        guard shards < change.shards else { return nil }
+        if shards < 3 { return "fewer than three masters can't elect a successor for one of them" }
+        let factor = Double(change.shards) / Double(shards)
+        return DataFit(change)?.shortage(atMultiple: factor, fill: RolloutPlan.fullestTarget).map {
+            "\(shards) shards can't hold the data: that \($0); raise maxmemory and the memory limit first"
+        }
+    }
+}
+
+extension RolloutForecast {
+    /// Nil after an interruption. Each run has a handover for every shard, so a large cluster needs only one.
+    package func effects(_ effort: Effort) -> RolloutEffects? {
+        effort.map(model, RemoteControl.scenario, count: model.shape.nodes > 12 ? 1 : 3, effects(in:run:))
+            .flatMap(RolloutEffects.init(ofRuns:))
+    }
+}

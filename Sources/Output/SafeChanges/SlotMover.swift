@@ -1,0 +1,59 @@
+package import ModelFile
+import RedisCluster
+@testable import Results
+import RolloutSimulation
+import Rollouts
+import SavedText
+import SystemModel
+import Wording
+
+/// An operator, or a Job among the manifests, that moves the slots itself when the number of pods changes.
+package struct SlotMover {
+    let name: String
+    private let method: MigrationMethod
+    /// The Job's `activeDeadlineSeconds`.
+    private let deadline: Double?
+
+    /// Nil if the size stays, or if nothing moves the slots. No known chart does when it is scaled down.
+    package init?(from today: LoadedModel, to after: LoadedModel) {
+        guard today.model.shape.nodes != after.model.shape.nodes else { return nil }
+        if let kind = after.model.kubernetes?.resource?.release.kind {
+            (name, method, deadline) = ("the operator", kind == .valkeyOperator ? .atomicExport : .keyByKey, nil)
+            return
+        }
+        let job = after.editable.listed.first { object in
+            object.key.kind == "Job" && !object.isLive && ["add-node", "rebalance"].allSatisfy(object.node.mentions)
+        }
+        guard let job, after.model.shape.nodes > today.model.shape.nodes else { return nil }
+        (name, method) = (job.key.reference, .keyByKey)
+        deadline = job.node["spec"]?["activeDeadlineSeconds"]?.text.flatMap(Double.init)
+    }
+
+    /// Adds the cost of the resharding, and returns the sentences that describe it.
+    func addCost(of change: ClusterChange, to result: inout RolloutResult) -> [String] {
+        let (from, to, all) = (change.shards, change.after.shape.masters, SlotLayout.slotCount)
+        guard from != to else { return ["The new number of replicas is left to \(name)."] }
+        let share = all * abs(to - from) / max(from, to)
+        // Both operators drain a shard into one master, and rebalance afterwards.
+        let slots = to > from ? share : share + share * (to - 1) / to
+        let seconds = ReshardingTime(change.today).seconds(toMove: slots, method, masters: max(from, to))
+        result.reshardingSeconds = seconds.rounded(decimals: 1)
+        result.seconds = result.seconds.map { ($0 + seconds).rounded() }
+        var sentences = ["\(name.capitalizedFirst) moves \(slots) slots, \(method.words)."]
+        if method == .atomicExport, MigrationMethod(change.after.engine.version) != method {
+            result.add(.neverFinishes, "never finishes (the operator needs Valkey 9 to move slots)")
+        }
+        if let deadline, seconds > deadline {
+            result.add(.neverFinishes, "never finishes (\(name) is ended after \(RolloutResult.time(deadline)))")
+        }
+        if method == .keyByKey, change.after.kubernetes?.resource != nil {
+            // redis-operator adds a shard's replicas after its slots, and removes them before.
+            result.exposureSeconds = result.exposureSeconds.map { ($0 + seconds).rounded() }
+        }
+        guard to < from else { return sentences }
+        let factor = 1 + from - to
+        sentences.append("It drains into one master first, which has up to \(factor) times its data for a while.")
+        if let shortage = DataFit(change)?.shortage(atMultiple: Double(factor)) { result.add(.doesNotFit, shortage) }
+        return sentences
+    }
+}

@@ -1,0 +1,110 @@
+import Recording
+import RedisCluster
+import Replay
+@testable import Results
+import SystemModel
+
+/// Tracks which slots of a recorded cluster accepted writes: those whose master responded and reported cluster_state
+/// ok.
+struct RecordedService {
+    struct Reply: Equatable {
+        var shard: Int
+        var slots: String
+        /// Nil while no server accepts writes.
+        var master: Int?
+        /// The reply as a client's log shows it.
+        var text: String
+    }
+
+    var states: [ObservedSilence.Kind]
+    var isOk: [Bool]
+    /// The new master of each shard that has one.
+    var owners: [Int: Int] = [:]
+    private let parts: [(shard: Int, owner: Int, slots: String)]
+    private var last: [Reply] = []
+    /// In ns after the fault; nil while all slots accept writes.
+    private var unservedSince: Int64?
+    private var unserved: Int64 = 0
+
+    init(_ model: SystemModel) {
+        states = Array(repeating: .answers, count: model.shape.nodes)
+        isOk = Array(repeating: true, count: model.shape.nodes)
+        let layout = model.initialState.layout(model.shape)
+        parts = (0..<model.shape.masters).compactMap { master in
+            model.initialState.part(ofMaster: master).map { part in
+                (master + 1, master, model.initialState.slotText(of: layout.parts[part]))
+            }
+        }
+    }
+
+    /// The replies for all slot ranges at first, and afterwards for those whose reply has changed.
+    mutating func replies(_ views: SceneViews, at time: Int64) -> [Reply] {
+        let now = parts.map { part in reply(part, views) }
+        let changed = now.indices.filter { !last.indices.contains($0) || last[$0] != now[$0] }.map { now[$0] }
+        last = now
+        let isServed = now.allSatisfy { $0.master != nil }
+        if isServed, let since = unservedSince {
+            unserved += time - since
+            unservedSince = nil
+        } else if !isServed, unservedSince == nil {
+            unservedSince = max(0, time)
+        }
+        return changed
+    }
+
+    private func reply(_ part: (shard: Int, owner: Int, slots: String), _ views: SceneViews) -> Reply {
+        let owner = owners[part.shard] ?? part.owner
+        let text =
+            switch states[owner] {
+            case .refused: "connection refused"
+            case .timeout: "no answer"
+            case .loading: "LOADING"
+            case .answers: isOk[owner] ? views.isMaster[owner] ? "OK" : "MOVED" : "CLUSTERDOWN"
+            }
+        return Reply(shard: part.shard, slots: part.slots, master: text == "OK" ? owner : nil, text: text)
+    }
+
+    /// How long any slot was down, and whether all slots are served at the end.
+    func unserved(until end: Int64) -> (time: Int64, isServed: Bool) {
+        (unserved + (unservedSince.map { max(0, end - $0) } ?? 0), unservedSince == nil)
+    }
+
+    static func sceneState(_ state: ObservedSilence.Kind) -> Scene.ServerState {
+        switch state {
+        case .refused: .down
+        case .timeout: .frozen
+        case .loading: .loading
+        case .answers: .running
+        }
+    }
+
+    static func words(_ state: ObservedSilence.Kind) -> String {
+        switch state {
+        case .refused: "refuses connections"
+        case .timeout: "does not answer"
+        case .loading: "loads its data"
+        case .answers: "answers again"
+        }
+    }
+}
+
+/// The display name of a recorded server, and where it runs.
+struct RecordedServer {
+    var name: String
+    var worker: String
+
+    /// In the order of the node IDs.
+    static func all(of recording: Recording, _ names: [NodeName]) -> [RecordedServer] {
+        var found: [NodeName: ObservedServer] = [:]
+        for case .server(let server) in recording.entries where found[server.id] == nil { found[server.id] = server }
+        // A port that all servers share does not distinguish them.
+        let isOnePort = Set(found.values.map(\.address.port)).count == 1
+        return names.map { name in
+            guard let server = found[name] else { return RecordedServer(name: name.shortText, worker: "?") }
+            let (host, port) = (server.address.ip, server.address.port)
+            let withPort = host.contains(":") ? "[\(host)]:\(port)" : "\(host):\(port)"
+            let address = isOnePort && found.count > 1 ? host : withPort
+            return RecordedServer(name: server.pod ?? address, worker: server.worker ?? host)
+        }
+    }
+}
