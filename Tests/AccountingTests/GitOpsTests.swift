@@ -50,7 +50,7 @@ struct GitOpsTests {
             calls += 1
             return "password: \(calls)\nscaled: \(text.contains("count"))"
         }
-        #expect(warnings.map { "\($0.place) \($0.instead)" } == ["f.yaml:2:1 did you mean servers.affinity?"])
+        #expect(warnings.map { "\($0.location) \($0.instead)" } == ["f.yaml:2:1 did you mean servers.affinity?"])
     }
 
     @Test(arguments: ["main.tf", "pasted.txt"])

@@ -107,6 +107,6 @@ extension SystemModel {
         if results.contains(where: { $0.verdict.harm != nil }) { return .fails }
         guard results.allSatisfy(\.verdict.isSurvival), !results.isEmpty else { return .undecided }
         let limit = limit ?? (kind.isPlanned ? 1e9 : .infinity)
-        return results.flatMap(\.trials).allSatisfy { $0.downtime < limit } ? .passes : .fails
+        return results.flatMap(\.runs).allSatisfy { $0.downtime < limit } ? .passes : .fails
     }
 }

@@ -39,7 +39,7 @@ struct AssessmentTests {
         let assessment = Assessment(model, runs: 6)
         // An upgrade skips its idle time, so its runs are equal only in distribution.
         for kind in FaultKind.allCases where kind != .upgradeWorkers {
-            let trials = try assessment.results(of: kind).prefix(1).flatMap(\.trials)
+            let trials = try assessment.results(of: kind).prefix(1).flatMap(\.runs)
             let loaded = kind == .storageStall ? model.underLoad : model
             // The first four runs wait for Kubernetes anyway.
             for trial in trials where trial.outcome.runNumber >= 4 {
@@ -58,7 +58,7 @@ struct AssessmentTests {
     func classes() throws {
         let results = try Assessment(try Self.threeHosts(), runs: 6).results(of: .loseWorker)
         #expect(results.count == 1 && results[0].verdict.isSurvival)
-        #expect(results[0].trials.map(\.fault.domainName) == ["a", "b", "c", "a", "b", "c"])
+        #expect(results[0].runs.map(\.fault.domainName) == ["a", "b", "c", "a", "b", "c"])
     }
 
     @Test("A master whose replica can't take over is not hidden among the others")
@@ -79,7 +79,7 @@ struct AssessmentTests {
             done.withLock { $0 = count }
         }
         let assessment = Assessment(ClusterState(try Self.threeHosts("min-replicas-to-write=1")), effort)
-        #expect(try assessment.results(of: .loseWorker).map(\.trials.count) == [8])
+        #expect(try assessment.results(of: .loseWorker).map(\.runs.count) == [8])
         _ = try assessment.results(of: .loseWorker, runs: 6)
         #expect(done.withLock { $0 } == 8)
     }
@@ -88,12 +88,12 @@ struct AssessmentTests {
     func gateSamples() throws {
         let assessment = Assessment(try Self.threeHosts("cluster-node-timeout=1000"), runs: 1)
         let wide = try assessment.judge(.crash, within: 60e9)
-        #expect(wide.verdict.isSurvival && wide.worst?.trials.count == 300)
-        let downtimes = try #require(wide.worst).trials.map(\.downtime).sorted()
+        #expect(wide.verdict.isSurvival && wide.worst?.runs.count == 300)
+        let downtimes = try #require(wide.worst).runs.map(\.downtime).sorted()
         // Nine of ten runs are below this limit, so a single run would mostly pass.
         #expect(try assessment.judge(.crash, within: downtimes[270]).verdict == .fails(.tooSlow))
         let close = try assessment.judge(.crash, within: downtimes[298])
-        #expect(try #require(close.worst).trials.count > 300)
+        #expect(try #require(close.worst).runs.count > 300)
     }
 
     @Test("Losing keys fails a gate")

@@ -158,7 +158,7 @@ import Testing
         let model = try Models.load("two-nodes-six-pods")
         // Replicas 3 and 4 swap masters.
         #expect(try model.proposal(.replicasElsewhere).names == [0, 1, 2, 4, 3, 5].map { "redis-app-\($0)" })
-        let trial = try #require(try effect(on: StandardFaults(model).crash("node1")).effect?.trial)
+        let trial = try #require(try effect(on: StandardFaults(model).crash("node1")).effect?.example)
         #expect(trial.outage < 15e9 && trial.runNumber < 12)
     }
 }

@@ -202,7 +202,7 @@ struct JudgementTests {
     @Test("A storage outage is simulated with writes, because idle servers would not notice it")
     func storage() throws {
         let idle = try Models.load("two-nodes-six-pods").configured { $0.environment.load = 0 }
-        #expect(try Assessment(idle).result(of: .storageStall).trials.allSatisfy { $0.downtime > 20e9 })
+        #expect(try Assessment(idle).result(of: .storageStall).runs.allSatisfy { $0.downtime > 20e9 })
     }
 
     /// The handover makes drains cheaper, and the PDB only serializes them. Each is evaluated for its own effect.

@@ -18,7 +18,7 @@ struct SafeDrainTests {
 
     private func downtimes(_ model: SystemModel) throws -> [Double] {
         let assessment = Assessment(ClusterState(model), Effort(runCount: 16, seed: 1, threads: 2))
-        let trials = try assessment.trials(of: .drain("node1"), count: 16)
+        let trials = try assessment.runs(of: .drain("node1"), count: 16)
         #expect(trials.allSatisfy { $0.isDone })
         return trials.map { $0.downtime / 1e9 }
     }

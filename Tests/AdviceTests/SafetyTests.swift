@@ -73,7 +73,7 @@ import Testing
     func fatalZoneInstead() throws {
         var model = try Models.load("six-processes")
         var deployment = ProcessDeployment(hosts: ["a", "b", "c"], placement: [1, 1, 0, 0, 2, 1], storage: .local)
-        deployment.places = [
+        deployment.domains = [
             FaultDomain(key: "zone", name: "east", workers: ["a", "c"]),
             FaultDomain(key: "zone", name: "west", workers: ["b"]),
         ]

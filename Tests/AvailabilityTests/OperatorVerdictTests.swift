@@ -54,8 +54,8 @@ struct OperatorVerdictTests {
         for model in [try valkey(operatorOn: "w6"), try valkey([Self.persistence], operatorOn: "w6")] {
             let rolled = try result(of: .rollingRestart, model)
             #expect(rolled.verdict.isSurvival, "\(rolled.verdict)")
-            #expect(rolled.trials.allSatisfy { $0.downtime < 0.5e9 && $0.outcome.promotions == 3 })
-            #expect(rolled.trials.allSatisfy { $0.outcome.victims.count == 6 && $0.outcome.missing.isEmpty })
+            #expect(rolled.runs.allSatisfy { $0.downtime < 0.5e9 && $0.outcome.promotions == 3 })
+            #expect(rolled.runs.allSatisfy { $0.outcome.victims.count == 6 && $0.outcome.missing.isEmpty })
         }
         #expect(try result(of: .rollingRestart, withoutOperator(valkey())).verdict.harm != nil)
     }
@@ -67,8 +67,8 @@ struct OperatorVerdictTests {
             Resource.storage, kubernetes: "image: 'quay.io/opstree/redis:v7.0.15', minReadySeconds: 20")
         let model = try Resource.model(resource).read().model
         let rolled = try result(of: .rollingRestart, model)
-        #expect(rolled.trials.allSatisfy { $0.isRecovered && $0.outcome.victims.count == 6 })
-        #expect(rolled.downtime.p50.value < 1e9, "\(rolled.trials.map(\.downtime))")
+        #expect(rolled.runs.allSatisfy { $0.isRecovered && $0.outcome.victims.count == 6 })
+        #expect(rolled.downtime.p50.value < 1e9, "\(rolled.runs.map(\.downtime))")
         #expect(try result(of: .rollingRestart, withoutOperator(model)).downtime.p50.value > 1e9)
     }
 
@@ -86,14 +86,14 @@ struct OperatorVerdictTests {
         let elsewhere = try valkey(operatorOn: "w6")
         // A pass within 30 s, and 5 s for each of the two servers that don't answer.
         #expect(
-            try assessment(elsewhere).trials(of: fault, count: 2).allSatisfy { (10e9...45e9).contains($0.downtime) })
+            try assessment(elsewhere).runs(of: fault, count: 2).allSatisfy { (10e9...45e9).contains($0.downtime) })
         for model in [elsewhere, try valkey()] {
             #expect(ClusterState(model).verdict(of: fault, simulated: .passed) == .undecided(needs: [.clusterOperator]))
         }
         #expect(ClusterState(elsewhere).verdict(of: fault, simulated: .failed(.tooSlow)) == .fails(.tooSlow))
         for model in [try valkey(operatorOn: "w1"), try valkey([Self.persistence], operatorOn: "w6")] {
             #expect(ClusterState(model).verdict(of: fault) == .fails(.noQuorum))
-            #expect(try assessment(model).trials(of: fault, count: 1)[0].downtime > 300e9)
+            #expect(try assessment(model).runs(of: fault, count: 1)[0].downtime > 300e9)
         }
     }
 

@@ -13,14 +13,14 @@ struct UpgradeTests {
     }
 
     private func drift(_ result: FaultResult, _ state: ClusterState) -> Drift? {
-        Drift(result.trials.map(\.situations), in: state)
+        Drift(result.runs.map(\.situations), in: state)
     }
 
     @Test("An in-place upgrade leaves the last worker empty, which makes another one fatal")
     func inPlace() throws {
         let state = try Ring().state()
         let upgrade = try result(.upgradeWorkers, state)
-        #expect(upgrade.trials.allSatisfy { $0.isRecovered && Set($0.situations.last?.workers ?? []).count == 2 })
+        #expect(upgrade.runs.allSatisfy { $0.isRecovered && Set($0.situations.last?.workers ?? []).count == 2 })
         #expect(drift(upgrade, state)?.lasting.value == 1)
     }
 
@@ -28,7 +28,7 @@ struct UpgradeTests {
     func surge() throws {
         let state = try Ring(provider: "aws").state()
         #expect(state.model.upgradeStrategy == .surge)
-        for trial in try result(.upgradeWorkers, state).trials {
+        for trial in try result(.upgradeWorkers, state).runs {
             #expect(trial.isRecovered && trial.outcome.victims.count == 6)
             #expect(Set(trial.situations.last?.workers ?? []) == ["w0", "w1", "w2"])
         }
@@ -37,7 +37,7 @@ struct UpgradeTests {
     @Test("On two workers the second drain takes all pods at once, unless there is a PodDisruptionBudget")
     func twoWorkers() throws {
         #expect(try result(.upgradeWorkers, Ring(workers: 2).state()).obstacle == .addressesLost)
-        #expect(try result(.upgradeWorkers, Ring(workers: 2, objects: [Ring.budget]).state()).trials.harm == nil)
+        #expect(try result(.upgradeWorkers, Ring(workers: 2, objects: [Ring.budget]).state()).runs.harm == nil)
     }
 
     @Test("A drain that a PodDisruptionBudget blocks hangs an upgrade, but not a spot interruption")
@@ -45,7 +45,7 @@ struct UpgradeTests {
         let state = try Ring(pod: Ring.spread, objects: [Ring.budget]).state()
         #expect(try result(.upgradeWorkers, state).hangs)
         let interruption = try result(.spotInterruption, state)
-        #expect(!interruption.hangs && interruption.trials.allSatisfy { $0.outcome.promoted })
+        #expect(!interruption.hangs && interruption.runs.allSatisfy { $0.outcome.promoted })
     }
 
     @Test("The failback job undoes drift in roles, but can't refill an empty worker")

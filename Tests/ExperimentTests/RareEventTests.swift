@@ -18,7 +18,7 @@ struct RareEventTests {
             let tilted = proposal.tilts.map {
                 meter.tilted(delay, lower: $0.lower, upper: $0.upper, extreme: $0.extreme)
             }
-            return WeightedTrial(meter: meter) { runNumber in
+            return WeightedRun(meter: meter) { runNumber in
                 var rng = RandomStream(seed: seed, runNumber: UInt64(runNumber), purpose: .test, entity: 0)
                 var sum = 0.0
                 for _ in 0..<count {

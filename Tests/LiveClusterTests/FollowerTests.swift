@@ -224,11 +224,11 @@ struct FollowerTests {
         try world.fail("10.0.0.3", .refused, at: 5000)
         let address = ServerAddress(host: "10.0.0.3", port: 6379)
         let place = try #require(world.places[address])
-        #expect(world.follower.places[place]?.address.announcedName == nil)
+        #expect(world.follower.addresses[place]?.address.announcedName == nil)
         let named = FollowerTests.view(of: 1, FollowerTests.three)
             .replacingOccurrences(of: "@16379 master", with: "@16379,c.test master")
         try world.answer("10.0.0.1", as: 1, named, at: 6000)
-        #expect(world.follower.places[place]?.address.announcedName == "c.test")
+        #expect(world.follower.addresses[place]?.address.announcedName == "c.test")
         // A joining node is polled as soon as its name is known, which its certificate may need.
         var four = FollowerTests.three
         four[4] = "10.0.0.4"
@@ -240,7 +240,7 @@ struct FollowerTests {
         let full = unnamed.replacingOccurrences(of: "0.4:6379@16379", with: "0.4:6379@16379,d.test")
         try world.answer("10.0.0.1", as: 1, full, at: 8000)
         let second = try #require(world.places[joining])
-        #expect(second != first && world.follower.places[second]?.address.announcedName == "d.test")
+        #expect(second != first && world.follower.addresses[second]?.address.announcedName == "d.test")
     }
 
     @Test("Polling continues when all nodes are gone")

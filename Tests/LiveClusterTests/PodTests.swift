@@ -80,7 +80,7 @@ struct PodTests {
         let directory = try ScratchDirectory()
         let program = try kubectl("sleep 5 & exec sleep 600", in: directory)
         let failure = #expect(throws: Kubectl.Failure.self) { try Kubectl.answer([program], timeout: .seconds(1)) }
-        #expect(failure?.words == "no answer within 1 s")
+        #expect(failure?.phrase == "no answer within 1 s")
     }
 
     @Test("The reason for a failure is kubectl's message, and not its log lines")
@@ -93,7 +93,7 @@ struct PodTests {
             """
         let program = try kubectl(script, in: directory)
         let failure = #expect(throws: Kubectl.Failure.self) { try Kubectl.answer([program], timeout: .seconds(600)) }
-        #expect(failure?.words == "The connection was refused")
+        #expect(failure?.phrase == "The connection was refused")
         #expect(Kubectl.reason(in: log) == "couldn't get the API groups")
     }
 

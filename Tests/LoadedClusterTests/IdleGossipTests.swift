@@ -59,7 +59,7 @@ struct IdleGossipTests {
         init(_ kind: FaultKind, _ model: SystemModel, skips: Bool) throws {
             let pool = SimulationPool(threads: 2, skipsIdleGossip: skips)
             let assessment = Assessment(ClusterState(model), Effort(runCount: runs, seed: skips ? 1 : 2, pool: pool))
-            trials = try #require(assessment.results(of: kind, runs: runs).first).trials
+            trials = try #require(assessment.results(of: kind, runs: runs).first).runs
             events = pool.work.events
             try #require(trials.count == runs)
         }

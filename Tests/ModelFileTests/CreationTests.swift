@@ -78,7 +78,7 @@ struct CreationTests {
         let loaded = try load(job(script))
         #expect(try pairs(loaded) == Self.inOrder)
         #expect(!loaded.warnings.contains { $0.description.contains("are assumed to be") })
-        #expect(loaded.assumed.contains { $0.text.hasSuffix("according to --cluster-replicas") && $0.place != nil })
+        #expect(loaded.assumed.contains { $0.text.hasSuffix("according to --cluster-replicas") && $0.location != nil })
     }
 
     @Test(

@@ -18,7 +18,7 @@ struct HostLayoutTests {
     /// The servers of each fault domain of a kind.
     private func servers(_ kind: String, _ model: SystemModel) throws -> [Set<Int>] {
         let deployment = try deployment(model)
-        return deployment.places.filter { $0.kind == kind }.map { place in
+        return deployment.domains.filter { $0.kind == kind }.map { place in
             Set((0..<model.shape.nodes).filter { place.workers.contains(deployment.hosts[deployment.placement[$0]]) })
         }
     }
@@ -53,7 +53,7 @@ struct HostLayoutTests {
     func file() throws {
         let model = try ScratchModel(copyOf: "two-hosts")
         let listed = try model.read().model
-        #expect(try deployment(listed).places.isEmpty)
+        #expect(try deployment(listed).domains.isEmpty)
         try model.write(
             """
             apiVersion: rehearse/v1
@@ -64,7 +64,7 @@ struct HostLayoutTests {
         let asked = try deployment(model.read().model)
         let settings = ["cluster.masters=6", "cluster.zones=3", "cluster.racks-per-zone=2"]
         let set = try deployment(ShippedModels.read("six-processes", settings).model)
-        #expect(asked.hosts == set.hosts && asked.placement == set.placement && asked.places == set.places)
+        #expect(asked.hosts == set.hosts && asked.placement == set.placement && asked.domains == set.domains)
         try model.write(
             """
             apiVersion: rehearse/v1
@@ -77,7 +77,7 @@ struct HostLayoutTests {
                 - {name: h3, zone: y, processes: [4, 5]}
             """, to: "environment.yaml")
         let loaded = try model.read()
-        let places = try deployment(loaded.model).places
+        let places = try deployment(loaded.model).domains
         #expect(places.map(\.displayName) == ["zone x", "zone y", "rack x1", "rack x2"])
         #expect(places.first?.workers == ["h1", "h2"])
         let scenario = try loaded.scenario(named: "lose-rack", overrides: ["scenario.rack=x2"])

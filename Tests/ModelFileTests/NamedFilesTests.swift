@@ -89,7 +89,7 @@ struct NamedFilesTests {
         try model.write(text, to: "some.yaml")
         let error = #expect(throws: ModelError.self) { try ModelReader.read(["\(model.path)/some.yaml"]) }
         let first = try #require(error?.diagnostics.first)
-        #expect(first.place == .file("\(model.path)/some.yaml", line: line, column: 1))
+        #expect(first.location == .file("\(model.path)/some.yaml", line: line, column: 1))
         #expect(first.instead.hasSuffix("copy the whole text, if it was cut off"))
     }
 

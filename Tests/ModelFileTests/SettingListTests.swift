@@ -63,7 +63,7 @@ struct SettingListTests {
     private static func defaults() throws -> [String: String] {
         let files = try ScratchModel(copyOf: "two-nodes-six-pods")
         let model = try files.read().model
-        let empty = YAMLNode(content: .mapping([]), place: .start(of: "environment.yaml"))
+        let empty = YAMLNode(content: .mapping([]), location: .start(of: "environment.yaml"))
         let environment = EnvironmentFile(empty, log: DiagnosticLog()).environment
         let (demand, operations) = (try DemandReader.read(overrides: []), environment.operations)
         var defaults = [

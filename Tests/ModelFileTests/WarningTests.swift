@@ -40,7 +40,7 @@ struct WarningTests {
             [model.path], overrides: ["appendonly=yes", "maxmemory=1gb", "appendfsync=no", "timeout=3"])
         (input.observed, input.isForSizing) = (["appendonly=no", "maxmemory=2gb", "tcp-backlog=5"], true)
         let loaded = try ModelReader.read(input)
-        #expect(loaded.warnings.map(\.place) == [.option("timeout=3")])
+        #expect(loaded.warnings.map(\.location) == [.option("timeout=3")])
         #expect(try loaded.model.conf.appendOnly && loaded.sizingDirectives().maxMemory == 1_073_741_824)
     }
 
@@ -88,7 +88,7 @@ struct WarningTests {
         let loaded = try model.read()
         #expect(loaded.model.shape == ClusterShape(masters: 9, replicasPerMaster: 0))
         #expect(loaded.warnings.isEmpty)
-        #expect(loaded.assumed.contains { $0.subject == "cluster" && $0.place != nil })
+        #expect(loaded.assumed.contains { $0.subject == "cluster" && $0.location != nil })
     }
 
     @Test func delaysOfAcknowledgementsAreOfLoopback() throws {

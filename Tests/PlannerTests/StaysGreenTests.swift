@@ -39,7 +39,7 @@ struct StaysGreenTests {
             let faults = state.faults(of: green[random.below(green.count)])
             history.append(faults[random.below(faults.count)])
             let effort = Effort(runCount: 1, seed: UInt64(5 * seed + step), threads: 1)
-            let run = try Assessment(state, effort).trials(of: history[step], count: 1)[0]
+            let run = try Assessment(state, effort).runs(of: history[step], count: 1)[0]
             try #require(run.harm == nil, "\(history): \(cluster)")
             state = ClusterState(state.model.placed(state.afterFailback(try #require(run.situations.last))))
             let fatal = green.filter { state.severity(byRulesOf: $0) >= .down }

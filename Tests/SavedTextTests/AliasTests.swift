@@ -27,7 +27,7 @@ struct AliasTests {
     /// The values of a repeated alias keep the locations where they are written.
     @Test func placesOfWhatIsRepeated() throws {
         let node = try documents("a: &a\n  x: 1\nb: *a\n")[0]
-        #expect(node["b"]?["x"]?.place == .file("a.yaml", line: 2, column: 6))
+        #expect(node["b"]?["x"]?.location == .file("a.yaml", line: 2, column: 6))
     }
 
     @Test(arguments: ["? *a9\n: 1\n", "*a9 : 1\n", "x: {*a9 : 1}\n", "b: *a9\n", "x: {<<: *a9}\n"])

@@ -76,7 +76,7 @@ struct Schema {
     }
 
     private mutating func comment(on field: TypeProbe.Field) -> String? {
-        if let figure = field.key as? Figure { return figure.words + (figure.kind == .duration ? ", in ms." : ".") }
+        if let figure = field.key as? Figure { return figure.phrase + (figure.kind == .duration ? ", in ms." : ".") }
         let (owner, key) = (Self.name(field.owner), field.key.stringValue)
         let content = field.value.elements.first ?? field.value
         // A type that codes itself describes its fields on the cases of its `Key`.

@@ -56,13 +56,13 @@ package final class Assessment: Sendable {
 
     func classes(of kind: FaultKind) -> [FaultClass] { knownClasses.value(for: kind) { state.classes(of: kind) } }
 
-    func trials(of faults: FaultClass, count: Int) throws(Interrupted) -> [FaultRun] {
-        try store(of: faults.simulated[0].kind).trials(of: faults.simulated, count: count)
+    func faultRuns(of faults: FaultClass, count: Int) throws(Interrupted) -> [FaultRun] {
+        try store(of: faults.simulated[0].kind).runs(of: faults.simulated, count: count)
     }
 
     /// The first runs of one fault.
-    package func trials(of fault: Fault, count: Int) throws(Interrupted) -> [FaultRun] {
-        try store(of: fault.kind).trials(of: [fault], count: count)
+    package func runs(of fault: Fault, count: Int) throws(Interrupted) -> [FaultRun] {
+        try store(of: fault.kind).runs(of: [fault], count: count)
     }
 
     /// The results of a kind of fault, each sampled until it is known well enough to show. Empty if the cluster has no
@@ -82,7 +82,7 @@ package final class Assessment: Sendable {
     package func results(of kind: FaultKind, runs: Int) throws(Interrupted) -> [FaultResult] {
         try effort.concurrently(classes(of: kind)) { [self] faults in
             let count = min(max(runs, coverage(of: faults)), maxRuns(of: faults, wanted: runs))
-            return try separateWithFullest(faults, trials(of: faults, count: count))
+            return try separateWithFullest(faults, faultRuns(of: faults, count: count))
         }.flatMap(\.self)
     }
 
@@ -93,7 +93,7 @@ package final class Assessment: Sendable {
 
     /// The run with the median downtime, and a simulation that repeats it.
     package func medianRun(of result: FaultResult) -> (simulation: ClusterSimulation, run: Int) {
-        let median = result.trials.sorted { $0.downtime < $1.downtime }[result.trials.count / 2]
+        let median = result.runs.sorted { $0.downtime < $1.downtime }[result.runs.count / 2]
         return (simulation(repeating: median), median.outcome.runNumber)
     }
 
@@ -108,7 +108,7 @@ package final class Assessment: Sendable {
 
     /// A simulation that repeats one run of a fault.
     package func simulation(of fault: Fault, run: Int) throws(Interrupted) -> ClusterSimulation {
-        simulation(repeating: try store(of: fault.kind).trial(of: fault, run: run))
+        simulation(repeating: try store(of: fault.kind).faultRun(of: fault, run: run))
     }
 
     // MARK: Sampling
@@ -130,23 +130,23 @@ package final class Assessment: Sendable {
         // A gate may have made more runs, and the screen should not contradict it.
         let judged = judgedRuns.withLock { $0[kind]?[faults.simulated] } ?? 0
         let least = max(judged, effort.isFixed ? most : coverage(of: faults))
-        var found = try trials(of: faults, count: max(least, min(most, 2 * size.pilotRuns)))
+        var found = try faultRuns(of: faults, count: max(least, min(most, 2 * size.pilotRuns)))
         if isSettledFailure(faults, found) { return found }
-        found = try trials(of: faults, count: max(least, min(most, size.minRuns)))
-        return isPreciseEnough(found, faults.members[0].kind) ? found : try trials(of: faults, count: max(least, most))
+        found = try faultRuns(of: faults, count: max(least, min(most, size.minRuns)))
+        return isPreciseEnough(found, faults.members[0].kind) ? found : try faultRuns(of: faults, count: max(least, most))
     }
 
     /// The rules say that writes stop, whatever the random numbers are, and the runs agree.
-    private func isSettledFailure(_ faults: FaultClass, _ trials: [FaultRun]) -> Bool {
-        state.situations.isKnown && state.situations.all.count == 1 && trials.allSatisfy { !$0.downtime.isFinite }
+    private func isSettledFailure(_ faults: FaultClass, _ runs: [FaultRun]) -> Bool {
+        state.situations.isKnown && state.situations.all.count == 1 && runs.allSatisfy { !$0.downtime.isFinite }
             && faults.members.allSatisfy { state.likeliestHarm(of: $0) != nil }
     }
 
     /// The runs agree on the verdict and on the side of the limit, and the median is known to 0.5 s or 5 %. Of
     /// work with several handovers, only the downtime of the worst shard counts.
-    private func isPreciseEnough(_ trials: [FaultRun], _ kind: FaultKind) -> Bool {
-        let downtimes = trials.map(kind.sumsHandovers ? \.avoidableDowntime : \.downtime)
-        guard Set(trials.map(\.harm)).count == 1, let downtime = Durations(downtimes) else { return false }
+    private func isPreciseEnough(_ runs: [FaultRun], _ kind: FaultKind) -> Bool {
+        let downtimes = runs.map(kind.sumsHandovers ? \.avoidableDowntime : \.downtime)
+        guard Set(runs.map(\.harm)).count == 1, let downtime = Durations(downtimes) else { return false }
         let median = downtime.p50
         guard median.value.isFinite else { return true }
         let limit = defaultLimit(of: kind)
@@ -170,13 +170,13 @@ package final class Assessment: Sendable {
     }
 
     /// Like `separate`, but an unknown dataset is also tried as full as it can be.
-    private func separateWithFullest(_ faults: FaultClass, _ trials: [FaultRun]) throws(Interrupted) -> [FaultResult] {
-        var results = separate(faults, trials)
+    private func separateWithFullest(_ faults: FaultClass, _ runs: [FaultRun]) throws(Interrupted) -> [FaultResult] {
+        var results = separate(faults, runs)
         guard overload == nil else { return results }
         for (index, result) in results.enumerated() where result.verdict.harm == nil {
-            let test = LoadTest(result.trials, defaultLimit: defaultLimit(of: result.kind))
+            let test = LoadTest(result.runs, defaultLimit: defaultLimit(of: result.kind))
             guard let failure = try failureIfFull(faults, test, runs: SampleSize(model).pilotRuns),
-                let undecided = FaultResult(result.faults, verdict(of: result.faults, .failsIfFull), result.trials)
+                let undecided = FaultResult(result.faults, verdict(of: result.faults, .failsIfFull), result.runs)
             else { continue }
             results[index] = undecided
             results[index].failureIfFull = failure
@@ -186,10 +186,10 @@ package final class Assessment: Sendable {
 
     /// One result for a class, or several if its members turn out to differ, such as workers whose pods fit nowhere
     /// else and workers whose pods do.
-    func separate(_ faults: FaultClass, _ trials: [FaultRun]) -> [FaultResult] {
+    func separate(_ faults: FaultClass, _ runs: [FaultRun]) -> [FaultResult] {
         var groups: [(traits: [Bool], members: [Fault], trials: [FaultRun])] = []
-        if faults.simulated.count == faults.members.count, trials.count >= faults.members.count {
-            let byFault = Dictionary(grouping: trials, by: \.fault)
+        if faults.simulated.count == faults.members.count, runs.count >= faults.members.count {
+            let byFault = Dictionary(grouping: runs, by: \.fault)
             for (member, simulated) in zip(faults.members, faults.simulated) {
                 let own = byFault[simulated] ?? []
                 let traits =
@@ -201,7 +201,7 @@ package final class Assessment: Sendable {
                 groups[index].trials += own
             }
         }
-        if groups.count < 2 { groups = [([], faults.members, trials)] }
+        if groups.count < 2 { groups = [([], faults.members, runs)] }
         return groups.compactMap { group in
             let simulated = group.trials.harm.map(SimulatedResult.failed) ?? .passed
             return FaultResult(group.members, verdict(of: group.members, simulated), group.trials)

@@ -11,8 +11,8 @@ package struct BreakingPoint: Sendable {
         /// The event is survived until the workload reaches a hard limit.
         case limit(LimitUse)
 
-        package init(_ trial: FaultRun) {
-            self = trial.resyncFailure.map(Cause.resync) ?? .harm(trial.harm ?? .tooSlow)
+        package init(_ run: FaultRun) {
+            self = run.resyncFailure.map(Cause.resync) ?? .harm(run.harm ?? .tooSlow)
         }
     }
 
@@ -33,14 +33,14 @@ extension Assessment {
     package func breakingPoint(of results: [FaultResult]) throws(Interrupted) -> BreakingPoint? {
         let failsAnyway = results.contains { result in
             result.resyncFailure == nil
-                && (result.trials.harm != nil || ![nil, .doesNotFit].contains(result.verdict.harm))
+                && (result.runs.harm != nil || ![nil, .doesNotFit].contains(result.verdict.harm))
         }
         let subject = results.first { $0.resyncFailure != nil || $0.failureIfFull != nil } ?? results.worst
         guard !failsAnyway, let subject, let scale = WorkloadModel(model) else { return nil }
         let test =
             subject.resyncFailure == nil
-            ? LoadTest(subject.trials, defaultLimit: defaultLimit(of: subject.kind))
-            : LoadTest(resyncsOf: subject.trials)
+            ? LoadTest(subject.runs, defaultLimit: defaultLimit(of: subject.kind))
+            : LoadTest(resyncsOf: subject.runs)
         return try BreakingPointSearch(
             scale: scale, ceiling: scale.workload.isSizeKnown ? ceiling : nil, test: test, size: SampleSize(model),
             effort: effort
@@ -141,7 +141,7 @@ private struct BreakingPointSearch {
         _ = try Bisection.first(in: range, within: size.isLarge ? 1.25 : ratio) { position throws(Interrupted) in
             if passesAtStart, position == range.lowerBound { return false }
             let store = RunStore(model(at: path(position)), effort, endsAtResyncLoop: true)
-            guard let failure = test.failure(in: try store.trials(of: test.faults, count: size.isLarge ? 1 : 2)) else {
+            guard let failure = test.failure(in: try store.runs(of: test.faults, count: size.isLarge ? 1 : 2)) else {
                 passed = position
                 return false
             }

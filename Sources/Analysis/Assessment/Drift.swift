@@ -16,7 +16,7 @@ package struct Drift: Sendable {
     /// `loseWorker` or `loseZone`.
     package let kind: FaultKind
     /// The worker or zone; nil if it differs between runs.
-    package let place: String?
+    package let domain: String?
     /// The most frequent reason.
     package let reason: Reason
     /// The runs that end with a fatal place and did not begin with one.
@@ -59,7 +59,7 @@ package struct Drift: Sendable {
             let lastingFraction = Share(lasting, of: runs.count)
         else { return nil }
         (self.kind, reason, self.share, self.lasting) = (kind, commonest, share, lastingFraction)
-        place = Set(drifted.map(\.loss)).count == 1 ? drifted[0].loss.domainName : nil
+        domain = Set(drifted.map(\.loss)).count == 1 ? drifted[0].loss.domainName : nil
     }
 }
 

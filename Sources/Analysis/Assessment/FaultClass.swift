@@ -48,7 +48,7 @@ extension ClusterState {
 
     // MARK: Workers and zones
 
-    private struct PlaceSignature: Hashable {
+    private struct DomainSignature: Hashable {
         var harm: Harm?
         /// How many of its servers have each signature.
         var servers: [ServerSignature: Int] = [:]
@@ -57,8 +57,8 @@ extension ClusterState {
         var masters: Int { servers.reduce(0) { $0 + ($1.key.isMaster ? $1.value : 0) } }
 
         /// Only the kinds of servers and workers.
-        var withoutCounts: PlaceSignature {
-            PlaceSignature(harm: harm, servers: servers.mapValues { _ in 1 }, workers: workers.mapValues { _ in 1 })
+        var withoutCounts: DomainSignature {
+            DomainSignature(harm: harm, servers: servers.mapValues { _ in 1 }, workers: workers.mapValues { _ in 1 })
         }
     }
 
@@ -75,8 +75,8 @@ extension ClusterState {
         let state: String
     }
 
-    private func signature(_ fault: Fault) -> PlaceSignature {
-        var signature = PlaceSignature(harm: likeliestHarm(of: fault))
+    private func signature(_ fault: Fault) -> DomainSignature {
+        var signature = DomainSignature(harm: likeliestHarm(of: fault))
         let hit = Set(fault.workers ?? [])
         for node in kubernetes?.objects.nodes ?? [] where hit.contains(node.name) {
             let isSpecial = node.isControlPlane || node.name == kubernetes?.nfsServerNode

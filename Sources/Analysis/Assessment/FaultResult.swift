@@ -10,7 +10,7 @@ package struct FaultResult: Sendable {
     package let faults: [Fault]
     package let verdict: Verdict
     /// Never empty.
-    package let trials: [FaultRun]
+    package let runs: [FaultRun]
     /// The time in which some slot refuses writes; for maintenance, summed over all its steps.
     package let downtime: Durations
     package let aftermath: Aftermath
@@ -18,12 +18,12 @@ package struct FaultResult: Sendable {
     package internal(set) var failureIfFull: FaultRun?
 
     /// Nil without trials.
-    init?(_ faults: [Fault], _ verdict: Verdict, _ trials: [FaultRun]) {
-        guard let downtime = Durations(trials.map(\.downtime)),
+    init?(_ faults: [Fault], _ verdict: Verdict, _ runs: [FaultRun]) {
+        guard let downtime = Durations(runs.map(\.downtime)),
             let aftermath = Aftermath(
-                trials.map(\.outcome), hasRecovered: trials.map(\.isRecovered), isFinal: trials.map(\.isFinal))
+                runs.map(\.outcome), hasRecovered: runs.map(\.isRecovered), isFinal: runs.map(\.isFinal))
         else { return nil }
-        (self.faults, self.verdict, self.trials) = (faults, verdict, trials)
+        (self.faults, self.verdict, self.runs) = (faults, verdict, runs)
         (self.downtime, self.aftermath) = (downtime, aftermath)
     }
 
@@ -36,19 +36,19 @@ package struct FaultResult: Sendable {
     package var endless: Double { Double(downtime.unended) / Double(downtime.count) }
 
     /// No run of a drain or a rolling restart finished.
-    package var hangs: Bool { trials.allSatisfy { !$0.isDone } }
+    package var hangs: Bool { runs.allSatisfy { !$0.isDone } }
 
     /// The most shards that a run leaves without any of their keys.
-    package var emptiedShards: Int { trials.map { Int($0.outcome[.shardsEmptied]) }.max() ?? 0 }
+    package var emptiedShards: Int { runs.map { Int($0.outcome[.shardsEmptied]) }.max() ?? 0 }
 
-    package var resyncFailure: ResyncFailure? { trials.lazy.compactMap(\.resyncFailure).first }
+    package var resyncFailure: ResyncFailure? { runs.lazy.compactMap(\.resyncFailure).first }
 
     /// The most frequent reason why a run did not recover.
-    package var obstacle: Outcome.Obstacle? { Outcome.Obstacle.mostFrequent(in: trials.map(\.outcome)) }
+    package var obstacle: Outcome.Obstacle? { Outcome.Obstacle.mostFrequent(in: runs.map(\.outcome)) }
 
     /// The time until every server is back in sync, from the runs that show it.
     package var timeToRestore: Durations? {
-        Durations(trials.filter(\.isFinal).map { $0.restoredAt.map(Double.init) ?? .infinity })
+        Durations(runs.filter(\.isFinal).map { $0.restoredAt.map(Double.init) ?? .infinity })
     }
 
     /// The median of `timeToRestore`, ns; nil if it is infinite.

@@ -9,31 +9,31 @@ struct LoadTest {
     private let fails: (FaultRun) -> Bool
 
     /// As the overview judges. An event that is too slow already can only get worse by doing harm.
-    init(_ trials: [FaultRun], defaultLimit limit: Double) {
-        let longest = trials.map(\.avoidableDowntime).max() ?? 0
+    init(_ runs: [FaultRun], defaultLimit limit: Double) {
+        let longest = runs.map(\.avoidableDowntime).max() ?? 0
         // A run near the limit may exceed it by chance.
         let allowed = longest <= limit ? max(limit, 1.25 * longest) : .infinity
-        let harms = Set(trials.compactMap(\.harm))
-        self.init(trials) { trial in trial.harm.map { !harms.contains($0) } ?? (trial.avoidableDowntime > allowed) }
+        let harms = Set(runs.compactMap(\.harm))
+        self.init(runs) { run in run.harm.map { !harms.contains($0) } ?? (run.avoidableDowntime > allowed) }
     }
 
     /// As a gate judges that these runs have passed.
-    init(_ trials: [FaultRun], gateLimit limit: Double) {
-        let allowed = trials.map(\.downtime).reduce(limit, max)
-        self.init(trials) { $0.harm != nil || $0.downtime > allowed }
+    init(_ runs: [FaultRun], gateLimit limit: Double) {
+        let allowed = runs.map(\.downtime).reduce(limit, max)
+        self.init(runs) { $0.harm != nil || $0.downtime > allowed }
     }
 
     /// For an event whose resyncs fail today. With less data it may have other problems, which don't count here.
-    init(resyncsOf trials: [FaultRun]) { self.init(trials) { $0.resyncFailure != nil } }
+    init(resyncsOf runs: [FaultRun]) { self.init(runs) { $0.resyncFailure != nil } }
 
-    private init(_ trials: [FaultRun], fails: @escaping (FaultRun) -> Bool) {
-        faults = trials.reduce(into: []) { if !$0.contains($1.fault) { $0.append($1.fault) } }
+    private init(_ runs: [FaultRun], fails: @escaping (FaultRun) -> Bool) {
+        faults = runs.reduce(into: []) { if !$0.contains($1.fault) { $0.append($1.fault) } }
         self.fails = fails
     }
 
     /// A run that does harm, or else one that is too slow; nil if all pass.
-    func failure(in trials: [FaultRun]) -> FaultRun? {
-        let failed = trials.filter { faults.contains($0.fault) && fails($0) }
+    func failure(in runs: [FaultRun]) -> FaultRun? {
+        let failed = runs.filter { faults.contains($0.fault) && fails($0) }
         return failed.first { $0.harm != nil } ?? failed.first
     }
 }
@@ -43,7 +43,7 @@ extension Assessment {
     func failureIfFull(_ faults: FaultClass, _ test: LoadTest, runs: Int) throws(Interrupted) -> FaultRun? {
         guard let fullest = store(of: faults.simulated[0].kind).fullest else { return nil }
         for count in [1, runs] {
-            if let failure = test.failure(in: try fullest.trials(of: faults.simulated, count: count)) { return failure }
+            if let failure = test.failure(in: try fullest.runs(of: faults.simulated, count: count)) { return failure }
         }
         return nil
     }

@@ -12,7 +12,7 @@ package struct RequirementResult: Sendable {
     package let worst: FaultResult?
 
     /// The runs of that result that recover, but only after the limit.
-    package var slowRuns: [FaultRun] { worst?.trials.filter { $0.downtime > limit && $0.downtime.isFinite } ?? [] }
+    package var slowRuns: [FaultRun] { worst?.runs.filter { $0.downtime > limit && $0.downtime.isFinite } ?? [] }
 }
 
 extension Assessment {
@@ -37,16 +37,16 @@ extension Assessment {
         for (faults, _) in classes.sorted(by: { $0.severity > $1.severity }) {
             if results.contains(where: { $0.verdict.harm != nil }) { break }
             let mayPass = results.allSatisfy(\.verdict.isSurvival) && verdict(of: faults.members, .passed).isSurvival
-            let (trials, withData) = try sample(faults, limit: limit, isThorough: mayPass, maxRuns: maxRuns)
+            let (faultRuns, withData) = try sample(faults, limit: limit, isThorough: mayPass, maxRuns: maxRuns)
             judgedRuns.withLock {
-                $0[kind, default: [:]].merge([faults.simulated: trials.count], uniquingKeysWith: max)
+                $0[kind, default: [:]].merge([faults.simulated: faultRuns.count], uniquingKeysWith: max)
             }
-            let (test, runs) = (LoadTest(trials, gateLimit: limit), SampleSize(model).runsWithFix)
+            let (test, runs) = (LoadTest(faultRuns, gateLimit: limit), SampleSize(model).runsWithFix)
             let failure = withData == .passed && overload == nil ? try failureIfFull(faults, test, runs: runs) : nil
             let simulated = failure == nil ? withData : .failsIfFull
-            let members = withData == .passed ? faults.members : separate(faults, trials).worst?.faults
+            let members = withData == .passed ? faults.members : separate(faults, faultRuns).worst?.faults
             let named = members ?? faults.members
-            if var result = FaultResult(named, verdict(of: faults.members, simulated), trials) {
+            if var result = FaultResult(named, verdict(of: faults.members, simulated), faultRuns) {
                 result.failureIfFull = failure
                 results.append(result)
             }
@@ -67,7 +67,7 @@ extension Assessment {
         let steps = allSteps.filter { $0 <= max(maxRuns, Self.runsForDecision) }
         var found: [FaultRun] = []
         for count in isThorough ? steps : [min(steps[0], effort.runCount)] {
-            found = try trials(of: faults, count: max(count, isThorough ? least : 1))
+            found = try faultRuns(of: faults, count: max(count, isThorough ? least : 1))
             if let harm = found.harm { return (found, .failed(harm)) }
             let late = found.count { $0.downtime > limit }
             if Self.fails(late: late, of: found.count) { return (found, .failed(.tooSlow)) }

@@ -28,7 +28,7 @@ final class RunStore: Sendable {
     var fullest: RunStore? { knownFullest.value { model.fullest.map { RunStore($0, effort) } } }
 
     /// The first `count` runs of a class, which take its faults in turn.
-    func trials(of faults: [Fault], count: Int) throws(Interrupted) -> [FaultRun] {
+    func runs(of faults: [Fault], count: Int) throws(Interrupted) -> [FaultRun] {
         try series(of: faults).use { known throws(Interrupted) in
             // The first runs wait for Kubernetes. The others do so only if that changed the result of one of these.
             let pilotRuns = SampleSize(model).pilotRuns
@@ -40,7 +40,7 @@ final class RunStore: Sendable {
     }
 
     /// One run of a fault, without those before it.
-    func trial(of fault: Fault, run: Int) throws(Interrupted) -> FaultRun {
+    func faultRun(of fault: Fault, run: Int) throws(Interrupted) -> FaultRun {
         try simulate([fault], runs: run..<run + 1, waits: true)[0]
     }
 
@@ -50,13 +50,13 @@ final class RunStore: Sendable {
     private func series(of faults: [Fault]) -> Guarded<[FaultRun]> { series.value(for: faults) { Guarded([]) } }
 
     /// A simulation that repeats a run, so that it can be shown step by step.
-    func simulation(repeating trial: FaultRun) -> ClusterSimulation {
+    func simulation(repeating run: FaultRun) -> ClusterSimulation {
         let standard = StandardFaults(model)
         // A cluster that stays down repeats the same failed elections until the end.
-        let staysDown = !trial.downtime.isFinite && !trial.fault.kind.isPlanned
-        var scenario = standard.scenario(of: trial.fault, horizon: standard.horizon)
-        if !staysDown { scenario.horizon = trial.length }
-        let simulation = ClusterSimulation(model: model(for: trial.fault), scenario: scenario, seed: effort.seed)
+        let staysDown = !run.downtime.isFinite && !run.fault.kind.isPlanned
+        var scenario = standard.scenario(of: run.fault, horizon: standard.horizon)
+        if !staysDown { scenario.horizon = run.length }
+        let simulation = ClusterSimulation(model: model(for: run.fault), scenario: scenario, seed: effort.seed)
         simulation.skipsIdleUpgradeTime = true
         return simulation
     }
@@ -83,7 +83,7 @@ final class RunStore: Sendable {
             $0.map { MaintenanceObserver($0, settling: model, endsAtResyncLoop: endsAtResyncLoop) }
         }
         let jobs = runs.map { Effort.Job(scenario: $0 % faults.count, run: $0) }
-        let trials = effort.map(model, scenarios, jobs: jobs) { simulation, run in
+        let faultRuns = effort.map(model, scenarios, jobs: jobs) { simulation, run in
             let member = run % faults.count
             simulation.skipsIdleUpgradeTime = true
             simulation.recorder.keepsServing = goals[member] != nil
@@ -103,8 +103,8 @@ final class RunStore: Sendable {
             (result.restoredAt, result.changedLate) = (watch.restoredAt, watch.hasChangedLate(outcome))
             return result
         }
-        guard let trials else { throw Interrupted() }
-        return trials
+        guard let faultRuns else { throw Interrupted() }
+        return faultRuns
     }
 }
 

@@ -51,7 +51,7 @@ package final class SimulatedCosts: EventCosts {
 
     package func replacementTime() throws(Interrupted) -> Double? {
         if replacementTimes == nil {
-            let losses = try replacingWorkers.results(of: .loseWorker, runs: runs.today(.loseWorker)).flatMap(\.trials)
+            let losses = try replacingWorkers.results(of: .loseWorker, runs: runs.today(.loseWorker)).flatMap(\.runs)
             replacementTimes = losses.compactMap(\.restoredAt).map { Double($0) / 1e9 }.sorted()
         }
         let times = replacementTimes ?? []
@@ -60,22 +60,22 @@ package final class SimulatedCosts: EventCosts {
 
     // MARK: With today's placement
 
-    private func trials(of kind: FaultKind) throws(Interrupted) -> [FaultRun] {
-        try assessment.results(of: kind, runs: runs.today(kind)).flatMap(\.trials)
+    private func faultRuns(of kind: FaultKind) throws(Interrupted) -> [FaultRun] {
+        try assessment.results(of: kind, runs: runs.today(kind)).flatMap(\.runs)
     }
 
     private func simulateToday(_ event: CostedEvent) throws(Interrupted) -> EventCost {
         switch event {
         case .failover: return EventCost(try survivedLosses())
         case .zoneFailover:
-            let losses = assessment.state.domains.isEmpty ? [] : failovers(try trials(of: .loseZone))
+            let losses = assessment.state.domains.isEmpty ? [] : failovers(try faultRuns(of: .loseZone))
             return EventCost(losses.isEmpty ? try survivedLosses() : losses)
-        case .upgrade: return EventCost(try trials(of: .upgradeWorkers))
-        case .masterCrash where assessment.state.kubernetes == nil: return EventCost(survivable(try trials(of: .crash)))
-        case .masterCrash: return EventCost(try trials(of: .crash))
-        case .podDeletion: return EventCost(try trials(of: .deletePod))
+        case .upgrade: return EventCost(try faultRuns(of: .upgradeWorkers))
+        case .masterCrash where assessment.state.kubernetes == nil: return EventCost(survivable(try faultRuns(of: .crash)))
+        case .masterCrash: return EventCost(try faultRuns(of: .crash))
+        case .podDeletion: return EventCost(try faultRuns(of: .deletePod))
         case .rollingRestart where assessment.state.kubernetes == nil: return try restartOfProcesses()
-        case .rollingRestart: return EventCost(try trials(of: .rollingRestart))
+        case .rollingRestart: return EventCost(try faultRuns(of: .rollingRestart))
         case .manualFailover, .evacuation:
             let scenario = StandardFaults(model).scenario("failover", .failover(.replicas(count: 1), .plain))
             guard let outcomes = assessment.effort.settledOutcomes(model, scenario, count: runs.drains) else {
@@ -87,15 +87,15 @@ package final class SimulatedCosts: EventCosts {
 
     /// If no worker's loss is survived today, a master that hangs shows how long a failover takes.
     private func survivedLosses() throws(Interrupted) -> [FaultRun] {
-        let losses = failovers(try trials(of: .loseWorker))
-        return losses.count >= runs.today(.loseWorker) ? losses : survivable(try trials(of: .freeze))
+        let losses = failovers(try faultRuns(of: .loseWorker))
+        return losses.count >= runs.today(.loseWorker) ? losses : survivable(try faultRuns(of: .freeze))
     }
 
-    private func failovers(_ trials: [FaultRun]) -> [FaultRun] { survivable(trials).filter { $0.downtime > 0 } }
+    private func failovers(_ runs: [FaultRun]) -> [FaultRun] { survivable(runs).filter { $0.downtime > 0 } }
 
     /// The year applies the protocol's rules itself, so it only needs the runs in which they allow a failover.
-    private func survivable(_ trials: [FaultRun]) -> [FaultRun] {
-        trials.filter { assessment.state.harm(of: $0.fault, in: $0.situations.first) == nil }
+    private func survivable(_ runs: [FaultRun]) -> [FaultRun] {
+        runs.filter { assessment.state.harm(of: $0.fault, in: $0.situations.first) == nil }
     }
 
     /// Each server is down for three seconds.
@@ -117,25 +117,25 @@ package final class SimulatedCosts: EventCosts {
     ) throws(Interrupted) -> EventCost {
         let fault = evacuation.isSpot ? Fault.spotInterruption(worker) : .upgrade([worker])
         let placed = model.keepingImages.placed(situation)
-        var trials = try assessment.assessing(placed).trials(of: fault, count: runs.drains)
-        let hangs = trials.contains { !$0.isDone }
+        var faultRuns = try assessment.assessing(placed).runs(of: fault, count: runs.drains)
+        let hangs = faultRuns.contains { !$0.isDone }
         // GKE forces a drain that a PodDisruptionBudget blocks. Elsewhere a person has to, sooner or later.
-        if hangs { trials = try assessment.assessing(placed.withPDBs([])).trials(of: fault, count: runs.drains) }
-        var cost = EventCost(trials)
+        if hangs { faultRuns = try assessment.assessing(placed.withPDBs([])).runs(of: fault, count: runs.drains) }
+        var cost = EventCost(faultRuns)
         cost.hangs = hangs
         cost.stranding =
-            Double(trials.count { $0.isRecovered && $0.outcome.missing == .replica }) / Double(trials.count)
+            Double(faultRuns.count { $0.isRecovered && $0.outcome.missing == .replica }) / Double(faultRuns.count)
         let isReplaced = evacuation.isSpot || model.upgradeStrategy == .surge
         if isReplaced, assessment.state.kubernetes?.keepsFilesOnWorkers == true { cost.damage = 1 }
-        cost.promotion = Self.promotions(in: trials, from: worker, alongside: false)
-        cost.promotionAlongside = Self.promotions(in: trials, from: worker, alongside: true)
+        cost.promotion = Self.promotions(in: faultRuns, from: worker, alongside: false)
+        cost.promotionAlongside = Self.promotions(in: faultRuns, from: worker, alongside: true)
         return cost
     }
 
     /// The fraction of a worker's masters that another server replaced.
-    private static func promotions(in trials: [FaultRun], from worker: String, alongside: Bool) -> Double {
+    private static func promotions(in runs: [FaultRun], from worker: String, alongside: Bool) -> Double {
         var (stopped, replaced) = (0, 0)
-        for (first, last) in trials.map(\.situations) {
+        for (first, last) in runs.map(\.situations) {
             for (shard, after) in zip(first.shards, last?.shards ?? []) where first.workers[shard[0]] == worker {
                 guard shard.allSatisfy({ first.workers[$0] ?? worker == worker }) == alongside else { continue }
                 stopped += 1
@@ -162,15 +162,15 @@ extension SystemModel {
 extension EventCost {
     /// Without any run, the event is assumed not to end by itself. One that hangs counts as damage, because the rest of
     /// its downtime is unknown.
-    fileprivate init(_ trials: [FaultRun]) {
+    fileprivate init(_ runs: [FaultRun]) {
         self.init(
-            downtimes: trials.isEmpty ? [.infinity] : trials.map { $0.downtime / 1e9 },
-            promotion: Double(trials.count(where: \.outcome.promoted)) / Double(max(1, trials.count)))
-        let damaged = trials.count {
+            downtimes: runs.isEmpty ? [.infinity] : runs.map { $0.downtime / 1e9 },
+            promotion: Double(runs.count(where: \.outcome.promoted)) / Double(max(1, runs.count)))
+        let damaged = runs.count {
             [.keysLost, .resyncFails, .hangs].contains($0.harm) || $0.outcome.obstacle == .filesLost
         }
-        damage = Double(damaged) / Double(max(1, trials.count))
-        unsynced = Double(trials.count { $0.resyncFailure != nil }) / Double(max(1, trials.count))
-        hangs = trials.contains { !$0.isDone }
+        damage = Double(damaged) / Double(max(1, runs.count))
+        unsynced = Double(runs.count { $0.resyncFailure != nil }) / Double(max(1, runs.count))
+        hangs = runs.contains { !$0.isDone }
     }
 }

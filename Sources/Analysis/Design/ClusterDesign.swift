@@ -39,8 +39,8 @@ package struct ClusterDesign: Sendable, Equatable {
     /// The advantages over another design, as clauses; empty unless it is at least as safe in every way.
     package func gains(over other: ClusterDesign) -> [String] {
         guard zip(margins, other.margins).allSatisfy({ $0 >= $1 }) else { return [] }
-        func clause(_ safety: RoleRules.Safety, _ place: String) -> String {
-            "survives the loss of a \(place)" + (safety == .always ? " wherever the masters are" : "")
+        func clause(_ safety: RoleRules.Safety, _ domainNoun: String) -> String {
+            "survives the loss of a \(domainNoun)" + (safety == .always ? " wherever the masters are" : "")
         }
         let clauses = [
             clause(workerSafety, "worker"), clause(zoneSafety, "zone"), "has another copy of each shard",

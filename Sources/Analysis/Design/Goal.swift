@@ -21,18 +21,18 @@ package struct Goal: Sendable {
 
     package func rejection(of design: ClusterDesign) -> Rejection? {
         let layout = design.layout
-        for (kind, place, safety) in losses(of: design) where !safety.isSurvived {
+        for (kind, domain, safety) in losses(of: design) where !safety.isSurvived {
             let (subject, reason): (String, String)
-            if place == .zone, layout.zones == 1 {
+            if domain == .zone, layout.zones == 1 {
                 (subject, reason) = ("in 1 zone", "losing that zone loses all servers")
             } else if layout.replicas == 0 {
-                (subject, reason) = ("without replicas", "losing a \(place) loses its shards")
+                (subject, reason) = ("without replicas", "losing a \(domain) loses its shards")
             } else {
-                let places = place == .zone ? "in \(layout.zones) zones" : "on \(layout.workers) workers"
-                subject = "\(layout.shards) shards \(places)"
+                let domainText = domain == .zone ? "in \(layout.zones) zones" : "on \(layout.workers) workers"
+                subject = "\(layout.shards) shards \(domainText)"
                 reason =
                     safety == .losesShard
-                    ? "one \(place) has every server of a shard" : "one \(place) can end up with half of the masters"
+                    ? "one \(domain) has every server of a shard" : "one \(domain) can end up with half of the masters"
             }
             return Rejection(subject, reason, condition: kind.rawValue)
         }

@@ -26,17 +26,17 @@ package struct RoleRules {
 
     package init(_ layout: ClusterLayout) { (self.layout, planned, seats) = (layout, layout.situation, layout.seats) }
 
-    package func safety(losing place: DomainKind) -> Safety {
-        let placeOfSeat = place == .worker ? seats : seats.map(layout.zone(ofWorker:))
-        let places = Set(placeOfSeat).sorted()
+    package func safety(losing domain: DomainKind) -> Safety {
+        let domainOfSeat = domain == .worker ? seats : seats.map(layout.zone(ofWorker:))
+        let domains = Set(domainOfSeat).sorted()
         func losses(_ situation: Situation) -> [Situation.Loss] {
-            places.map { lost in situation.losing { placeOfSeat[$0] == lost } }
+            domains.map { lost in situation.losing { domainOfSeat[$0] == lost } }
         }
         func survives(_ situation: Situation) -> Bool { losses(situation).allSatisfy(\.recovers) }
         guard losses(planned).allSatisfy(\.shardsWithoutCopy.isEmpty) else { return .losesShard }
         guard survives(planned) else { return .losesQuorum }
         // The worst assignment for a place makes every server there a master.
-        let worst = places.map { lost in seats.indices.filter { placeOfSeat[$0] == lost }.reduce(planned, promoting) }
+        let worst = domains.map { lost in seats.indices.filter { domainOfSeat[$0] == lost }.reduce(planned, promoting) }
         if worst.allSatisfy(survives) { return .always }
         return (assignments ?? worst).allSatisfy { survives(afterFailback($0)) } ? .withFailback : .losesQuorum
     }

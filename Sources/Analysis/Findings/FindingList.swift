@@ -36,8 +36,8 @@ enum FindingList {
     }
 
     /// Findings about pods whose placement the files give.
-    static func ofPresentPlacement(_ places: CurrentPlacement) -> [[Finding]] {
-        [places.shardInOnePlace, places.majorityInOnePlace]
+    static func ofPresentPlacement(_ placement: CurrentPlacement) -> [[Finding]] {
+        [placement.shardInOneDomain, placement.majorityInOneDomain]
     }
 
     /// Findings about where the scheduler may put pods. If the pods are already placed, only the first is reported.

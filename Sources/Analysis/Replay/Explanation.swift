@@ -100,8 +100,8 @@ package struct Explanation: Sendable {
         let factors = [
             (20.0, "20 times slower"), (5, "5 times slower"), (0.2, "5 times faster"), (0.05, "20 times faster"),
         ]
-        return factors.map { factor, words in
-            Change(clause: "storage were \(words) than the environment says") { simulation in
+        return factors.map { factor, phrase in
+            Change(clause: "storage were \(phrase) than the environment says") { simulation in
                 simulation.model.environment.disk.save = environment.disk.save.times(factor)
                 simulation.model.environment.disk.sync = environment.disk.sync.times(factor)
                 simulation.model.environment.nfs.commit = environment.nfs.commit.times(factor)

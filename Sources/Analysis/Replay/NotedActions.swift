@@ -108,7 +108,7 @@ struct NotedActions {
     /// Notes without a `mode` may have it in their text.
     private static func mode(_ note: Note) -> FailoverMode {
         if let mode = note.mode.flatMap(FailoverMode.init) { return mode }
-        let words = note.text.lowercased()
-        return words.contains("takeover") ? .takeover : words.contains("force") ? .force : .plain
+        let phrase = note.text.lowercased()
+        return phrase.contains("takeover") ? .takeover : phrase.contains("force") ? .force : .plain
     }
 }

@@ -39,7 +39,7 @@ package struct Prediction: Sendable, Equatable {
 
     /// The part of the distribution that an observed interval covers: the ranks of its ends among the runs, as
     /// fractions. A uniform draw between them is uniform on 0...1 if the observation comes from the same distribution.
-    package func place(after: Int64, before: Int64) -> RankRange {
+    package func rank(after: Int64, before: Int64) -> RankRange {
         let all = Double(times.count + 1)
         return RankRange(low: Double(count(atMost: after)) / all, high: Double(count(atMost: before) + 1) / all)
     }

@@ -71,6 +71,6 @@ struct RecordedConfiguration {
 extension RedisConf {
     /// Applies a directive as CONFIG GET prints it. False for one that is not modelled, or whose value makes no sense.
     fileprivate mutating func take(_ name: String, _ value: String) -> Bool {
-        RedisConf.directives.first { $0.name == name && !$0.isOfPlace }?.take(&self, value) ?? false
+        RedisConf.directives.first { $0.name == name && !$0.isHostSpecific }?.take(&self, value) ?? false
     }
 }

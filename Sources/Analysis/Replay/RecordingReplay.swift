@@ -42,7 +42,7 @@ package struct RecordingReplay: Sendable {
         package let seen: Seen
         package let prediction: Prediction
         /// Nil if fewer than 20 runs had it.
-        package let place: RankRange?
+        package let ranks: RankRange?
         /// A random number within `place`; nil if that is nil.
         package let rank: Double?
         /// How much later than the predicted median, ns; nil if `place` is. For an interval, the point with this rank
@@ -224,9 +224,9 @@ extension RecordingReplay.ComparedViewChange {
         self.seen = seen
         self.prediction = prediction
         let isEnough = prediction.times.count >= OutlierTest.enough
-        let place = prediction.place(after: seen.after, before: seen.before)
-        let rank = place.low + (place.high - place.low) * rng.uniform()
-        self.place = isEnough ? place : nil
+        let ranks = prediction.rank(after: seen.after, before: seen.before)
+        let rank = ranks.low + (ranks.high - ranks.low) * rng.uniform()
+        self.ranks = isEnough ? ranks : nil
         self.rank = isEnough ? rank : nil
         error = isEnough ? prediction.error(after: seen.after, before: seen.before, rank: rank) : nil
     }
@@ -248,8 +248,8 @@ extension RecordingReplay.ComparedStage {
             error = nil
             return
         }
-        let place = prediction.place(after: time.after, before: time.before)
-        let rank = place.low + (place.high - place.low) * uniform
+        let ranks = prediction.rank(after: time.after, before: time.before)
+        let rank = ranks.low + (ranks.high - ranks.low) * uniform
         self.rank = rank
         error = prediction.error(after: time.after, before: time.before, rank: rank)
     }

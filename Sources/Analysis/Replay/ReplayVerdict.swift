@@ -87,7 +87,7 @@ package struct Judgement: Sendable {
                 reasons.append("\(replay.sentence(viewChange)) at \(seconds(far.middle)), \(direction) \(range)")
             case .span(let span):
                 let direction = isLow ? "less" : "more"
-                reasons.append("\(seconds(far.middle)) \(span.words), \(direction) \(range)")
+                reasons.append("\(seconds(far.middle)) \(span.phrase), \(direction) \(range)")
             }
         }
         return reasons
@@ -123,12 +123,12 @@ package struct Judgement: Sendable {
         for stage in agreement.stages {
             if stage.occurrence < limit {
                 reasons.append(
-                    "\(stage.stage.words): reached in \(stage.reached) of \(agreement.recordings) recordings, "
+                    "\(stage.stage.phrase): reached in \(stage.reached) of \(agreement.recordings) recordings, "
                         + "\(Digits.fixed(stage.expected, 1)) were expected")
             }
             if let p = stage.pValue, p < limit, let distance = stage.distance, let bound = stage.limit {
                 reasons.append(
-                    "\(stage.stage.words): \(shift(stage)); distance \(Digits.fixed(distance, 3)), "
+                    "\(stage.stage.phrase): \(shift(stage)); distance \(Digits.fixed(distance, 3)), "
                         + "limit \(Digits.fixed(bound, 3))")
             }
         }
@@ -204,13 +204,13 @@ extension RecordingReplay {
         let observer = reconstruction.names[viewChange.observer].shortText
         let subject = reconstruction.names[viewChange.subject].shortText
         return switch viewChange.kind {
-        case .stateDown, .stateUp: "\(observer) \(viewChange.kind.words)"
+        case .stateDown, .stateUp: "\(observer) \(viewChange.kind.phrase)"
         case .follows: "\(observer) sees \(subject) follow another master"
         case .failed: "\(observer) marks \(subject) as failed"
         case .suspected: "\(observer) suspects \(subject)"
         case .promoted: "\(observer) sees \(subject) as a master"
         case .demoted: "\(observer) sees \(subject) as a replica"
-        case .cleared, .moved: "\(observer) \(viewChange.kind.words) \(subject)"
+        case .cleared, .moved: "\(observer) \(viewChange.kind.phrase) \(subject)"
         }
     }
 }

@@ -9,7 +9,7 @@ package struct Span: Sendable, Equatable {
         Span(from: .promoted, to: .healed),
     ]
 
-    package var words: String { "from \"\(from.words)\" to \"\(to.words)\"" }
+    package var phrase: String { "from \"\(from.phrase)\" to \"\(to.phrase)\"" }
 
     /// Bounds on the span, ns; nil if one of its stages was not reached.
     ///

@@ -18,7 +18,7 @@ package enum Stage: Int, CaseIterable, Sendable {
 
     package var name: String { String(describing: self) }
 
-    package var words: String {
+    package var phrase: String {
         switch self {
         case .firstSuspected: "first suspected"
         case .lastSuspected: "last suspected"

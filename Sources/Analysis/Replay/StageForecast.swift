@@ -82,9 +82,9 @@ package struct LiveComparison: Sendable {
     }
 
     private static func differences(of live: SystemModel, from model: SystemModel) -> [String] {
-        let places = Set(RedisConf.directives.filter(\.isOfPlace).map(\.name))
+        let localDirectives = Set(RedisConf.directives.filter(\.isHostSpecific).map(\.name))
         var settings = zip(live.conf.texts, model.conf.texts)
-            .filter { $0.value != $1.value && !places.contains($0.name) }.map { "\($0.0.name)=\($0.0.value)" }
+            .filter { $0.value != $1.value && !localDirectives.contains($0.name) }.map { "\($0.0.name)=\($0.0.value)" }
         if live.shape.masters != model.shape.masters { settings.append("cluster.masters=\(live.shape.masters)") }
         if live.engine != model.engine { settings.append("engine=\(live.engine.rawValue)") }
         return settings

@@ -31,7 +31,7 @@ package struct ViewChange: Sendable, Hashable, Comparable {
         package var name: String { String(describing: self) }
 
         /// The change as a phrase, with the observer as its subject.
-        package var words: String {
+        package var phrase: String {
             switch self {
             case .suspected: "suspects (fail?)"
             case .failed: "marks as failed (fail)"

@@ -13,7 +13,7 @@ package struct BestChange: Sendable {
     /// The command that gives details, such as trade-offs; nil if the output already has them.
     package let command: String?
     /// Set if the change was simulated on the question's own scenario.
-    package var trial: Example?
+    package var example: Example?
 
     /// The scenario with the change applied: the run with the median downtime.
     package struct Example: Sendable {

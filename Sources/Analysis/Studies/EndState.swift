@@ -34,7 +34,7 @@ package struct EndState: Sendable, Equatable {
 
     /// Repeats the first runs of a result that end with a problem.
     package init?(of result: FaultResult, in assessment: Assessment) {
-        let runs = result.trials.filter { !$0.isRecovered || !$0.outcome.missing.isEmpty }.prefix(Self.inspectedRuns)
+        let runs = result.runs.filter { !$0.isRecovered || !$0.outcome.missing.isEmpty }.prefix(Self.inspectedRuns)
         self.init(
             runs.map { run in
                 let scenario = StandardFaults(assessment.model).scenario(of: run.fault, horizon: run.length)
@@ -179,9 +179,9 @@ struct EndStateReader: Sendable {
         gone shards: [Shard], of all: [Shard], areOthersDown: Bool, _ simulation: ClusterSimulation, _ alive: Set<Int>
     ) -> String {
         let servers = shards[0].servers
-        let places = servers.map { worker(of: $0, simulation) }
+        let placement = servers.map { worker(of: $0, simulation) }
         var workers: [String] = []
-        for place in places { if let place, !workers.contains(place) { workers.append(place) } }
+        for workerName in placement { if let workerName, !workers.contains(workerName) { workers.append(workerName) } }
         let names = servers.map(faults.name(of:))
         let replicas = names.dropFirst()
         let who: String
@@ -210,7 +210,7 @@ struct EndStateReader: Sendable {
         let waiting = shard.servers.first { server in
             simulation.isPending(server) && (worker(of: server, simulation).map(drained.contains) ?? false)
         }
-        if let place = waiting.flatMap({ worker(of: $0, simulation) }) { return "\(place) is uncordoned" }
+        if let workerName = waiting.flatMap({ worker(of: $0, simulation) }) { return "\(workerName) is uncordoned" }
         let movable = shard.servers.contains { server in
             guard let home = worker(of: server, simulation), lost.contains(home),
                 deployment.files[deployment.roster.seats[server].set].identity == .volume
@@ -225,13 +225,13 @@ struct EndStateReader: Sendable {
     private func decision(
         for pod: Int, _ deployment: KubernetesDeployment, _ simulation: ClusterSimulation, _ alive: Set<Int>
     ) -> Decision {
-        let places = deployment.roster.seats.indices.map { pod -> Placement in
+        let placement = deployment.roster.seats.indices.map { pod -> Placement in
             worker(of: pod, simulation).map { .node($0) } ?? .notCreated
         }
         // Claims that wait for their first consumer have their volumes since the pods first ran.
-        let bound = deployment.placementStudy.settled(places)
+        let bound = deployment.placementStudy.settled(placement)
         let study = PlacementStudy(objects: bound, roster: deployment.roster, version: deployment.version)
-        let others = places.indices.map { alive.contains($0) ? places[$0] : .notCreated }
+        let others = placement.indices.map { alive.contains($0) ? placement[$0] : .notCreated }
         return study.recreate(pod: pod, given: others, explainingAll: true)
     }
 
@@ -285,9 +285,9 @@ struct EndStateReader: Sendable {
         let behind = take { simulation.predecessor(of: $0) != nil }
         let away = take { worker(of: $0, simulation).map(lost.contains) ?? false }
         if !away.isEmpty {
-            let places = Set(away.compactMap { worker(of: $0, simulation) }).sorted()
-            let verb = places.count == 1 ? "is" : "are"
-            sentences.append("\(who(away, "stays", "stay")) down until \(shortened(places)) \(verb) back")
+            let placement = Set(away.compactMap { worker(of: $0, simulation) }).sorted()
+            let verb = placement.count == 1 ? "is" : "are"
+            sentences.append("\(who(away, "stays", "stay")) down until \(shortened(placement)) \(verb) back")
         }
         let starved = take(where: simulation.isKilledWhenLoaded)
         if !starved.isEmpty {
@@ -321,9 +321,9 @@ struct EndStateReader: Sendable {
         ofPending pods: [Int], _ deployment: KubernetesDeployment, _ simulation: ClusterSimulation, _ alive: Set<Int>
     ) -> String {
         let waits = "\(who(pods, "stays", "stay")) Pending"
-        guard let place = worker(of: pods[0], simulation) else { return "\(waits): no worker can run it" }
-        let until = drained.contains(place) ? " until \(place) is uncordoned" : ""
-        let reasons = reasons(for: pods[0], from: place, deployment, simulation, alive)
+        guard let workerName = worker(of: pods[0], simulation) else { return "\(waits): no worker can run it" }
+        let until = drained.contains(workerName) ? " until \(workerName) is uncordoned" : ""
+        let reasons = reasons(for: pods[0], from: workerName, deployment, simulation, alive)
         // With several pods, the first serves as the example.
         let whose = pods.count == 1 ? "" : "for \(faults.name(of: pods[0])), "
         return "\(waits)\(until)\(reasons.isEmpty ? "" : ": \(whose)\(reasons.joined(separator: "; "))")"

@@ -148,8 +148,8 @@ package struct InterventionSearch {
 
     private var force: Candidate? {
         guard !lost.isEmpty, let deployment = faults.model.kubernetes else { return nil }
-        let pods = deployment.placement.map { places in
-            places.indices.filter { places[$0].map(lost.contains) ?? false }.map(faults.name(of:))
+        let pods = deployment.placement.map { workerNames in
+            workerNames.indices.filter { workerNames[$0].map(lost.contains) ?? false }.map(faults.name(of:))
         }
         guard pods?.isEmpty != true else { return nil }
         // If the scheduler places the pods, kubectl has to find them.
@@ -157,13 +157,13 @@ package struct InterventionSearch {
         let targets =
             pods.map { [$0.map(Phrase.shellQuoted).joined(separator: " ")] }
             ?? lost.map { "-l \(selector) --field-selector \(Phrase.shellQuoted("spec.nodeName=\($0)"))" }
-        let places = EndStateReader.list(lost)
+        let workerNames = EndStateReader.list(lost)
         return Candidate(
-            title: "Force-delete the pods on \(places)",
+            title: "Force-delete the pods on \(workerNames)",
             actions: lost.map { .deletePod(.node($0), graceSeconds: 0) },
             commands: targets.map { shell.kubectl("delete pod", "\($0) --force --grace-period=0") },
             risk:
-                "Risk: make sure that \(places) \(lost.count == 1 ? "is" : "are") really down, or two servers "
+                "Risk: make sure that \(workerNames) \(lost.count == 1 ? "is" : "are") really down, or two servers "
                 + "may write to the same files.",
             setting: "scenario.force")
     }

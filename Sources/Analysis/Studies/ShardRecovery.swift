@@ -37,7 +37,7 @@ package struct ShardRecovery: Sendable {
         let masterless = courses.map { ShardSteps($0) { $0.masterless } }
         guard let most = Summary(unwritable.map(\.most)), most.quantile(0.5) >= 2 else { return nil }
         let ends = courses.map { $0.last?.time ?? 0 }.sorted()
-        let last = ends[RecoveryCurve.place(of: 0.95, among: ends.count)]
+        let last = ends[RecoveryCurve.index(of: 0.95, among: ends.count)]
         let step = Self.step(until: last)
         moments = (0...(last + step - 1) / step).map { $0 * step }
         guard let allUnwritable = RecoveryCurve(unwritable, moments),
@@ -75,7 +75,7 @@ private struct ShardSteps {
 
 extension ShardRecovery.RecoveryCurve {
     /// The index of a quantile among `count` ascending values.
-    fileprivate static func place(of share: Double, among count: Int) -> Int {
+    fileprivate static func index(of share: Double, among count: Int) -> Int {
         Int((share * Double(count - 1)).rounded())
     }
 
@@ -84,14 +84,14 @@ extension ShardRecovery.RecoveryCurve {
             let none = Durations(courses.map { $0.end(0) })
         else { return nil }
         (self.most, self.half, self.none) = (most.quantileEstimate(0.5), half, none)
-        var places = courses.map { _ in 0 }
+        var positions = courses.map { _ in 0 }
         counts = moments.map { moment in
             let counts = courses.indices.map { index in
                 let steps = courses[index].steps
-                while places[index] < steps.count, steps[places[index]].time <= moment { places[index] += 1 }
-                return places[index] == 0 ? 0 : steps[places[index] - 1].count
+                while positions[index] < steps.count, steps[positions[index]].time <= moment { positions[index] += 1 }
+                return positions[index] == 0 ? 0 : steps[positions[index] - 1].count
             }.sorted()
-            func quantile(_ share: Double) -> Int { counts[Self.place(of: share, among: counts.count)] }
+            func quantile(_ share: Double) -> Int { counts[Self.index(of: share, among: counts.count)] }
             return ShardRecovery.Range(p5: quantile(0.05), p50: quantile(0.5), p95: quantile(0.95))
         }
     }

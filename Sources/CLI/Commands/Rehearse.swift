@@ -83,16 +83,16 @@ package enum Program {
 
     /// Returns the exit status.
     private static func run(_ arguments: [String]) -> Int32 {
-        var words = arguments
-        if !isCluster(words.first), let text = MainHelp.text(for: words) {
+        var commandLine = arguments
+        if !isCluster(commandLine.first), let text = MainHelp.text(for: commandLine) {
             print(answer: text)
             return 0
         }
         do {
-            if isCluster(words.first) || beginsWithChart(words) { words.insert("overview", at: 0) }
-            try refuseUnknownCommand(words)
-            if words.first == "help" { try refuseUnknownCommand(Array(words.dropFirst())) }
-            var command = try Rehearse.parseAsRoot(words)
+            if isCluster(commandLine.first) || beginsWithChart(commandLine) { commandLine.insert("overview", at: 0) }
+            try refuseUnknownCommand(commandLine)
+            if commandLine.first == "help" { try refuseUnknownCommand(Array(commandLine.dropFirst())) }
+            var command = try Rehearse.parseAsRoot(commandLine)
             try command.run()
             return 0
         } catch is CancellationError {
@@ -122,8 +122,8 @@ package enum Program {
         return word == "-" || !word.hasPrefix("-") && FileManager.default.fileExists(atPath: ShippedModels.path(word))
     }
 
-    private static func beginsWithChart(_ words: [String]) -> Bool {
-        words.first?.hasPrefix("-") == true && words.contains { $0 == "--chart" || $0.hasPrefix("--chart=") }
+    private static func beginsWithChart(_ arguments: [String]) -> Bool {
+        arguments.first?.hasPrefix("-") == true && arguments.contains { $0 == "--chart" || $0.hasPrefix("--chart=") }
     }
 
     /// The exit status for errors in files, clusters and passwords, in any command; nil for other errors.
@@ -151,14 +151,14 @@ package enum Program {
 
     /// Suggests the nearest command for a mistyped one, which the parser would only call unexpected. For a file or a
     /// scenario in the command's position, suggests the command that takes it.
-    private static func refuseUnknownCommand(_ words: [String]) throws {
+    private static func refuseUnknownCommand(_ arguments: [String]) throws {
         let names = commandNames
-        guard let word = words.first, !word.hasPrefix("-"), !names.contains(word) else { return }
+        guard let word = arguments.first, !word.hasPrefix("-"), !names.contains(word) else { return }
         let hint: String
         if let nearest = Suggestion.nearest(to: word, among: names) {
             hint = "did you mean \"\(nearest)\"?"
-        } else if words.count > 1, FileManager.default.fileExists(atPath: words[1]) {
-            hint = "the scenario comes after the model: rehearse run \(Phrase.shellQuoted(words[1])) \(word)"
+        } else if arguments.count > 1, FileManager.default.fileExists(atPath: arguments[1]) {
+            hint = "the scenario comes after the model: rehearse run \(Phrase.shellQuoted(arguments[1])) \(word)"
         } else {
             hint = "rehearse help commands lists them"
         }

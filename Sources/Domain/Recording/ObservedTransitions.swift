@@ -82,8 +82,8 @@ extension ClusterView {
         var view = self
         view.nodes.removeAll { change.gone.contains($0.id) }
         for line in change.lines {
-            if let place = view.nodes.firstIndex(where: { $0.id == line.id }) {
-                view.nodes[place] = line
+            if let index = view.nodes.firstIndex(where: { $0.id == line.id }) {
+                view.nodes[index] = line
             } else {
                 view.nodes.append(line)
             }

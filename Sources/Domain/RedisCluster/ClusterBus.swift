@@ -79,7 +79,7 @@ package struct ClusterBus: ~Copyable {
     }
 
     deinit {
-        for place in 0..<capacity where gossipBuffers[place].isAlone { gossipBuffers[place].start?.deallocate() }
+        for index in 0..<capacity where gossipBuffers[index].isAlone { gossipBuffers[index].start?.deallocate() }
         for slab in slabs { slab.deallocate() }
         gossipBuffers.deallocate()
         messages.deallocate()
@@ -96,7 +96,7 @@ package struct ClusterBus: ~Copyable {
         savedLines.removeAll()
         free.removeAll()
         freeWithoutBuffer.removeAll()
-        for place in (0..<capacity).reversed() { release(MessageRef(place)) }
+        for index in (0..<capacity).reversed() { release(MessageRef(index)) }
     }
 
     package mutating func register(_ name: NodeName) -> NodeID {
@@ -162,9 +162,9 @@ package struct ClusterBus: ~Copyable {
     }
 
     @inline(__always)
-    private static func taken(_ place: MessageRef?) -> MessageRef {
-        guard let place else { preconditionFailure("there is no place for a message after some were made") }
-        return place
+    private static func taken(_ index: MessageRef?) -> MessageRef {
+        guard let index else { preconditionFailure("there is no place for a message after some were made") }
+        return index
     }
 
     @inline(__always)
@@ -240,15 +240,15 @@ package struct ClusterBus: ~Copyable {
         if withBuffer {
             let slab = memory(count * typicalEntries * MemoryLayout<GossipEntry>.stride)
                 .bindMemory(to: GossipEntry.self, capacity: count * typicalEntries)
-            for place in 0..<count {
-                gossipBuffers[capacity + place] = GossipBuffer(
-                    start: slab + place * typicalEntries, size: Int32(typicalEntries))
+            for index in 0..<count {
+                gossipBuffers[capacity + index] = GossipBuffer(
+                    start: slab + index * typicalEntries, size: Int32(typicalEntries))
             }
             slabs.append(slab)
         }
         let before = capacity
         capacity = larger
-        for place in (before..<larger).reversed() { release(MessageRef(place)) }
+        for index in (before..<larger).reversed() { release(MessageRef(index)) }
     }
 
     /// Needed when many nodes have failed, since pings carry all of them.

@@ -76,14 +76,14 @@ extension ClusterNode {
     package func clusterSlots(_ bus: borrowing ClusterBus) -> Reply {
         var replies: [Reply] = []
         let (parts, order) = (bus.slots.layout.parts, bus.slots.layout.order)
-        var place = 0
-        while place < owners.count {
-            let owner = owners[order[place]]
-            var last = place
+        var position = 0
+        while position < owners.count {
+            let owner = owners[order[position]]
+            var last = position
             while last + 1 < owners.count, owners[order[last + 1]] == owner { last += 1 }
             if owner != noPeer {
                 var entry: [Reply] = [
-                    .integer(parts[order[place]].lowerBound), .integer(parts[order[last]].upperBound),
+                    .integer(parts[order[position]].lowerBound), .integer(parts[order[last]].upperBound),
                 ]
                 entry.append(endpoint(owner, bus))
                 for index in table.peers.indices where isAvailableReplica(index, of: owner) {
@@ -91,7 +91,7 @@ extension ClusterNode {
                 }
                 replies.append(.array(entry))
             }
-            place = last + 1
+            position = last + 1
         }
         return .array(replies)
     }

@@ -56,10 +56,10 @@ package struct FailureReports: ~Copyable, Sendable {
     package mutating func add(_ reportBlock: inout Int16, from reporter: PeerIndex, at now: Milliseconds) -> Bool {
         if Int(reporter) >= width { widen(to: Int(reporter) + 1) }
         if reportBlock < 0 { reportBlock = allocateBlock() }
-        let place = Int(reportBlock) &* width &+ Int(reporter)
-        let isNew = !stamps[place].isReport
+        let index = Int(reportBlock) &* width &+ Int(reporter)
+        let isNew = !stamps[index].isReport
         let stamp = Stamp(now)
-        stamps[place] = stamp
+        stamps[index] = stamp
         let page = reportBlocks.start + Int(reportBlock)
         if page.pointee.count == 0 || isNew && stamp.later(than: page.pointee.oldest) < 0 {
             page.pointee.oldest = stamp
@@ -71,9 +71,9 @@ package struct FailureReports: ~Copyable, Sendable {
     /// Returns true if there was a report to remove.
     package mutating func remove(_ reportBlock: inout Int16, from reporter: PeerIndex) -> Bool {
         guard reportBlock >= 0, Int(reporter) < width else { return false }
-        let place = Int(reportBlock) * width + Int(reporter)
-        guard stamps[place].isReport else { return false }
-        stamps[place] = .none
+        let index = Int(reportBlock) * width + Int(reporter)
+        guard stamps[index].isReport else { return false }
+        stamps[index] = .none
         reportBlocks[Int(reportBlock)].count -= 1
         returnIfEmpty(&reportBlock)
         return true
@@ -82,7 +82,7 @@ package struct FailureReports: ~Copyable, Sendable {
     /// Drops all reports about a removed peer.
     package mutating func drop(_ reportBlock: inout Int16) {
         guard reportBlock >= 0 else { return }
-        for place in Int(reportBlock) * width..<Int(reportBlock) * width + width { stamps[place] = .none }
+        for index in Int(reportBlock) * width..<Int(reportBlock) * width + width { stamps[index] = .none }
         reportBlocks[Int(reportBlock)].count = 0
         returnIfEmpty(&reportBlock)
     }
@@ -94,12 +94,12 @@ package struct FailureReports: ~Copyable, Sendable {
         let page = reportBlocks.start + Int(reportBlock)
         if present.later(than: page.pointee.oldest) <= validity { return Int(page.pointee.count) }
         var oldest = present
-        for place in (Int(reportBlock) * width)..<(Int(reportBlock) * width + width) where stamps[place].isReport {
-            if present.later(than: stamps[place]) > validity {
-                stamps[place] = .none
+        for index in (Int(reportBlock) * width)..<(Int(reportBlock) * width + width) where stamps[index].isReport {
+            if present.later(than: stamps[index]) > validity {
+                stamps[index] = .none
                 page.pointee.count -= 1
-            } else if oldest.later(than: stamps[place]) > 0 {
-                oldest = stamps[place]
+            } else if oldest.later(than: stamps[index]) > 0 {
+                oldest = stamps[index]
             }
         }
         page.pointee.oldest = oldest
@@ -112,8 +112,8 @@ package struct FailureReports: ~Copyable, Sendable {
     package func valid(_ reportBlock: Int16, at now: Milliseconds, validity: Milliseconds) -> Int {
         guard reportBlock >= 0 else { return 0 }
         let present = Stamp(now)
-        return (Int(reportBlock) * width..<Int(reportBlock) * width + width).count { place in
-            stamps[place].isReport && present.later(than: stamps[place]) <= validity
+        return (Int(reportBlock) * width..<Int(reportBlock) * width + width).count { index in
+            stamps[index].isReport && present.later(than: stamps[index]) <= validity
         }
     }
 
@@ -135,7 +135,7 @@ package struct FailureReports: ~Copyable, Sendable {
         while wider < needed { wider *= 2 }
         var moved = FlatArray<Stamp>(minimumCapacity: max(1, reportBlocks.count) * wider)
         for reportBlock in reportBlocks.indices {
-            for place in 0..<wider { moved.append(place < width ? stamps[reportBlock * width + place] : .none) }
+            for index in 0..<wider { moved.append(index < width ? stamps[reportBlock * width + index] : .none) }
         }
         stamps = moved
         width = wider

@@ -23,8 +23,8 @@ public struct FlatArray<Element: BitwiseCopyable>: ~Copyable, @unchecked Sendabl
     /// Moves the storage into the slab if the capacity is below `amount`. The slab's memory must outlive the array.
     public mutating func reserve(_ amount: Int, in slab: inout Slab) {
         guard amount > capacity else { return }
-        let place = slab.take(amount * MemoryLayout<Element>.stride).bindMemory(to: Element.self, capacity: amount)
-        replaceStorage(by: place, capacity: amount)
+        let pointer = slab.take(amount * MemoryLayout<Element>.stride).bindMemory(to: Element.self, capacity: amount)
+        replaceStorage(by: pointer, capacity: amount)
         isOwner = false
     }
 

@@ -58,9 +58,9 @@ extension ClusterNode {
             let isBelieved = pong > first &+ known && pong <= latest && !gossipState.pointee.flags.has(.asked)
             // Which pong is later is unpredictable, so the code selects a store address instead of branching. A stale
             // entry is written over itself, which is free; writing to the table would dirty most of its cache lines.
-            let place = isBelieved ? UnsafeMutableRawPointer(gossipState) : UnsafeMutableRawPointer(entry)
+            let pointer = isBelieved ? UnsafeMutableRawPointer(gossipState) : UnsafeMutableRawPointer(entry)
             let news = UInt32(gossipState.pointee.flags.rawValue) | (pong &- first) &<< 16
-            place.storeBytes(of: isBelieved ? news : UInt32(truncatingIfNeeded: entry.pointee.bits), as: UInt32.self)
+            pointer.storeBytes(of: isBelieved ? news : UInt32(truncatingIfNeeded: entry.pointee.bits), as: UInt32.self)
             position &+= 1
         }
         return position

@@ -214,10 +214,10 @@ package struct NodeTable: ~Copyable, Sendable {
 
     /// The contact's number, and the pulse, of the peer at a place of the iteration order.
     @inline(__always)
-    mutating func contact(inOrder place: Int) -> ContactNumber { contactsInOrder.start[place] }
+    mutating func contact(inOrder index: Int) -> ContactNumber { contactsInOrder.start[index] }
     @inline(__always)
-    mutating func gossipState(inOrder place: Int) -> GossipState {
-        peers.gossipStates[Int(contactsInOrder.start[place])]
+    mutating func gossipState(inOrder index: Int) -> GossipState {
+        peers.gossipStates[Int(contactsInOrder.start[index])]
     }
 
     /// The gossip entry for the peer with this contact.
@@ -301,7 +301,7 @@ package struct NodeTable: ~Copyable, Sendable {
 
     private mutating func nameOrder() {
         contactsInOrder.removeAll()
-        for place in order.indices { contactsInOrder.append(peers[Int(order[place])].contact.number) }
+        for index in order.indices { contactsInOrder.append(peers[Int(order[index])].contact.number) }
     }
 
     private func bucket(of index: PeerIndex) -> Int { Int(peers[Int(index)].hash) & (buckets - 1) }
@@ -326,18 +326,18 @@ struct RandomPicks {
 
     /// A uniformly drawn non-empty bucket, then uniform inside its chain. May be the table's owner.
     @inline(__always)
-    func draw(_ rng: inout RandomStream) -> PeerIndex { order[place(&rng)] }
+    func draw(_ rng: inout RandomStream) -> PeerIndex { order[index(&rng)] }
 
     /// The same pick, as a contact number.
     @inline(__always)
-    func drawContact(_ rng: inout RandomStream) -> ContactNumber { contacts[place(&rng)] }
+    func drawContact(_ rng: inout RandomStream) -> ContactNumber { contacts[index(&rng)] }
 
     @inline(__always)
-    private func place(_ rng: inout RandomStream) -> Int {
+    private func index(_ rng: inout RandomStream) -> Int {
         let bits = rng.next()
         let chain = chains + Int(truncatingIfNeeded: ((bits >> 32) &* count) >> 32)
         let (start, end) = (UInt64(chain[0]), UInt64(chain[1]))
-        let place = ((bits & 0xFFFF_FFFF) &* (end &- start)) >> 32
-        return Int(truncatingIfNeeded: start &+ place)
+        let index = ((bits & 0xFFFF_FFFF) &* (end &- start)) >> 32
+        return Int(truncatingIfNeeded: start &+ index)
     }
 }

@@ -141,8 +141,8 @@ extension Peers {
 /// Times that few peers have.
 extension Peers {
     func rareTimestamps(of index: PeerIndex) -> RareTimestamps {
-        let place = entries[Int(index)].rareIndex
-        return place < 0 ? RareTimestamps() : rareTimestamps[Int(place)]
+        let position = entries[Int(index)].rareIndex
+        return position < 0 ? RareTimestamps() : rareTimestamps[Int(position)]
     }
 
     mutating func note(

@@ -12,10 +12,10 @@ public struct Slab: ~Copyable {
 
     /// Allocates the next bytes, aligned to a cache line.
     mutating func take(_ byteCount: Int) -> UnsafeMutableRawPointer {
-        let place = base + used
+        let pointer = base + used
         used += Self.rounded(byteCount)
         precondition(used <= size, "a slab is too small for its tables")
-        return place
+        return pointer
     }
 
     static func rounded(_ byteCount: Int) -> Int { (byteCount + 63) & ~63 }

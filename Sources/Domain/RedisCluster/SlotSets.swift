@@ -64,10 +64,10 @@ package struct SlotSets: Sendable {
     package func sumOverEnds(of set: SlotSetID, _ value: (Int) -> Int) -> Int {
         let (owned, order) = (members[Int(set)], layout.order)
         var sum = 0
-        for place in order.indices where owned[order[place]] {
-            let part = layout.parts[order[place]]
-            if place == 0 || !owned[order[place - 1]] { sum += value(part.lowerBound) }
-            if place + 1 == order.count || !owned[order[place + 1]] { sum += value(part.upperBound) }
+        for index in order.indices where owned[order[index]] {
+            let part = layout.parts[order[index]]
+            if index == 0 || !owned[order[index - 1]] { sum += value(part.lowerBound) }
+            if index + 1 == order.count || !owned[order[index + 1]] { sum += value(part.upperBound) }
         }
         return sum
     }

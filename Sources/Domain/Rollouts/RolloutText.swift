@@ -18,7 +18,7 @@ extension RolloutAction {
             "CONFIG SET \(directive) \(value) on \(names(servers, "server"))"
         case .fixSlots: "finish the open slot migrations (--cluster fix)"
         case .moveSlots(let slots, let source, let target, let method):
-            "move \(Phrase.count(slots.joined().count, "slot")) from \(source) to \(target), \(method.words)"
+            "move \(Phrase.count(slots.joined().count, "slot")) from \(source) to \(target), \(method.phrase)"
         case .finishSlot(let slot, _, _):
             "finish the move of slot \(slot) (--cluster fix)"
         case .createCluster: "create the cluster (--cluster create)"

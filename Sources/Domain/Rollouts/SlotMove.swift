@@ -15,7 +15,7 @@ package enum MigrationMethod: String, Sendable, Codable {
         self = imports ? .atomicImport : version.isAtLeast(ServerVersion(.valkey, 9, 0)) ? .atomicExport : .keyByKey
     }
 
-    package var words: String { self == .keyByKey ? "key by key" : "with atomic slot migration" }
+    package var phrase: String { self == .keyByKey ? "key by key" : "with atomic slot migration" }
 
     /// The most slots in one call, so that it ends well within its timeout, and memory is checked in between.
     func batchSize(bytesPerSlot: Int64) -> Int {

@@ -79,13 +79,13 @@ package struct RedisCLI: Sendable {
     /// A pipeline for a shell in the server's container, after `loginLine` has run.
     ///
     /// - Parameters:
-    ///   - words: the command, as the shell reads it.
+    ///   - phrase: the command, as the shell reads it.
     ///   - peer: shell words that choose another server. Such a call gives up after 2 seconds.
-    package func call(_ words: String, for purpose: Purpose = .client, peer: String? = nil) -> String {
+    package func call(_ phrase: String, for purpose: Purpose = .client, peer: String? = nil) -> String {
         let parts = (peer == nil ? [] : ["timeout 2"]) + [program] + options(for: purpose) + [peer].compactMap(\.self)
         let client = parts.joined(separator: " ")
-        guard sendsAuth else { return "\(client) \(words)" }
-        let command = words == "\"$@\"" ? "$*" : words
+        guard sendsAuth else { return "\(client) \(phrase)" }
+        let command = phrase == "\"$@\"" ? "$*" : phrase
         return "printf \"%s\\n\" \"AUTH \\\"$REDISCLI_AUTH\\\"\" \"\(command)\" | \(client) | sed 1d"
     }
 
@@ -100,9 +100,9 @@ package struct RedisCLI: Sendable {
     /// The arguments of a process in the server's container that reads commands from its standard input, unless more
     /// arguments are appended.
     package func arguments(for purpose: Purpose) -> [String] {
-        let words = [program] + options(for: purpose)
-        if loginLine == nil, !sendsAuth, words.allSatisfy({ Phrase.shellQuoted($0) == $0 }) { return words }
-        let client = words.joined(separator: " ")
+        let commandLine = [program] + options(for: purpose)
+        if loginLine == nil, !sendsAuth, commandLine.allSatisfy({ Phrase.shellQuoted($0) == $0 }) { return commandLine }
+        let client = commandLine.joined(separator: " ")
         let withAuth = "{ printf 'AUTH \"%s\"\\n' \"$REDISCLI_AUTH\"; cat; } | \(client) | sed 1d"
         return ["sh", "-c", afterLogin(sendsAuth ? withAuth : "exec \(client) \"$@\""), "sh"]
     }

@@ -34,16 +34,16 @@ extension ServerShell {
     /// Adds an empty server to the cluster as a replica, once it answers.
     package func add(_ server: Int, asReplicaOf master: Int) -> [Step] {
         var step = attach(server, to: master)
-        let words =
+        let phrase =
             "--cluster add-node \(address(of: server)) \(address(of: master)) --cluster-slave "
             + "--cluster-master-id \(id(of: master))"
-        step.shown = cli.isRedis4 ? [meet(server, with: master)] + step.shown : [manage(from: master, words)]
+        step.shown = cli.isRedis4 ? [meet(server, with: master)] + step.shown : [manage(from: master, phrase)]
         return [awaitStart(server), step]
     }
 
     /// `redis-cli --cluster`, in a container if there is one, because the password is there.
-    private func manage(from server: Int, _ words: String) -> String {
-        deployment == nil ? "\(cli.program) \(words)" : redis(server, words, for: .bus)
+    private func manage(from server: Int, _ phrase: String) -> String {
+        deployment == nil ? "\(cli.program) \(phrase)" : redis(server, phrase, for: .bus)
     }
 
     package func awaitSync(_ replicas: [Int]) -> [Step] {
@@ -75,8 +75,8 @@ extension ServerShell {
     /// Finishes the slot migrations that are open.
     package func finishMigrations(from server: Int) -> Step {
         guard !cli.isRedis4 else { return .manual("run redis-trib.rb fix with the address of \(name(of: server))") }
-        let words = "--cluster fix \(address(of: server)) --cluster-yes"
-        return Step(.finishMigrations(server: name(of: server)), shown: manage(from: server, words))
+        let phrase = "--cluster fix \(address(of: server)) --cluster-yes"
+        return Step(.finishMigrations(server: name(of: server)), shown: manage(from: server, phrase))
     }
 
     private func meet(_ server: Int, with other: Int) -> String {
@@ -112,7 +112,7 @@ extension ServerShell {
     // MARK: Kubernetes
 
     /// A kubectl command in the servers' namespace.
-    package func command(_ verb: String, _ words: [String]) -> String { kubectl(verb, quoted(words)) }
+    package func command(_ verb: String, _ arguments: [String]) -> String { kubectl(verb, quoted(arguments)) }
 
     package func scale(_ set: StatefulSet) -> Step {
         Step(

@@ -18,22 +18,22 @@ package struct ServerShell: Sendable {
 
     /// redis-cli on a server.
     ///
-    /// - Parameter words: as the user's shell reads them.
-    package func redis(_ server: Int, _ words: String, for purpose: RedisCLI.Purpose = .client) -> String {
+    /// - Parameter phrase: as the user's shell reads them.
+    package func redis(_ server: Int, _ phrase: String, for purpose: RedisCLI.Purpose = .client) -> String {
         guard deployment != nil else {
             let (host, port) = endpoint(of: server) ?? (placeholder(for: server), "\(cli.port())")
-            return "\(RedisCLI.at(host: host, port: port, client: cli.program)) \(words)"
+            return "\(RedisCLI.at(host: host, port: port, client: cli.program)) \(phrase)"
         }
-        return exec(server, "\(cli.inContainer(for: purpose)) \(words)")
+        return exec(server, "\(cli.inContainer(for: purpose)) \(phrase)")
     }
 
     func exec(_ server: Int, _ command: String) -> String {
         kubectl("exec", "\(Phrase.shellQuoted(target(server)))\(containerOption(of: server)) -- \(command)")
     }
 
-    package func kubectl(_ verb: String, _ words: String) -> String {
+    package func kubectl(_ verb: String, _ phrase: String) -> String {
         let namespace = deployment?.roster.namespace ?? "default"
-        return "kubectl \(verb)\(namespace == "default" ? "" : " -n \(Phrase.shellQuoted(namespace))") \(words)"
+        return "kubectl \(verb)\(namespace == "default" ? "" : " -n \(Phrase.shellQuoted(namespace))") \(phrase)"
     }
 
     /// A server's pod as kubectl exec takes it.

@@ -143,14 +143,14 @@ extension ClusterState {
     /// There are so few workers or zones that one of them always holds too many masters.
     private func hasTooFew(_ fault: Fault) -> Bool {
         guard knowsPlacement || model.evidence.workers.isKnown else { return false }
-        var places = occupiedWorkers.count
+        var domainCount = occupiedWorkers.count
         if case .loseDomain(let domain) = fault, workersWithoutZone.isEmpty || domain.kind != "zone" {
-            places = faults(of: .loseZone).count { if case .loseDomain = $0 { true } else { false } }
+            domainCount = faults(of: .loseZone).count { if case .loseDomain = $0 { true } else { false } }
         }
         // Two workers or zones are too few for any number of masters.
-        guard places > 2 else { return true }
+        guard domainCount > 2 else { return true }
         let masters = situations.likeliest.shards.count
-        return model.evidence.roles.knowsReplicas && masters > Quorum(of: masters).tolerated * places
+        return model.evidence.roles.knowsReplicas && masters > Quorum(of: masters).tolerated * domainCount
     }
 
     private func losesWholeShard(_ fault: Fault) -> Bool {
@@ -216,8 +216,8 @@ extension ClusterState {
 
     private func maxMastersSimulated(like fault: Fault) -> Int {
         let situation = situations.likeliest
-        let places = faults(of: fault.kind).compactMap(\.workers)
-        return places.map { situation.masters.count(where: isOn($0, in: situation)) }.max() ?? 0
+        let domains = faults(of: fault.kind).compactMap(\.workers)
+        return domains.map { situation.masters.count(where: isOn($0, in: situation)) }.max() ?? 0
     }
 }
 

@@ -26,8 +26,8 @@ extension FaultDomain {
     /// several labels.
     fileprivate static func dividing(_ topologies: [[FaultDomain]]) -> [FaultDomain] {
         var kept: [[FaultDomain]] = []
-        for places in topologies where places.count > 1 && places.contains(where: { $0.workers.count > 1 }) {
-            if !kept.contains(where: { $0.map(\.workers) == places.map(\.workers) }) { kept.append(places) }
+        for domains in topologies where domains.count > 1 && domains.contains(where: { $0.workers.count > 1 }) {
+            if !kept.contains(where: { $0.map(\.workers) == domains.map(\.workers) }) { kept.append(domains) }
         }
         return kept.flatMap { $0.sorted { $0.name < $1.name } }
     }
@@ -45,8 +45,8 @@ extension SystemModel {
         case .kubernetes(let deployment): return deployment.topologies
         case .processes(let deployment):
             var keys: [String] = []
-            for key in deployment.places.map(\.key) where !keys.contains(key) { keys.append(key) }
-            return keys.map { key in deployment.places.filter { $0.key == key } }
+            for key in deployment.domains.map(\.key) where !keys.contains(key) { keys.append(key) }
+            return keys.map { key in deployment.domains.filter { $0.key == key } }
         }
     }
 }
@@ -65,16 +65,16 @@ extension KubernetesDeployment {
         let workers = objects.nodes.filter { held.contains($0.name) }
         var topologies: [[FaultDomain]] = []
         for key in topologyKeys(of: workers) {
-            var places: [(name: String, workers: [String])] = []
+            var domains: [(name: String, workers: [String])] = []
             for worker in workers {
                 guard let name = worker.labels[key] else { continue }
-                if let index = places.firstIndex(where: { $0.name == name }) {
-                    places[index].workers.append(worker.name)
+                if let index = domains.firstIndex(where: { $0.name == name }) {
+                    domains[index].workers.append(worker.name)
                 } else {
-                    places.append((name, [worker.name]))
+                    domains.append((name, [worker.name]))
                 }
             }
-            topologies.append(places.map { FaultDomain(key: key, name: $0.name, workers: $0.workers) })
+            topologies.append(domains.map { FaultDomain(key: key, name: $0.name, workers: $0.workers) })
         }
         return topologies
     }

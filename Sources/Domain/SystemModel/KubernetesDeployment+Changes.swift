@@ -17,12 +17,12 @@ extension KubernetesDeployment {
     }
 
     /// Ties the volumes of some pods to their current nodes, in the same way as the other pods' volumes.
-    package mutating func pinVolumes(of pods: Range<Int>, to places: [String?]) {
+    package mutating func pinVolumes(of pods: Range<Int>, to placement: [String?]) {
         guard let tied = objects.persistentVolumes.first(where: { $0.claim != nil && $0.nodeAffinity != nil }),
             let terms = tied.nodeAffinity
         else { return }
         for pod in pods {
-            guard let node = objects.nodes.first(where: { $0.name == places[pod] }) else { continue }
+            guard let node = objects.nodes.first(where: { $0.name == placement[pod] }) else { continue }
             for claim in roster.set(of: pod).claims(ordinal: roster.seats[pod].ordinal) {
                 guard
                     let free = objects.persistentVolumes.firstIndex(where: { $0.claim == nil && $0.nodeAffinity == nil }

@@ -16,9 +16,9 @@ package struct Rearrangement: Sendable, Equatable {
         var shards = situation.shards
         let seats = shards.indices.flatMap { shard in shards[shard].indices.dropFirst().map { (shard, $0) } }
         // Each server's worker and its domain in each topology.
-        let places = situation.places(in: domains)
+        let faultDomains = situation.faultDomains(in: domains)
         func together(_ shard: [Int]) -> Int {
-            places.count { place in shard.allSatisfy { place[$0] == place[shard[0]] } }
+            faultDomains.count { domain in shard.allSatisfy { domain[$0] == domain[shard[0]] } }
         }
         var isBetter = true
         while isBetter {
@@ -56,19 +56,19 @@ package struct Rearrangement: Sendable, Equatable {
 
 extension Situation {
     /// Each server's location by topology, workers first. A server without a domain shares it with no other.
-    fileprivate func places(in domains: [FaultDomain]) -> [[String]] {
+    fileprivate func faultDomains(in domains: [FaultDomain]) -> [[String]] {
         let alone = workers.indices.map { "#\($0)" }
-        var places = [workers.map { $0 ?? "" }]
+        var faultDomains = [workers.map { $0 ?? "" }]
         var keys: [String] = []
         for key in domains.map(\.key) where !keys.contains(key) {
             keys.append(key)
             let ofKey = domains.filter { $0.key == key }
-            places.append(
+            faultDomains.append(
                 zip(workers, alone).map { worker, alone in
                     ofKey.first { domain in worker.map(domain.workers.contains) ?? false }?.name ?? alone
                 })
         }
-        return places
+        return faultDomains
     }
 }
 

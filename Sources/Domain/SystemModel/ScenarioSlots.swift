@@ -11,9 +11,9 @@ package enum ReshardTable {
         let total = min(wanted ?? all, all)
         var left = total
         let order = sizes.indices.sorted { (-sizes[$0], $0) < (-sizes[$1], $1) }
-        return order.enumerated().map { place, source in
+        return order.enumerated().map { index, source in
             let share = Double(total) * Double(sizes[source]) / Double(max(all, 1))
-            let amount = min(left, Int(share.rounded(place == 0 ? .up : .down)))
+            let amount = min(left, Int(share.rounded(index == 0 ? .up : .down)))
             left -= amount
             return (source, amount)
         }

@@ -101,7 +101,7 @@ package struct ProcessDeployment: Sendable {
     package var placement: [Int]
     package var storage: Storage
     /// Zones, then racks, if the hosts' locations are known.
-    package var places: [FaultDomain] = []
+    package var domains: [FaultDomain] = []
     /// The stated resources of the hosts, by name; used only for sizing.
     package var resources: [String: HostResources] = [:]
     /// Display names of the processes, such as `10.0.0.7:6379`; empty if they only have numbers.

@@ -39,9 +39,9 @@ public struct Distribution: @unchecked Sendable, Equatable, CustomStringConverti
         // bits, which is faster than the processor's conversions and needs no checks: 52 bits below an exponent of 0
         // make a number in 1 ..< 2, and adding 1.5 * 2^52 leaves a rounded integer in the lower bits.
         let bits = stream.next()
-        let (cell, place) = bits.multipliedFullWidth(by: cells)
+        let (cell, position) = bits.multipliedFullWidth(by: cells)
         let point = quantiles + Int(truncatingIfNeeded: cell)
-        let fraction = Double(bitPattern: place >> 12 | 0x3FF0_0000_0000_0000) - (1 - 0x1p-53)
+        let fraction = Double(bitPattern: position >> 12 | 0x3FF0_0000_0000_0000) - (1 - 0x1p-53)
         let chord = point[0] + (point[1] - point[0]) * fraction
         if chord < 0x1p51 {
             return Int64(bitPattern: (chord + 0x1.8p52).bitPattern) &- Int64(bitPattern: (0x1.8p52).bitPattern)

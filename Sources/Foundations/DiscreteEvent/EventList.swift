@@ -69,12 +69,12 @@ public struct EventList<Payload: BitwiseCopyable>: ~Copyable {
     public mutating func schedule(_ payload: Payload, at time: Int64) -> EventToken {
         precondition(time >= clock, "an event cannot be scheduled in the past")
         precondition(time < 1 << 62, "event times end at 2^62 ns")
-        let place = isFirstTaken ? slotOfFirst : allocateSlot()
+        let slot = isFirstTaken ? slotOfFirst : allocateSlot()
         isFirstTaken = false
-        let stamp = sequence | UInt64(truncatingIfNeeded: place)
+        let stamp = sequence | UInt64(truncatingIfNeeded: slot)
         sequence += Self.firstSequence
-        payloads[place] = payload
-        tournament.put(UInt128(UInt64(bitPattern: time)) << 64 | UInt128(stamp), at: place)
+        payloads[slot] = payload
+        tournament.put(UInt128(UInt64(bitPattern: time)) << 64 | UInt128(stamp), at: slot)
         return EventToken(stamp: stamp)
     }
 
@@ -100,17 +100,17 @@ public struct EventList<Payload: BitwiseCopyable>: ~Copyable {
     @inlinable @inline(__always)
     public var upcoming: Payload? {
         let key = isFirstTaken ? tournament.likelyFirst(without: slotOfFirst) : tournament.first
-        return key == EventTournament.nobody ? nil : payloads[Self.place(key)]
+        return key == EventTournament.nobody ? nil : payloads[Self.slot(key)]
     }
 
     /// Cancels a pending event; false if it was taken or cancelled before.
     @inlinable
     public mutating func cancel(_ token: EventToken) -> Bool {
-        let place = Int(truncatingIfNeeded: token.stamp & Self.slotMask)
-        guard token.stamp != 0, place < usedSlots, !isFirstTaken || place != slotOfFirst,
-            UInt64(truncatingIfNeeded: tournament[place]) == token.stamp
+        let slot = Int(truncatingIfNeeded: token.stamp & Self.slotMask)
+        guard token.stamp != 0, slot < usedSlots, !isFirstTaken || slot != slotOfFirst,
+            UInt64(truncatingIfNeeded: tournament[slot]) == token.stamp
         else { return false }
-        leave(place)
+        leave(slot)
         return true
     }
 
@@ -130,12 +130,12 @@ public struct EventList<Payload: BitwiseCopyable>: ~Copyable {
 
 extension EventList {
     @inlinable @inline(__always)
-    static func place(_ key: UInt128) -> Int {
+    static func slot(_ key: UInt128) -> Int {
         Int(truncatingIfNeeded: UInt64(truncatingIfNeeded: key) & slotMask)
     }
 
     @inlinable @inline(__always)
-    var slotOfFirst: Int { Self.place(tournament.first) }
+    var slotOfFirst: Int { Self.slot(tournament.first) }
 
     /// Negative if nothing is pending.
     @inlinable @inline(__always)
@@ -155,9 +155,9 @@ extension EventList {
     /// Prefetches the likely next event's data while this one is handled.
     @inlinable @inline(never)
     static func prefetchUpcoming(_ tournament: EventTournament, _ payloads: UnsafeMutablePointer<Payload>) {
-        let place = place(tournament.likelyFirst(without: place(tournament.first))) & (tournament.width &- 1)
-        prefetch(payloads + place)
-        tournament.prefetchPath(from: place)
+        let slot = slot(tournament.likelyFirst(without: slot(tournament.first))) & (tournament.width &- 1)
+        prefetch(payloads + slot)
+        tournament.prefetchPath(from: slot)
     }
 
     /// Gives up the place of the event taken last, if no schedule reused it.
@@ -168,9 +168,9 @@ extension EventList {
     }
 
     @inlinable @inline(__always)
-    mutating func leave(_ place: Int) {
-        tournament.put(EventTournament.nobody, at: place)
-        freeSlots[freeCount] = UInt32(truncatingIfNeeded: place)
+    mutating func leave(_ slot: Int) {
+        tournament.put(EventTournament.nobody, at: slot)
+        freeSlots[freeCount] = UInt32(truncatingIfNeeded: slot)
         freeCount &+= 1
     }
 

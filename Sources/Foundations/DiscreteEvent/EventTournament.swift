@@ -12,7 +12,7 @@ struct EventTournament {
     /// The number of places, a power of two.
     @usableFromInline let width: Int
 
-    /// The key of an empty place.
+    /// The key of an empty slot.
     @inlinable @inline(__always) static var nobody: UInt128 { .max }
 
     @inlinable
@@ -38,12 +38,12 @@ struct EventTournament {
     var first: UInt128 { nodes[1] }
 
     @inlinable @inline(__always)
-    subscript(_ place: Int) -> UInt128 { nodes[width &+ place] }
+    subscript(_ slot: Int) -> UInt128 { nodes[width &+ slot] }
 
     @inlinable @inline(__always)
-    func put(_ key: UInt128, at place: Int) {
+    func put(_ key: UInt128, at slot: Int) {
         let nodes = nodes
-        var node = width &+ place
+        var node = width &+ slot
         nodes[node] = key
         var (high, low) = (UInt64(truncatingIfNeeded: key >> 64), UInt64(truncatingIfNeeded: key))
         while node > 1 {
@@ -54,10 +54,10 @@ struct EventTournament {
         }
     }
 
-    /// The likely minimum once a place is vacated: the best of its last siblings on the way to the root.
+    /// The likely minimum once a slot is vacated: the best of its last siblings on the way to the root.
     @inlinable @inline(__always)
-    func likelyFirst(without place: Int) -> UInt128 {
-        var node = width &+ place
+    func likelyFirst(without slot: Int) -> UInt128 {
+        var node = width &+ slot
         node &>>= width.trailingZeroBitCount &- 3
         var best = nodes[node ^ 1]
         while node > 3 {
@@ -67,10 +67,10 @@ struct EventTournament {
         return best
     }
 
-    /// Prefetches the lowest levels above a place; the higher ones are used often enough to be cached.
+    /// Prefetches the lowest levels above a slot; the higher ones are used often enough to be cached.
     @inlinable @inline(__always)
-    func prefetchPath(from place: Int) {
-        for level in 0..<6 { prefetch(nodes + (width &+ place) &>> level) }
+    func prefetchPath(from slot: Int) {
+        for level in 0..<6 { prefetch(nodes + (width &+ slot) &>> level) }
     }
 
     @inlinable

@@ -37,10 +37,10 @@ package enum Figure: Int, CaseIterable, CodingKey {
     package var kind: Quantity.Kind { meaning.kind }
 
     /// The title, also used in sentences before the value.
-    package var words: String { meaning.words }
+    package var phrase: String { meaning.words }
 
     /// The words for a value of 0.
-    package var wordsForNone: String { meaning.none }
+    package var phraseForNone: String { meaning.none }
 
     private var meaning: (kind: Quantity.Kind, words: String, none: String) {
         switch self {

@@ -20,7 +20,7 @@ package enum Milestone: Int, CaseIterable, Sendable {
     package var name: String { String(describing: self) }
 
     /// The label in tables, after "After the fault".
-    package var words: String {
+    package var phrase: String {
         switch self {
         case .firstSuspected: "first server flags it PFAIL"
         case .lastSuspected: "last server flags it PFAIL"

@@ -98,8 +98,8 @@ package enum Quantity: Sendable, Hashable, RawRepresentable, CaseIterable {
         case .withoutPod: "A pod is missing at the end"
         case .anySlotUnserved: "Write downtime"
         case .worstSlotUnserved: "Write downtime of the worst shard"
-        case .milestone(let milestone): "Time until \(milestone.words)"
-        case .figure(let figure): figure.words
+        case .milestone(let milestone): "Time until \(milestone.phrase)"
+        case .figure(let figure): figure.phrase
         }
     }
 
@@ -123,8 +123,8 @@ package enum Quantity: Sendable, Hashable, RawRepresentable, CaseIterable {
         case .withoutPod: "No pod is missing at the end"
         case .anySlotUnserved: "There is no downtime"
         case .worstSlotUnserved: "No shard has downtime"
-        case .milestone(let milestone): "No delay until \(milestone.words)"
-        case .figure(let figure): figure.wordsForNone
+        case .milestone(let milestone): "No delay until \(milestone.phrase)"
+        case .figure(let figure): figure.phraseForNone
         }
     }
 }

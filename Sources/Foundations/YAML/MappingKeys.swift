@@ -27,7 +27,7 @@ struct MappingKeys {
         var (entries, keys): ([YAMLValue.Entry], Set<String>) = ([], [])
         for mapping in mappings {
             guard case .mapping(let more) = mapping.content else {
-                throw YAMLProblem(what: .merge, place: mapping.place)
+                throw YAMLProblem(what: .merge, position: mapping.position)
             }
             entries += more.filter { keys.insert($0.key).inserted }
         }
@@ -58,7 +58,7 @@ struct MappingKeys {
             guard index > 0 else { break }
             let entry = written[index - 1]
             if let isMerged = isWinnerMerged[entry.key] {
-                ignored.append(YAMLValue.IgnoredKey(key: entry.key, place: entry.place, losesToMerge: isMerged))
+                ignored.append(YAMLValue.IgnoredKey(key: entry.key, position: entry.position, losesToMerge: isMerged))
             } else {
                 isWinnerMerged[entry.key] = false
                 kept.append(entry)

@@ -53,7 +53,7 @@ package struct YAMLParser {
                 event.deallocate()
             }
             guard yaml_parser_initialize(parser) != 0 else {
-                return .failure(YAMLProblem(what: .memory, place: .init(line: 1, column: 1)))
+                return .failure(YAMLProblem(what: .memory, position: .init(line: 1, column: 1)))
             }
             defer { yaml_parser_delete(parser) }
             yaml_parser_set_encoding(parser, YAML_UTF8_ENCODING)
@@ -87,18 +87,18 @@ package struct YAMLParser {
     private func next() throws(YAMLProblem) {
         guard yaml_parser_parse(parser, event) == 0 else { return }
         let mark = parser.pointee.problem_mark
-        let place = YAMLValue.Position(line: Int(mark.line) + 1, column: Int(mark.column) + 1)
+        let position = YAMLValue.Position(line: Int(mark.line) + 1, column: Int(mark.column) + 1)
         switch parser.pointee.error {
-        case YAML_MEMORY_ERROR: throw YAMLProblem(what: .memory, place: place)
+        case YAML_MEMORY_ERROR: throw YAMLProblem(what: .memory, position: position)
         case YAML_READER_ERROR:
-            throw YAMLProblem(what: .sign(byte: Int(parser.pointee.problem_offset)), place: place)
+            throw YAMLProblem(what: .sign(byte: Int(parser.pointee.problem_offset)), position: position)
         default:
-            let words = parser.pointee.problem.map { String(cString: $0) } ?? ""
-            throw YAMLProblem(what: .syntax(words), place: place)
+            let phrase = parser.pointee.problem.map { String(cString: $0) } ?? ""
+            throw YAMLProblem(what: .syntax(phrase), position: position)
         }
     }
 
-    private var place: YAMLValue.Position {
+    private var position: YAMLValue.Position {
         let mark = event.pointee.start_mark
         return YAMLValue.Position(line: Int(mark.line) + 1, column: Int(mark.column) + 1)
     }
@@ -108,7 +108,7 @@ package struct YAMLParser {
         while true {
             try next()
             let type = event.pointee.type
-            let place = place
+            let position = position
             yaml_event_delete(event)
             if type == YAML_STREAM_END_EVENT || type == YAML_NO_EVENT { return documents }
             guard type == YAML_DOCUMENT_START_EVENT else { continue }
@@ -121,7 +121,7 @@ package struct YAMLParser {
                 continue
             }
             documents.append(root)
-            guard documents.count <= limits.documents else { throw YAMLProblem(what: .documents, place: place) }
+            guard documents.count <= limits.documents else { throw YAMLProblem(what: .documents, position: position) }
         }
     }
 
@@ -129,45 +129,45 @@ package struct YAMLParser {
 
     /// Parses the value that begins at the current event.
     private mutating func value(depth: Int, within parent: String?) throws(YAMLProblem) -> YAMLValue {
-        let (type, place) = (event.pointee.type, place)
+        let (type, position) = (event.pointee.type, position)
         let anchor = eventAnchor(event).map { String(cString: $0) }
         if type == YAML_ALIAS_EVENT {
             yaml_event_delete(event)
             guard let name = anchor, let known = anchors[name] else {
-                throw YAMLProblem(what: .alias(anchor ?? ""), place: place)
+                throw YAMLProblem(what: .alias(anchor ?? ""), position: position)
             }
-            try add(known.count, at: place)
-            return YAMLValue(content: known.content, place: known.place, count: known.count)
+            try add(known.count, at: position)
+            return YAMLValue(content: known.content, position: known.position, count: known.count)
         }
-        try add(1, at: place)
+        try add(1, at: position)
         guard depth <= limits.depth else {
             yaml_event_delete(event)
-            throw YAMLProblem(what: .depth, place: place)
+            throw YAMLProblem(what: .depth, position: position)
         }
         let tag = eventTag(event).map { String(cString: $0) }
         if let tag, !Self.isHarmless(tag, type) {
             yaml_event_delete(event)
-            throw YAMLProblem(what: .tag(tag), place: place)
+            throw YAMLProblem(what: .tag(tag), position: position)
         }
         var found: YAMLValue
         switch type {
         case YAML_SEQUENCE_START_EVENT:
             yaml_event_delete(event)
-            found = try sequence(at: place, depth, within: parent)
+            found = try sequence(at: position, depth, within: parent)
         case YAML_MAPPING_START_EVENT:
             yaml_event_delete(event)
-            found = try mapping(at: place, depth, within: parent)
+            found = try mapping(at: position, depth, within: parent)
         default:
-            found = scalar(at: place, isText: tag == "tag:yaml.org,2002:str")
+            found = scalar(at: position, isText: tag == "tag:yaml.org,2002:str")
             yaml_event_delete(event)
         }
         if let anchor { anchors[anchor] = found }
         return found
     }
 
-    private mutating func add(_ more: Int, at place: YAMLValue.Position) throws(YAMLProblem) {
+    private mutating func add(_ more: Int, at position: YAMLValue.Position) throws(YAMLProblem) {
         count += more
-        guard count <= limits.values else { throw YAMLProblem(what: .values, place: place) }
+        guard count <= limits.values else { throw YAMLProblem(what: .values, position: position) }
     }
 
     /// Whether a tag is a standard one that changes nothing (`!!str 5s`, `!!map {}`). Numbers stay strings until they
@@ -182,7 +182,7 @@ package struct YAMLParser {
         return tag.isEmpty || tag == "!" || names.contains { "tag:yaml.org,2002:" + $0 == tag }
     }
 
-    private func scalar(at place: YAMLValue.Position, isText: Bool) -> YAMLValue {
+    private func scalar(at position: YAMLValue.Position, isText: Bool) -> YAMLValue {
         let bytes = UnsafeBufferPointer(start: scalarValue(event), count: scalarLength(event))
         let text = String(decoding: bytes, as: UTF8.self)
         let style: YAMLValue.Style =
@@ -191,81 +191,81 @@ package struct YAMLParser {
             case YAML_PLAIN_SCALAR_STYLE, YAML_ANY_SCALAR_STYLE: isText ? .quoted : .plain
             default: .quoted
             }
-        return YAMLValue(content: .scalar(text, style), place: place, count: 1)
+        return YAMLValue(content: .scalar(text, style), position: position, count: 1)
     }
 
     private mutating func sequence(
-        at place: YAMLValue.Position, _ depth: Int, within parent: String?
+        at position: YAMLValue.Position, _ depth: Int, within parent: String?
     ) throws(YAMLProblem) -> YAMLValue {
         var elements: [YAMLValue] = []
         var total = 1
         while true {
             try next()
             if event.pointee.type == YAML_SEQUENCE_END_EVENT { break }
-            if parent == "items", let unread { isInItem = unread.isItem(at: self.place.line) }
+            if parent == "items", let unread { isInItem = unread.isItem(at: self.position.line) }
             let element = try value(depth: depth + 1, within: parent)
             total += element.count
             elements.append(element)
         }
         yaml_event_delete(event)
         if parent == "items" { isInItem = false }
-        return YAMLValue(content: .sequence(elements), place: place, count: total)
+        return YAMLValue(content: .sequence(elements), position: position, count: total)
     }
 
     private mutating func mapping(
-        at place: YAMLValue.Position, _ depth: Int, within parent: String?
+        at position: YAMLValue.Position, _ depth: Int, within parent: String?
     ) throws(YAMLProblem) -> YAMLValue {
         var keys = MappingKeys()
         var total = 1
         while true {
             try next()
             if event.pointee.type == YAML_MAPPING_END_EVENT { break }
-            let keyPlace = self.place
+            let keyLocation = self.position
             let keyValue = try value(depth: depth + 1, within: nil)
             count -= 1
             guard case .scalar(let key, let style) = keyValue.content else {
-                throw YAMLProblem(what: .key, place: keyPlace)
+                throw YAMLProblem(what: .key, position: keyLocation)
             }
             let isMerge = key == "<<" && style == .plain
             // A second kind means that "---" is missing, and kubectl would drop a whole object.
             let beginsObject = parent == nil && (key == "kind" || key == "apiVersion")
             guard isMerge || keys.begin(key) || followsKubectl && !beginsObject else {
-                throw YAMLProblem(what: .duplicate(key: key), place: keyPlace)
+                throw YAMLProblem(what: .duplicate(key: key), position: keyLocation)
             }
             try next()
             if let unread, let parent, unread.skips(key, in: parent, ofItem: isInItem) {
-                keys.add(YAMLValue.Entry(key: key, place: keyPlace, value: try skipValue(depth: depth + 1)))
+                keys.add(YAMLValue.Entry(key: key, position: keyLocation, value: try skipValue(depth: depth + 1)))
                 continue
             }
             let value = try value(depth: depth + 1, within: key)
             total += value.count
-            if isMerge { try keys.merge(value) } else { keys.add(.init(key: key, place: keyPlace, value: value)) }
+            if isMerge { try keys.merge(value) } else { keys.add(.init(key: key, position: keyLocation, value: value)) }
         }
         yaml_event_delete(event)
         guard followsKubectl, !keys.isPlain else {
-            return YAMLValue(content: .mapping(keys.standardEntries), place: place, count: total)
+            return YAMLValue(content: .mapping(keys.standardEntries), position: position, count: total)
         }
         let (entries, ignored) = keys.kubectlEntries
         ignoredKeys += ignored
         irregularDocuments.insert(documentIndex)
-        return YAMLValue(content: .mapping(entries), place: place, count: total)
+        return YAMLValue(content: .mapping(entries), position: position, count: total)
     }
 
     /// Skips an unread value and returns an empty placeholder.
     private mutating func skipValue(depth outer: Int) throws(YAMLProblem) -> YAMLValue {
-        let place = place
+        let position = position
         var depth = 0
         while true {
-            let (type, start) = (event.pointee.type, self.place)
+            let (type, start) = (event.pointee.type, self.position)
             yaml_event_delete(event)
             switch type {
             case YAML_SEQUENCE_START_EVENT, YAML_MAPPING_START_EVENT:
-                guard outer + depth <= limits.depth else { throw YAMLProblem(what: .depth, place: start) }
+                guard outer + depth <= limits.depth else { throw YAMLProblem(what: .depth, position: start) }
                 depth += 1
             case YAML_SEQUENCE_END_EVENT, YAML_MAPPING_END_EVENT: depth -= 1
             default: break
             }
-            if depth == 0 { return YAMLValue(content: .scalar("", .plain), place: place, count: 1) }
+            if depth == 0 { return YAMLValue(content: .scalar("", .plain), position: position, count: 1) }
             try next()
         }
     }

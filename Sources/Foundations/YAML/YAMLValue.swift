@@ -11,14 +11,14 @@ package struct YAMLValue: Sendable {
 
     package struct Entry: Sendable {
         package var key: String
-        package var place: Position
+        package var position: Position
         package var value: YAMLValue
     }
 
     /// A written key whose value kubectl ignores, because the key is set again later in its mapping.
     package struct IgnoredKey: Sendable {
         package var key: String
-        package var place: Position
+        package var position: Position
         /// The later value comes from a merge key.
         package var losesToMerge: Bool
     }
@@ -32,7 +32,7 @@ package struct YAMLValue: Sendable {
     }
 
     package var content: Content
-    package var place: Position
+    package var position: Position
     /// The number of values in this one, including itself and every repetition by an alias.
     package var count: Int
     /// Set for the root of a document.
@@ -59,7 +59,7 @@ package struct YAMLProblem: Error, Equatable {
     }
 
     package var what: What
-    package var place: YAMLValue.Position
+    package var position: YAMLValue.Position
 }
 
 /// Limits on the size of an input.

@@ -332,8 +332,8 @@ extension ShellRun {
             let before = output?.origin ?? ""
             guard before.utf8.count < 2000 else { return }
             let source = input.map { ($0.text ?? $0.origin).prefix(500) + " | " } ?? ""
-            let words = ShellText.plain(call.words.prefix(100).joined(separator: " ")).prefix(1000)
-            output?.origin = before + (before.isEmpty ? "" : "; ") + source + words
+            let phrase = ShellText.plain(call.words.prefix(100).joined(separator: " ")).prefix(1000)
+            output?.origin = before + (before.isEmpty ? "" : "; ") + source + phrase
             return
         }
         output?.text += text

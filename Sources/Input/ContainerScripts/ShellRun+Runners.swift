@@ -117,14 +117,14 @@ extension ShellRun {
     /// `xargs COMMAND`, with its input appended as arguments.
     mutating func runWithInput(_ call: Call) -> ExitStatus? {
         var rest = call.arguments
-        var place: String?
+        var directory: String?
         var count = Int.max
         while let word = rest.first, word.hasPrefix("-") {
             rest = rest.dropFirst()
             let option = word.prefix(2)
             guard ["-I", "-n", "-L", "-P", "-d", "-s"].contains(option) else { continue }
             let value = word.count > 2 ? String(word.dropFirst(2)) : rest.popFirst() ?? ""
-            if option == "-I" { place = value }
+            if option == "-I" { directory = value }
             if option == "-n" || option == "-L" { count = max(1, Int(value) ?? 1) }
         }
         guard !rest.isEmpty else { return nil }
@@ -136,9 +136,9 @@ extension ShellRun {
         context = self.inner(context)
         context.input = nil
         defer { context = before }
-        if let place {
+        if let directory {
             for line in text.split(separator: "\n") {
-                inner.words = rest.map { $0.replacing(place, with: line) }[...]
+                inner.words = rest.map { $0.replacing(directory, with: line) }[...]
                 _ = self.call(inner)
             }
             return .other

@@ -83,7 +83,7 @@ package struct ChartSource: Sendable {
     /// - Parameter extraValues: YAML that overrides the values files.
     package func render(extraValues: String? = nil) throws -> String {
         func texts(_ layers: [YAMLNode]) -> [Helm.Values] {
-            layers.map { .text($0.valuesText, name: $0.place.fileAndLine) }
+            layers.map { .text($0.valuesText, name: $0.location.fileAndLine) }
         }
         let given = try valuesFiles.flatMap { try unwrapped[$0].map(texts) ?? [values(at: $0)] }
         return try render(texts(baseValues) + given + (extraValues.map { [.text($0, name: "the new values")] } ?? []))

@@ -70,7 +70,7 @@ package enum DecodedText {
     private static func refuseControls(in bytes: [UInt8], path: String) throws(Diagnostic) {
         guard let index = TextBytes.firstControl(in: bytes) else { return }
         throw Diagnostic(
-            at: SourceFile.place(ofByte: index, in: bytes, path: path), "a control character (byte \(bytes[index]))",
+            at: SourceFile.location(ofByte: index, in: bytes, path: path), "a control character (byte \(bytes[index]))",
             "this is not a text file", instead: "give a YAML or JSON file, or delete the character")
     }
 

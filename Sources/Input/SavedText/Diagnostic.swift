@@ -3,19 +3,19 @@
 /// It gives the location, the input, the reason and the correction. It has the format that compilers use, so that
 /// editors can jump to it: `file:line:column: what: why; write instead`.
 package struct Diagnostic: Error, Sendable, Equatable, CustomStringConvertible {
-    package var place: InputLocation
+    package var location: InputLocation
     package var what: String
     package var why: String
     package var instead: String
 
-    package init(at place: InputLocation, _ what: String, _ why: String, instead: String) {
-        self.place = place
+    package init(at location: InputLocation, _ what: String, _ why: String, instead: String) {
+        self.location = location
         self.what = what
         self.why = why
         self.instead = instead
     }
 
-    package var description: String { "\(place): \(what): \(why); \(instead)" }
+    package var description: String { "\(location): \(what): \(why); \(instead)" }
 }
 
 /// The location of a piece of input.
@@ -84,8 +84,8 @@ package final class DiagnosticLog {
     /// Further errors are only counted, so callers need not format them.
     package var isFull: Bool { errors.count >= Self.limit }
 
-    package func error(at place: InputLocation, _ what: String, _ why: String, instead: String) {
-        add(Diagnostic(at: place, what, why, instead: instead))
+    package func error(at location: InputLocation, _ what: String, _ why: String, instead: String) {
+        add(Diagnostic(at: location, what, why, instead: instead))
     }
 
     package func add(_ diagnostic: Diagnostic) {

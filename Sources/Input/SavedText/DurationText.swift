@@ -42,8 +42,8 @@ package enum DurationText {
         do throws(NumberText.Refusal) {
             value = try NumberText.value(number)
         } catch {
-            guard let words = NumberText.words(for: error, unit: unit) else { throw formatRefusal }
-            throw Refusal(why: words.why, instead: words.instead)
+            guard let explanation = NumberText.explanation(for: error, unit: unit) else { throw formatRefusal }
+            throw Refusal(why: explanation.why, instead: explanation.instead)
         }
         guard let scale = scale(of: unit) else { throw refusal(ofUnit: unit, number) }
         guard value >= 0, number.first != "-" else {

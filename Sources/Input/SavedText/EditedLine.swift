@@ -21,11 +21,11 @@ struct EditedLine {
         let new = Array(new.unicodeScalars)
         guard new != Array(codePoints[range]) else { return }
         let first = range.lowerBound < origins.count ? origins[range.lowerBound] : (origins.last.map { $0 + 1 } ?? 0)
-        let places = new.indices.map {
+        let positions = new.indices.map {
             $0 < range.count ? origins[range.lowerBound + $0] : first + max(0, range.count - 1)
         }
         codePoints.replaceSubrange(range, with: new)
-        origins.replaceSubrange(range, with: places)
+        origins.replaceSubrange(range, with: positions)
         isChanged = true
     }
 

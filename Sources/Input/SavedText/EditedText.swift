@@ -34,7 +34,7 @@ struct EditedText {
     }
 
     /// Maps a one-based line and column of the edited text to a location in the file.
-    func place(line: Int, column: Int) -> InputLocation {
+    func location(line: Int, column: Int) -> InputLocation {
         if edits.isEmpty { return .file(path, line: line, column: column) }
         return .file(path, line: line, column: edits.reversed().reduce(column) { $1[line]?.written($0) ?? $0 })
     }

@@ -204,12 +204,12 @@ package struct LookalikeCharacters {
     private static func quotesOfText(_ line: inout EditedLine) -> Int? {
         var first: Int?
         for (round, plain) in pairs where !line.codePoints.contains(plain) {
-            let places = line.codePoints.indices.filter { round.contains(line.codePoints[$0]) }
+            let positions = line.codePoints.indices.filter { round.contains(line.codePoints[$0]) }
             // An apostrophe is alone, or has no opening quote.
-            let opening = places.count { line.codePoints[$0] != "\u{2019}" }
-            guard !places.isEmpty, places.count % 2 == 0, plain == "\"" || opening * 2 == places.count else { continue }
-            for place in places { line.replace(place..<place + 1, by: String(plain)) }
-            first = min(first ?? places[0], places[0])
+            let opening = positions.count { line.codePoints[$0] != "\u{2019}" }
+            guard !positions.isEmpty, positions.count % 2 == 0, plain == "\"" || opening * 2 == positions.count else { continue }
+            for index in positions { line.replace(index..<index + 1, by: String(plain)) }
+            first = min(first ?? positions[0], positions[0])
         }
         return first
     }

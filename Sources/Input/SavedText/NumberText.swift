@@ -25,7 +25,7 @@ package enum NumberText {
     }
 
     /// Why a text with a comma can't be read, and what to write, in the words of a diagnostic.
-    package static func words(for refusal: Refusal, unit: String = "") -> (why: String, instead: String)? {
+    package static func explanation(for refusal: Refusal, unit: String = "") -> (why: String, instead: String)? {
         guard case .ambiguous(let thousands, let decimals) = refusal else { return nil }
         return (
             "the comma may be a thousands or a decimal separator", "write \(thousands)\(unit) or \(decimals)\(unit)"

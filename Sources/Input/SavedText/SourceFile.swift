@@ -138,7 +138,7 @@ package struct SourceFile: Sendable {
     }
 
     /// The line and column of a byte of UTF-8 text.
-    static func place(ofByte offset: Int, in bytes: some Sequence<UInt8>, path: String) -> InputLocation {
+    static func location(ofByte offset: Int, in bytes: some Sequence<UInt8>, path: String) -> InputLocation {
         var line = 1
         var column = 1
         for byte in bytes.prefix(offset) {

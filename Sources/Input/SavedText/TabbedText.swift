@@ -19,14 +19,14 @@ enum TabbedText {
         guard let first = readings.first else {
             // The same error at every width is not caused by tabs.
             guard let other = faults.first, faults.count == texts.count, faults.allSatisfy({ $0 == other }),
-                !isMixed(text, at: other.place)
+                !isMixed(text, at: other.location)
             else { return nil }
             throw other
         }
         for other in readings.dropFirst() {
-            guard let place = difference(first.documents, other.documents) else { continue }
+            guard let location = difference(first.documents, other.documents) else { continue }
             throw Diagnostic(
-                at: place, "tabs mixed with spaces",
+                at: location, "tabs mixed with spaces",
                 "the line's indentation depends on the tab width, so its nesting is ambiguous",
                 instead: "indent all lines with spaces")
         }
@@ -35,8 +35,8 @@ enum TabbedText {
     }
 
     /// Whether a line and the one above it are indented with different characters.
-    private static func isMixed(_ text: EditedText, at place: InputLocation) -> Bool {
-        guard case .file(_, let number, _) = place, number > 1 else { return false }
+    private static func isMixed(_ text: EditedText, at location: InputLocation) -> Bool {
+        guard case .file(_, let number, _) = location, number > 1 else { return false }
         let leads = text.lines.dropFirst(number - 2).prefix(2).map { $0.prefix { $0 == " " || $0 == "\t" } }
         return leads.count == 2 && leads.allSatisfy { !$0.isEmpty }
             && leads[0].contains("\t") != leads[1].contains("\t")
@@ -45,26 +45,26 @@ enum TabbedText {
     /// The first place where the lists of values differ.
     private static func difference(_ one: [YAMLNode], _ other: [YAMLNode]) -> InputLocation? {
         for (left, right) in zip(one, other) {
-            if let place = difference(left, right) { return place }
+            if let location = difference(left, right) { return location }
         }
         guard one.count != other.count else { return nil }
         let longer = one.count > other.count ? one : other
-        return longer[min(one.count, other.count)].place
+        return longer[min(one.count, other.count)].location
     }
 
     private static func difference(_ one: YAMLNode, _ other: YAMLNode) -> InputLocation? {
         switch (one.content, other.content) {
-        case (.scalar(let left, _), .scalar(let right, _)): return left == right ? nil : one.place
+        case (.scalar(let left, _), .scalar(let right, _)): return left == right ? nil : one.location
         case (.sequence(let left), .sequence(let right)): return difference(left, right)
         case (.mapping(let left), .mapping(let right)):
             for (entry, twin) in zip(left, right) {
-                if entry.key != twin.key { return entry.keyPlace }
-                if let place = difference(entry.value, twin.value) { return place }
+                if entry.key != twin.key { return entry.keyLocation }
+                if let location = difference(entry.value, twin.value) { return location }
             }
             guard left.count != right.count else { return nil }
-            return (left.count > right.count ? left : right)[min(left.count, right.count)].keyPlace
+            return (left.count > right.count ? left : right)[min(left.count, right.count)].keyLocation
         // One side is null, and the other has the nested value.
-        default: return one.isNull ? other.place : one.place
+        default: return one.isNull ? other.location : one.location
         }
     }
 }

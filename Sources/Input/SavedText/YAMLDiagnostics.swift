@@ -3,18 +3,18 @@ import YAML
 /// Turns the parser's errors into diagnostics.
 enum YAMLDiagnostics {
     static func diagnostic(of problem: YAMLProblem, in file: EditedText) -> Diagnostic {
-        let place = file.place(line: problem.place.line, column: problem.place.column)
+        let location = file.location(line: problem.position.line, column: problem.position.column)
         func fault(_ what: String, _ why: String, _ instead: String) -> Diagnostic {
-            Diagnostic(at: place, what, why, instead: instead)
+            Diagnostic(at: location, what, why, instead: instead)
         }
         func tooLarge(_ what: String) -> Diagnostic {
             fault(what, "that exceeds the limit for input files", "keep only the objects that Redis needs")
         }
         switch problem.what {
-        case .syntax(let words): return syntax(words, at: problem.place, in: file)
+        case .syntax(let phrase): return syntax(phrase, at: problem.position, in: file)
         case .sign(let byte):
             return Diagnostic(
-                at: SourceFile.place(ofByte: byte, in: file.text.utf8, path: file.path),
+                at: SourceFile.location(ofByte: byte, in: file.text.utf8, path: file.path),
                 "text that is not YAML", "it has a character that YAML doesn't allow",
                 instead: "delete the character, or quote it as an escape")
         case .memory: return fault("too large", "memory ran out", "split the file")
@@ -46,19 +46,19 @@ enum YAMLDiagnostics {
     }
 
     private static func syntax(_ problem: String, at mark: YAMLValue.Position, in file: EditedText) -> Diagnostic {
-        let place = file.place(line: max(1, mark.line), column: max(1, mark.column))
+        let location = file.location(line: max(1, mark.line), column: max(1, mark.column))
         if let column = tabColumn(at: mark, in: file) {
             return Diagnostic(
-                at: file.place(line: max(1, mark.line), column: column), "a tab in the indentation",
+                at: file.location(line: max(1, mark.line), column: column), "a tab in the indentation",
                 "YAML must be indented with spaces", instead: "replace the tab with spaces")
         }
-        let words = words(for: problem)
+        let explanation = explanation(for: problem)
         if missing.contains(where: problem.contains), let end = end(of: file), mark.line >= end {
             return Diagnostic(
-                at: file.place(line: end, column: 1), "not YAML", "\(words.why), and the text ends here",
-                instead: "\(words.instead); or copy the whole text, if it was cut off")
+                at: file.location(line: end, column: 1), "not YAML", "\(explanation.why), and the text ends here",
+                instead: "\(explanation.instead); or copy the whole text, if it was cut off")
         }
-        return Diagnostic(at: place, "not YAML", words.why, instead: words.instead)
+        return Diagnostic(at: location, "not YAML", explanation.why, instead: explanation.instead)
     }
 
     /// The parser's messages for a missing token.
@@ -81,7 +81,7 @@ enum YAMLDiagnostics {
     }
 
     /// Translates the parser's message into a cause and a remedy.
-    private static func words(for problem: String) -> (why: String, instead: String) {
+    private static func explanation(for problem: String) -> (why: String, instead: String) {
         let known = table.first { problem.contains($0.sign) }
         return known.map { ($0.why, $0.instead) }
             ?? ("the syntax is invalid here", "close the bracket or quote, fix the indentation, or quote the text")

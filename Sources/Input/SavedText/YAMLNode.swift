@@ -13,20 +13,20 @@ package struct YAMLNode: Sendable {
 
     package struct Entry: Sendable {
         package var key: String
-        package var keyPlace: InputLocation
+        package var keyLocation: InputLocation
         package var value: YAMLNode
 
-        package init(key: String, keyPlace: InputLocation, value: YAMLNode) {
-            (self.key, self.keyPlace, self.value) = (key, keyPlace, value)
+        package init(key: String, keyLocation: InputLocation, value: YAMLNode) {
+            (self.key, self.keyLocation, self.value) = (key, keyLocation, value)
         }
     }
 
     package var content: Content
-    package var place: InputLocation
+    package var location: InputLocation
     /// For an object: warnings about lookalike characters and repeated keys in its text.
     package var remarks: [Diagnostic] = []
 
-    package init(content: Content, place: InputLocation) { (self.content, self.place) = (content, place) }
+    package init(content: Content, location: InputLocation) { (self.content, self.location) = (content, location) }
 
     /// The text of a scalar; nil for a mapping, a sequence or null.
     package var text: String? {
@@ -94,7 +94,7 @@ extension YAMLNode {
 extension YAMLNode {
     /// Wraps a parsed value, adding its locations in the file.
     init(_ value: YAMLValue, in file: EditedText) {
-        place = file.place(line: value.place.line, column: value.place.column)
+        location = file.location(line: value.position.line, column: value.position.column)
         switch value.content {
         case .scalar(let text, .plain): content = .scalar(text, .plain)
         case .scalar(let text, .quoted): content = .scalar(text, .quoted)
@@ -104,7 +104,7 @@ extension YAMLNode {
             content = .mapping(
                 entries.map { entry in
                     Entry(
-                        key: entry.key, keyPlace: file.place(line: entry.place.line, column: entry.place.column),
+                        key: entry.key, keyLocation: file.location(line: entry.position.line, column: entry.position.column),
                         value: YAMLNode(entry.value, in: file))
                 })
         }

@@ -70,16 +70,16 @@ package enum YAMLReader {
     }
 
     private static func warning(about ignored: YAMLValue.IgnoredKey, in text: EditedText) -> Diagnostic {
-        let place = text.place(line: ignored.place.line, column: ignored.place.column)
+        let location = text.location(line: ignored.position.line, column: ignored.position.column)
         let key = "the key \"\(YAMLNode.shortened(ignored.key))\""
         if ignored.losesToMerge {
             return Diagnostic(
-                at: place, "\(key) is overridden by a later <<", "kubectl uses the merged value, and so does Rehearse",
+                at: location, "\(key) is overridden by a later <<", "kubectl uses the merged value, and so does Rehearse",
                 instead: "move << above the key if this value is meant")
         }
         let isOfObjects = ["apiVersion", "kind", "metadata"].contains(ignored.key)
         return Diagnostic(
-            at: place, "\(key) appears again in this mapping", "kubectl uses the last value, and so does Rehearse",
+            at: location, "\(key) appears again in this mapping", "kubectl uses the last value, and so does Rehearse",
             instead: isOfObjects ? "write --- where another object begins, or delete one" : "delete one")
     }
 
@@ -96,9 +96,9 @@ package enum YAMLReader {
 
     /// Attaches a warning to the object that contains its line.
     private static func attach(_ remark: Diagnostic, to documents: inout [YAMLNode]) {
-        guard case .file(_, let remarkLine, _) = remark.place else { return }
+        guard case .file(_, let remarkLine, _) = remark.location else { return }
         func isAbove(_ node: YAMLNode) -> Bool {
-            if case .file(_, let line, _) = node.place { line <= remarkLine } else { false }
+            if case .file(_, let line, _) = node.location { line <= remarkLine } else { false }
         }
         guard let document = documents.lastIndex(where: isAbove) else { return }
         guard var entries = documents[document].entries, let list = entries.firstIndex(where: { $0.key == "items" }),

@@ -11,7 +11,7 @@ extension LoadedModel {
             throw ModelError([
                 unsuitableReason(name)
                     ?? Diagnostic(
-                        at: place, "no scenario or file named \"\(YAMLNode.shortened(name))\"",
+                        at: location, "no scenario or file named \"\(YAMLNode.shortened(name))\"",
                         "the scenarios are \(scenarioNames.joined(separator: ", "))",
                         instead: Suggestion.nearest(to: name, among: scenarioNames).map { "did you mean \"\($0)\"?" }
                             ?? "write one of these")

@@ -164,8 +164,8 @@ package struct ApplySession {
         mkdir(scratch, 0o700)
         defer { try? FileManager.default.removeItem(atPath: scratch) }
         let variables = request.passwordVariables.merging(["REHEARSE_PROGRAM": program, "TMPDIR": scratch]) { $1 }
-        func run(_ words: [String]) throws(CallFailure) -> String {
-            try Subprocess(words, variables: variables, timeout: RolloutRunner.defaultPatience).output {
+        func run(_ arguments: [String]) throws(CallFailure) -> String {
+            try Subprocess(arguments, variables: variables, timeout: RolloutRunner.defaultPatience).output {
                 driver.isInterrupted
             }
         }

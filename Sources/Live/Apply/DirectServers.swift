@@ -65,9 +65,9 @@ final class DirectServers: ServerConnection {
         return try result.withLock { $0 }.get()
     }
 
-    func manage(_ words: [String], from server: String) throws(CallFailure) {
+    func manage(_ arguments: [String], from server: String) throws(CallFailure) {
         let script = #"exec "$(command -v redis-cli || command -v valkey-cli || echo redis-cli)" "$@""#
-        let command = ["sh", "-c", script, "sh"] + request.clientOptions + ["--cluster"] + words
+        let command = ["sh", "-c", script, "sh"] + request.clientOptions + ["--cluster"] + arguments
         try Subprocess(command, variables: request.passwordVariables, timeout: request.patience).output()
     }
 

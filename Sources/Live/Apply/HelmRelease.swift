@@ -41,10 +41,10 @@ final class HelmRelease {
     }
 
     @discardableResult
-    private func helm(_ words: [String], program: [String] = ["helm"], isSlow: Bool = false) throws(CallFailure)
+    private func helm(_ arguments: [String], program: [String] = ["helm"], isSlow: Bool = false) throws(CallFailure)
         -> String
     {
-        let command = program + words + ["--namespace=\(client.namespace)"] + client.options.forHelm
+        let command = program + arguments + ["--namespace=\(client.namespace)"] + client.options.forHelm
         // Helm's own timeout comes first, so that it can record a failure.
         let limit = isSlow ? ["--timeout=\(Int(max(patience, 1)))s"] : []
         return try Subprocess(command + limit, timeout: client.timeout + (isSlow ? 2 * patience : 0)).output()
@@ -185,11 +185,11 @@ final class HelmRelease {
         let prompt = "the chart as you install it: a folder, REPOSITORY/NAME, or an oci:// reference"
         let known = spec.chart.flatMap { FileManager.default.fileExists(atPath: $0) ? $0 : nil }
         let chart = if let known { known } else { try prompts.value(of: "CHART", prompt) }
-        var words = ["upgrade", name, chart, isInstallation ? "--install" : "--reuse-values"]
-        words += spec.version.map { ["--version", $0] } ?? []
-        if variant != .withoutPlan { words += spec.valuesFiles.flatMap { ["-f", folder.path($0)] } }
+        var arguments = ["upgrade", name, chart, isInstallation ? "--install" : "--reuse-values"]
+        arguments += spec.version.map { ["--version", $0] } ?? []
+        if variant != .withoutPlan { arguments += spec.valuesFiles.flatMap { ["-f", folder.path($0)] } }
         return try postRenderers().withProgram(variant) { program throws(CallFailure) in
-            try helm(words + options, program: program, isSlow: true)
+            try helm(arguments + options, program: program, isSlow: true)
         }
     }
 

@@ -17,16 +17,16 @@ package struct KubectlOptions: Sendable {
 
     /// Without the namespace.
     var forKubectl: [String] {
-        Self.words([("--kubeconfig", kubeconfig), ("--context", context), ("--cluster", cluster), ("--as", user)])
+        Self.arguments([("--kubeconfig", kubeconfig), ("--context", context), ("--cluster", cluster), ("--as", user)])
             + groups.map { "--as-group=\($0)" }
     }
 
     var forHelm: [String] {
-        Self.words([("--kubeconfig", kubeconfig), ("--kube-context", context), ("--kube-as-user", user)])
+        Self.arguments([("--kubeconfig", kubeconfig), ("--kube-context", context), ("--kube-as-user", user)])
             + groups.map { "--kube-as-group=\($0)" }
     }
 
-    private static func words(_ options: [(String, String?)]) -> [String] {
+    private static func arguments(_ options: [(String, String?)]) -> [String] {
         options.compactMap { name, value in value.map { "\(name)=\($0)" } }
     }
 }
@@ -49,8 +49,8 @@ struct KubernetesClient: Sendable {
     private static let fieldManager = "rehearse"
 
     init(_ options: KubectlOptions, timeout: Double) throws(CallFailure) {
-        let words = ["kubectl"] + options.forKubectl + ["config", "view", "-o", "json"]
-        let config = try Fragment(json: Subprocess(words, timeout: timeout).output())
+        let arguments = ["kubectl"] + options.forKubectl + ["config", "view", "-o", "json"]
+        let config = try Fragment(json: Subprocess(arguments, timeout: timeout).output())
         func entry(_ kind: String, named name: String?) -> Fragment? {
             config["\(kind)s"]?.items?.first { $0["name"]?.text == name }?[kind]
         }
@@ -69,23 +69,23 @@ struct KubernetesClient: Sendable {
         server = address?.replacing(/\/\/[^\/]*@/, with: "//") ?? "kubectl's default"
     }
 
-    func start(_ words: [String], in namespace: String? = nil, input: String? = "", timeout: Double? = nil)
+    func start(_ arguments: [String], in namespace: String? = nil, input: String? = "", timeout: Double? = nil)
         -> Subprocess
     {
-        let command = ["kubectl"] + options.forKubectl + ["--namespace=\(namespace ?? self.namespace)"] + words
+        let command = ["kubectl"] + options.forKubectl + ["--namespace=\(namespace ?? self.namespace)"] + arguments
         return Subprocess(command, input: input, timeout: timeout ?? self.timeout)
     }
 
     @discardableResult
-    func run(_ words: [String], in namespace: String? = nil, input: String = "") throws(CallFailure) -> String {
-        try start(words, in: namespace, input: input).output()
+    func run(_ arguments: [String], in namespace: String? = nil, input: String = "") throws(CallFailure) -> String {
+        try start(arguments, in: namespace, input: input).output()
     }
 
     // MARK: Reading
 
     /// The objects that a command prints.
-    func objects(_ words: [String], in namespace: String? = nil, input: String = "") throws(CallFailure) -> [Fragment] {
-        let text = try run(words + ["-o", "json"], in: namespace, input: input)
+    func objects(_ arguments: [String], in namespace: String? = nil, input: String = "") throws(CallFailure) -> [Fragment] {
+        let text = try run(arguments + ["-o", "json"], in: namespace, input: input)
         guard !text.isEmpty else { return [] }
         let found = try Fragment(json: text)
         return found["items"]?.items ?? [found]
@@ -98,8 +98,8 @@ struct KubernetesClient: Sendable {
 
     /// The objects of a YAML text, as kubectl reads them. It asks no server.
     func parse(_ yaml: String) throws(CallFailure) -> [Fragment] {
-        let words = ["patch", "--local", "-f", "-", "--type", "merge", "-p", "{}", "-o", #"jsonpath={@}{"\n"}"#]
-        let lines = try Subprocess(["kubectl"] + options.forKubectl + words, input: yaml, timeout: timeout).output()
+        let arguments = ["patch", "--local", "-f", "-", "--type", "merge", "-p", "{}", "-o", #"jsonpath={@}{"\n"}"#]
+        let lines = try Subprocess(["kubectl"] + options.forKubectl + arguments, input: yaml, timeout: timeout).output()
         return try lines.split(separator: "\n").map(String.init).map(Fragment.init(json:))
     }
 
@@ -126,8 +126,8 @@ struct KubernetesClient: Sendable {
     func patch(_ name: ObjectName, type: String = "merge", _ patch: String, options: [String] = [])
         throws(CallFailure) -> Fragment?
     {
-        let words = ["patch", name.resource, "--type", type, "--patch-file", "/dev/stdin"]
-        return try objects(words + ["--field-manager", Self.fieldManager] + options, in: name.namespace, input: patch)
+        let arguments = ["patch", name.resource, "--type", type, "--patch-file", "/dev/stdin"]
+        return try objects(arguments + ["--field-manager", Self.fieldManager] + options, in: name.namespace, input: patch)
             .first
     }
 

@@ -181,11 +181,11 @@ final class KubernetesCluster: ServerConnection {
 
     private func begin(_ commands: [[String]], on server: String) throws(CallFailure) -> ExecSession {
         let open = sessions.removeValue(forKey: server)
-        let words = try exec(in: server) + target(of: server).client
+        let arguments = try exec(in: server) + target(of: server).client
         let statuses = pods[server]?[at: ["status", "containerStatuses"]]
         let container = Self.container(containerName(of: server), in: statuses)?.text("containerID")
         if let open, open.container == container, open.send(commands) { return open }
-        let session = ExecSession(client.start(words, input: nil), container: container)
+        let session = ExecSession(client.start(arguments, input: nil), container: container)
         session.send(commands)
         return session
     }
@@ -195,11 +195,11 @@ final class KubernetesCluster: ServerConnection {
         return ServerAddress(host: ip, port: target.port)
     }
 
-    func manage(_ words: [String], from server: String) throws(CallFailure) {
-        var command = target(of: server).clusterManager + ["--cluster"] + words
+    func manage(_ arguments: [String], from server: String) throws(CallFailure) {
+        var command = target(of: server).clusterManager + ["--cluster"] + arguments
         // A resharding flushes its progress after every ten keys. Streaming that through the kubelet and the API
         // server costs as much CPU as the move, so a shell collects it, if the image has one.
-        if words.first == "reshard", (try? client.run(exec(in: server) + ["sh", "-c", ":"])) != nil {
+        if arguments.first == "reshard", (try? client.run(exec(in: server) + ["sh", "-c", ":"])) != nil {
             command = ["sh", "-c", #"text=$("$@"); status=$?; echo "$text"; exit $status"#, "sh"] + command
         }
         try client.start(exec(in: server) + command, timeout: patience).output()

@@ -48,20 +48,20 @@ struct FieldBackup: Codable {
 
     private init(_ path: [String], _ old: String, _ new: String) throws(CallFailure) {
         (self.path, oldDigest, newDigest) = (path, Self.digest(old), Self.digest(new))
-        let (source, words) = (Self.words(new), Self.words(old))
+        let (source, arguments) = (Self.arguments(new), Self.arguments(old))
         let positions = Dictionary(grouping: source.indices) { source[$0] }
         var index = 0
-        while index < words.count {
-            let runs = (positions[words[index]] ?? []).prefix(64).map { start in
-                (start: start, count: zip(source[start...], words[index...]).prefix(while: ==).count)
+        while index < arguments.count {
+            let runs = (positions[arguments[index]] ?? []).prefix(64).map { start in
+                (start: start, count: zip(source[start...], arguments[index...]).prefix(while: ==).count)
             }
             guard let run = runs.max(by: { $0.count < $1.count }) else {
-                guard !Self.mayBeSecret(words[index], after: words[..<index]) else {
+                guard !Self.mayBeSecret(arguments[index], after: arguments[..<index]) else {
                     throw CallFailure(
                         "the change would replace a password in \(path.joined(separator: ".")), so the input is not "
                             + "what the cluster runs; make the plan from a dump", isFinal: true)
                 }
-                pieces.append(.removed(text: words[index]))
+                pieces.append(.removed(text: arguments[index]))
                 index += 1
                 continue
             }
@@ -73,7 +73,7 @@ struct FieldBackup: Codable {
     /// The object with the old value; nil if somebody else has changed the field since.
     func restored(in object: Fragment) -> Fragment? {
         let current = Self.json(object[at: path])
-        let source = Self.words(current)
+        let source = Self.arguments(current)
         let old = pieces.map { piece in
             switch piece {
             case .kept(let from, let count): source.dropFirst(max(0, from)).prefix(max(0, count)).joined()
@@ -95,19 +95,19 @@ struct FieldBackup: Codable {
     private static let delimiters = Set(" \"'\\,:={}[]".unicodeScalars)
 
     /// Each delimiter is a word of its own, and so is the letter of an escape such as `\n`.
-    private static func words(_ text: String) -> [String] {
-        var words: [String] = []
+    private static func arguments(_ text: String) -> [String] {
+        var arguments: [String] = []
         var isInWord = false
         for scalar in text.unicodeScalars {
-            let isDelimiter = delimiters.contains(scalar) || words.last == "\\"
+            let isDelimiter = delimiters.contains(scalar) || arguments.last == "\\"
             if isInWord, !isDelimiter {
-                words[words.count - 1].unicodeScalars.append(scalar)
+                arguments[arguments.count - 1].unicodeScalars.append(scalar)
             } else {
-                words.append(String(scalar))
+                arguments.append(String(scalar))
             }
             isInWord = !isDelimiter
         }
-        return words
+        return arguments
     }
 
     private static func mayBeSecret(_ word: String, after earlier: ArraySlice<String>) -> Bool {

@@ -119,9 +119,9 @@ struct PendingEdits {
             }
             throw CallFailure("\(patch.resource) does not exist")
         }
-        let words = ["patch", "--local", "-f", "-", "--type", patch.type, "--patch-file", folder.path(patch.file)]
+        let arguments = ["patch", "--local", "-f", "-", "--type", patch.type, "--patch-file", folder.path(patch.file)]
         if isGenerated || change.recreated.contains(patch.resource),
-            let local = try client.objects(words, input: live.json).first
+            let local = try client.objects(arguments, input: live.json).first
         {
             // A generated ConfigMap may be immutable.
             if isGenerated { return ObjectEdit(from: live, to: local) }
@@ -141,9 +141,9 @@ struct PendingEdits {
         var edit = ObjectEdit(from: live, to: object)
         edit.new[at: ["spec", "updateStrategy"]] = live?[at: ["spec", "updateStrategy"]] ?? ["type": "OnDelete"]
         for key in ["resourceVersion", "uid"] { edit.new[at: ["metadata", key]] = nil }
-        var trial = edit.new
-        trial[at: ["metadata", "name"]] = "rehearse-dry-run"
-        try client.run(["create", "--dry-run=server", "-f", "-"], input: trial.json)
+        var candidate = edit.new
+        candidate[at: ["metadata", "name"]] = "rehearse-dry-run"
+        try client.run(["create", "--dry-run=server", "-f", "-"], input: candidate.json)
         return edit
     }
 }

@@ -40,8 +40,8 @@ struct PlanFolder {
     }
 
     private static func decode(_ bytes: [UInt8], file: String) throws(Diagnostic) -> RolloutPlan {
-        func damage(_ why: String, at place: InputLocation = .start(of: file)) -> Diagnostic {
-            Diagnostic(at: place, "a damaged plan", why, instead: "write the folder again with --patch")
+        func damage(_ why: String, at location: InputLocation = .start(of: file)) -> Diagnostic {
+            Diagnostic(at: location, "a damaged plan", why, instead: "write the folder again with --patch")
         }
         do { _ = try JSONValue(parsing: bytes[...]) } catch {
             let lines = bytes.prefix(error.column - 1).split(separator: 0x0A, omittingEmptySubsequences: false)

@@ -9,7 +9,7 @@ protocol ServerConnection: AnyObject {
     /// The address at which the other servers meet this one.
     func address(of server: String) throws(CallFailure) -> ServerAddress
     /// Runs `redis-cli --cluster`.
-    func manage(_ words: [String], from server: String) throws(CallFailure)
+    func manage(_ arguments: [String], from server: String) throws(CallFailure)
 }
 
 extension ServerConnection {

@@ -23,11 +23,11 @@ final class Subprocess {
     /// Starts it.
     ///
     /// - Parameter input: nil keeps its standard input open for `send`.
-    init(_ words: [String], input: String? = "", variables: [String: String] = [:], timeout: Double) {
-        (name, self.timeout) = (words[0], timeout)
+    init(_ commandLine: [String], input: String? = "", variables: [String: String] = [:], timeout: Double) {
+        (name, self.timeout) = (commandLine[0], timeout)
         streams = (0..<3).map { _ in FileHandle(fileDescriptor: rehearse_memory_file(), closeOnDealloc: true) }
         let environment = ProcessInfo.processInfo.environment.merging(variables) { $1 }.map { strdup("\($0)=\($1)") }
-        let arguments = words.map { strdup($0) }
+        let arguments = commandLine.map { strdup($0) }
         defer { for word in arguments + environment { free(word) } }
         var (files, ends) = (streams.map(\.fileDescriptor), [Int32](repeating: -1, count: 2))
         if let input {

@@ -18,7 +18,7 @@ package struct FlightRecorder: Sendable {
         /// The minimum lead of a recording before the first sign, µs. It reveals the ping phases.
         package var lead: Int64 = 30_000_000
         /// The quiet time after the last change that ends an incident, in µs. A replay looks no further than this.
-        package var calm: Int64 = 120_000_000
+        package var quietPeriod: Int64 = 120_000_000
         /// The maximum length of a recording if the cluster does not recover, µs.
         package var longest: Int64 = 6 * 3_600_000_000
 
@@ -103,22 +103,22 @@ package struct FlightRecorder: Sendable {
                 return (closedConnection.words, closedConnection.time)
             }
         }
-        guard let words = IncidentTrigger.of(entry, history.liveState) else { return nil }
-        guard case .silence(let silence) = entry, silence.kind == .refused else { return (words, entry.time) }
-        if closedConnection == nil { closedConnection = (silence.observer, words, entry.time) }
+        guard let phrase = IncidentTrigger.of(entry, history.liveState) else { return nil }
+        guard case .silence(let silence) = entry, silence.kind == .refused else { return (phrase, entry.time) }
+        if closedConnection == nil { closedConnection = (silence.observer, phrase, entry.time) }
         return nil
     }
 
     /// Saves the buffer on request, or resumes an interrupted incident.
-    package mutating func save(_ words: String) -> [Write] {
-        incident == nil ? [begin(words, at: history.now)] : []
+    package mutating func save(_ phrase: String) -> [Write] {
+        incident == nil ? [begin(phrase, at: history.now)] : []
     }
 
-    private mutating func begin(_ words: String, at time: Int64) -> Write {
+    private mutating func begin(_ phrase: String, at time: Int64) -> Write {
         let (start, entries) = memory.since(time, lead: limits.lead) ?? (time, [])
         closedConnection = nil
         incident = Incident(began: time, lastChange: time, start: start, lastSnapshot: time)
-        return .begin(start: start, trigger: words, entries.map { $0.counted(from: start) })
+        return .begin(start: start, trigger: phrase, entries.map { $0.counted(from: start) })
     }
 
     /// Checks whether an incident is over.
@@ -127,7 +127,7 @@ package struct FlightRecorder: Sendable {
             guard let closedConnection, now - closedConnection.time >= ClusterHistory.shortest else { return [] }
             return [begin(closedConnection.words, at: closedConnection.time)]
         }
-        let isQuiet = now - incident.lastChange >= limits.calm
+        let isQuiet = now - incident.lastChange >= limits.quietPeriod
         guard isQuiet && isHealthy || now - incident.began >= limits.longest else { return [] }
         return finish()
     }

@@ -17,7 +17,7 @@ enum IncidentTrigger {
         switch entry {
         // A refused login is the recorder's problem, not the cluster's.
         case .silence(let silence) where silence.isRefusal: return nil
-        case .silence(let silence): return known.answers ? words(silence.kind).map { "\(name) \($0)" } : nil
+        case .silence(let silence): return known.answers ? phrase(silence.kind).map { "\(name) \($0)" } : nil
         case .change(let change):
             for line in change.lines {
                 guard let earlier = known.view?[line.id] else { continue }
@@ -47,7 +47,7 @@ enum IncidentTrigger {
         }
     }
 
-    private static func words(_ kind: ObservedSilence.Kind) -> String? {
+    private static func phrase(_ kind: ObservedSilence.Kind) -> String? {
         switch kind {
         case .refused: "refuses connections"
         case .timeout: "does not answer"

@@ -104,7 +104,7 @@ struct ObservedModel {
         // Only a master that is down has no worker, and then it does not matter.
         var deployment = ProcessDeployment(
             hosts: names, placement: workers.map { $0.flatMap { numbers[$0] } ?? 0 }, storage: .local)
-        deployment.places = Set(names.compactMap { zones[$0] }).sorted().map { zone in
+        deployment.domains = Set(names.compactMap { zones[$0] }).sorted().map { zone in
             FaultDomain(key: KubernetesNode.zoneKeys[0], name: zone, workers: names.filter { zones[$0] == zone })
         }
         model.deployment = .processes(deployment)

@@ -94,8 +94,8 @@ package struct Lab: Sendable {
     /// Runs a trial on its own cluster, which is removed before this returns or throws.
     private func attemptTrial(_ number: Int, _ writer: TrialWriter) async throws -> TrialLine {
         // Addresses differ each time, so that two labs with the same seed don't collide.
-        var places = RandomStream(key: UInt64(bitPattern: Moment.now.wall) &* 1_000_003 &+ UInt64(number))
-        let cluster = try await LabCluster(binary, model, hosts: options.hosts, storage, rng: &places)
+        var random = RandomStream(key: UInt64(bitPattern: Moment.now.wall) &* 1_000_003 &+ UInt64(number))
+        let cluster = try await LabCluster(binary, model, hosts: options.hosts, storage, rng: &random)
         do {
             let outcome = try await runTrial(number, on: cluster, writer)
             await cluster.close()

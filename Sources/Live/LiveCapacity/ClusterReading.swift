@@ -149,8 +149,8 @@ package struct ClusterReading: Sendable {
             return (contact.members.map(\.address), contact)
         } catch {
             switch error {
-            case .noCluster(let server, let words):
-                problems.append("\(server): CLUSTER NODES: \(words); only this server was queried")
+            case .noCluster(let server, let phrase):
+                problems.append("\(server): CLUSTER NODES: \(phrase); only this server was queried")
                 return ([server], nil)
             case .noAnswer(let reasons): throw Failure.noAnswer(reasons)
             case .stopped: throw error

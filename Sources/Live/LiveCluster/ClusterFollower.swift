@@ -41,7 +41,7 @@ struct ClusterFollower {
     }
 
     let interval: Int64
-    private(set) var places: [AddressID: PolledAddress] = [:]
+    private(set) var addresses: [AddressID: PolledAddress] = [:]
     private(set) var nodes: [NodeName: FollowedNode] = [:]
     private(set) var pods: [PodObservation] = []
     private var formerIDs: Set<NodeName> = []
@@ -59,38 +59,38 @@ struct ClusterFollower {
 
     mutating func begin(seeds: [ServerAddress], formerMembers: [NodeName: ServerAddress] = [:]) -> Output {
         var output = Output()
-        for seed in seeds where !places.values.contains(where: { $0.address == seed }) {
+        for seed in seeds where !addresses.values.contains(where: { $0.address == seed }) {
             start(seed, isSeed: true, &output)
         }
         formerIDs = Set(formerMembers.keys)
         for address in Set(formerMembers.values).subtracting(seeds).sorted(by: { $0.description < $1.description }) {
             start(address, isSeed: false, &output)
-            places[nextAddressID - 1]?.isFormer = true
+            addresses[nextAddressID - 1]?.isFormer = true
         }
         return output
     }
 
     // MARK: Answers
 
-    mutating func answered(_ place: AddressID, _ answer: PollAnswer, sent: Int64, received: Int64) -> Output {
+    mutating func answered(_ addressID: AddressID, _ answer: PollAnswer, sent: Int64, received: Int64) -> Output {
         var output = Output()
-        guard places[place] != nil else { return output }
+        guard addresses[addressID] != nil else { return output }
         switch answer {
         case .identity(let identity):
-            places[place]?.identity = identity
-            describeServer(at: place, received, &output)
+            addresses[addressID]?.identity = identity
+            describeServer(at: addressID, received, &output)
         case .configuration(let settings):
-            places[place]?.configuration = settings
-            describeServer(at: place, received, &output)
+            addresses[addressID]?.configuration = settings
+            describeServer(at: addressID, received, &output)
         case .nodes(let bytes):
-            take(bytes, from: place, ObservedInterval(after: sent, before: received), &output)
+            take(bytes, from: addressID, ObservedInterval(after: sent, before: received), &output)
         case .status(let source, let fields):
-            if let id = places[place]?.id, let interval = nodes[id]?.interval(of: source, sent, received) {
+            if let id = addresses[addressID]?.id, let interval = nodes[id]?.interval(of: source, sent, received) {
                 record(nodes[id]?.changed(fields, from: source, interval, id), &output)
             }
         case .loading(let view):
-            places[place]?.answers = false
-            fallSilent(place, .loading, ObservedInterval(after: sent, before: received), &output)
+            addresses[addressID]?.answers = false
+            fallSilent(addressID, .loading, ObservedInterval(after: sent, before: received), &output)
             if let view { askOthers(in: view, &output) }
         }
         finish(&output)
@@ -98,9 +98,9 @@ struct ClusterFollower {
     }
 
     private mutating func take(
-        _ bytes: [UInt8], from place: AddressID, _ poll: ObservedInterval, _ output: inout Output
+        _ bytes: [UInt8], from addressID: AddressID, _ poll: ObservedInterval, _ output: inout Output
     ) {
-        if let id = places[place]?.id, places[place]?.answers == true, nodes[id]?.place == place,
+        if let id = addresses[addressID]?.id, addresses[addressID]?.answers == true, nodes[id]?.addressID == addressID,
             let known = nodes[id]?.reply, ClusterNodesReply.areSame(known, bytes)
         {
             nodes[id]?.lastPoll = poll
@@ -121,13 +121,13 @@ struct ClusterFollower {
             output.problem = "CLUSTER NODES: no line has the myself flag"
             return
         }
-        if places[place]?.isFormer == true, !formerIDs.contains(id),
+        if addresses[addressID]?.isFormer == true, !formerIDs.contains(id),
             !nodes.values.contains(where: { $0.view?[id] != nil })
         {
             output.problem = "a former member's address now belongs to an unknown node"
             return
         }
-        guard settle(id, at: place, &output) else { return }
+        guard settle(id, at: addressID, &output) else { return }
         var node = nodes[id] ?? FollowedNode()
         if let silence = node.silence {
             let end = ObservedInterval(after: max(node.lastFailure, silence.before), before: poll.before)
@@ -148,24 +148,24 @@ struct ClusterFollower {
         node.lastPoll = poll
         node.silence = nil
         nodes[id] = node
-        describeServer(at: place, poll.before, &output)
+        describeServer(at: addressID, poll.before, &output)
         follow(&output)
     }
 
     /// Records that node `id` responds at `place`. Returns false if it is already polled at another of its addresses.
-    private mutating func settle(_ id: NodeName, at place: AddressID, _ output: inout Output) -> Bool {
-        if let other = nodes[id]?.place, other != place, let there = places[other], there.answers, there.id == id {
-            if there.identity?.runID == places[place]?.identity?.runID {
-                stop(place, &output)
+    private mutating func settle(_ id: NodeName, at addressID: AddressID, _ output: inout Output) -> Bool {
+        if let other = nodes[id]?.addressID, other != addressID, let there = addresses[other], there.answers, there.id == id {
+            if there.identity?.runID == addresses[addressID]?.identity?.runID {
+                stop(addressID, &output)
                 return false
             }
             // A new process with the same id answered before the old one's death was detected.
             stop(other, &output)
         }
-        if let before = places[place]?.id, before != id, nodes[before]?.place == place { nodes[before]?.place = nil }
-        places[place]?.id = id
-        places[place]?.answers = true
-        nodes[id, default: FollowedNode()].place = place
+        if let before = addresses[addressID]?.id, before != id, nodes[before]?.addressID == addressID { nodes[before]?.addressID = nil }
+        addresses[addressID]?.id = id
+        addresses[addressID]?.answers = true
+        nodes[id, default: FollowedNode()].addressID = addressID
         return true
     }
 
@@ -192,14 +192,14 @@ struct ClusterFollower {
     /// - Parameters:
     ///   - asked: when the failed query was sent, or the failed connection was attempted.
     ///   - failed: when the failure was detected.
-    mutating func failed(_ place: AddressID, _ failure: PollFailure, asked: Int64, failed: Int64) -> Output {
+    mutating func failed(_ addressID: AddressID, _ failure: PollFailure, asked: Int64, failed: Int64) -> Output {
         var output = Output()
-        guard let found = places[place] else { return output }
-        places[place]?.answers = false
+        guard let found = addresses[addressID] else { return output }
+        addresses[addressID]?.answers = false
         // The server that comes back may be a different one.
-        places[place]?.identity = nil
-        places[place]?.configuration = nil
-        if let id = found.id, nodes[id]?.place == place {
+        addresses[addressID]?.identity = nil
+        addresses[addressID]?.configuration = nil
+        if let id = found.id, nodes[id]?.addressID == addressID {
             let kind: ObservedSilence.Kind =
                 switch failure {
                 case .refused: .refused
@@ -207,7 +207,7 @@ struct ClusterFollower {
                 case .unreachable: nodes[id]?.silenceKind ?? .timeout
                 }
             let isRefusal = if case .unusable = failure { true } else { false }
-            fallSilent(place, kind, isRefusal: isRefusal, ObservedInterval(after: asked, before: failed), &output)
+            fallSilent(addressID, kind, isRefusal: isRefusal, ObservedInterval(after: asked, before: failed), &output)
         }
         follow(&output)
         finish(&output)
@@ -215,26 +215,26 @@ struct ClusterFollower {
     }
 
     /// Handles a query that was sent at `asked` and is long overdue, but may still be answered.
-    mutating func overdue(_ place: AddressID, asked: Int64, at time: Int64) -> Output {
+    mutating func overdue(_ addressID: AddressID, asked: Int64, at time: Int64) -> Output {
         var output = Output()
-        guard places[place]?.answers == true else {
-            if let id = places[place]?.id, nodes[id]?.place == place { nodes[id]?.lastFailure = time }
+        guard addresses[addressID]?.answers == true else {
+            if let id = addresses[addressID]?.id, nodes[id]?.addressID == addressID { nodes[id]?.lastFailure = time }
             return output
         }
-        places[place]?.answers = false
+        addresses[addressID]?.answers = false
         // The silence had begun by the time that the first unanswered poll should have been answered.
         let lost = min(time, asked + max(interval, ClusterFollower.maxAnswerTime))
-        fallSilent(place, .timeout, ObservedInterval(after: asked, before: lost), &output)
+        fallSilent(addressID, .timeout, ObservedInterval(after: asked, before: lost), &output)
         follow(&output)
         finish(&output)
         return output
     }
 
     private mutating func fallSilent(
-        _ place: AddressID, _ kind: ObservedSilence.Kind, isRefusal: Bool = false, _ attempt: ObservedInterval,
+        _ addressID: AddressID, _ kind: ObservedSilence.Kind, isRefusal: Bool = false, _ attempt: ObservedInterval,
         _ output: inout Output
     ) {
-        guard let id = places[place]?.id, var node = nodes[id], node.place == place else { return }
+        guard let id = addresses[addressID]?.id, var node = nodes[id], node.addressID == addressID else { return }
         if node.silenceKind != kind || isRefusal && node.silence?.isRefusal == false {
             var after = node.silence == nil ? node.lastPoll?.after ?? attempt.after : node.lastFailure
             // A closed connection is detected at once, however long ago the last poll was.
@@ -267,8 +267,8 @@ struct ClusterFollower {
 
     // MARK: Servers
 
-    private mutating func describeServer(at place: AddressID, _ time: Int64, _ output: inout Output) {
-        guard let found = places[place], let id = found.id, found.answers, let identity = found.identity,
+    private mutating func describeServer(at addressID: AddressID, _ time: Int64, _ output: inout Output) {
+        guard let found = addresses[addressID], let id = found.id, found.answers, let identity = found.identity,
             let configuration = found.configuration
         else { return }
         let announced = nodes[id]?.view?[id]?.address
@@ -304,7 +304,7 @@ struct ClusterFollower {
         var wanted: Set<ServerAddress> = []
         var known: Set<NodeName> = []
         for id in nodes.keys.sorted() {
-            guard let node = nodes[id], let place = node.place, places[place]?.answers == true else { continue }
+            guard let node = nodes[id], let addressID = node.addressID, addresses[addressID]?.answers == true else { continue }
             for line in node.view?.nodes ?? [] where !line.flags.has([.handshake, .noAddress]) {
                 known.insert(line.id)
                 guard line.id != id, !isAnswering(line.id), let address = ServerAddress(of: line) else { continue }
@@ -313,19 +313,19 @@ struct ClusterFollower {
         }
         // If no node reports the membership, keep polling all last known addresses.
         guard !known.isEmpty else { return }
-        for place in places.keys.sorted() {
-            guard let found = places[place], !found.answers, !wanted.contains(found.address) else { continue }
-            let isLast = found.id.map { known.contains($0) && nodes[$0]?.place == place } ?? found.isSeed
-            if !isLast { stop(place, &output) }
+        for addressID in addresses.keys.sorted() {
+            guard let found = addresses[addressID], !found.answers, !wanted.contains(found.address) else { continue }
+            let isLast = found.id.map { known.contains($0) && nodes[$0]?.addressID == addressID } ?? found.isSeed
+            if !isLast { stop(addressID, &output) }
         }
-        for id in nodes.keys.sorted() where !known.contains(id) && nodes[id]?.place.flatMap({ places[$0] }) == nil {
+        for id in nodes.keys.sorted() where !known.contains(id) && nodes[id]?.addressID.flatMap({ addresses[$0] }) == nil {
             nodes[id] = nil
         }
     }
 
     /// Whether a place has never answered, although it is a seed or an answering node reports a healthy node there.
-    func isMissing(_ place: AddressID) -> Bool {
-        guard let found = places[place], found.id == nil else { return false }
+    func isMissing(_ addressID: AddressID) -> Bool {
+        guard let found = addresses[addressID], found.id == nil else { return false }
         if found.isSeed { return true }
         return nodes.values.contains { node in
             guard node.silence == nil else { return false }
@@ -336,28 +336,28 @@ struct ClusterFollower {
     }
 
     private func isAnswering(_ id: NodeName) -> Bool {
-        guard let place = nodes[id]?.place, let found = places[place] else { return false }
+        guard let addressID = nodes[id]?.addressID, let found = addresses[addressID] else { return false }
         return found.answers && found.id == id
     }
 
     private mutating func start(_ address: ServerAddress, isSeed: Bool, _ output: inout Output) {
-        if let (place, known) = places.first(where: { $0.value.address == address }) {
+        if let (addressID, known) = addresses.first(where: { $0.value.address == address }) {
             guard let name = address.announcedName, name != known.address.announcedName else { return }
             // A joining node is known before its host name, which may be needed to accept its certificate.
             guard known.id == nil, !known.isSeed else {
-                places[place]?.address.announcedName = name
+                addresses[addressID]?.address.announcedName = name
                 return
             }
-            stop(place, &output)
+            stop(addressID, &output)
         }
-        places[nextAddressID] = PolledAddress(address: address, isSeed: isSeed)
+        addresses[nextAddressID] = PolledAddress(address: address, isSeed: isSeed)
         output.actions.append(.start(nextAddressID, address))
         nextAddressID += 1
     }
 
-    private mutating func stop(_ place: AddressID, _ output: inout Output) {
-        places[place] = nil
-        output.actions.append(.stop(place))
+    private mutating func stop(_ addressID: AddressID, _ output: inout Output) {
+        addresses[addressID] = nil
+        output.actions.append(.stop(addressID))
     }
 
     private mutating func finish(_ output: inout Output) {

@@ -4,7 +4,7 @@ import RedisCluster
 /// The state of one server, from its own replies.
 struct FollowedNode {
     /// The address at which the server responds, or last responded.
-    var place: ClusterFollower.AddressID?
+    var addressID: ClusterFollower.AddressID?
     /// The last recorded view.
     var view: ClusterView?
     /// The last reply, which has newer ping and pong times.

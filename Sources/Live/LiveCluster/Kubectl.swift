@@ -7,11 +7,11 @@ package import Foundation
 /// localhost:8080 (kubernetes/kubernetes#93474).
 package enum Kubectl {
     package struct Failure: Error, CustomStringConvertible {
-        package var words: String
+        package var phrase: String
 
-        package init(words: String) { self.words = words }
+        package init(phrase: String) { self.phrase = phrase }
 
-        package var description: String { "kubectl: \(words)" }
+        package var description: String { "kubectl: \(phrase)" }
     }
 
     /// Returns kubectl's standard output.
@@ -36,16 +36,16 @@ package enum Kubectl {
         } catch let failure as Failure {
             throw failure
         } catch {
-            throw Failure(words: "can't be started: \(error)")
+            throw Failure(phrase: "can't be started: \(error)")
         }
         guard let streams = read([output, errors], until: .now + timeout) else {
             if kubectl.isRunning { kill(kubectl.processIdentifier, SIGKILL) }
-            throw Failure(words: "no answer within \(timeout.components.seconds) s")
+            throw Failure(phrase: "no answer within \(timeout.components.seconds) s")
         }
         kubectl.waitUntilExit()
         guard kubectl.terminationStatus == 0 else {
             let reason = reason(in: String(decoding: streams[1], as: UTF8.self))
-            throw Failure(words: reason ?? "it failed with status \(kubectl.terminationStatus)")
+            throw Failure(phrase: reason ?? "it failed with status \(kubectl.terminationStatus)")
         }
         return streams[0]
     }

@@ -35,7 +35,7 @@ package final class KubernetesPods: Sendable {
                 } catch {
                     // A kubectl that we stopped fails as expected.
                     guard !isStopped else { return }
-                    problem("kubectl: \((error as? Kubectl.Failure)?.words ?? "its output is not a list of pods")")
+                    problem("kubectl: \((error as? Kubectl.Failure)?.phrase ?? "its output is not a list of pods")")
                 }
             }
         }
@@ -48,7 +48,7 @@ package final class KubernetesPods: Sendable {
         return try PodList.observations(
             Kubectl.answer(arguments, timeout: KubernetesPods.timeout) { kubectl in
                 try state.withLock { state in
-                    guard !state.isStopped else { throw Kubectl.Failure(words: "stopped") }
+                    guard !state.isStopped else { throw Kubectl.Failure(phrase: "stopped") }
                     try kubectl.run()
                     state.kubectl = kubectl
                 }

@@ -13,7 +13,7 @@ package enum LiveClusterError: Error, Equatable, CustomStringConvertible {
 
     package var description: String {
         switch self {
-        case .noCluster(let server, let words): "\(server): \(words)"
+        case .noCluster(let server, let phrase): "\(server): \(phrase)"
         case .noAnswer(let reasons): reasons.joined(separator: "; ") + LiveClusterError.advice(on: reasons)
         case .stopped: "stopped before any server had answered"
         }

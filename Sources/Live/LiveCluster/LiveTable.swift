@@ -39,7 +39,7 @@ package struct LiveTable {
             }
         case .silence(let silence):
             silences[silence.observer] = silence.kind == .answers ? nil : silence.kind
-            addEvent(silence.interval.before, "\(name(silence.observer)) \(LiveTable.words(silence.kind))")
+            addEvent(silence.interval.before, "\(name(silence.observer)) \(LiveTable.phrase(silence.kind))")
         case .note(let note):
             addEvent(note.at, "note: \(note.text)")
         }
@@ -53,7 +53,7 @@ package struct LiveTable {
         }
         guard let earlier else { return }
         for transition in view.transitions(since: earlier) {
-            addEvent(time, "\(name(observer)) sees \(name(transition.subject)): \(LiveTable.words(transition.change))")
+            addEvent(time, "\(name(observer)) sees \(name(transition.subject)): \(LiveTable.phrase(transition.change))")
         }
         order.removeAll { id in servers[id] == nil && !views.values.contains { $0[id] != nil } }
     }
@@ -76,7 +76,7 @@ package struct LiveTable {
         return String(id.text.prefix(8))
     }
 
-    private static func words(_ kind: ObservedSilence.Kind) -> String {
+    private static func phrase(_ kind: ObservedSilence.Kind) -> String {
         switch kind {
         case .refused: "refuses"
         case .timeout: "is silent"
@@ -85,7 +85,7 @@ package struct LiveTable {
         }
     }
 
-    private static func words(_ change: Transition.Change) -> String {
+    private static func phrase(_ change: Transition.Change) -> String {
         switch change {
         case .appeared: "appeared"
         case .vanished: "vanished"
@@ -136,10 +136,10 @@ package struct LiveTable {
             seen.map { line in
                 line.flags.has(.replica) ? "replica of \(line.master.map(name) ?? "-")" : "master"
             } ?? "?"
-        let answers = silences[id].map(LiveTable.words) ?? (views[id] == nil ? "not yet" : "yes")
+        let answers = silences[id].map(LiveTable.phrase) ?? (views[id] == nil ? "not yet" : "yes")
         return [
             name(id), String(id.text.prefix(8)), role, "\(LiveTable.count(seen?.slots ?? []))",
-            "\(seen?.configEpoch ?? 0)", answers, states[id] ?? "?", opinion(of: id), place(of: id),
+            "\(seen?.configEpoch ?? 0)", answers, states[id] ?? "?", opinion(of: id), location(of: id),
         ]
     }
 
@@ -156,7 +156,7 @@ package struct LiveTable {
         return words.isEmpty ? "ok" : words.joined(separator: ", ")
     }
 
-    private func place(of id: NodeName) -> String {
+    private func location(of id: NodeName) -> String {
         guard let server = servers[id] else { return "" }
         let phase = server.podPhase.flatMap { $0 == "Running" ? nil : " (\($0))" } ?? ""
         return (server.worker ?? "") + phase

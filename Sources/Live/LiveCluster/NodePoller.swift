@@ -6,7 +6,7 @@ import RedisClient
 /// Polls one address on its own connection, at fixed instants that do not drift, independently of other pollers. Use
 /// only on its queue.
 final class NodePoller {
-    private let place: ClusterFollower.AddressID
+    private let addressID: ClusterFollower.AddressID
     private unowned let core: RecorderCore
     private let queue: EventQueue
     private var connection: RedisConnection?
@@ -33,12 +33,12 @@ final class NodePoller {
     /// Before Redis 7.0, CONFIG GET takes only one directive.
     private var asksDirectivesSingly = false
 
-    init(place: ClusterFollower.AddressID, core: RecorderCore) {
-        self.place = place
+    init(addressID: ClusterFollower.AddressID, core: RecorderCore) {
+        self.addressID = addressID
         self.core = core
         queue = core.queue
         // The golden ratio spreads any number of nodes evenly over the interval.
-        phase = (Double(place) * 0.618_033_988_75).truncatingRemainder(dividingBy: 1)
+        phase = (Double(addressID) * 0.618_033_988_75).truncatingRemainder(dividingBy: 1)
         reconnectDelay = .zero
     }
 
@@ -73,7 +73,7 @@ final class NodePoller {
     // MARK: The connection
 
     private func connect() {
-        guard !isStopped, let address = core.address(of: place) else { return }
+        guard !isStopped, let address = core.address(of: addressID) else { return }
         let start = Instant.now
         connecting = start
         beginWaiting()
@@ -121,7 +121,7 @@ final class NodePoller {
         if case .timeout(_, let limit) = error, waited < min(limit, core.silenceAfter) / 2 { return connect() }
         awaitedSince = nil
         let failure = PollFailure(error)
-        core.failed(place, failure, error, asked: asked)
+        core.failed(addressID, failure, error, asked: asked)
         guard !isStopped else { return }
         let bound = Bound(self, to: queue)
         // A server logs every rejected attempt, so retry slowly.
@@ -141,7 +141,7 @@ final class NodePoller {
         guard !isStopped else { return }
         let now = Instant.now
         if let waiting = asked ?? connecting {
-            if waited > core.silenceAfter { core.overdue(place, asked: waiting) }
+            if waited > core.silenceAfter { core.overdue(addressID, asked: waiting) }
         } else if connection != nil {
             poll(now)
             if now >= configurationDue { askConfiguration() }
@@ -215,7 +215,7 @@ final class NodePoller {
             return askConfiguration()
         }
         (writeCheck.settings, hasSettings) = (settings, true)
-        core.answered(place, .configuration(settings), reply)
+        core.answered(addressID, .configuration(settings), reply)
     }
 
     private func take(_ result: Result<TimedReply, RedisError>, to query: PollQuery) {
@@ -236,37 +236,37 @@ final class NodePoller {
             return
         }
         switch query {
-        case .nodes where isLoading: core.answered(place, .loading(reply.value.bytes), reply)
+        case .nodes where isLoading: core.answered(addressID, .loading(reply.value.bytes), reply)
         case .clusterInfo where isLoading, .role where isLoading: break
         case .nodes:
             guard let bytes = reply.value.bytes else { return }
-            let isNews = core.answered(place, .nodes(bytes), reply)
+            let isNews = core.answered(addressID, .nodes(bytes), reply)
             if isNews { ask([.clusterInfo, .role, .info]) }
         case .clusterInfo:
             let info = InfoReply(bytes: reply.value.bytes ?? [])
-            core.answered(place, .status(.clusterInfo, info.fields(StatusFields.clusterInfo)), reply)
+            core.answered(addressID, .status(.clusterInfo, info.fields(StatusFields.clusterInfo)), reply)
         case .info:
             let info = InfoReply(bytes: reply.value.bytes ?? [], keeping: StatusFields.usedInfoFields)
             isLoading = info.isStarting
-            core.answered(place, .identity(ServerIdentity(info)), reply)
+            core.answered(addressID, .identity(ServerIdentity(info)), reply)
             var fields = info.fields(StatusFields.info)
             if hasSettings, let error = writeCheck.field(info, at: reply.receivedAt) { fields.append(error) }
-            core.answered(place, .status(.info, fields), reply)
+            core.answered(addressID, .status(.info, fields), reply)
         case .role:
-            core.answered(place, .status(.role, RoleReply.fields(reply.value)), reply)
+            core.answered(addressID, .status(.role, RoleReply.fields(reply.value)), reply)
         }
     }
 
     /// Only CLUSTER NODES is required; other queries may be refused.
     private func refused(_ query: PollQuery, _ code: String, _ message: String, _ reply: TimedReply) {
         switch query {
-        case .nodes where code == "LOADING": core.answered(place, .loading(nil), reply)
+        case .nodes where code == "LOADING": core.answered(addressID, .loading(nil), reply)
         case .nodes:
             failed(.server(code: code, message: message), asked: reply.sentAt)
         case .info:
-            core.answered(place, .identity(ServerIdentity(InfoReply(""))), reply)
+            core.answered(addressID, .identity(ServerIdentity(InfoReply(""))), reply)
             // The result of an earlier INFO is no longer valid.
-            if writeCheck.hasChecked { core.answered(place, .status(.info, [WriteCheck.unknown]), reply) }
+            if writeCheck.hasChecked { core.answered(addressID, .status(.info, [WriteCheck.unknown]), reply) }
         case .clusterInfo, .role: break
         }
     }

@@ -74,7 +74,7 @@ final class RecorderCore {
     /// The time for which the recorder has actually been running.
     var runningTime: Duration { clock.read(at: .now) }
 
-    private func applyInterval() { for place in pollers.keys.sorted() { pollers[place]?.applyInterval() } }
+    private func applyInterval() { for addressID in pollers.keys.sorted() { pollers[addressID]?.applyInterval() } }
 
     /// Sets the options for new connections.
     func connect(with options: ConnectionOptions) {
@@ -113,7 +113,7 @@ final class RecorderCore {
         }
         isClosed = true
         beat?.cancel()
-        for place in pollers.keys.sorted() { pollers[place]?.stop() }
+        for addressID in pollers.keys.sorted() { pollers[addressID]?.stop() }
         pollers.removeAll()
         writer = nil
         contact?.settle(.failure(LiveClusterError.stopped))
@@ -126,47 +126,47 @@ final class RecorderCore {
 
     /// Returns whether there was anything new.
     @discardableResult
-    func answered(_ place: ClusterFollower.AddressID, _ answer: PollAnswer, _ reply: TimedReply) -> Bool {
+    func answered(_ addressID: ClusterFollower.AddressID, _ answer: PollAnswer, _ reply: TimedReply) -> Bool {
         let output = follower.answered(
-            place, answer, sent: time(reply.sentAt), received: time(reply.receivedAt))
+            addressID, answer, sent: time(reply.sentAt), received: time(reply.receivedAt))
         if case .nodes = answer {
             summary.polls += 1
             if output.problem == nil {
                 contact?.settle()
                 contact = nil
-            } else if follower.places[place]?.isFormer == true {
-                noteFailureOfSeed(place, output.problem ?? "")
+            } else if follower.addresses[addressID]?.isFormer == true {
+                noteFailureOfSeed(addressID, output.problem ?? "")
             }
         }
         // Wait a second before reporting: other nodes may answer right away.
-        if case .loading = answer, contact != nil, .now - origin > .seconds(1), let address = address(of: place) {
+        if case .loading = answer, contact != nil, .now - origin > .seconds(1), let address = address(of: addressID) {
             report("\(address) is loading its data; recording starts once a server that is not loading answers")
         }
-        handle(output, from: place)
+        handle(output, from: addressID)
         return output.isNews
     }
 
-    func failed(_ place: ClusterFollower.AddressID, _ failure: PollFailure, _ error: RedisError, asked: Instant) {
-        let address = address(of: place)
+    func failed(_ addressID: ClusterFollower.AddressID, _ failure: PollFailure, _ error: RedisError, asked: Instant) {
+        let address = address(of: addressID)
         // Before the first contact, the failure is reported as a reason for the missing contact. A TLS failure may be
         // temporary: a joining node's name may still arrive and make its certificate acceptable.
-        let mayPass = if case .tls = error { distrusted.insert(place).inserted } else { false }
-        if contact == nil, !mayPass, case .unusable(let words) = failure, let address {
-            report("\(address): \(words)")
+        let mayPass = if case .tls = error { distrusted.insert(addressID).inserted } else { false }
+        if contact == nil, !mayPass, case .unusable(let phrase) = failure, let address {
+            report("\(address): \(phrase)")
         }
-        noteFailureOfSeed(place, error.description)
-        handle(follower.failed(place, failure, asked: time(asked), failed: time(.now)), from: place)
-        let since = missing[place]?.since ?? asked
-        missing[place] = (since, error)
-        if !summary.nodes.isEmpty, .now - since >= RecorderCore.missingAfter { reportMissing(place) }
+        noteFailureOfSeed(addressID, error.description)
+        handle(follower.failed(addressID, failure, asked: time(asked), failed: time(.now)), from: addressID)
+        let since = missing[addressID]?.since ?? asked
+        missing[addressID] = (since, error)
+        if !summary.nodes.isEmpty, .now - since >= RecorderCore.missingAfter { reportMissing(addressID) }
     }
 
     /// There is no contact once every seed has failed.
-    private func noteFailureOfSeed(_ place: ClusterFollower.AddressID, _ reason: String) {
-        guard contact != nil, place < seeds, let address = address(of: place) else { return }
-        seedFailures[place] = "\(address): \(reason)"
+    private func noteFailureOfSeed(_ addressID: ClusterFollower.AddressID, _ reason: String) {
+        guard contact != nil, addressID < seeds, let address = address(of: addressID) else { return }
+        seedFailures[addressID] = "\(address): \(reason)"
         guard seedFailures.count == seeds else { return }
-        let given = seedFailures.keys.sorted().filter { follower.places[$0]?.isSeed == true }
+        let given = seedFailures.keys.sorted().filter { follower.addresses[$0]?.isSeed == true }
         let others = seeds > given.count ? ["none of \(seeds - given.count) former members answers"] : []
         contact?.settle(.failure(LiveClusterError.noAnswer(given.compactMap { seedFailures[$0] } + others)))
         contact = nil
@@ -176,23 +176,23 @@ final class RecorderCore {
     private static let missingAfter = Duration.seconds(2)
 
     /// Reports that a node's view is not recorded because it never answered.
-    private func reportMissing(_ place: ClusterFollower.AddressID) {
-        guard reportedMissing.insert(place).inserted else { return }
-        guard follower.isMissing(place), let error = missing[place]?.error, let address = address(of: place) else {
-            reportedMissing.remove(place)
-            missing[place] = nil
+    private func reportMissing(_ addressID: ClusterFollower.AddressID) {
+        guard reportedMissing.insert(addressID).inserted else { return }
+        guard follower.isMissing(addressID), let error = missing[addressID]?.error, let address = address(of: addressID) else {
+            reportedMissing.remove(addressID)
+            missing[addressID] = nil
             return
         }
-        if case .unusable(let words) = PollFailure(error) { return report("\(address): \(words)") }
+        if case .unusable(let phrase) = PollFailure(error) { return report("\(address): \(phrase)") }
         report("\(address): \(error); this server's view is not recorded")
     }
 
-    func overdue(_ place: ClusterFollower.AddressID, asked: Instant) {
-        handle(follower.overdue(place, asked: time(asked), at: time(.now)), from: place)
+    func overdue(_ addressID: ClusterFollower.AddressID, asked: Instant) {
+        handle(follower.overdue(addressID, asked: time(asked), at: time(.now)), from: addressID)
     }
 
     /// The address, with the name that its server currently announces.
-    func address(of place: ClusterFollower.AddressID) -> ServerAddress? { follower.places[place]?.address }
+    func address(of addressID: ClusterFollower.AddressID) -> ServerAddress? { follower.addresses[addressID]?.address }
 
     func show(_ pods: [PodObservation]) { handle(follower.show(pods, at: time(.now)), from: nil) }
 
@@ -216,20 +216,20 @@ final class RecorderCore {
 
     // MARK: Requests from the follower
 
-    private func handle(_ output: ClusterFollower.Output, from place: ClusterFollower.AddressID?) {
+    private func handle(_ output: ClusterFollower.Output, from addressID: ClusterFollower.AddressID?) {
         record(output.entries)
-        if !output.actions.isEmpty, pace.resize(servers: follower.places.count) { applyInterval() }
+        if !output.actions.isEmpty, pace.resize(servers: follower.addresses.count) { applyInterval() }
         if output.isUnusualActivity { noteActivity() } else if pace.observe(at: .now) { applyInterval() }
-        if let problem = output.problem, let place, let address = address(of: place) {
+        if let problem = output.problem, let addressID, let address = address(of: addressID) {
             report("\(address): \(problem)")
         }
         for action in output.actions {
             switch action {
-            case .start(let place, _):
-                let poller = NodePoller(place: place, core: self)
-                pollers[place] = poller
+            case .start(let addressID, _):
+                let poller = NodePoller(addressID: addressID, core: self)
+                pollers[addressID] = poller
                 poller.start()
-            case .stop(let place): pollers.removeValue(forKey: place)?.stop()
+            case .stop(let addressID): pollers.removeValue(forKey: addressID)?.stop()
             }
         }
     }

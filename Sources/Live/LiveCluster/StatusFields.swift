@@ -25,7 +25,7 @@ enum StatusFields {
     static let volatileInterval: Int64 = 10_000_000
 
     /// The directives that the simulation needs. Those that a server does not know or refuses to report are omitted.
-    static let directives = RedisConf.directives.filter { !$0.isOfPlace }.map(\.name)
+    static let directives = RedisConf.directives.filter { !$0.isHostSpecific }.map(\.name)
 }
 
 extension InfoReply {

@@ -34,18 +34,18 @@ package struct KubernetesObjects: @unchecked Sendable {
     package static func read(
         selector: String, namespace: String?, kubectl: String = "kubectl"
     ) throws(LiveClusterError) -> KubernetesObjects {
-        let place = namespace.map { ["--namespace", $0] } ?? []
+        let namespaceOption = namespace.map { ["--namespace", $0] } ?? []
         func list(_ kinds: [String], _ options: [String]) throws(Kubectl.Failure) -> [JSONObject] {
             let command = [kubectl, "get", kinds.joined(separator: ","), "--output", "json"] + options
             let answer = try Kubectl.answer(command, timeout: timeout)
             let object = try? JSONSerialization.jsonObject(with: answer) as? JSONObject
             guard let items = object?["items"] as? [JSONObject] else {
-                throw Kubectl.Failure(words: "its output is not a list of objects")
+                throw Kubectl.Failure(phrase: "its output is not a list of objects")
             }
             return items
         }
         let servers: [JSONObject]
-        do { servers = try list(["pods"], place + ["--selector", selector]) } catch { throw .noAnswer(["\(error)"]) }
+        do { servers = try list(["pods"], namespaceOption + ["--selector", selector]) } catch { throw .noAnswer(["\(error)"]) }
         guard !servers.isEmpty else { throw .noAnswer(["kubectl lists no pods for the selector \(selector)"]) }
         var items: [JSONObject] = []
         var problems: [String] = []
@@ -56,15 +56,15 @@ package struct KubernetesObjects: @unchecked Sendable {
                 problems.append("\(error); the model will not include \(kinds[0].prefix { $0 != "." })")
             }
         }
-        add(namespacedKinds, place)
+        add(namespacedKinds, namespaceOption)
         // ConfigMaps are often forbidden, because they may hold passwords. CONFIG GET also gives the configuration.
-        add(["configmaps"], place)
+        add(["configmaps"], namespaceOption)
         // Only the failback job is listed, because other CronJobs may hold secrets. Without permission to list it, the
         // forecast is merely more cautious.
         let component = "app.kubernetes.io/component=\(FailbackJob.component)"
-        items += (try? list(["cronjobs.batch"], place + ["--selector", component])) ?? []
+        items += (try? list(["cronjobs.batch"], namespaceOption + ["--selector", component])) ?? []
         // Older installations may not list these. The running servers show that no policy separates them.
-        items += (try? list(["networkpolicies.networking.k8s.io"], place)) ?? []
+        items += (try? list(["networkpolicies.networking.k8s.io"], namespaceOption)) ?? []
         add(clusterKinds, [])
         return KubernetesObjects(items, selected: Set(servers.map(\.name)), problems: problems)
     }

@@ -159,25 +159,25 @@ package struct LiveModel: Sendable {
         let told = asked.servers.map { ServerIdentity($0.after) }.map { "\($0.product) \($0.version)" }
         let greeting = asked.contact.greeting
         let greeted = [greeting.server, greeting.version].compactMap { $0 }.joined(separator: " ")
-        guard let words = told.first ?? (greeted.isEmpty ? nil : greeted),
-            let version = Self.version(words)
+        guard let phrase = told.first ?? (greeted.isEmpty ? nil : greeted),
+            let version = Self.version(phrase)
         else {
             remarks.append("no server reports its version: the rules of \(Engine.redis70.rawValue) apply")
             return (.redis70, "Its servers did not report their version.")
         }
         let engine = Engine.nearest(to: version)
         if Engine(version) == nil {
-            remarks.append("\(words) is not modelled separately; the rules of \(engine.rawValue) apply")
+            remarks.append("\(phrase) is not modelled separately; the rules of \(engine.rawValue) apply")
         }
-        if let other = told.first(where: { $0 != words }) {
+        if let other = told.first(where: { $0 != phrase }) {
             remarks.append(
-                "the servers run different versions: \(words), \(other); using \(engine.rawValue) for all")
+                "the servers run different versions: \(phrase), \(other); using \(engine.rawValue) for all")
         }
-        return (engine, "Its servers are \(words) (\(told.isEmpty ? "HELLO" : "INFO server")).")
+        return (engine, "Its servers are \(phrase) (\(told.isEmpty ? "HELLO" : "INFO server")).")
     }
 
-    private static func version(_ words: String) -> ServerVersion? {
-        let parts = words.split(separator: " ").map(String.init)
+    private static func version(_ phrase: String) -> ServerVersion? {
+        let parts = phrase.split(separator: " ").map(String.init)
         return parts.count == 2 ? ServerVersion(product: parts[0], version: parts[1]) : nil
     }
 

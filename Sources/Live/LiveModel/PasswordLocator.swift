@@ -19,16 +19,16 @@ struct PasswordLocator {
 
     /// The ranges, sorted by their start. They may overlap.
     var all: [Range<Int>] {
-        var places = aclPasswords + urlPasswords
+        var ranges = aclPasswords + urlPasswords
         var position = 0
         while position < line.count {
             var end = position
             while ShellNames.isOfName(line[end]) || line[end] == "-" || line[end] == "." { end += 1 }
-            if end > position { places += values(after: position..<end) }
+            if end > position { ranges += values(after: position..<end) }
             // The `n` of `\n` does not begin the next word.
             position = end + (line[end] == "\\" && "nrt".unicodeScalars.contains(line[end + 1]) ? 2 : 1)
         }
-        return places.filter { !$0.isEmpty }.sorted { $0.lowerBound < $1.lowerBound }
+        return ranges.filter { !$0.isEmpty }.sorted { $0.lowerBound < $1.lowerBound }
     }
 
     private var callsClient: Bool { ["cli", "-benchmark"].contains(where: lowercased.contains) }

@@ -151,8 +151,8 @@ struct ServerTexts {
     /// A redis.conf or an ACL file: at least half of its lines begin with a directive.
     private static func isConfiguration(_ name: String, _ text: String) -> Bool {
         let lines = text.split(whereSeparator: \.isNewline).compactMap { line -> [Substring]? in
-            let words = line.drop(while: \.isWhitespace)
-            return words.isEmpty || words.first == "#" ? nil : words.split(maxSplits: 1, whereSeparator: \.isWhitespace)
+            let phrase = line.drop(while: \.isWhitespace)
+            return phrase.isEmpty || phrase.first == "#" ? nil : phrase.split(maxSplits: 1, whereSeparator: \.isWhitespace)
         }
         guard !lines.isEmpty else { return name.hasSuffix(".conf") }
         let directives = lines.count { $0.count > 1 && RedisDirective.named($0[0].lowercased()) != nil }

@@ -4,14 +4,14 @@ package struct RESPCommand: Sendable, CustomStringConvertible, CustomReflectable
     package let name: String
     package let bytes: [UInt8]
 
-    package init(_ words: [String]) {
-        name = words.first ?? ""
+    package init(_ arguments: [String]) {
+        name = arguments.first ?? ""
         var bytes: [UInt8] = []
-        RESPEncoder.append(words, to: &bytes)
+        RESPEncoder.append(arguments, to: &bytes)
         self.bytes = bytes
     }
 
-    package init(_ words: String...) { self.init(words) }
+    package init(_ arguments: String...) { self.init(arguments) }
 
     package var description: String { name }
     package var customMirror: Mirror { Mirror(self, children: ["name": name]) }

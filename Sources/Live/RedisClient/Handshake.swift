@@ -59,8 +59,8 @@ struct Handshake {
 
     private func authenticate() async throws(RedisError) {
         guard let credentials else { return }
-        let words = ["AUTH"] + (credentials.user.map { [$0] } ?? []) + [credentials.password.secret]
-        let reply = try await send(RESPCommand(words)).get().value
+        let arguments = ["AUTH"] + (credentials.user.map { [$0] } ?? []) + [credentials.password.secret]
+        let reply = try await send(RESPCommand(arguments)).get().value
         if let (_, message) = reply.failure { throw .auth(withoutPassword(message)) }
     }
 

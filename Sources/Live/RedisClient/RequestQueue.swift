@@ -116,7 +116,7 @@ final class RequestQueue {
                 take(value, received: received, offset: start)
             }
         } catch {
-            let what = error.offset == 0 ? UnexpectedPeer.words(for: bytes) : nil
+            let what = error.offset == 0 ? UnexpectedPeer.phrase(for: bytes) : nil
             close(what.map { .unexpectedPeer($0) } ?? .protocol(what: error.what, offset: error.offset))
         }
     }

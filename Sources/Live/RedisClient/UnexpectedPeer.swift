@@ -6,7 +6,7 @@ enum UnexpectedPeer {
     static let withoutTLS = "the server does not use TLS: remove --tls, or specify its TLS port"
 
     /// Identifies the peer from the first bytes of a non-Redis reply; nil if they are not recognised.
-    static func words(for bytes: UnsafeRawBufferPointer) -> String? {
+    static func phrase(for bytes: UnsafeRawBufferPointer) -> String? {
         // A fatal alert of TLS (RFC 8446, 5.1).
         if bytes.starts(with: [21, 3]) { return "the server uses TLS: add --tls" }
         guard bytes.starts(with: "HTTP/".utf8) || bytes.first == UInt8(ascii: "<") else { return nil }

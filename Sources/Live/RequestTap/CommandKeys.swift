@@ -10,7 +10,7 @@ package struct CommandKeys: Sendable {
         case afterStreams
     }
 
-    private var places: [String: KeyPosition] = [:]
+    private var keyPositions: [String: KeyPosition] = [:]
 
     /// Commands for which COMMAND does not give the key position.
     private static let others: [(names: String, place: KeyPosition)] = [
@@ -25,13 +25,13 @@ package struct CommandKeys: Sendable {
             guard let fields = command.elements, fields.count > 3, let name = fields[0].text,
                 let first = fields[3].integer, first > 0
             else { continue }
-            places[name.lowercased()] = .at(Int(first))
+            keyPositions[name.lowercased()] = .at(Int(first))
         }
-        for (names, place) in CommandKeys.others {
-            for name in names.split(separator: " ") { places[String(name)] = place }
+        for (names, keyPosition) in CommandKeys.others {
+            for name in names.split(separator: " ") { keyPositions[String(name)] = keyPosition }
         }
     }
 
     /// Nil for commands without keys.
-    func place(of name: String) -> KeyPosition? { places[name] }
+    func keyPosition(of name: String) -> KeyPosition? { keyPositions[name] }
 }

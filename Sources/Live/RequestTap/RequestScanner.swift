@@ -26,7 +26,7 @@ struct RequestScanner {
     private var isKept = false
     private var argument: [UInt8] = []
     private var name = ""
-    private var place: CommandKeys.KeyPosition?
+    private var keyPosition: CommandKeys.KeyPosition?
     /// The next word is the key.
     private var isAfterStreams = false
     private var request = Request()
@@ -73,17 +73,17 @@ struct RequestScanner {
             request = Request()
         } else if !text.isEmpty {
             request = Request()
-            let words = text.split(whereSeparator: { $0 == UInt8(ascii: " ") || $0 == UInt8(ascii: "\t") })
-            for (position, word) in words.enumerated() where position == 0 || concerns(position) {
+            let arguments = text.split(whereSeparator: { $0 == UInt8(ascii: " ") || $0 == UInt8(ascii: "\t") })
+            for (position, word) in arguments.enumerated() where position == 0 || concerns(position) {
                 take(word, position)
             }
-            if !words.isEmpty { found(request) }
+            if !arguments.isEmpty { found(request) }
         }
     }
 
     private func concerns(_ position: Int) -> Bool {
         if position == 0 || position == 1 && name == "client" { return true }
-        return switch place {
+        return switch keyPosition {
         case .at(let key): position == key
         case .counted(let key): position == key || position == key - 1
         case .afterStreams: request.slot == nil
@@ -103,7 +103,7 @@ struct RequestScanner {
     private mutating func take(_ word: ArraySlice<UInt8>, _ position: Int) {
         guard position == 0 else { return takeArgument(word, position) }
         name = lowercase(word)
-        place = keys.place(of: name)
+        keyPosition = keys.keyPosition(of: name)
         isAfterStreams = false
         switch name {
         case "cluster", "info", "role": request.kind = .aboutServers
@@ -113,11 +113,11 @@ struct RequestScanner {
     }
 
     private mutating func takeArgument(_ word: ArraySlice<UInt8>, _ position: Int) {
-        switch place {
+        switch keyPosition {
         case .at: request.slot = KeySlot.slot(of: word)
         case .counted(let key) where position == key - 1:
             // A script without keys: the remaining words are arguments.
-            if word.elementsEqual([UInt8(ascii: "0")]) { place = nil }
+            if word.elementsEqual([UInt8(ascii: "0")]) { keyPosition = nil }
         case .counted: request.slot = KeySlot.slot(of: word)
         case .afterStreams where isAfterStreams: request.slot = KeySlot.slot(of: word)
         case .afterStreams: isAfterStreams = lowercase(word) == "streams"

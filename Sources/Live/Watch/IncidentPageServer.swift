@@ -34,7 +34,7 @@ final class IncidentPageServer: Sendable {
         queue.async { [self] in
             let answer = read(name)
             pages.withLock { pages in
-                if let place = pages.firstIndex(where: { $0.name == name }) { pages[place].answer = answer }
+                if let index = pages.firstIndex(where: { $0.name == name }) { pages[index].answer = answer }
             }
         }
         return IncidentPageServer.wait

@@ -140,16 +140,16 @@ final class SimulationRunner: Sendable {
     private var model: String { folder + "/model" }
 
     private func forecast(of cluster: String, _ addresses: [String], _ spent: inout CPUUsage) throws {
-        let words = answers.folder + "/import.txt"
+        let phrase = answers.folder + "/import.txt"
         do {
             try run(
-                ["import"] + addresses + ["-o", model, "--force"] + access, to: words, &spent, limits: .short,
+                ["import"] + addresses + ["-o", model, "--force"] + access, to: phrase, &spent, limits: .short,
                 mayKnowSecrets: true)
         } catch  where !(error is CancellationError) {
             listener.imported(.failure(error as? Refusal ?? Refusal(description: "\(error)")))
             throw error
         }
-        unlink(words)
+        unlink(phrase)
         listener.imported(.success(WorkerZones.read(model: model)))
         updateKeyGrowth()
         try run(["overview", model] + Self.asked, to: answers.overview, &spent)
@@ -224,12 +224,12 @@ final class SimulationRunner: Sendable {
     /// Without gnuplot the page has no charts, but still has its story.
     private func page(of stem: String, _ spent: inout CPUUsage) throws {
         let page = ["report", stem + ".json", "-o", stem + ".html"]
-        let words = answers.folder + "/report.txt"
-        defer { unlink(words) }
+        let phrase = answers.folder + "/report.txt"
+        defer { unlink(phrase) }
         do {
-            try run(page, to: words, &spent, limits: .short)
+            try run(page, to: phrase, &spent, limits: .short)
         } catch is Refusal {
-            try run(page + ["--no-figures"], to: words, &spent, limits: .short)
+            try run(page + ["--no-figures"], to: phrase, &spent, limits: .short)
         }
     }
 }

@@ -9,7 +9,7 @@ struct StatusPage {
     let history: ClusterHistory
     /// µs on the recorder's clock.
     let now: Int64
-    let facts: RecorderStatus
+    let status: RecorderStatus
     /// The newest first.
     let incidents: [SimulationRunner.Verdict]
     let growing: String?
@@ -38,7 +38,7 @@ struct StatusPage {
         let liveState = history.liveState
         if liveState.shards.isEmpty { return "No server has answered yet" }
         if liveState.isBlind { return "No server answers: is the recorder cut off?" }
-        let shards = facts.shownShards(of: liveState)
+        let shards = status.shownShards(of: liveState)
         let down = shards.filter(\.isDown).map { "\($0.number)" }
         let unknown = shards.count { $0.writes == .unknown }
         if down.isEmpty, unknown > 0 { return "The state of \(unknown) of \(shards.count) shards is unknown" }
@@ -68,13 +68,13 @@ struct StatusPage {
     }
 
     private var readiness: String {
-        facts.reasonNotReady(history.liveState).map { "<p>\(bad("The recorder is not ready: \($0)."))</p>\n" } ?? ""
+        status.reasonNotReady(history.liveState).map { "<p>\(bad("The recorder is not ready: \($0)."))</p>\n" } ?? ""
     }
 
     private var fatal: String {
-        guard let latest = facts.forecast else { return "<p>There is no forecast yet.</p>\n" }
+        guard let latest = status.forecast else { return "<p>There is no forecast yet.</p>\n" }
         let made = WatchLog.time(Date(timeIntervalSince1970: latest.madeAt))
-        guard let forecast = facts.currentForecast else {
+        guard let forecast = status.currentForecast else {
             return "<p>\(bad("The forecast of \(made) is out of date: the cluster has changed since."))</p>\n"
         }
         let fixes = forecast.fixes.map { "<li>\(escaped($0))</li>" }.joined()
@@ -89,7 +89,7 @@ struct StatusPage {
         }
         return table(
             "Shards", ["", "master", "accepts writes", "replicas in sync", "write downtime so far"],
-            facts.shownShards(of: history.liveState).map { shard in
+            status.shownShards(of: history.liveState).map { shard in
                 [
                     "\(shard.number)", escaped(history.liveState.name(of: shard.master)),
                     cell(shard.writes), "\(shard.replicasInSync)",
@@ -99,7 +99,7 @@ struct StatusPage {
     }
 
     private var losses: String {
-        let survival = facts.shownSurvival
+        let survival = status.shownSurvival
         let unknownReason = survival.unknownReason.map {
             "<p>\(bad("The outcome of some losses is unknown: \($0)."))</p>\n"
         }

@@ -60,7 +60,7 @@ package struct WatchSession: Sendable {
         facts.namespace = settings.namespace
         facts.startSeconds = Date().timeIntervalSince1970
         if pods != nil { facts.podProblem = "kubectl has not answered yet" }
-        let watchState = WatchState(store: store, facts: facts, options: options, hasPods: pods != nil, origin: origin)
+        let watchState = WatchState(store: store, status: facts, options: options, hasPods: pods != nil, origin: origin)
         self.watchState = watchState
         runner = SimulationRunner(
             folder: settings.folder, access: settings.importArguments, niceness: settings.nice, log: log,
@@ -71,7 +71,7 @@ package struct WatchSession: Sendable {
                 imported: { watchState.noteImport($0) }))
         relay.runner = runner
         let observer = LiveObserver(
-            entries: { watchState.take($0) }, problem: { log.say(.warn, $0) }, whole: { watchState.takeSnapshot($0) })
+            entries: { watchState.record($0) }, problem: { log.say(.warn, $0) }, whole: { watchState.takeSnapshot($0) })
         members = MembersFile(folder: settings.folder, seeds: seeds, log: log)
         supervisor = RecorderSupervisor(
             seeds: seeds, options: options, observer: observer, members: members, origin: origin, log: log,

@@ -12,7 +12,7 @@ final class WatchState: Sendable {
     private struct State {
         var flight: FlightRecorder
         var counter = EventCounter()
-        var facts: RecorderStatus
+        var status: RecorderStatus
         /// When the session's loop last ran, and when the recorder last delivered an entry.
         var lastTick: Instant
         var lastEntry: Instant
@@ -32,7 +32,7 @@ final class WatchState: Sendable {
         var currentStatus: RecorderStatus {
             let expectsEntries = flight.history.liveState.servers.values.contains(where: \.answers)
             let oldest = expectsEntries ? min(lastEntry, lastTick) : lastTick
-            var current = facts
+            var current = status
             current.isBehind = isLive && Instant.now - oldest > .seconds(10)
             return current
         }
@@ -47,14 +47,14 @@ final class WatchState: Sendable {
     private let state: Mutex<State>
 
     /// - Parameter hasPods: whether the pods are queried with kubectl.
-    init(store: IncidentStore, facts: RecorderStatus, options: RecordingOptions, hasPods: Bool, origin: Instant) {
+    init(store: IncidentStore, status: RecorderStatus, options: RecordingOptions, hasPods: Bool, origin: Instant) {
         (self.options, self.hasPods) = (options, hasPods)
         self.origin = origin
         self.store = store
         pages = IncidentPageServer(folder: store.folder)
         var limits = FlightRecorder.Limits()
-        limits.calm = options.quietAfter.nanoseconds / 1000
-        state = Mutex(State(flight: FlightRecorder(limits: limits), facts: facts, lastTick: origin, lastEntry: origin))
+        limits.quietPeriod = options.quietAfter.nanoseconds / 1000
+        state = Mutex(State(flight: FlightRecorder(limits: limits), status: status, lastTick: origin, lastEntry: origin))
     }
 
     private var now: Int64 { (Instant.now - origin).nanoseconds / 1000 }
@@ -74,7 +74,7 @@ final class WatchState: Sendable {
 
     // MARK: The recorder
 
-    func take(_ entries: [Recording.Entry]) {
+    func record(_ entries: [Recording.Entry]) {
         perform { $0.take(entries) }
         state.withLock { state in
             state.lastEntry = .now
@@ -88,7 +88,7 @@ final class WatchState: Sendable {
     func notePods(problem: String?) {
         let time = now
         state.withLock { state in
-            state.facts.podProblem = problem
+            state.status.podProblem = problem
             if problem == nil { state.podsListedAt = time }
         }
     }
@@ -96,8 +96,8 @@ final class WatchState: Sendable {
     func noteImport(_ result: Result<[String: String], SimulationRunner.Refusal>) {
         state.withLock { state in
             switch result {
-            case .success(let zones): (state.zones, state.facts.importProblem) = (zones, nil)
-            case .failure(let refusal): state.facts.importProblem = refusal.description
+            case .success(let zones): (state.zones, state.status.importProblem) = (zones, nil)
+            case .failure(let refusal): state.status.importProblem = refusal.description
             }
         }
     }
@@ -112,7 +112,7 @@ final class WatchState: Sendable {
         guard judged?.revision != liveState.revision || judged?.placement != placement else { return false }
         let (survival, cluster) = (LiveSurvival(liveState, placement), liveState.modelText)
         state.withLock { state in
-            (state.facts.survival, state.facts.cluster) = (survival, cluster)
+            (state.status.survival, state.status.cluster) = (survival, cluster)
             state.judged = (liveState.revision, placement)
         }
         return true
@@ -125,7 +125,7 @@ final class WatchState: Sendable {
             let isUp =
                 !liveState.isBlind && !liveState.shards.isEmpty
                 && !liveState.shards.contains { $0.writes == .unavailable }
-            return isUp ? state.facts.cluster : nil
+            return isUp ? state.status.cluster : nil
         }
     }
 
@@ -137,12 +137,12 @@ final class WatchState: Sendable {
         state.withLock { state in
             state.lastTick = .now
             state.counter.advance(to: time, state.flight.history.liveState)
-            state.facts.recordingsBytes = kept.bytes
-            state.facts.recordingErrors = kept.errors
+            state.status.recordingsBytes = kept.bytes
+            state.status.recordingErrors = kept.errors
         }
     }
 
-    func save(_ words: String) { perform { $0.save(words) } }
+    func save(_ phrase: String) { perform { $0.save(phrase) } }
 
     /// Writes everything. An ongoing recording is valid as it is, and the next recorder continues it.
     func finish() {
@@ -156,7 +156,7 @@ final class WatchState: Sendable {
         return state.withLock { $0.counter.take(endingAt: isLast ? time : nil) }
     }
 
-    func updateStatus(_ change: (inout RecorderStatus) -> Void) { state.withLock { change(&$0.facts) } }
+    func updateStatus(_ change: (inout RecorderStatus) -> Void) { state.withLock { change(&$0.status) } }
 
     var history: ClusterHistory { state.withLock { $0.flight.history } }
 
@@ -169,7 +169,7 @@ final class WatchState: Sendable {
         state.withLock { state in
             state.incidents.removeAll { $0.name == verdict.name }
             state.incidents = Array(([verdict] + state.incidents).prefix(WatchState.maxIncidents))
-            if isNew { state.facts.incidents[verdict.word, default: 0] += 1 }
+            if isNew { state.status.incidents[verdict.word, default: 0] += 1 }
         }
     }
 
@@ -204,7 +204,7 @@ final class WatchState: Sendable {
         let growing = store.current.growing
         return state.withLock { state in
             StatusPage(
-                history: state.flight.history, now: time, facts: state.currentStatus, incidents: state.incidents,
+                history: state.flight.history, now: time, status: state.currentStatus, incidents: state.incidents,
                 growing: growing
             ).text
         }
@@ -232,9 +232,9 @@ final class WatchState: Sendable {
             if let known = state.texts[text], Instant.now - known.made < .seconds(1) {
                 return known.bytes
             }
-            var facts = state.currentStatus
-            facts.measureProcess()
-            let bytes = Array(text.text(of: ClusterMetrics.all(state.flight.history, at: time, facts)).utf8)
+            var status = state.currentStatus
+            status.measureProcess()
+            let bytes = Array(text.text(of: ClusterMetrics.all(state.flight.history, at: time, status)).utf8)
             state.texts[text] = (.now, bytes)
             return bytes
         }

@@ -21,7 +21,7 @@ package struct WebConfiguration {
         do {
             documents = try YAMLParser.documents(of: text, YAMLLimits(depth: 8, values: 10_000, documents: 1))
         } catch {
-            throw Failure(description: "\(path):\(error.place.line):\(error.place.column): this is not valid YAML")
+            throw Failure(description: "\(path):\(error.position.line):\(error.position.column): this is not valid YAML")
         }
         guard let root = documents.first, !isEmpty(root) else {
             throw Failure(
@@ -93,7 +93,7 @@ package struct WebConfiguration {
         switch value.content {
         case .mapping(let entries): return entries
         case .scalar("", .plain): return []
-        default: throw Failure(description: "\(path):\(value.place.line):\(value.place.column): expected a mapping")
+        default: throw Failure(description: "\(path):\(value.position.line):\(value.position.column): expected a mapping")
         }
     }
 
@@ -109,6 +109,6 @@ package struct WebConfiguration {
     }
 
     private func fault(_ entry: YAMLValue.Entry, _ what: String) -> Failure {
-        Failure(description: "\(path):\(entry.place.line):\(entry.place.column): \(what)")
+        Failure(description: "\(path):\(entry.position.line):\(entry.position.column): \(what)")
     }
 }

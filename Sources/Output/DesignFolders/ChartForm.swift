@@ -98,7 +98,7 @@ package struct ChartForm: DesignForm {
         return try input.replacing(paths: [folder, chart.word]).read(with: [chart.name: try source.render()])
     }
 
-    package func words(reading folder: String) -> [String] {
+    package func arguments(reading folder: String) -> [String] {
         let values = (chart.valuesFiles + ["\(folder)/\(PatchIndex.valuesName)"]).flatMap { ["-f", $0] }
         return [folder, "--chart", chart.chart] + values + ["--release", settings.name, "-n", settings.namespace]
     }

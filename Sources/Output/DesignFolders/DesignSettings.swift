@@ -56,7 +56,7 @@ package struct DesignSettings {
             ])
         }
         let menu = Self.choices.map(\.key).joined(separator: ", ")
-        for (name, value, place) in inputs.directives {
+        for (name, value, location) in inputs.directives {
             if DesignManifests.isReserved(name) || name == "cluster-node-timeout" {
                 // The option may hold a password, so it is not repeated.
                 throw Self.error(
@@ -64,15 +64,15 @@ package struct DesignSettings {
                     instead: "edit the generated files, then check them again with --policy")
             }
             if value.contains(where: \.isNewline) {
-                throw Self.error(at: place, "a directive must be one line", instead: "use one --set for each")
+                throw Self.error(at: location, "a directive must be one line", instead: "use one --set for each")
             }
         }
-        for (path, _, place) in inputs.environment {
+        for (path, _, location) in inputs.environment {
             if path.first == "cluster" || path.starts(with: ["kubernetes", "placement"]) {
-                throw Self.error(at: place, "the design decides the layout", instead: "constrain it with \(menu)")
+                throw Self.error(at: location, "the design decides the layout", instead: "constrain it with \(menu)")
             }
             if hasChart, path == ["engine"] {
-                throw Self.error(at: place, "the chart's image decides the engine", instead: "set it with --values")
+                throw Self.error(at: location, "the chart's image decides the engine", instead: "set it with --values")
             }
         }
     }
@@ -105,7 +105,7 @@ package struct DesignSettings {
         return text
     }
 
-    private static func error(at place: InputLocation, _ why: String, instead: String) -> ModelError {
-        ModelError([Diagnostic(at: place, "not possible with --goal", why, instead: instead)])
+    private static func error(at location: InputLocation, _ why: String, instead: String) -> ModelError {
+        ModelError([Diagnostic(at: location, "not possible with --goal", why, instead: instead)])
     }
 }

@@ -31,7 +31,7 @@ package protocol DesignForm {
     func read(_ folder: String) throws -> LoadedModel
 
     /// The words that name such a folder as a model on the command line.
-    func words(reading folder: String) -> [String]
+    func arguments(reading folder: String) -> [String]
 }
 
 package struct DesignDeployment {
@@ -164,7 +164,7 @@ package struct ManifestForm: DesignForm {
 
     package func read(_ folder: String) throws -> LoadedModel { try ClusterInput([folder]).read() }
 
-    package func words(reading folder: String) -> [String] { [folder] }
+    package func arguments(reading folder: String) -> [String] { [folder] }
 }
 
 extension DesignSettings {

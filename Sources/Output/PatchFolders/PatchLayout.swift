@@ -58,40 +58,40 @@ package struct PatchLayout {
 
     /// If only the user's own files change, the unchanged files are copied too, so that the folder is a complete model.
     private mutating func addCopies(_ changed: ChangedFiles) {
-        let places = places
+        let paths = paths
         index.isWholeModel = changed.isUserFilesOnly
         for (name, text) in loaded.fileTexts {
-            let place = places[name] ?? name
+            let path = paths[name] ?? name
             if let edited = changed.texts[name] {
-                add(edited, at: place, like: name)
+                add(edited, at: path, like: name)
                 if changed.applicable.contains(name) {
-                    manifests.append(place)
-                    index.objectFiles.append(place)
+                    manifests.append(path)
+                    index.objectFiles.append(path)
                 }
-                if name == changed.looseConfiguration { configuration = place }
+                if name == changed.looseConfiguration { configuration = path }
             } else if index.isWholeModel {
-                files.append(.init(path: place, text: text, original: name))
+                files.append(.init(path: path, text: text, original: name))
             }
         }
-        for (name, text) in loaded.ownScenarioTexts where index.isWholeModel && places[name] == nil {
+        for (name, text) in loaded.ownScenarioTexts where index.isWholeModel && paths[name] == nil {
             files.append(.init(path: "scenarios/\(URL(filePath: name).lastPathComponent)", text: text, original: name))
         }
     }
 
     /// Files are placed by name. Two files with the same name keep their folders.
-    private var places: [String: String] {
+    private var paths: [String: String] {
         let files = loaded.fileTexts.map { $0.0 }
-        let short = files.map(place)
+        let short = files.map(path)
         return Dictionary(
-            zip(files, short).map { file, place in
-                guard short.count(where: { $0 == place }) > 1 else { return (file, place) }
+            zip(files, short).map { file, path in
+                guard short.count(where: { $0 == path }) > 1 else { return (file, path) }
                 return (file, file.split(separator: "/").filter { $0 != ".." && $0 != "." }.joined(separator: "/"))
             }, uniquingKeysWith: { first, _ in first })
     }
 
     /// The file's path within the patch folder: its path within the model's folder, or just its name if it was named
     /// individually.
-    private func place(of file: String) -> String {
+    private func path(of file: String) -> String {
         // Piped input gets a file name that the folder reader recognises.
         if file == "<stdin>" { return loaded.isListing(file) ? "nodes.txt" : "cluster.yaml" }
         if let root = loaded.folder, file.hasPrefix(root + "/") { return String(file.dropFirst(root.count + 1)) }

@@ -39,7 +39,7 @@ package struct PlanReadme {
     }
 
     package var file: PatchFolder.File {
-        func text(_ words: String) -> String { MarkdownText.escaped(PrintableText.line(of: words)) }
+        func text(_ phrase: String) -> String { MarkdownText.escaped(PrintableText.line(of: phrase)) }
         func code(_ lines: [String]) -> [String] { lines.map { "    \(PrintableText.line(of: $0))" } }
         let namespace = plan.kubernetes?.namespace.map { " in namespace \($0)" } ?? ""
         let usage =

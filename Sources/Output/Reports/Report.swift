@@ -215,7 +215,7 @@ package struct Report: Sendable, Equatable {
         /// Nil if the tables beside the chart have the numbers.
         package var numbers: Table?
         /// Replaces the chart on a terminal.
-        package var standIn: [Block]
+        package var textFallback: [Block]
         /// False if an HTML page shows only the numbers.
         private(set) var isDrawn = true
 
@@ -226,12 +226,12 @@ package struct Report: Sendable, Equatable {
             return picture
         }
 
-        package init(title: String, description: String, chart: Chart, numbers: Table?, standIn: [Block] = []) {
+        package init(title: String, description: String, chart: Chart, numbers: Table?, textFallback: [Block] = []) {
             self.title = title
             self.description = description
             self.chart = chart
             self.numbers = numbers
-            self.standIn = standIn
+            self.textFallback = textFallback
         }
     }
 }

@@ -21,21 +21,21 @@ package struct AcceptedRisk {
     /// The word that begins such a line of a policy file.
     static let keyword = "accept"
 
-    package init(_ text: String, at place: InputLocation, needsReason: Bool) throws {
+    package init(_ text: String, at location: InputLocation, needsReason: Bool) throws {
         let trimmed = text.trimmingCharacters(in: .whitespaces.union(["\"", "'"]))
         let name = trimmed.prefix { !$0.isWhitespace && !":=,".contains($0) }
         subject =
             switch String(name) {
             case "rollout": .rollout
             case Self.lostKeys: .lostKeys
-            default: .event(try Gate.kind(named: String(name), place, among: [Self.lostKeys]))
+            default: .event(try Gate.kind(named: String(name), location, among: [Self.lostKeys]))
             }
         let rest = trimmed.dropFirst(name.count).drop { $0.isWhitespace || ":=,\"'".contains($0) }
         reason = PrintableText.line(of: String(rest))
         guard needsReason, reason.isEmpty else { return }
         throw ModelError([
             Diagnostic(
-                at: place, "\(name) is accepted without a reason", "the next reader needs to know why",
+                at: location, "\(name) is accepted without a reason", "the next reader needs to know why",
                 instead: "write \(Self.keyword) \(name): REASON")
         ])
     }

@@ -51,16 +51,16 @@ package struct Gate: Sendable {
         }
         for (index, line) in source.lines.enumerated() {
             // The file may be written as YAML: with document markers, as a list, or with quotes.
-            let words = line.prefix { $0 != "#" }.filter { !"\"'".contains($0) }.drop { $0.isWhitespace || $0 == "-" }
-            guard words.contains(where: { !$0.isWhitespace && $0 != "." }) else { continue }
-            let place = InputLocation.file(file, line: index + 1, column: 1)
+            let phrase = line.prefix { $0 != "#" }.filter { !"\"'".contains($0) }.drop { $0.isWhitespace || $0 == "-" }
+            guard phrase.contains(where: { !$0.isWhitespace && $0 != "." }) else { continue }
+            let location = InputLocation.file(file, line: index + 1, column: 1)
             if let risk = line.firstMatch(of: /^[\s"'-]*accept[:\s]\s*(.*?)(\s+#\s.*)?$/) {
-                let risk = try AcceptedRisk(String(risk.1), at: place, needsReason: true)
+                let risk = try AcceptedRisk(String(risk.1), at: location, needsReason: true)
                 accept(risk)
-            } else if let entry = words.wholeMatch(of: /vouch[:\s]\s*([^\s:]*)[\s:]*(.*?)\s*/) {
-                try vouch(for: String(entry.1), because: String(entry.2), place)
+            } else if let entry = phrase.wholeMatch(of: /vouch[:\s]\s*([^\s:]*)[\s:]*(.*?)\s*/) {
+                try vouch(for: String(entry.1), because: String(entry.2), location)
             } else {
-                try add(String(words), place)
+                try add(String(phrase), location)
             }
         }
         if count == before, accepted.isEmpty, acceptedRollout == nil, acceptedLostKeys == nil, vouched.isEmpty {
@@ -89,11 +89,11 @@ package struct Gate: Sendable {
         model.vouching(for: vouched, acceptingLostKeys: acceptedLostKeys != nil)
     }
 
-    private mutating func vouch(for id: String, because reason: String, _ place: InputLocation) throws {
+    private mutating func vouch(for id: String, because reason: String, _ location: InputLocation) throws {
         guard !id.isEmpty, !reason.isEmpty, reason != "REASON" else {
             throw ModelError([
                 Diagnostic(
-                    at: place, "vouch without an ID and a reason",
+                    at: location, "vouch without an ID and a reason",
                     "the next reader needs to know why the item is harmless",
                     instead: "write, for example, vouch sidecar/agent: it only ships logs")
             ])
@@ -101,15 +101,15 @@ package struct Gate: Sendable {
         vouched[id] = PrintableText.line(of: reason)
     }
 
-    private mutating func add(_ text: String, _ place: InputLocation) throws {
+    private mutating func add(_ text: String, _ location: InputLocation) throws {
         let parts = text.split(separator: ":", maxSplits: 1).map { $0.trimmingCharacters(in: .whitespaces) }
             .filter { !$0.isEmpty }
         texts.append(parts.joined(separator: ":"))
-        guard parts.first == AvailabilityTarget.id else { return conditions.append(try Gate.condition(parts, place)) }
+        guard parts.first == AvailabilityTarget.id else { return conditions.append(try Gate.condition(parts, location)) }
         guard parts.count > 1, let target = AvailabilityTarget.fraction(parts[1]) else {
             throw ModelError([
                 Diagnostic(
-                    at: place, "\(parts.count > 1 ? PrintableText.line(of: parts[1]) : "nothing") as the availability",
+                    at: location, "\(parts.count > 1 ? PrintableText.line(of: parts[1]) : "nothing") as the availability",
                     AvailabilityTarget.expectation, instead: "write availability:99.95%")
             ])
         }
@@ -117,7 +117,7 @@ package struct Gate: Sendable {
     }
 
     /// - Parameter others: further names that are valid in this place.
-    package static func kind(named name: String, _ place: InputLocation, among others: [String]) throws -> FaultKind {
+    package static func kind(named name: String, _ location: InputLocation, among others: [String]) throws -> FaultKind {
         if let kind = FaultKind(rawValue: ["lose-host": "lose-worker", "rollout": "rolling-restart"][name] ?? name) {
             return kind
         }
@@ -125,20 +125,20 @@ package struct Gate: Sendable {
         let hint = Suggestion.nearest(to: name, among: names).map { "did you mean \"\($0)\"? " } ?? ""
         throw ModelError([
             Diagnostic(
-                at: place, "no event \"\(PrintableText.line(of: name))\"",
+                at: location, "no event \"\(PrintableText.line(of: name))\"",
                 "\(hint)events are named by the IDs that the overview shows",
                 instead: "the IDs are \(names.joined(separator: ", "))")
         ])
     }
 
-    private static func condition(_ parts: [String], _ place: InputLocation) throws -> Condition {
+    private static func condition(_ parts: [String], _ location: InputLocation) throws -> Condition {
         let name = parts.first ?? ""
-        let kind = try kind(named: name, place, among: [AvailabilityTarget.id])
+        let kind = try kind(named: name, location, among: [AvailabilityTarget.id])
         guard parts.count > 1 else { return Condition(kind: kind, limit: nil) }
         guard let limit = DurationText.nanoseconds(parts[1]) else {
             throw ModelError([
                 Diagnostic(
-                    at: place, "\(PrintableText.line(of: parts[1])) as a limit", "a duration is needed",
+                    at: location, "\(PrintableText.line(of: parts[1])) as a limit", "a duration is needed",
                     instead: "write \(name):15s")
             ])
         }

@@ -54,7 +54,7 @@ extension LoadedModel {
         guard isTooLargeToSimulate else { return }
         throw ModelError([
             Diagnostic(
-                at: demandPlace, "a shard that takes more than \(WorkloadModel.maxHours) hours to copy and load",
+                at: demandLocation, "a shard that takes more than \(WorkloadModel.maxHours) hours to copy and load",
                 "that is the limit of the simulation",
                 instead:
                     "check the keys and the speeds of the workload, or find the number of shards with rehearse capacity"

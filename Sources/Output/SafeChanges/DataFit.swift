@@ -31,7 +31,7 @@ struct DataFit {
     }
 
     /// The harm of the new sizes; nil if there is none.
-    var harm: RolloutResult.Damage? {
+    var damage: RolloutResult.Damage? {
         guard isSizeKnown else { return nil }
         let demand = before.workload.demand
         let (stored, data) = (before.stored(demand), Phrase.bytes(before.usedMemory(at: demand)))

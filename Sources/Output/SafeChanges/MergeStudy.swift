@@ -136,7 +136,7 @@ package struct MergeStudy {
             result.add(.neverFinishes, "never finishes (\(Defect.refusedReplicas.rawValue))")
             (result.seconds, result.exposureSeconds) = (nil, nil)
         }
-        if let harm = DataFit(change)?.harm { result.harms.append(harm) }
+        if let damage = DataFit(change)?.damage { result.harms.append(damage) }
         let losesData = result.harms.contains { [.lostKeys, .doesNotFit].contains($0.id) && $0.accepted == nil }
         result.canRollBack = unknownVersion == nil ? true : nil
         if oneWay != nil || losesData { result.canRollBack = false }
@@ -163,10 +163,10 @@ package struct MergeStudy {
             let restart = ClusterChange(from: today.model, to: today.model, replacing: Set(change.sets.map(\.name)))
         else { return }
         let usual = try simulate(restart, effort).harms
-        for (index, harm) in result.harms.enumerated() {
-            result.harms[index].ofAnyRestart = usual.contains { $0.id == harm.id }
+        for (index, damage) in result.harms.enumerated() {
+            result.harms[index].ofAnyRestart = usual.contains { $0.id == damage.id }
             // If the change does not cause the restart, only the harm that it adds counts.
-            guard result.atNextRestart, usual.contains(where: { $0.words == harm.words }) else { continue }
+            guard result.atNextRestart, usual.contains(where: { $0.words == damage.words }) else { continue }
             result.harms[index].accepted = "a restart does that without this change too"
         }
     }

@@ -28,7 +28,7 @@ extension RolloutResult {
         }
     }
 
-    mutating func add(_ id: Damage.Name, _ words: String) { harms.append(Damage(id: id, words: words)) }
+    mutating func add(_ id: Damage.Name, _ phrase: String) { harms.append(Damage(id: id, words: phrase)) }
 
     
 

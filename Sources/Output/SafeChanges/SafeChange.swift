@@ -32,13 +32,13 @@ package struct SafeChange {
             throw Interrupted()
         }
         var cost = RolloutResult(effects, restartedPods: change.replacedPods.count, shards: change.shards)
-        if let harm = DataFit(change)?.harm { cost.harms.append(harm) }
+        if let damage = DataFit(change)?.damage { cost.harms.append(damage) }
         cost.canRollBack = study.unknownVersion == nil ? true : nil
         if plan.oneWay != nil { cost.canRollBack = false }
         let resharding = plan.movesSlots ? ["goes from \(change.shards) to \(effects.shards.count) shards"] : []
         let method = cost.reshardingSeconds.map { seconds in
             let version = (change.addedPods.isEmpty ? change.today : after).engine.version
-            return ["Moving the slots \(MigrationMethod(version).words) takes \(RolloutResult.time(seconds)) of that."]
+            return ["Moving the slots \(MigrationMethod(version).phrase) takes \(RolloutResult.time(seconds)) of that."]
         }
         cost.summarize(
             "With rehearse apply, the plan", study.actions(restarting: cost.restartedPods) + resharding,
@@ -72,13 +72,13 @@ package struct SafeChange {
         let today = Self.survivedLosses(of: study.today.model)
         var safe = try simulated(surviving: today, warnings: [])
         if let kept = safe.end.map({ today.filter(Self.survivedLosses(of: $0.model).contains) }), kept != today {
-            let place = kept.contains(.loseWorker) ? "zone" : "worker"
+            let domainNoun = kept.contains(.loseWorker) ? "zone" : "worker"
             let warning =
-                "WARNING: the cluster survives the loss of a \(place) today, and does not afterwards. No \(place) may "
-                + "have a whole shard or half of the masters: change the number of \(place)s, shards or replicas."
+                "WARNING: the cluster survives the loss of a \(domainNoun) today, and does not afterwards. No \(domainNoun) may "
+                + "have a whole shard or half of the masters: change the number of \(domainNoun)s, shards or replicas."
             safe = try simulated(surviving: kept, warnings: [warning])
         }
-        if let harm = safe.cost.harms.first { throw NoSafeWay("even with handovers, the change \(harm.words)") }
+        if let damage = safe.cost.harms.first { throw NoSafeWay("even with handovers, the change \(damage.words)") }
         self = safe
     }
 

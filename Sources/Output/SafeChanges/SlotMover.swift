@@ -39,7 +39,7 @@ package struct SlotMover {
         let seconds = ReshardingTime(change.today).seconds(toMove: slots, method, masters: max(from, to))
         result.reshardingSeconds = seconds.rounded(decimals: 1)
         result.seconds = result.seconds.map { ($0 + seconds).rounded() }
-        var sentences = ["\(name.capitalizedFirst) moves \(slots) slots, \(method.words)."]
+        var sentences = ["\(name.capitalizedFirst) moves \(slots) slots, \(method.phrase)."]
         if method == .atomicExport, MigrationMethod(change.after.engine.version) != method {
             result.add(.neverFinishes, "never finishes (the operator needs Valkey 9 to move slots)")
         }

@@ -86,7 +86,7 @@ package struct RecordedScene {
         if life.states[observer] != state {
             let state = life.states[observer]
             note(.state(server: name(observer), RecordedService.sceneState(state)), at: time)
-            addLine(time, nil, "\(cast[observer].name) \(RecordedService.words(state))", [])
+            addLine(time, nil, "\(cast[observer].name) \(RecordedService.phrase(state))", [])
         }
         if life.isOk[observer] != wasOk {
             let state: Scene.ClusterState = life.isOk[observer] ? .ok : .fail
@@ -103,20 +103,20 @@ package struct RecordedScene {
     ) {
         guard let change = views.learn(line, by: observer) else { return }
         note(change.event(naming: name), at: time)
-        let words: String
+        let phrase: String
         switch change {
         case .role(let server, let isMaster, let shard):
             if isMaster { life.owners[shard] = server }
-            words = isMaster ? "is a master" : "is a replica"
+            phrase = isMaster ? "is a master" : "is a replica"
         case .opinion(let subject, _, let opinion):
-            words =
+            phrase =
                 switch opinion {
                 case .well: "no longer suspects \(cast[subject].name)"
                 case .suspected: "suspects \(cast[subject].name) (fail?)"
                 case .failed: "counts \(cast[subject].name) as failed (fail)"
                 }
         }
-        addLine(time, observer, words, [(old?.text ?? "", line.text)])
+        addLine(time, observer, phrase, [(old?.text ?? "", line.text)])
     }
 
     private mutating func addLine(_ time: Int64, _ who: Int?, _ text: String, _ nodes: [(old: String, new: String)]) {

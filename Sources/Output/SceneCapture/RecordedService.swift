@@ -78,7 +78,7 @@ struct RecordedService {
         }
     }
 
-    static func words(_ state: ObservedSilence.Kind) -> String {
+    static func phrase(_ state: ObservedSilence.Kind) -> String {
         switch state {
         case .refused: "refuses connections"
         case .timeout: "does not answer"

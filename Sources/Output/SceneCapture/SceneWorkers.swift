@@ -19,14 +19,14 @@ struct SceneWorkers {
     init(_ deployment: Deployment) {
         let domains: [FaultDomain]
         switch deployment {
-        case .processes(let deployment): (names, domains) = (deployment.hosts, deployment.places)
+        case .processes(let deployment): (names, domains) = (deployment.hosts, deployment.domains)
         case .kubernetes(let deployment):
             (names, domains) = (deployment.objects.nodes.map(\.name), deployment.faultDomains)
         }
         // Use only the first kind of domain: racks and others follow zones, and divide the same workers.
-        let places = domains.filter { $0.key == domains.first?.key }
+        let faultDomains = domains.filter { $0.key == domains.first?.key }
         zones = Dictionary(
-            places.flatMap { place in place.workers.map { ($0, place) } }, uniquingKeysWith: { first, _ in first })
+            faultDomains.flatMap { domain in domain.workers.map { ($0, domain) } }, uniquingKeysWith: { first, _ in first })
     }
 
     func name(_ worker: Int) -> String? { names.indices.contains(worker) ? names[worker] : nil }

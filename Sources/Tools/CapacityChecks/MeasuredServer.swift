@@ -18,10 +18,10 @@ package struct MeasuredServer: Sendable {
 
     /// Sends one request on a temporary connection, which is closed so that it is not measured.
     @discardableResult
-    package func ask(_ words: String...) async throws(RedisError) -> RESPValue {
+    package func ask(_ arguments: String...) async throws(RedisError) -> RESPValue {
         let connection = try await connect()
         do throws(RedisError) {
-            let reply = try await connection.send(words)
+            let reply = try await connection.send(arguments)
             await connection.close()
             return reply
         } catch {

@@ -78,8 +78,8 @@ struct ReferenceEngines {
         let errorOutput = try err.fileHandleForReading.readToEnd() ?? Data()
         process.waitUntilExit()
         guard process.terminationStatus == 0 else {
-            let words = ([command] + arguments).joined(separator: " ")
-            throw Failure(description: "`\(words)` failed:\n\(String(decoding: errorOutput, as: UTF8.self))")
+            let phrase = ([command] + arguments).joined(separator: " ")
+            throw Failure(description: "`\(phrase)` failed:\n\(String(decoding: errorOutput, as: UTF8.self))")
         }
         return String(decoding: text, as: UTF8.self)
     }

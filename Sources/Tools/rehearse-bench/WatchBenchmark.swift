@@ -24,9 +24,9 @@ struct WatchBenchmark {
         let network = "127.\(Int.random(in: 1...254)).\(Int.random(in: 1...254))"
         let hosts = (1...Self.servers).map { "\(network).\($0)" }
         try createCluster(on: hosts, in: folder, &children)
-        let words = ["-o", folder + "/kept", "--textfile", folder + "/watch.prom"]
+        let arguments = ["-o", folder + "/kept", "--textfile", folder + "/watch.prom"]
         let watch = try Self.start(
-            [program, "watch", hosts[0], "--web.listen-address", "\(network).254:9720"] + words,
+            [program, "watch", hosts[0], "--web.listen-address", "\(network).254:9720"] + arguments,
             log: folder + "/watch.log")
         children.append(watch)
         print("`watch` with \(Self.servers) idle servers")

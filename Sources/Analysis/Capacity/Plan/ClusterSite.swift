@@ -72,9 +72,9 @@ package struct ClusterSite: Sendable {
                     isMaster: shape.master(of: index) == nil, worker: deployment.placement[index])
             }
         case .kubernetes(let deployment):
-            let places = placesPods ? Self.places(deployment) : []
+            let placement = placesPods ? Self.assignment(deployment) : []
             let nodes = deployment.objects.nodes.filter { node in
-                places.contains(node.name) || placesPods && !node.isControlPlane && !node.unschedulable
+                placement.contains(node.name) || placesPods && !node.isControlPlane && !node.unschedulable
             }
             workers = nodes.map { Self.worker($0, deployment) }
             let containers = deployment.containers
@@ -85,9 +85,9 @@ package struct ClusterSite: Sendable {
             coreShare = deployment.cores(besideBusy: model.environment.process.busyNeighbours)
             onNFS = deployment.dataOnNFS
             (isBare, keepsFilesInMemory) = (false, deployment.files.contains { $0.dataset == .memory })
-            var moves = PodMoves(deployment, places: places, nodes: nodes)
+            var moves = PodMoves(deployment, placement: placement, nodes: nodes)
             servers = (0..<shape.nodes).map { index in
-                let worker = places.indices.contains(index) ? nodes.firstIndex { $0.name == places[index] } : nil
+                let worker = placement.indices.contains(index) ? nodes.firstIndex { $0.name == placement[index] } : nil
                 let mounts = worker.map { Self.mounts(of: index, on: $0, nodes, deployment) } ?? []
                 return Server(
                     name: deployment.roster.name(of: index), shard: shape.master(of: index) ?? index,
@@ -139,7 +139,7 @@ package struct ClusterSite: Sendable {
     }
 
     /// The node of each pod: as the model pins it, else where the scheduler most likely puts it.
-    private static func places(_ deployment: KubernetesDeployment) -> [String?] {
+    private static func assignment(_ deployment: KubernetesDeployment) -> [String?] {
         if let placement = deployment.placement { return placement }
         return deployment.likelyPlacements.outcomes.first?.assignment.map(\.node) ?? []
     }

@@ -63,11 +63,11 @@ package struct PodFit: Sendable, Equatable {
         let study = PlacementStudy(objects: objects, roster: serial, version: version)
         var counts: [Int] = []
         var reason: String?
-        for trial in study.run(trials: trials, seed: seed) {
+        for draw in study.run(trials: trials, seed: seed) {
             // Added pods of other sets don't make up for one of the cluster's own that stays pending.
-            let own = trial.assignment.prefix(present).count { $0.node != nil }
-            counts.append(own < present ? own : trial.assignment.count { $0.node != nil })
-            for case .pending(let why) in trial.assignment where reason == nil { reason = why }
+            let own = draw.assignment.prefix(present).count { $0.node != nil }
+            counts.append(own < present ? own : draw.assignment.count { $0.node != nil })
+            for case .pending(let why) in draw.assignment where reason == nil { reason = why }
         }
         return Count(least: counts.min() ?? 0, most: counts.max() ?? 0, reason: reason)
     }

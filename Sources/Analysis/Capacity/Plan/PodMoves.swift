@@ -5,7 +5,7 @@ import SystemModel
 /// ports, requests. Volumes are handled separately: they differ per pod, while the rest differs per set.
 struct PodMoves {
     private let deployment: KubernetesDeployment
-    private let places: [String?]
+    private let placement: [String?]
     private let nodes: [KubernetesNode]
     /// Caches by set and worker, and by set: all pods of a set have the same constraints.
     private var known: [Lost: Set<Int>] = [:]
@@ -17,11 +17,11 @@ struct PodMoves {
     }
 
     /// - Parameters:
-    ///   - places: the node of each pod, by number.
+    ///   - placement: the node of each pod, by number.
     ///   - nodes: the nodes that the results index.
-    init(_ deployment: KubernetesDeployment, places: [String?], nodes: [KubernetesNode]) {
+    init(_ deployment: KubernetesDeployment, placement: [String?], nodes: [KubernetesNode]) {
         self.deployment = deployment
-        self.places = places
+        self.placement = placement
         self.nodes = nodes
     }
 
@@ -30,7 +30,7 @@ struct PodMoves {
         let lost = Lost(set: deployment.roster.seats[pod].set, worker: worker)
         if let targets = known[lost] { return targets }
         let name = nodes[worker].name
-        let stay = places.enumerated().filter { $0.element != name }
+        let stay = placement.enumerated().filter { $0.element != name }
         let found = feasibleNodes(of: pod, beside: stay.map { ($0.offset, $0.element) }, without: name)
         let targets = Set(nodes.indices.filter { found.contains(nodes[$0].name) })
         known[lost] = targets

@@ -74,7 +74,7 @@ extension KubernetesDeployment {
     /// - Parameter busy: the fraction of the workers' CPU that the other pods try to use, 0 ... 1.
     package func coreShare(besideBusy busy: Double) -> Double {
         guard busy > 0 else { return 1 }
-        guard let places = defaultPlacement else {
+        guard let placement = defaultPlacement else {
             let templates = roster.sets.map(\.template.spec)
             let workers = workers(with: [])
             let each = (roster.seats.count + workers.count - 1) / max(workers.count, 1)
@@ -87,9 +87,9 @@ extension KubernetesDeployment {
                 }
             }.min() ?? 1
         }
-        var workers = workers(with: places)
+        var workers = workers(with: placement)
         if !listsOthers { for name in workers.keys { workers[name]?.fill() } }
-        return places.enumerated().compactMap { pod, node in
+        return placement.enumerated().compactMap { pod, node in
             node.flatMap { workers[$0] }?.share(of: spec(of: pod), busy: busy)
         }.min() ?? 1
     }
@@ -113,7 +113,7 @@ extension KubernetesDeployment {
 
     private func spec(of pod: Int) -> PodSpec { roster.set(of: pod).template.spec }
 
-    private func workers(with places: [String?]) -> [String: OverloadedWorker] {
+    private func workers(with placement: [String?]) -> [String: OverloadedWorker] {
         let empty = objects.nodes.map {
             ($0.name, OverloadedWorker(allocatableMilli: $0.allocatable.cpuMilli, version))
         }
@@ -121,7 +121,7 @@ extension KubernetesDeployment {
         for pod in objects.pods where !pod.isFinished && !roster.owns(pod) {
             if let node = pod.nodeName { workers[node]?.add(pod.spec) }
         }
-        for (pod, node) in places.enumerated() {
+        for (pod, node) in placement.enumerated() {
             if let node { workers[node]?.add(spec(of: pod)) }
         }
         return workers

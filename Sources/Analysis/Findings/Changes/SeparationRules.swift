@@ -53,7 +53,7 @@ enum SeparationRules {
     private static let hostname = "kubernetes.io/hostname"
 
     private static func weakerSeparation(of set: StatefulSet, key: String, _ strength: Strength) -> Finding {
-        let place = key == hostname ? "worker" : key.hasSuffix("/zone") ? "zone" : "value of \(key)"
+        let domainNoun = key == hostname ? "worker" : key.hasSuffix("/zone") ? "zone" : "value of \(key)"
         let rule =
             switch strength {
             case .none: "no anti-affinity or topology spread constraint keeps"
@@ -63,7 +63,7 @@ enum SeparationRules {
             }
         return Finding(
             .warning, set.reference,
-            "\(rule) its pods apart by \(key): a master and its replica may share a \(place) after their next restart",
+            "\(rule) its pods apart by \(key): a master and its replica may share a \(domainNoun) after their next restart",
             advice: "keep the stricter rule")
     }
 }

@@ -5,14 +5,14 @@ extension ServerSet {
     /// Findings about a nodes.conf that a restart loses.
     var lostIdentity: [Finding] {
         guard data.files.identity < .volume else { return [] }
-        let place = data.volume.map { " (volume \($0))" } ?? ""
+        let volumeSuffix = data.volume.map { " (volume \($0))" } ?? ""
         let when: String
         switch data.files.identity {
         case .container: when = "in the container's own file system: it is gone after every crash of the server"
-        case .memory: when = "in an emptyDir in memory\(place): it is lost with the pod, and when its worker reboots"
-        case .pod: when = "on a volume that is deleted with the pod\(place)"
+        case .memory: when = "in an emptyDir in memory\(volumeSuffix): it is lost with the pod, and when its worker reboots"
+        case .pod: when = "on a volume that is deleted with the pod\(volumeSuffix)"
         case .worker, .volume:
-            when = "in a directory on the worker\(place): a pod that moves to another worker does not find it"
+            when = "in a directory on the worker\(volumeSuffix): a pod that moves to another worker does not find it"
         }
         if deployment.clusterOperator?.rejoinsServers == true {
             return [

@@ -5,7 +5,7 @@ import SystemModel
 extension ClusterState {
     var majorityOnOneHost: [Finding] {
         let situation = situations.likeliest
-        return placesOfHosts(with: .noQuorum).map { fault, object in
+        return domainsOfHosts(with: .noQuorum).map { fault, object in
             let held = situation.masters.count {
                 situation.workers[$0].map { fault.workers?.contains($0) == true } ?? false
             }
@@ -19,7 +19,7 @@ extension ClusterState {
 
     /// The hosts whose loss has this harm; if there is none, the zones and racks. A cluster that is down already, or
     /// has a single host, has its own finding.
-    func placesOfHosts(with harm: Harm) -> [(fault: Fault, object: String)] {
+    func domainsOfHosts(with harm: Harm) -> [(fault: Fault, object: String)] {
         guard workers.count > 1, !isDownAlready else { return [] }
         let hosts = faults(of: .loseWorker).filter { likeliestHarm(of: $0) == harm }
         guard hosts.isEmpty else { return hosts.map { ($0, "host/\($0.domainName)") } }

@@ -6,20 +6,20 @@ extension ClusterState {
     var shardOnOneHost: [Finding] {
         guard workers.count > 1 else { return [] }
         let situation = situations.likeliest
-        let places =
+        let faultDomains =
             workers.map { (object: "host/\($0)", hosts: [$0]) }
             + domains.map { (object: "\($0.kind)/\($0.name)", hosts: $0.workers) }
         return situation.shards.compactMap { shard in
             let copies = shard.compactMap { situation.workers[$0] }
             // A master without a replica that can take over has its own finding.
-            guard copies.count > 1, let place = places.first(where: { copies.allSatisfy($0.hosts.contains) }) else {
+            guard copies.count > 1, let domain = faultDomains.first(where: { copies.allSatisfy($0.hosts.contains) }) else {
                 return nil
             }
             let which = copies.count == shard.count ? "" : " that can take over"
             return Finding(
-                .problem, place.object,
+                .problem, domain.object,
                 "it holds master \(shard[0]) and all its replicas\(which): their slots are lost with it",
-                advice: "move a replica to another \(place.hosts.count > 1 ? "zone" : "host")")
+                advice: "move a replica to another \(domain.hosts.count > 1 ? "zone" : "host")")
         }
     }
 }

@@ -3,21 +3,21 @@ import ModelFile
 import SystemModel
 
 extension CurrentPlacement {
-    var majorityInOnePlace: [Finding] {
-        let fatalPlaces = placesByKind.lazy.map { $0.filter(holdsMasterMajority) }.first { !$0.isEmpty } ?? []
+    var majorityInOneDomain: [Finding] {
+        let fatalDomains = domainsByKind.lazy.map { $0.filter(holdsMasterMajority) }.first { !$0.isEmpty } ?? []
         let down = model.placedPods?.losing { _ in false }.mastersLost.count ?? 0
-        return fatalPlaces.map { place in
-            let lost = place.verdict.mastersLost.count
+        return fatalDomains.map { domain in
+            let lost = domain.verdict.mastersLost.count
             return Finding(
-                .problem, place.object,
+                .problem, domain.object,
                 "it holds too many masters: if it is lost, no replica is promoted (it has "
-                    + "\(lost - down) of the \(lost + place.verdict.votersLeft)"
+                    + "\(lost - down) of the \(lost + domain.verdict.votersLeft)"
                     + (down > 0 ? ", with \(down) down already)" : ")"),
-                advice: spreadingAdvice(place))
+                advice: spreadingAdvice(domain))
         }
     }
 
-    private func spreadingAdvice(_ place: FailureDomain) -> String {
+    private func spreadingAdvice(_ domain: FailureDomain) -> String {
         if let spread, spread.replicas.count <= 6 {
             let names = spread.replicas.map(roster.name).joined(separator: ", ")
             guard spread.newlyFatal.isEmpty else {
@@ -32,8 +32,8 @@ extension CurrentPlacement {
         guard model.impairedReplicas.isEmpty else {
             return "first get all replicas in sync, then run this command again"
         }
-        return place.count < 3
-            ? "spread the masters over at least three \(place.kind)s"
-            : "spread the pods evenly: topologySpreadConstraints on \(place.key)"
+        return domain.count < 3
+            ? "spread the masters over at least three \(domain.kind)s"
+            : "spread the pods evenly: topologySpreadConstraints on \(domain.key)"
     }
 }

@@ -5,35 +5,35 @@ import SystemModel
 
 extension CurrentPlacement {
     /// Reports each shard with the smallest failure domain that holds all of it.
-    var shardInOnePlace: [Finding] {
+    var shardInOneDomain: [Finding] {
         guard shape.isReplicated else { return [] }
         var told: Set<Int> = []
         var findings: [Finding] = []
-        for alike in placesByKind {
-            for place in alike {
-                findings += place.verdict.shardsWithoutCopy.filter { !told.contains($0) }.map { shard($0, place) }
+        for alike in domainsByKind {
+            for domain in alike {
+                findings += domain.verdict.shardsWithoutCopy.filter { !told.contains($0) }.map { shard($0, domain) }
             }
             told.formUnion(alike.flatMap(\.verdict.shardsWithoutCopy))
         }
         return findings
     }
 
-    private func shard(_ master: Int, _ place: FailureDomain) -> Finding {
+    private func shard(_ master: Int, _ domain: FailureDomain) -> Finding {
         let replicas = shape.replicas(of: master)
         let idle = ([master] + replicas).filter(idleServers.contains).map(roster.name).joined(separator: ", ")
         guard idle.isEmpty, !replicas.isEmpty else {
             return Finding(
-                .problem, place.object,
-                "no server outside this \(place.kind) can take over for \(roster.name(of: master)): "
+                .problem, domain.object,
+                "no server outside this \(domain.kind) can take over for \(roster.name(of: master)): "
                     + "\(slots(of: master)) lost with it",
                 advice: idle.isEmpty ? "give it a replica" : "first get \(idle) running as a replica, and in sync")
         }
         let whom = replicas.count == 1 ? "its only replica" : "all its replicas"
         let names = replicas.map(roster.name).joined(separator: ", ")
         return Finding(
-            .problem, place.object,
+            .problem, domain.object,
             "it holds \(roster.name(of: master)) and \(whom), \(names): \(slots(of: master)) lost with it",
-            advice: separationAdvice(place))
+            advice: separationAdvice(domain))
     }
 
     private func slots(of master: Int) -> String {
@@ -43,14 +43,14 @@ extension CurrentPlacement {
         return "slots \(initialState.slotText(of: slots)) are"
     }
 
-    private func separationAdvice(_ place: FailureDomain) -> String {
-        if model.hasFixedShards, place.count > 1 {
-            return "spread each shard's pods by \(place.key) in the ValkeyCluster (rehearse man operators)"
+    private func separationAdvice(_ domain: FailureDomain) -> String {
+        if model.hasFixedShards, domain.count > 1 {
+            return "spread each shard's pods by \(domain.key) in the ValkeyCluster (rehearse man operators)"
         }
-        guard let apart, let after = place.verdictApart, after.shardsWithoutCopy.isEmpty else {
-            return place.count < 2
-                ? "add a second \(place.kind)"
-                : "spread the pods evenly first: topologySpreadConstraints on \(place.key)"
+        guard let apart, let after = domain.verdictApart, after.shardsWithoutCopy.isEmpty else {
+            return domain.count < 2
+                ? "add a second \(domain.kind)"
+                : "spread the pods evenly first: topologySpreadConstraints on \(domain.key)"
         }
         return "let \(apart.displayName(roster.name)) instead (rehearse advise prints the commands)"
     }

@@ -5,7 +5,7 @@ import SystemModel
 extension PossiblePlacements {
     var shardOnOneWorker: [Finding] {
         guard !(present?.holdsShard ?? false), shape.isReplicated else { return [] }
-        let chance = sharesPlace { $0 }
+        let chance = sharesDomain { $0 }
         guard chance > 0 else { return [] }
         let pair = exampleOfShard(in: { $0 }).map { " (such as \(shard($0)))" } ?? ""
         let cause = overfullPreference.map { "; \($0)" } ?? ""
@@ -44,10 +44,10 @@ extension PossiblePlacements {
                 let pod = other.pod(ordinal: 0, version: deployment.version)
                 return count + (term.matches(pod, ofOwnerIn: set.namespace) ? other.replicas : 0)
             }
-            let places = Set(labels.compactMap { $0[term.topologyKey] }).count
-            guard places > 0, pods > places else { continue }
-            return "preferred anti-affinity on \(term.topologyKey) can't be satisfied: \(pods) pods, \(places) "
-                + (places == 1 ? "domain" : "domains")
+            let domainCount = Set(labels.compactMap { $0[term.topologyKey] }).count
+            guard domainCount > 0, pods > domainCount else { continue }
+            return "preferred anti-affinity on \(term.topologyKey) can't be satisfied: \(pods) pods, \(domainCount) "
+                + (domainCount == 1 ? "domain" : "domains")
         }
         return nil
     }

@@ -13,7 +13,7 @@ struct CurrentPlacement {
     /// The role changes that would separate co-located shards (`apart`) and spread the masters (`spread`).
     let apart: Rearrangement?
     let spread: Promotions?
-    private let places: [FailureDomain]
+    private let faultDomains: [FailureDomain]
 
     /// A worker, rack or zone that can fail as a whole.
     struct FailureDomain {
@@ -50,23 +50,23 @@ struct CurrentPlacement {
                 count: domains.count { $0.key == domain.key }, verdict: situation.losing(domain),
                 verdictApart: after?.losing(domain))
         }
-        places = ofWorkers + alike
+        faultDomains = ofWorkers + alike
     }
 
     var shape: ClusterShape { model.shape }
 
     /// Grouped by kind, workers first, so that a zone is reported only for problems that no single worker causes.
-    var placesByKind: [[FailureDomain]] {
+    var domainsByKind: [[FailureDomain]] {
         var kinds: [String] = []
-        for kind in places.map(\.kind) where !kinds.contains(kind) { kinds.append(kind) }
-        return kinds.map { kind in places.filter { $0.kind == kind } }
+        for kind in faultDomains.map(\.kind) where !kinds.contains(kind) { kinds.append(kind) }
+        return kinds.map { kind in faultDomains.filter { $0.kind == kind } }
     }
 
     /// Whether some domain's loss leaves no majority of masters, or takes a whole shard.
-    var holdsMajority: Bool { places.contains(where: holdsMasterMajority) }
-    var holdsShard: Bool { shape.isReplicated && places.contains { !$0.verdict.shardsWithoutCopy.isEmpty } }
+    var holdsMajority: Bool { faultDomains.contains(where: holdsMasterMajority) }
+    var holdsShard: Bool { shape.isReplicated && faultDomains.contains { !$0.verdict.shardsWithoutCopy.isEmpty } }
 
-    func holdsMasterMajority(_ place: FailureDomain) -> Bool {
-        shape.masters > 1 && !place.verdict.mastersLost.isEmpty && !place.verdict.hasMajority
+    func holdsMasterMajority(_ domain: FailureDomain) -> Bool {
+        shape.masters > 1 && !domain.verdict.mastersLost.isEmpty && !domain.verdict.hasMajority
     }
 }

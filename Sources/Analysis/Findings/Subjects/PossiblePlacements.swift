@@ -64,32 +64,32 @@ struct PossiblePlacements {
     var replicas: String { model.shape.nodes == 2 * model.shape.masters ? "its only replica" : "all its replicas" }
 
     /// The first master that has all its replicas in one place, in any possible placement.
-    func exampleOfShard(in place: (String) -> String?) -> Int? {
+    func exampleOfShard(in domain: (String) -> String?) -> Int? {
         (0..<model.shape.masters).first { master in
-            distribution.probability { isTogether(master, $0, place) } > 0
+            distribution.probability { isTogether(master, $0, domain) } > 0
         }
     }
 
     /// A master and all its replicas are in one place.
-    func isTogether(_ master: Int, _ assignment: [Placement], _ place: (String) -> String?) -> Bool {
+    func isTogether(_ master: Int, _ assignment: [Placement], _ domain: (String) -> String?) -> Bool {
         let replicas = model.shape.replicas(of: master)
-        guard !replicas.isEmpty, let here = assignment[master].node.flatMap(place) else { return false }
-        return replicas.allSatisfy { assignment[$0].node.flatMap(place) == here }
+        guard !replicas.isEmpty, let here = assignment[master].node.flatMap(domain) else { return false }
+        return replicas.allSatisfy { assignment[$0].node.flatMap(domain) == here }
     }
 
     /// The probability that some master and all its replicas are in one place.
-    func sharesPlace(_ place: (String) -> String?) -> Double {
+    func sharesDomain(_ domain: (String) -> String?) -> Double {
         distribution.probability { assignment in
-            (0..<model.shape.masters).contains { isTogether($0, assignment, place) }
+            (0..<model.shape.masters).contains { isTogether($0, assignment, domain) }
         }
     }
 
     /// The probability that one place holds so many masters that its loss leaves no majority.
-    func holdsMajority(_ place: (String) -> String?) -> Double {
+    func holdsMajority(_ domain: (String) -> String?) -> Double {
         let (masters, quorum) = (model.shape.masters, Quorum(of: model.shape.masters))
         return distribution.probability { assignment in
-            let places = assignment.prefix(masters).compactMap { $0.node.flatMap(place) }
-            return Set(places).contains { here in !quorum.isKept(losing: places.count { $0 == here }) }
+            let domains = assignment.prefix(masters).compactMap { $0.node.flatMap(domain) }
+            return Set(domains).contains { here in !quorum.isKept(losing: domains.count { $0 == here }) }
         }
     }
 }

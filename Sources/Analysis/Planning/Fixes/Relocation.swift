@@ -61,9 +61,9 @@ struct Relocation: Sendable, Equatable {
         moving moved: [Int], of situation: Situation, to worker: String, among workers: [String],
         domains: [FaultDomain], keepsShards: Bool
     ) {
-        var places = situation.workers
-        for server in moved { places[server] = worker }
-        let placed = Situation(workers: places, shards: situation.shards)
+        var placement = situation.workers
+        for server in moved { placement[server] = worker }
+        let placed = Situation(workers: placement, shards: situation.shards)
         let apart = keepsShards ? nil : Rearrangement(separating: placed, domains: domains)
         let paired = apart?.result ?? placed
         let spread = Promotions(spreading: paired, workers: workers, domains: domains)

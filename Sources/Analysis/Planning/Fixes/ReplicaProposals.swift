@@ -95,13 +95,13 @@ extension Proposals {
         let replicas = model.shape.replicasPerMaster
         let counts = Set((0..<model.shape.masters).map { model.shape.replicas(of: $0).count })
         let title = counts.count > 1 || replicas == 0 ? "Add a replica" : "Run \(replicas + 1) replicas"
-        let place =
+        let domainNoun =
             switch newWorkers {
             case 0: ""
             case 1: ", on one more worker"
             default: ", on \(newWorkers) more workers"
             }
-        return "\(title) for each master\(place)"
+        return "\(title) for each master\(domainNoun)"
     }
 
     private func replicaCounts(of grown: SystemModel) -> FileChange {

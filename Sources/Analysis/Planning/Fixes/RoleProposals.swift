@@ -13,7 +13,7 @@ extension Proposals {
         }
         return Proposal(
             kind: .replicasElsewhere,
-            title: "Reassign \(displayName(apart.moves.map(\.replica))) to masters \(place(now)) (CLUSTER REPLICATE)",
+            title: "Reassign \(displayName(apart.moves.map(\.replica))) to masters \(domainNoun(now)) (CLUSTER REPLICATE)",
             layout: model.placed(apart.result), steps: shell.replicate(moves: apart.moves),
             names: names(in: apart.result))
     }
@@ -44,7 +44,7 @@ extension Proposals {
     }
 
     /// Where the new masters must be, as a phrase: on other workers if a shard shares one, otherwise in other zones.
-    private func place(_ situation: Situation) -> String {
+    private func domainNoun(_ situation: Situation) -> String {
         let isOnOne = faults.occupied.contains { !situation.losing(worker: $0).shardsWithoutCopy.isEmpty }
         if !isOnOne, let kind = faults.domains.first?.kind { return "in other \(kind)s" }
         return faults.isKubernetes ? "on other workers" : "on other hosts"

@@ -52,9 +52,9 @@ extension Proposals {
     /// - Parameter timeout: ms.
     func nodeTimeout(_ timeout: Int64) -> Proposal {
         let now = model.conf.nodeTimeout
-        let words = "cluster-node-timeout \(timeout) instead of \(now)"
+        let phrase = "cluster-node-timeout \(timeout) instead of \(now)"
         return setting(
-            .nodeTimeout, "cluster-node-timeout", "\(timeout)", title: timeout < now ? words : "A longer \(words)")
+            .nodeTimeout, "cluster-node-timeout", "\(timeout)", title: timeout < now ? phrase : "A longer \(phrase)")
     }
 
     /// CONFIG SET changes the running servers, and the files keep the value after a restart.

@@ -16,22 +16,22 @@ extension Proposals {
         guard faults.isKubernetes, faults.workers.count < 3 || zone != nil else { return nil }
         let name = newWorker(besides: [])
         let grown = model.withAnotherWorker(named: name, alone: zone?.key)
-        let place = zone.map { " in a third \($0.kind)" } ?? ""
-        let join = join(name, place)
+        let zoneSuffix = zone.map { " in a third \($0.kind)" } ?? ""
+        let join = join(name, zoneSuffix)
         // Running pods stay where they are; only deleted ones can move to the new worker.
         if situations.isKnown {
-            let one = relocation(to: name, "Add worker \(name)\(place)", in: grown, [join])
+            let one = relocation(to: name, "Add worker \(name)\(zoneSuffix)", in: grown, [join])
             guard let one, let zone, one.layout?.strandsPods == true else { return one }
             // If pods must be spread evenly, a new domain needs room for its share of them.
             let second = newWorker(besides: [name])
             let larger = grown.withAnotherWorker(named: second, alone: zone.key)
             let two = relocation(
-                to: name, "Add workers \(name) and \(second)\(place)", in: larger,
-                [join, self.join(second, place)])
+                to: name, "Add workers \(name) and \(second)\(zoneSuffix)", in: larger,
+                [join, self.join(second, zoneSuffix)])
             return two ?? one
         }
         return Proposal(
-            kind: .anotherWorker, title: "Add worker \(name)\(place) before the pods are created", layout: grown,
+            kind: .anotherWorker, title: "Add worker \(name)\(zoneSuffix) before the pods are created", layout: grown,
             steps: [join])
     }
 
@@ -58,10 +58,10 @@ extension Proposals {
         return join(worker, nodes.first { $0.name == worker }?.zone.map { " in \($0)" } ?? "")
     }
 
-    private func join(_ worker: String, _ place: String) -> Step {
-        let label = place.isEmpty ? "" : "; cloud providers set the zone label, otherwise use kubectl label node"
+    private func join(_ worker: String, _ zoneSuffix: String) -> Step {
+        let label = zoneSuffix.isEmpty ? "" : "; cloud providers set the zone label, otherwise use kubectl label node"
         return .manual(
-            "add worker \(worker)\(place) and wait until it is Ready "
+            "add worker \(worker)\(zoneSuffix) and wait until it is Ready "
                 + "(kubeadm: kubeadm token create --print-join-command)\(label)"
         )
     }
@@ -94,9 +94,9 @@ extension Proposals {
     ) -> Proposal? {
         guard case .kubernetes(let deployment) = grown.deployment else { return nil }
         let (now, study) = (situations.likeliest, deployment.placementStudy)
-        let places = now.workers.map { $0.map(Placement.node) ?? .notCreated }
+        let placement = now.workers.map { $0.map(Placement.node) ?? .notCreated }
         let movable = now.replicas.filter { pod in
-            study.recreate(pod: pod, given: places).nodes.contains { $0.node == worker && $0.feasible }
+            study.recreate(pod: pod, given: placement).nodes.contains { $0.node == worker && $0.feasible }
         }
         guard
             let plan = Relocation(
@@ -125,11 +125,11 @@ extension Proposals {
     /// lost.
     var spareWorker: Proposal? {
         guard let deployment = faults.model.kubernetes, let placement = deployment.placement else { return nil }
-        let (study, places) = (
+        let (study, assignment) = (
             deployment.placementStudy, placement.map { $0.map { Placement.node($0) } ?? .notCreated }
         )
         func isStranding(_ worker: String) -> Bool {
-            let left = places.map { $0.node == worker ? .notCreated : $0 }
+            let left = assignment.map { $0.node == worker ? .notCreated : $0 }
             return placement.indices.contains { pod in
                 placement[pod] == worker
                     && !study.recreate(pod: pod, given: left).nodes.contains { $0.feasible && $0.node != worker }
@@ -148,7 +148,7 @@ extension Proposals {
         else { return nil }
         let taken = Set(deployment.objects.nodes.map(\.name))
         let name = (1...(taken.count + 1)).map { "spare-\($0)" }.first { !taken.contains($0) } ?? "spare"
-        let place = node.zone.map { " in \($0)" } ?? ""
+        let zoneSuffix = node.zone.map { " in \($0)" } ?? ""
         node.name = name
         node.labels["kubernetes.io/hostname"] = name
         node.podCIDR = nil
@@ -160,9 +160,9 @@ extension Proposals {
             model.deployment = .kubernetes(deployment)
         }
         return Proposal(
-            kind: .spareWorker, title: "Add a spare worker like \(worker)\(place)", layout: changed,
+            kind: .spareWorker, title: "Add a spare worker like \(worker)\(zoneSuffix)", layout: changed,
             steps: [
-                .manual("add a worker like \(worker)\(place), so that the pods and their volumes have somewhere to go")
+                .manual("add a worker like \(worker)\(zoneSuffix), so that the pods and their volumes have somewhere to go")
             ])
     }
 }

@@ -118,7 +118,7 @@ extension [FaultResult] {
     /// The probability of recovery with all keys, if each fault is equally likely.
     fileprivate var recovery: Estimate {
         let rates = flatMap { result in
-            result.faults.compactMap { _ in Share(result.trials.count { $0.harm == nil }, of: result.trials.count) }
+            result.faults.compactMap { _ in Share(result.runs.count { $0.harm == nil }, of: result.runs.count) }
         }
         func mean(_ value: (Share) -> Double) -> Double { rates.map(value).reduce(0, +) / Double(rates.count) }
         return Estimate(

@@ -13,7 +13,7 @@ extension OverviewStudy {
         let all = plan.events.filter { $0.kind == event.kind }
         let own = all.filter { $0.subjects.contains(where: event.subjects.contains) }
         // After a change of roles another worker may be the worst.
-        let isWorstOfKind = events.first { $0.kind == event.kind }?.words == event.words
+        let isWorstOfKind = events.first { $0.kind == event.kind }?.phrase == event.phrase
         guard let after = (isWorstOfKind || own.isEmpty ? all : own).first, let step = plan.step(curing: event.kind)
         else { return nil }
         let (now, then) = (plan.goal.problem(of: event), plan.goal.problem(of: after))

@@ -32,7 +32,7 @@ package struct ScenarioEffect {
     private static let mostRuns = 40
 
     package let measure: Measure
-    package let trial: BestChange.Example?
+    package let example: BestChange.Example?
 
     /// Nil if the plan has no steps, or if interrupted.
     package init?(of plan: Plan, on scenario: Scenario, before: [End], _ effort: Effort) {
@@ -56,7 +56,7 @@ package struct ScenarioEffect {
         ]
         measure = measures.compactMap(\.self).first { $0.effect == .better } ?? downtime
         let order = after.indices.sorted { (after[$0].outage, $0) < (after[$1].outage, $1) }
-        trial = BestChange.Example(
+        example = BestChange.Example(
             model: plan.after.model, scenario: scenario, names: plan.fixes.compactMap(\.names).last,
             runNumber: order[order.count / 2], outage: then.p50.value)
     }

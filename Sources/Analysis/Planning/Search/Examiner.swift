@@ -214,8 +214,8 @@ struct Examiner {
             return .event(kind, then)
         }
         if then == .losesKeys, now == .neverRecovers { return .event(kind, .losesKeys) }
-        if let place = newlyFatal(kind, candidate), now?.isDown == true {
-            return .finding("the loss of \(place) is fatal")
+        if let domain = newlyFatal(kind, candidate), now?.isDown == true {
+            return .finding("the loss of \(domain) is fatal")
         }
         // Work that hangs has no downtime yet, and writes that never resume have no figure to compare.
         guard now?.isDown != true, now != .hangs, let old = before.first?.result.downtime.p50,

@@ -45,8 +45,8 @@ package struct PlanGoal: Sendable {
         let explicit = limits[event.kind].flatMap { event.problem(within: $0) }
         let problem = explicit ?? (relaxed.contains(event.kind) ? nil : event.problem())
         var ifFull = event.result.failureIfFull
-        if let trial = ifFull, trial.harm == nil, relaxed.contains(event.kind),
-            trial.downtime <= limits[event.kind] ?? 0
+        if let run = ifFull, run.harm == nil, relaxed.contains(event.kind),
+            run.downtime <= limits[event.kind] ?? 0
         {
             ifFull = nil
         }

@@ -42,35 +42,35 @@ package struct EventGrouping {
             guard let worst = group.worst, let verdict = Verdict.worst(of: group.map(\.verdict)) else { return nil }
             let faults = worst.faults + group.flatMap(\.faults).filter { !worst.faults.contains($0) }
             let isLast = index > 0 && index == groups.count - 1
-            let skipped = group.reduce(0) { $0 + max(0, $1.faults.count - $1.trials.count) }
+            let skipped = group.reduce(0) { $0 + max(0, $1.faults.count - $1.runs.count) }
             return OverviewEvent(
-                words: words(faults, worst, total: total, isLast: isLast), result: worst, verdict: verdict,
+                phrase: phrase(faults, worst, total: total, isLast: isLast), result: worst, verdict: verdict,
                 subjects: subjects(faults, worst), notSimulated: state.situations.isKnown ? skipped : 0, total: total,
                 limit: assessment.defaultLimit(of: worst.kind),
-                drift: worst.isDown ? nil : Drift(group.flatMap(\.trials).map(\.situations), in: state))
+                drift: worst.isDown ? nil : Drift(group.flatMap(\.runs).map(\.situations), in: state))
         }
     }
 
     private func subjects(_ faults: [Fault], _ worst: FaultResult) -> [String] {
         // If the scheduler places the pods, the simulated worker comes first.
-        let simulated = faults.filter { $0 == worst.trials[0].fault }
+        let simulated = faults.filter { $0 == worst.runs[0].fault }
         return (simulated + faults.filter { !simulated.contains($0) }).compactMap(state.subject)
     }
 
     // MARK: Words
 
-    private func words(_ faults: [Fault], _ worst: FaultResult, total: Int, isLast: Bool) -> String {
+    private func phrase(_ faults: [Fault], _ worst: FaultResult, total: Int, isLast: Bool) -> String {
         switch faults[0] {
         case .restartAll: return "all pods restart at once"
         case .rollingRestart: return "rolling restart (total)"
         case .upgrade: return "workers are upgraded (total)"
         case .storageStall: return "NFS hangs for 30 s"
-        case .master(let what, _): return words(what, faults, total: total, isLast: isLast)
-        case .loseDomain(let domain): return words(domain.kind, "dies", faults, total: total, isLast: isLast)
+        case .master(let what, _): return phrase(what, faults, total: total, isLast: isLast)
+        case .loseDomain(let domain): return phrase(domain.kind, "dies", faults, total: total, isLast: isLast)
         default:
             let (noun, verb) = (isKubernetes ? "worker" : "host", worst.kind.facts.verb)
             guard state.situations.isKnown || total == 1 else {
-                return worst.trials[0].fault == .loseWorkerOfMaster ? "a master's \(noun) \(verb)" : "a \(noun) \(verb)"
+                return worst.runs[0].fault == .loseWorkerOfMaster ? "a master's \(noun) \(verb)" : "a \(noun) \(verb)"
             }
             // The line that follows says "any other", so together they cover all.
             if !isLast, faults.count > 1, faults.count < total,
@@ -78,7 +78,7 @@ package struct EventGrouping {
             {
                 return "a master's \(noun) \(verb)"
             }
-            return words(noun, verb, faults, total: total, isLast: isLast)
+            return phrase(noun, verb, faults, total: total, isLast: isLast)
         }
     }
 
@@ -87,15 +87,15 @@ package struct EventGrouping {
         return Set(situation.masters.compactMap { situation.workers[$0] })
     }
 
-    private func words(_ what: Fault.MasterFault, _ faults: [Fault], total: Int, isLast: Bool) -> String {
+    private func phrase(_ what: Fault.MasterFault, _ faults: [Fault], total: Int, isLast: Bool) -> String {
         let verb = faults[0].kind.facts.verb
-        guard faults.count == total else { return words("master", verb, faults, total: total, isLast: isLast) }
+        guard faults.count == total else { return phrase("master", verb, faults, total: total, isLast: isLast) }
         if what == .deletePod { return "a master's pod \(verb)" }
         let noun = isKubernetes ? "server" : "master"
         return "\(noun) \(verb)"
     }
 
-    private func words(_ noun: String, _ verb: String, _ faults: [Fault], total: Int, isLast: Bool) -> String {
+    private func phrase(_ noun: String, _ verb: String, _ faults: [Fault], total: Int, isLast: Bool) -> String {
         let names = faults.compactMap(state.subject)
         if faults.count == total, total > 1 { return "any \(noun) \(verb)" }
         if isLast { return "\(faults.count == 1 ? "the" : "any") other \(noun) \(verb)" }

@@ -20,7 +20,7 @@ package struct OverviewEvent: Sendable {
     }
 
     /// "worker node2 dies"
-    package let words: String
+    package let phrase: String
     /// The worst result among its faults.
     package let result: FaultResult
     /// The worst verdict among its faults.
@@ -88,12 +88,12 @@ package struct OverviewEvent: Sendable {
             }
         }
 
-        package init(ifFull trial: FaultRun) { self = .ifFull(Problem(trial.harm ?? .tooSlow, downtime: trial.downtime)) }
+        package init(ifFull run: FaultRun) { self = .ifFull(Problem(run.harm ?? .tooSlow, downtime: run.downtime)) }
     }
 
     /// - Parameter explicitLimit: ns; nil for the default limit.
     package func problem(within explicitLimit: Double? = nil) -> Problem? {
-        let harms = [verdict.harm, result.trials.harm].compactMap(\.self)
+        let harms = [verdict.harm, result.runs.harm].compactMap(\.self)
         if result.endless > 0 || harms.contains(where: \.stopsWrites) { return .stopsWrites }
         if harms.contains(.keysLost) { return .losesKeys }
         if harms.contains(.resyncFails) { return .neverResyncs }
@@ -113,7 +113,7 @@ package struct OverviewEvent: Sendable {
 
     /// The downtime is over the default limit for a reason that no change removes.
     package var isSlowByNature: Bool {
-        !missesGate && result.downtime.p99.value > limit && result.trials.allSatisfy { $0.avoidableDowntime <= limit }
+        !missesGate && result.downtime.p99.value > limit && result.runs.allSatisfy { $0.avoidableDowntime <= limit }
     }
 
     private var leavesServerMissing: Bool {

@@ -93,7 +93,7 @@ package struct OverviewStudy: Sendable {
             else {
                 return nil
             }
-            return try intervention(after: result.trials[0].fault, recoveryRate: result.aftermath.recovered.value)
+            return try intervention(after: result.runs[0].fault, recoveryRate: result.aftermath.recovered.value)
         }
         for index in events.indices { events[index].rescue = rescues[index] }
     }

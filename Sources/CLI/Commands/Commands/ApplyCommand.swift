@@ -69,9 +69,9 @@ struct ApplyCommand: ParsableCommand {
         }
         var access = connection
         if let text = request.variables["CLI_OPTIONS"] {
-            let words = text.split(whereSeparator: \.isWhitespace).map(String.init).filter { $0 != "--no-auth-warning" }
+            let arguments = text.split(whereSeparator: \.isWhitespace).map(String.init).filter { $0 != "--no-auth-warning" }
             // The parser's own message could repeat a password.
-            guard let parsed = try? ConnectionArguments.parse(words + connection.words) else {
+            guard let parsed = try? ConnectionArguments.parse(arguments + connection.arguments) else {
                 throw ValidationError(
                     "CLI_OPTIONS may have --user, --tls, --cacert, --cert, --key, --sni and --insecure; put the "
                         + "password in REDISCLI_AUTH")
@@ -81,7 +81,7 @@ struct ApplyCommand: ParsableCommand {
         }
         request.connection = try access.options()
         access.passwordFile = nil
-        request.clientOptions = access.words
+        request.clientOptions = access.arguments
         return request
     }
 }

@@ -71,13 +71,13 @@ struct DiffCommand: ParsableCommand {
         if let shards, shards < 1 || patch.folder == nil {
             throw ValidationError("--shards needs a positive number, and --patch FOLDER")
         }
-        let words = options.system.words
-        let comparesWithDump = words.count == 1 && !on.isEmpty
-        guard words.count == 2 || comparesWithDump else {
+        let arguments = options.system.words
+        let comparesWithDump = arguments.count == 1 && !on.isEmpty
+        guard arguments.count == 2 || comparesWithDump else {
             throw ValidationError(
                 "expected two clusters: rehearse diff OLD NEW. Pass the files of a dump with --on FILE")
         }
-        guard (words + on + options.system.values + options.system.demand.arguments).count(where: { $0 == "-" }) < 2
+        guard (arguments + on + options.system.values + options.system.demand.arguments).count(where: { $0 == "-" }) < 2
         else {
             throw ValidationError("standard input can be read only once")
         }

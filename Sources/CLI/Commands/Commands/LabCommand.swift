@@ -168,9 +168,9 @@ private final class LabReport: Sendable {
     /// The number of trials reported so far.
     var held: Int { lines.withLock { $0.count } }
 
-    func show(_ words: String) {
+    func show(_ phrase: String) {
         lines.withLock { lines in
-            lines.stream.line(words)
+            lines.stream.line(phrase)
             lines.stream.flush()
         }
     }

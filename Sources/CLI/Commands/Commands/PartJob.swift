@@ -11,9 +11,9 @@ struct PartJob {
     /// The threads of each part, which is also the number of cores that it requests.
     let jobs: Int
 
-    private var words: [String] { command + ["--quiet", "--jobs", "\(jobs)", "--part", "/\(parts)"] }
+    private var commandLine: [String] { command + ["--quiet", "--jobs", "\(jobs)", "--part", "/\(parts)"] }
 
-    private var line: String { (["rehearse"] + words).map(Phrase.shellQuoted).joined(separator: " ") }
+    private var line: String { (["rehearse"] + commandLine).map(Phrase.shellQuoted).joined(separator: " ") }
 
     /// A job array that runs in the folder from which it is submitted. A job that ended early resumes when it is
     /// submitted again.
@@ -32,7 +32,7 @@ struct PartJob {
 
     /// An indexed Job. The model and the parts are in /work, on a claim that its pods share.
     func kubernetes(image: String) -> String {
-        let arguments = words.map { "            - \(PartJob.quoted($0))" }
+        let arguments = commandLine.map { "            - \(PartJob.quoted($0))" }
         return """
             apiVersion: batch/v1
             kind: Job

@@ -115,7 +115,7 @@ struct WatchCommand: ParsableCommand {
     /// The options with which `import` connects to the same cluster.
     var importArguments: [String] {
         let kubectl = [("--kubernetes", kubernetes), ("--namespace", namespace)]
-        return connection.words + kubectl.flatMap { name, value in value.map { [name, $0] } ?? [] }
+        return connection.arguments + kubectl.flatMap { name, value in value.map { [name, $0] } ?? [] }
     }
 
     private func settings() throws -> WatchSettings {

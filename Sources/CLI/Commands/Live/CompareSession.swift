@@ -72,7 +72,7 @@ struct CompareSession: Sendable {
         for line in command.lines { stream.line(line) }
         stream.line()
         let rows = Stage.allCases.filter { forecast[$0].share >= 0.05 }.map { stage in
-            [stage.words]
+            [stage.phrase]
                 + [0.05, 0.5, 0.95].map { p in forecast[stage].quantile(p).map { Phrase.duration(Double($0)) } ?? "-" }
                 + [Phrase.percent(forecast[stage].share)]
         }
@@ -89,12 +89,12 @@ struct CompareSession: Sendable {
         for one in reached {
             let middle = one.after + (one.before - one.after) / 2
             let prediction = forecast[one.stage]
-            var line = "\(Digits.fixed(Double(middle) / 1e9, 3)) s  \(one.stage.words)"
+            var line = "\(Digits.fixed(Double(middle) / 1e9, 3)) s  \(one.stage.phrase)"
             if let low = prediction.quantile(0.05), let median = prediction.quantile(0.5),
                 let high = prediction.quantile(0.95)
             {
-                let place = prediction.place(after: one.after, before: one.before).middle
-                line += ": at \(Phrase.percent(place)) of the forecast"
+                let position = prediction.rank(after: one.after, before: one.before).middle
+                line += ": at \(Phrase.percent(position)) of the forecast"
                 let quantiles = zip(["p5", "p50", "p95"], [low, median, high]).map { name, time in
                     "\(name) \(Phrase.duration(Double(time)))"
                 }

@@ -53,9 +53,9 @@ struct Manual {
     /// Writes the pages in the folder layout that man expects: man1/rehearse.1 and so on.
     func write(into folder: String) throws {
         for page in try [overview] + Manual.topics.compactMap(page) {
-            let place = URL(filePath: folder).appending(path: "man\(page.section)")
-            try FileManager.default.createDirectory(at: place, withIntermediateDirectories: true)
-            try Data(page.text.utf8).write(to: place.appending(path: "\(page.name).\(page.section)"))
+            let directory = URL(filePath: folder).appending(path: "man\(page.section)")
+            try FileManager.default.createDirectory(at: directory, withIntermediateDirectories: true)
+            try Data(page.text.utf8).write(to: directory.appending(path: "\(page.name).\(page.section)"))
         }
     }
 }

@@ -18,8 +18,8 @@ struct MarkedText {
                 let inner = MarkedText(String(bold))
                 roff += Roff.bold(inner.roff)
                 plain += inner.plain
-            } else if let words = mark.output.3, let target = mark.output.4 {
-                let link = Self.link(String(words), to: target)
+            } else if let phrase = mark.output.3, let target = mark.output.4 {
+                let link = Self.link(String(phrase), to: target)
                 roff += link.roff
                 plain += link.plain
             }
@@ -40,15 +40,15 @@ struct MarkedText {
 
     /// A link to another manual page becomes a man-style reference, and a URL is shown. Links within the page, and
     /// links to files outside the manual, keep only their text.
-    private static func link(_ words: String, to target: Substring) -> MarkedText {
-        let text = MarkedText(words)
+    private static func link(_ phrase: String, to target: Substring) -> MarkedText {
+        let text = MarkedText(phrase)
         if target.contains("://") {
             return MarkedText(roff: "\(text.roff) <\(Roff.plain(String(target)))>", plain: "\(text.plain) <\(target)>")
         }
         let file = target.prefix { $0 != "#" }
         guard let guide = Guide(file: file) else { return text }
         let page = "\(Roff.bold(Roff.plain(guide.page)))(\(guide.section))"
-        if words == file { return MarkedText(roff: page, plain: guide.reference) }
+        if phrase == file { return MarkedText(roff: page, plain: guide.reference) }
         return MarkedText(roff: "\(text.roff) (\(page))", plain: "\(text.plain) (\(guide.reference))")
     }
 }

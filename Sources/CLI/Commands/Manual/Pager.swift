@@ -9,7 +9,7 @@ enum Pager {
         guard fwrite(bytes, 1, bytes.count, file) == bytes.count, fflush(file) == 0 else { return }
         rewind(file)
         dup2(fileno(file), STDIN_FILENO)
-        var words = [strdup("man"), strdup("-l"), strdup("-"), nil]
-        execvp("man", &words)
+        var arguments = [strdup("man"), strdup("-l"), strdup("-"), nil]
+        execvp("man", &arguments)
     }
 }

@@ -7,10 +7,10 @@ enum ShippedFolder {
     static func path(of name: String) -> String? {
         let program = URL(filePath: "/proc/self/exe").resolvingSymlinksInPath()
         let prefix = program.deletingLastPathComponent().deletingLastPathComponent()
-        var places = [prefix.appending(path: "share/rehearse/\(name)").path]
+        var paths = [prefix.appending(path: "share/rehearse/\(name)").path]
         if let build = program.path.range(of: "/.build/", options: .backwards) {
-            places.append(program.path[..<build.lowerBound] + "/\(name)")
+            paths.append(program.path[..<build.lowerBound] + "/\(name)")
         }
-        return places.first { FileManager.default.fileExists(atPath: $0) }
+        return paths.first { FileManager.default.fileExists(atPath: $0) }
     }
 }

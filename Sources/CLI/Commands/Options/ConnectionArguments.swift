@@ -60,14 +60,14 @@ struct ConnectionArguments: ParsableArguments {
     var client: String {
         let password = passwordFile.map { "REDISCLI_AUTH=$(head -n 1 \(Phrase.shellQuoted($0))) " } ?? ""
         let files = [("--cacert", cacert), ("--cert", cert), ("--key", key), ("--sni", sni), ("--user", user)]
-        let words =
+        let arguments =
             (tls ? ["--tls"] : []) + (insecure ? ["--insecure"] : [])
             + files.flatMap { name, value in value.map { [name, Phrase.shellQuoted($0)] } ?? [] }
-        return password + (["redis-cli"] + words).joined(separator: " ")
+        return password + (["redis-cli"] + arguments).joined(separator: " ")
     }
 
     /// The same options for another Rehearse command. They name files with secrets, but contain no secrets.
-    var words: [String] {
+    var arguments: [String] {
         let named = [
             ("--user", user), ("--password-file", passwordFile), ("--cacert", cacert), ("--cert", cert), ("--key", key),
             ("--sni", sni),

@@ -20,9 +20,9 @@ struct DurationArgument: ExpressibleByArgument {
 }
 
 extension DurationList: ExpressibleByArgument {
-    func validate(_ option: String, _ range: ClosedRange<Int64>, _ words: String) throws {
+    func validate(_ option: String, _ range: ClosedRange<Int64>, _ phrase: String) throws {
         guard !values.isEmpty, values.allSatisfy(range.contains) else {
-            throw ValidationError("\(option) \(text): use durations from \(words), such as 1s,2s,5s")
+            throw ValidationError("\(option) \(text): use durations from \(phrase), such as 1s,2s,5s")
         }
     }
 }

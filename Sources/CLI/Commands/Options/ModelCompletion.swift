@@ -36,8 +36,8 @@ enum ModelCompletion {
     /// Reads the model from the file arguments after the command's name.
     private static func model(in typed: [String]) -> LoadedModel? {
         // The word after an option is its value, such as the file of a report.
-        let words = typed.indices.dropFirst(2).filter { !typed[$0 - 1].hasPrefix("-") }.map { typed[$0] }
-        var paths = words.map(ShippedModels.path).filter { FileManager.default.fileExists(atPath: $0) }
+        let arguments = typed.indices.dropFirst(2).filter { !typed[$0 - 1].hasPrefix("-") }.map { typed[$0] }
+        var paths = arguments.map(ShippedModels.path).filter { FileManager.default.fileExists(atPath: $0) }
         if paths.isEmpty, typed.dropFirst().first == "lab" { paths = [ShippedModels.path(LabCommand.standardModel)] }
         return paths.isEmpty ? nil : try? ClusterInput(paths).read()
     }

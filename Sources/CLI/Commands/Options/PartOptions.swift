@@ -103,11 +103,11 @@ struct PartOptions: ParsableArguments {
         Console.error("part \(part) is in \(path); run `rehearse merge` to join all \(part.count) parts")
     }
 
-    static func refusePiped(_ words: [String]) throws {
-        if words.contains(where: ChartSource.isWord) {
+    static func refusePiped(_ arguments: [String]) throws {
+        if arguments.contains(where: ChartSource.isWord) {
             throw ValidationError("parts run later on other hosts: save the output of helm template first")
         }
-        guard words.contains("-") else { return }
+        guard arguments.contains("-") else { return }
         throw ValidationError("parts run later on other hosts and can't read piped input: save the model first")
     }
 }

@@ -11,8 +11,8 @@ struct PositionalArguments {
     let scenario: String?
 
     /// - Parameter model: the model to use if no file is named. If nil, the first word is taken as a file.
-    init(_ words: [String], ifNone model: String? = nil) {
-        var paths = words
+    init(_ arguments: [String], ifNone model: String? = nil) {
+        var paths = arguments
         if paths.count > (model == nil ? 1 : 0), let last = paths.last,
             // A folder with the scenario's name may be given as both model and scenario.
             PositionalArguments.isName(last) || paths.dropLast().contains(last) && PositionalArguments.isWord(last)

@@ -19,22 +19,22 @@ extension LabelSelector {
     package init?(option: String) {
         self.init()
         for part in option.matches(of: #/(?:[^,(]|\([^)]*\)?)+/#) {
-            let words = part.output.matches(of: #/[!=]=?|[^\s!=(),]+/#).map { String($0.output) }
-            guard let requirement = LabelRequirement(words) else { return nil }
+            let arguments = part.output.matches(of: #/[!=]=?|[^\s!=(),]+/#).map { String($0.output) }
+            guard let requirement = LabelRequirement(arguments) else { return nil }
             matchExpressions.append(requirement)
         }
     }
 }
 
 extension LabelRequirement {
-    fileprivate init?(_ words: [String]) {
+    fileprivate init?(_ arguments: [String]) {
         let relations: [String: Operator] = ["=": .isIn, "==": .isIn, "in": .isIn, "!=": .notIn, "notin": .notIn]
-        if words.count == 1 {
-            self.init(key: words[0], operator: .exists)
-        } else if words.count == 2, words[0] == "!" {
-            self.init(key: words[1], operator: .doesNotExist)
-        } else if words.count >= 2, let relation = relations[words[1]] {
-            self.init(key: words[0], operator: relation, values: words.count == 2 ? [""] : Array(words[2...]))
+        if arguments.count == 1 {
+            self.init(key: arguments[0], operator: .exists)
+        } else if arguments.count == 2, arguments[0] == "!" {
+            self.init(key: arguments[1], operator: .doesNotExist)
+        } else if arguments.count >= 2, let relation = relations[arguments[1]] {
+            self.init(key: arguments[0], operator: relation, values: arguments.count == 2 ? [""] : Array(arguments[2...]))
         } else {
             return nil
         }

@@ -69,20 +69,20 @@ extension VolumeTopology {
     /// getPVCNameHashAndIndexOffset).
     func turn(of claim: String, among nodes: [KubernetesNode]) -> KubernetesNode? {
         guard self != .everywhere else { return nil }
-        var places: [(name: String, node: KubernetesNode)] = []
+        var domains: [(name: String, node: KubernetesNode)] = []
         for node in nodes {
             let requirement = affinity(to: node)?.first.flatMap { $0.matchExpressions.first ?? $0.matchFields.first }
-            guard let name = requirement?.values.first, !places.contains(where: { $0.name == name }) else { continue }
-            places.append((name, node))
+            guard let name = requirement?.values.first, !domains.contains(where: { $0.name == name }) else { continue }
+            domains.append((name, node))
         }
-        guard !places.isEmpty else { return nil }
-        places.sort { $0.name < $1.name }
+        guard !domains.isEmpty else { return nil }
+        domains.sort { $0.name < $1.name }
         let parts = claim.split(separator: "-", omittingEmptySubsequences: false)
         let ordinal = parts.count > 1 ? parts.last.flatMap { UInt32($0) } : nil
         let base = ordinal == nil ? claim : String(parts[parts.count - 2])
         // FNV-1 of 32 bits.
         let hash = base.utf8.reduce(2_166_136_261 as UInt32) { ($0 &* 16_777_619) ^ UInt32($1) }
-        return places[Int((hash &+ (ordinal ?? 0)) % UInt32(places.count))].node
+        return domains[Int((hash &+ (ordinal ?? 0)) % UInt32(domains.count))].node
     }
 }
 

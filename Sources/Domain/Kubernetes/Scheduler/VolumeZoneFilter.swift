@@ -15,23 +15,23 @@ enum VolumeZoneFilter {
         guard keys.contains(where: { node.labels[$0] != nil }) else { return [] }
         let isElsewhere = claims.volumeLabels.contains { labels in
             keys.contains { key in
-                guard let places = labels[key].flatMap(places) else { return false }
-                return !places.contains(place(of: node, key, version) ?? "")
+                guard let zones = labels[key].flatMap(zones) else { return false }
+                return !zones.contains(zone(of: node, key, version) ?? "")
             }
         }
         return isElsewhere ? ["node(s) had no available volume zone"] : []
     }
 
-    private static func place(of node: KubernetesNode, _ key: String, _ version: KubernetesVersion) -> String? {
-        if let place = node.labels[key] { return place }
+    private static func zone(of node: KubernetesNode, _ key: String, _ version: KubernetesVersion) -> String? {
+        if let zone = node.labels[key] { return zone }
         guard version == .current, let index = older.firstIndex(of: key) else { return nil }
         return node.labels[newer[index]]
     }
 
     /// The zones or regions in a volume's label, which are joined by `__`; nil if one is empty, since such a label is
     /// ignored.
-    private static func places(_ label: String) -> [String]? {
-        let places = label.split(separator: "__", omittingEmptySubsequences: false).map(String.init)
-        return places.contains("") ? nil : places
+    private static func zones(_ label: String) -> [String]? {
+        let zones = label.split(separator: "__", omittingEmptySubsequences: false).map(String.init)
+        return zones.contains("") ? nil : zones
     }
 }

@@ -24,30 +24,30 @@ package struct PlacementSampler {
     ///   - binding: breaks the volume binder's ties.
     package mutating func draw(choice: inout RandomStream, binding: inout RandomStream) -> PlacementStudy.Draw {
         var volumes = study.start
-        var trial = PlacementStudy.Draw(assignment: [], volumes: [])
+        var sample = PlacementStudy.Draw(assignment: [], volumes: [])
         for pod in study.created {
-            if study.awaitsPredecessor(trial.assignment) {
-                trial.assignment.append(.notCreated)
-                trial.volumes.append([])
+            if study.awaitsPredecessor(sample.assignment) {
+                sample.assignment.append(.notCreated)
+                sample.volumes.append([])
                 continue
             }
             for name in pod.spec.claimNames {
                 _ = VolumeBinder.bind(claim: name, namespace: pod.namespace, in: &volumes, random: &binding)
             }
-            let verdict = memory.verdict(trial.assignment, PlacementSampler.claims(of: pod, in: volumes)) {
-                study.scheduler.evaluate(pod: pod, in: study.populated(volumes, study.created, trial.assignment))
+            let verdict = memory.verdict(sample.assignment, PlacementSampler.claims(of: pod, in: volumes)) {
+                study.scheduler.evaluate(pod: pod, in: study.populated(volumes, study.created, sample.assignment))
             }
             let node = Scheduler.choose(among: verdict.tied, random: &choice)
             if let node {
                 volumes = pick(study.bindingAfterPlacement(of: pod, on: node, in: volumes), &binding)
             }
-            trial.assignment.append(node.map { .node($0) } ?? .pending(reason: verdict.unschedulableReason))
-            trial.volumes.append(
+            sample.assignment.append(node.map { .node($0) } ?? .pending(reason: verdict.unschedulableReason))
+            sample.volumes.append(
                 PlacementSampler.claims(of: pod, in: volumes).map { $0?.phase == .bound ? $0?.volumeName : nil })
         }
         settled = volumes
         return PlacementStudy.Draw(
-            assignment: study.byNumber(trial.assignment), volumes: study.byNumber(trial.volumes))
+            assignment: study.byNumber(sample.assignment), volumes: study.byNumber(sample.volumes))
     }
 
     private func pick(_ branches: [VolumeBranches], _ random: inout RandomStream) -> ClusterObjects {

@@ -117,8 +117,8 @@ package struct PlacementStudy: Sendable {
     package func distribution(trials: Int, seed: UInt64, limit: Int = 20_000) -> PlacementDistribution {
         if let exact = exact(limit: limit) { return exact }
         var walk = Walk(limit: .max)
-        for trial in run(trials: trials, seed: seed) {
-            walk.end(trial.assignment, 1 / Double(trials), Fraction(1, trials))
+        for draw in run(trials: trials, seed: seed) {
+            walk.end(draw.assignment, 1 / Double(trials), Fraction(1, trials))
         }
         return PlacementDistribution(outcomes: walk.outcomes, trials: trials)
     }

@@ -1,7 +1,7 @@
 /// Where the model keeps a directive's value.
 struct DirectiveSetting: Sendable {
     /// The directive only sets a server's paths or port and does not affect cluster behaviour.
-    let isOfPlace: Bool
+    let isHostSpecific: Bool
     /// The value, as redis.conf has it.
     let text: @Sendable (RedisConf) -> String
     /// Sets a value in CONFIG GET format. Returns false, and changes nothing, if the model does not support it.
@@ -10,10 +10,10 @@ struct DirectiveSetting: Sendable {
     private(set) var supportedRange: String?
 
     private init<Value>(
-        _ setting: any WritableKeyPath<RedisConf, Value> & Sendable, isOfPlace: Bool = false,
+        _ setting: any WritableKeyPath<RedisConf, Value> & Sendable, isHostSpecific: Bool = false,
         text: @escaping @Sendable (Value) -> String, value: @escaping @Sendable (String) -> Value?
     ) {
-        self.isOfPlace = isOfPlace
+        self.isHostSpecific = isHostSpecific
         self.text = { text($0[keyPath: setting]) }
         take = { conf, text in
             guard let new = value(text) else { return false }
@@ -23,15 +23,15 @@ struct DirectiveSetting: Sendable {
     }
 
     static func flag(
-        _ setting: any WritableKeyPath<RedisConf, Bool> & Sendable, isOfPlace: Bool = false
+        _ setting: any WritableKeyPath<RedisConf, Bool> & Sendable, isHostSpecific: Bool = false
     ) -> DirectiveSetting {
-        DirectiveSetting(setting, isOfPlace: isOfPlace, text: { $0 ? "yes" : "no" }) { ["yes": true, "no": false][$0] }
+        DirectiveSetting(setting, isHostSpecific: isHostSpecific, text: { $0 ? "yes" : "no" }) { ["yes": true, "no": false][$0] }
     }
 
     static func number<Value: FixedWidthInteger & Sendable>(
-        _ setting: any WritableKeyPath<RedisConf, Value> & Sendable, isOfPlace: Bool = false
+        _ setting: any WritableKeyPath<RedisConf, Value> & Sendable, isHostSpecific: Bool = false
     ) -> DirectiveSetting {
-        DirectiveSetting(setting, isOfPlace: isOfPlace, text: { "\($0)" }) { Value($0) }
+        DirectiveSetting(setting, isHostSpecific: isHostSpecific, text: { "\($0)" }) { Value($0) }
     }
 
     /// Numbers outside the range are refused.
@@ -62,7 +62,7 @@ struct DirectiveSetting: Sendable {
 
     /// The name of a file.
     static func path(_ setting: any WritableKeyPath<RedisConf, String> & Sendable) -> DirectiveSetting {
-        DirectiveSetting(setting, isOfPlace: true, text: { $0 }, value: { $0 })
+        DirectiveSetting(setting, isHostSpecific: true, text: { $0 }, value: { $0 })
     }
 
     static let savePoints = DirectiveSetting(

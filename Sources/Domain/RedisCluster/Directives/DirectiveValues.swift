@@ -39,7 +39,7 @@ enum DirectiveValues: Sendable {
                     instead: "write \(wanted)")
             }
             return arguments.joined(separator: " ")
-        case .words(let known): return try words(Self.split(arguments), of: known)
+        case .words(let known): return try phrase(Self.split(arguments), of: known)
         case .savePoints: return try savePoints(arguments)
         case .bufferLimits: return try bufferLimits(Self.split(arguments))
         default: return try text(of: Self.single(arguments))
@@ -115,9 +115,9 @@ enum DirectiveValues: Sendable {
         return product.partialValue
     }
 
-    private func words(_ words: [String], of known: String) throws(InvalidValue) -> String {
+    private func phrase(_ phrase: [String], of known: String) throws(InvalidValue) -> String {
         let choices = known.split(separator: " ").map(String.init)
-        let written = words.map { $0.lowercased() }
+        let written = phrase.map { $0.lowercased() }
         guard !written.isEmpty, written.allSatisfy(choices.contains) else {
             throw InvalidValue(
                 why: "the server takes \(choices.joined(separator: ", "))", instead: "write one or more of them")

@@ -11,7 +11,7 @@ extension RedisDirective {
     /// Directives that change what is simulated. Accepted values follow config.c of Redis 6.2.5 to 8.8.0 and Valkey
     /// 7.2.13 to 9.1.2.
     static let simulatedDirectives: [RedisDirective] = [
-        RedisDirective("cluster-enabled", .flag, follows: .flag(\.clusterEnabled, isOfPlace: true)),
+        RedisDirective("cluster-enabled", .flag, follows: .flag(\.clusterEnabled, isHostSpecific: true)),
         RedisDirective("cluster-config-file", .text, follows: .path(\.clusterConfigFile)),
         RedisDirective(
             "cluster-node-timeout", .number(0, .max), follows: .number(\.nodeTimeout, within: 1...maxNodeTimeout)),
@@ -77,7 +77,7 @@ extension RedisDirective {
             others: (.valkey90, .words("default save nosave now force safe failover"))),
         // Servers clamp it to this range (server.h, CONFIG_MIN_HZ and CONFIG_MAX_HZ).
         RedisDirective("hz", .number(0, int32), follows: .number(\.hz, cutTo: 1...500)),
-        RedisDirective("port", .number(0, 65_535), follows: .number(\.port, isOfPlace: true)),
+        RedisDirective("port", .number(0, 65_535), follows: .number(\.port, isHostSpecific: true)),
         RedisDirective("dir", .text, follows: .path(\.directory)),
     ]
 }

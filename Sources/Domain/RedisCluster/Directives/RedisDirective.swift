@@ -56,7 +56,7 @@ package struct RedisDirective: Sendable {
     package var isSimulated: Bool { setting != nil }
 
     /// The directive only sets a server's paths or port and does not affect cluster behaviour.
-    package var isOfPlace: Bool { setting?.isOfPlace ?? false }
+    package var isHostSpecific: Bool { setting?.isHostSpecific ?? false }
 
     /// The model's value in redis.conf format; empty if the directive is not modelled.
     package func text(_ conf: RedisConf) -> String { setting?.text(conf) ?? "" }

@@ -70,9 +70,9 @@ package struct FailbackManifests {
     private func objectName(_ kind: String) -> String { kind.hasPrefix("Cluster") ? "\(namespace)-\(name)" : name }
 
     private func object(_ version: String, _ kind: String, _ entries: [Fragment.Entry]) -> Fragment {
-        let place: [Fragment.Entry] = kind.hasPrefix("Cluster") ? [] : [.init("namespace", .string(namespace))]
+        let namespaceEntry: [Fragment.Entry] = kind.hasPrefix("Cluster") ? [] : [.init("namespace", .string(namespace))]
         let labels: Fragment = ["app.kubernetes.io/component": .string(FailbackJob.component)]
-        let metadata = Fragment.map([.init("name", .string(objectName(kind)))] + place + [.init("labels", labels)])
+        let metadata = Fragment.map([.init("name", .string(objectName(kind)))] + namespaceEntry + [.init("labels", labels)])
         return .map(
             [.init("apiVersion", .string(version)), .init("kind", .string(kind)), .init("metadata", metadata)] + entries
         )

@@ -55,7 +55,7 @@ struct NetworkPolicies {
                 guard answers.allSatisfy({ $0.answer == .closed }) else {
                     notes.doubt(
                         policy.key.reference, "NetworkPolicy \(policy.key.name) may not allow \(traffic)",
-                        of: policy.key.reference, at: policy.node.place,
+                        of: policy.key.reference, at: policy.node.location,
                         settledBy: policy.isLive ? .replicasInSync : nil)
                     continue
                 }
@@ -71,13 +71,13 @@ struct NetworkPolicies {
         {
             notes.doubt(
                 policy.key.reference, "NetworkPolicy \(policy.key.name) may keep the operator from the servers",
-                of: policy.key.reference, at: policy.node.place)
+                of: policy.key.reference, at: policy.node.location)
         }
         let announcesNames = deployment.announced.contains { if case .podName = $0 { true } else { false } }
         if announcesNames || deployment.hasRejoinHook || deployment.peerLookup != nil, let policy = blockingDNS {
             notes.doubt(
                 policy.key.reference, "the servers need DNS, and NetworkPolicy \(policy.key.name) does not allow it",
-                of: policy.key.reference, at: policy.node.place, affecting: announcesNames ? .everything : .restarts)
+                of: policy.key.reference, at: policy.node.location, affecting: announcesNames ? .everything : .restarts)
         }
         return notes
     }

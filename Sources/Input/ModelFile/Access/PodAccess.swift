@@ -54,7 +54,7 @@ extension PodConfigurationReader {
     {
         guard set.replicas > 0 else { return Notes() }
         let isComplete = all.allSatisfy(\.showsAllSettings)
-        var links = ServerLinks(access: access, object: set.reference, place: place, isComplete: isComplete)
+        var links = ServerLinks(access: access, object: set.reference, location: location, isComplete: isComplete)
         links.hasManagedLogin = hasManagedUsers
         switch address {
         case .podAddress, .podName: links.isDirect = true
@@ -67,12 +67,12 @@ extension PodConfigurationReader {
         if all.count > maxSets, isReplicated, !hasManagedUsers, access.isOpen != true {
             notes.doubt(
                 "replication", "logins are only checked against the first \(maxSets) StatefulSets", of: set.reference,
-                at: place, settledBy: .replicasInSync)
+                at: location, settledBy: .replicasInSync)
         }
         if let name = entrypointPassword, isReplicated {
             notes.doubt(
                 "replication", "the image's entrypoint may set requirepass from \(name), and may not set masterauth",
-                of: set.reference, at: commandPlace, settledBy: .replicasInSync)
+                of: set.reference, at: commandLocation, settledBy: .replicasInSync)
         }
         return notes
     }

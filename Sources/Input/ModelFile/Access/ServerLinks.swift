@@ -7,7 +7,7 @@ struct ServerLinks {
     let access: ServerAccess
     /// The object that findings name.
     let object: String
-    let place: InputLocation
+    let location: InputLocation
     /// Without the whole configuration, a failure is only a doubt.
     let isComplete: Bool
     /// The servers are reached at their own addresses, so nothing translates the ports that they announce.
@@ -21,7 +21,7 @@ struct ServerLinks {
     func notes(replicating masters: [ServerAccess]) -> Notes {
         var notes = Notes()
         func add(_ result: AccessResult, _ id: String, _ defect: Defect, _ subject: String, at names: [String]) {
-            let place = names.lazy.compactMap { settings[$0]?.place }.first ?? place
+            let location = names.lazy.compactMap { settings[$0]?.location }.first ?? location
             switch isComplete ? result : result.doubted {
             case .works: break
             case .fails(let reason, let advice):
@@ -31,7 +31,7 @@ struct ServerLinks {
                     Finding(.problem, object, "\(subject): \(reason)", advice: advice, causing: defect, rule))
             case .unknown(let reason):
                 notes.doubt(
-                    id, "it may be that \(subject): \(reason)", of: object, at: place, settledBy: .replicasInSync)
+                    id, "it may be that \(subject): \(reason)", of: object, at: location, settledBy: .replicasInSync)
             }
         }
         add(start, "start", .refusedConfiguration, "no server starts", at: ["aclfile", "tls-port"])

@@ -9,7 +9,7 @@ struct ServerSettings {
         let name: String
         /// In the representation of `ShellText`.
         let arguments: [String]
-        let place: InputLocation
+        let location: InputLocation
 
         var value: String { arguments.joined(separator: " ") }
         var isKnown: Bool { ShellText.isKnown(value) && !value.contains("{{") }
@@ -17,8 +17,8 @@ struct ServerSettings {
 
     private(set) var lines: [Line] = []
 
-    mutating func add(_ name: String, _ arguments: [String], at place: InputLocation) {
-        lines.append(Line(name: RedisDirective.named(name)?.name ?? name, arguments: arguments, place: place))
+    mutating func add(_ name: String, _ arguments: [String], at location: InputLocation) {
+        lines.append(Line(name: RedisDirective.named(name)?.name ?? name, arguments: arguments, location: location))
     }
 
     func all(_ name: String) -> [Line] { lines.filter { $0.name == name } }

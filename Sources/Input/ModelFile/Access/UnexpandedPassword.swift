@@ -14,10 +14,10 @@ extension PodConfigurationReader {
         let line = lines.first { line in line.arguments.contains { isVariable($0) && staysLiteral($0, in: line) } }
         let rules = (aclLines ?? []).flatMap { ShellText.split($0) }
         guard line != nil || rules.contains(where: { ShellText.isKnown($0) && isVariable($0) }) else { return nil }
-        let place = line?.name.replacing("primary", with: "master") ?? "the ACL file"
+        let location = line?.name.replacing("primary", with: "master") ?? "the ACL file"
         return Finding(
             .problem, self.set.reference,
-            "the password in \(place) is the literal name of a variable: the server expands no variables, so clients "
+            "the password in \(location) is the literal name of a variable: the server expands no variables, so clients "
                 + "with the real password can't log in, and anybody can guess this one",
             advice: "define the variable under env and pass it in args, as in --requirepass $(NAME) --masterauth "
                 + "$(NAME), or let a start script write the line")
@@ -33,7 +33,7 @@ extension PodConfigurationReader {
 
     private func staysLiteral(_ word: String, in line: ServerSettings.Line) -> Bool {
         // Lines that a script has changed have the place of the command.
-        if ShellText.isKnown(word) || line.place != commandPlace && showsAllSettings { return true }
+        if ShellText.isKnown(word) || line.location != commandLocation && showsAllSettings { return true }
         // The kubelet leaves an undefined variable as it is.
         if !start.hasShell, variables.isComplete, !variables.isSet(ShellText.name(in: String(word.trimmingPrefix(">"))))
         {

@@ -21,16 +21,16 @@ struct DirectiveAccount {
             // A server checks every line as it starts, and then uses the last value of most directives.
             let applies = last[line.name] == index || ["loadmodule", "rename-command"].contains(line.name)
             if let reason = refusal(of: line) {
-                notes.doubt("directive/\(line.name)", reason, of: object, at: line.place)
+                notes.doubt("directive/\(line.name)", reason, of: object, at: line.location)
             } else if applies, let risk = risk(of: line) {
-                notes.doubt("directive/\(line.name)", risk, of: object, at: line.place)
+                notes.doubt("directive/\(line.name)", risk, of: object, at: line.location)
             }
         }
         return notes
     }
 
     private func refusal(of line: ServerSettings.Line) -> String? {
-        conf.refusedValues.contains { $0 == (line.name, line.place) }
+        conf.refusedValues.contains { $0 == (line.name, line.location) }
             ? "the servers may refuse this value of \(line.name)" : nil
     }
 

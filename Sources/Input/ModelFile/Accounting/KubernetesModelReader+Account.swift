@@ -24,7 +24,7 @@ extension KubernetesModelReader {
         for change in directory.unwrittenChanges {
             notes.doubt(
                 "patch", "the patch is incomplete: \(change.text ?? "a change") must be set by hand",
-                of: pods[0].set.reference, at: change.place)
+                of: pods[0].set.reference, at: change.location)
         }
         let jobs = HookJobReader(objects, deployment)
         deployment.hookJobs = jobs.pods
@@ -58,7 +58,7 @@ extension KubernetesModelReader {
         else { return }
         notes.doubt(
             "upgrade/spot", "AKS upgrades a spot pool without a drain, and does not document how its pods end",
-            of: "node/\(worker.name)", at: manifests.source("Node", "default", worker.name)?.node.place ?? file.place,
+            of: "node/\(worker.name)", at: manifests.source("Node", "default", worker.name)?.node.location ?? file.location,
             affecting: .upgrades)
     }
 
@@ -74,7 +74,7 @@ extension KubernetesModelReader {
             else { continue }
             notes.doubt(
                 object.key.reference, "the values of \(release.kind) \(object.key.name) are read only with --chart",
-                of: object.key.reference, at: object.node.place)
+                of: object.key.reference, at: object.node.location)
         }
     }
 }

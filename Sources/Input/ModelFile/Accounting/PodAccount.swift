@@ -42,7 +42,7 @@ struct PodAccount {
         if let call = pods.start.clientCalls.first(where: { !Self.isHarmless($0) }) {
             notes.doubt(
                 "script/start", "the start script sends \(Self.name(of: call)), which is not modelled", of: object,
-                at: pods.commandPlace, affecting: Self.scope(of: call))
+                at: pods.commandLocation, affecting: Self.scope(of: call))
         }
     }
 
@@ -59,7 +59,7 @@ struct PodAccount {
         let usual = ["*", "0.0.0.0", "::", "::*", "127.0.0.1", "::1", "localhost"]
         guard ShellText.split(line.value).contains(where: { !usual.contains($0) && !$0.hasPrefix("-") }) else { return }
         notes.doubt(
-            "directive/bind", "bind names an address that the pods may not have", of: object, at: line.place,
+            "directive/bind", "bind names an address that the pods may not have", of: object, at: line.location,
             settledBy: .replicasInSync)
     }
 
@@ -74,7 +74,7 @@ struct PodAccount {
             notes.doubt(
                 "init/\(container.name)", "the init container \(container.name) may change the server's files",
                 of: object,
-                at: node.place, affecting: .restarts)
+                at: node.location, affecting: .restarts)
         }
     }
 
@@ -120,7 +120,7 @@ struct PodAccount {
             )
         guard let action else { return }
         notes.doubt(
-            "hook/postStart", "its postStart hook \(action.clause), which is not modelled", of: object, at: hook.place,
+            "hook/postStart", "its postStart hook \(action.clause), which is not modelled", of: object, at: hook.location,
             affecting: action.scope)
     }
 
@@ -150,7 +150,7 @@ struct PodAccount {
         let unseen = "runs the image \(YAMLNode.shortened(image))"
         guard let action = run.map({ Self.action(of: $0)?.clause }) ?? unseen else { return }
         notes.doubt(
-            "sidecar/\(name)", "the sidecar \(name) \(action), which is not modelled", of: object, at: node.place)
+            "sidecar/\(name)", "the sidecar \(name) \(action), which is not modelled", of: object, at: node.location)
     }
 
     private mutating func readInjection() {
@@ -165,6 +165,6 @@ struct PodAccount {
         else { return }
         notes.doubt(
             "mesh", "\(entry.key) puts a proxy between the servers, which is not modelled", of: object,
-            at: entry.keyPlace)
+            at: entry.keyLocation)
     }
 }

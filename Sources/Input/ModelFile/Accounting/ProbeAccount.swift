@@ -53,7 +53,7 @@ struct ProbeAccount {
         _ clause: String, affecting scope: UnreadItem.Scope, settledBy proof: UnreadInput.Proof? = nil
     ) {
         notes.doubt(
-            "probe/\(name.dropLast("Probe".count))", "its \(name) \(clause)", of: pods.set.reference, at: node.place,
+            "probe/\(name.dropLast("Probe".count))", "its \(name) \(clause)", of: pods.set.reference, at: node.location,
             affecting: scope, settledBy: proof)
     }
 

@@ -31,7 +31,7 @@ struct SelectingObjects {
             notes.doubt(
                 object.key.reference,
                 "\(object.key.kind) \(object.key.name) may apply to the servers, and is not modelled",
-                of: object.key.reference, at: object.node.place)
+                of: object.key.reference, at: object.node.location)
         }
         warnOfIdleSelectors(objects)
     }
@@ -72,7 +72,7 @@ struct SelectingObjects {
         func check(_ node: YAMLNode?, _ what: String, _ object: ListedObject) {
             guard let node, !all.contains(where: LabelSelector(node).matches) else { return }
             let advice = "to select the servers, use \(PrintableText.line(of: deployment.serverSelector.option))"
-            notes.warn(at: node.place, "\(what) selects no pod in the input", "it has no effect", instead: advice)
+            notes.warn(at: node.location, "\(what) selects no pod in the input", "it has no effect", instead: advice)
             notes.findings.append(
                 Finding(
                     .warning, object.key.reference, "\(what) selects no pod in the input", advice: advice,

@@ -15,13 +15,13 @@ struct UnreadInput {
 extension Notes {
     /// Records something that reaches the servers and is not understood.
     mutating func doubt(
-        _ id: String, _ clause: String, of object: String, at place: InputLocation,
+        _ id: String, _ clause: String, of object: String, at location: InputLocation,
         affecting scope: UnreadItem.Scope = .everything,
         settledBy proof: UnreadInput.Proof? = nil
     ) {
         let item = UnreadItem(
             id: YAMLNode.shortened(id.filter { !$0.isWhitespace && !":#\"'".contains($0) }),
-            clause: PrintableText.line(of: clause), location: place.description, scope: scope)
+            clause: PrintableText.line(of: clause), location: location.description, scope: scope)
         unread.append(UnreadInput(item: item, object: object, proof: proof))
     }
 }
@@ -29,10 +29,10 @@ extension Notes {
 /// Weighs the readers' defects and doubts against the running cluster, and records the rest in the model.
 struct InputAccount {
     private var proofs: Set<UnreadInput.Proof> = []
-    private let place: InputLocation
+    private let location: InputLocation
 
     init(_ model: SystemModel, _ directory: ModelDirectory) {
-        place = directory.place
+        location = directory.location
         // Servers prove nothing about manifests that they don't run yet.
         guard !directory.overlay.replacements.contains(where: { $0.changesTemplate || $0.changesData }) else { return }
         let replicas = (model.shape.masters..<model.shape.nodes).map { model.servers[$0].health }
@@ -57,7 +57,7 @@ struct InputAccount {
             // The servers may have been changed at run time, or have connections that are older than the change.
             notes.doubt(
                 "running/\(finding.rule)", "the cluster runs, but by its files \(finding.sentence)", of: finding.object,
-                at: place, affecting: defect == .refusedReplicas ? .restarts : .everything)
+                at: location, affecting: defect == .refusedReplicas ? .restarts : .everything)
         }
         model.defect = Defect.allCases.first { defect in
             model.defect == defect || standing.contains { $0.defect == defect }

@@ -8,7 +8,7 @@ extension BuiltInScenarios {
     /// - Parameter layout: a description of the assumed layout, if the files give none.
     func topologyScenarios(taking layout: String? = nil) -> [ScenarioFile] {
         let taken = layout.map { " Assumed: \($0)." } ?? ""
-        let (zones, racks) = (names.places("zone"), names.places("rack"))
+        let (zones, racks) = (names.domains("zone"), names.domains("rack"))
         var files: [ScenarioFile] = []
         if racks.count > 1 { files.append(loss("rack", of: racks, taken)) }
         let large = zones.filter { $0.nodes.count > 1 }
@@ -18,28 +18,28 @@ extension BuiltInScenarios {
     }
 
     private func loss(
-        _ kind: String, of places: [SystemNames.TopologyDomain], _ taken: String, isHalf: Bool = false
+        _ kind: String, of domains: [SystemNames.TopologyDomain], _ taken: String, isHalf: Bool = false
     ) -> ScenarioFile {
         let what = isHalf ? "Half of a \(kind)" : "A \(kind)"
         return file(
             isHalf ? "lose-half-\(kind)" : "lose-\(kind)",
             "\(what) loses power. Which slots survive, and what comes back?\(taken)",
             parameters: [
-                "\(kind): {type: \(kind), default: \(StarterEnvironment.quoted(riskiest(of: places).name)), "
+                "\(kind): {type: \(kind), default: \(StarterEnvironment.quoted(riskiest(of: domains).name)), "
                     + "description: \(isHalf ? "which one loses half of its machines" : "the \(kind)")}",
                 "for: {type: duration, default: forever, description: how long it is down}",
             ], steps: ["crash: {\(kind): $\(kind), \(isHalf ? "share: 50%, " : "")for: $for}"])
     }
 
     /// A zone or rack whose loss is fatal, if there is one; otherwise one that has servers.
-    private func riskiest(of places: [SystemNames.TopologyDomain]) -> SystemNames.TopologyDomain {
-        guard case .kubernetes = model.deployment else { return places[0] }
+    private func riskiest(of domains: [SystemNames.TopologyDomain]) -> SystemNames.TopologyDomain {
+        guard case .kubernetes = model.deployment else { return domains[0] }
         let fatal = model.placedPods.flatMap { situation in
-            places.first { place in
-                !situation.losing { situation.workers[$0].map(place.nodes.contains) ?? false }.recovers
+            domains.first { domain in
+                !situation.losing { situation.workers[$0].map(domain.nodes.contains) ?? false }.recovers
             }
         }
-        return fatal ?? places.first { place in defaultWorker.map(place.nodes.contains) ?? false } ?? places[0]
+        return fatal ?? domains.first { domain in defaultWorker.map(domain.nodes.contains) ?? false } ?? domains[0]
     }
 
     /// Restarts 5 % of the servers at a time, so that 1,000 servers take no longer than a few dozen.

@@ -21,7 +21,7 @@ package struct SystemNames {
             pods = []
             nodes = deployment.hosts
             labelled = []
-            hostPlaces = deployment.places
+            hostPlaces = deployment.domains
             isKubernetes = false
         case .kubernetes(let deployment):
             pods = deployment.roster.names
@@ -48,23 +48,23 @@ extension SystemNames {
     }
 
     /// The domains of a kind (`zone`, `rack`, or any label), by name.
-    package func places(_ kind: String) -> [TopologyDomain] {
+    package func domains(_ kind: String) -> [TopologyDomain] {
         if !isKubernetes {
             return hostPlaces.filter { $0.kind == kind }.map { TopologyDomain(name: $0.name, nodes: $0.workers) }
         }
-        var places: [TopologyDomain] = []
+        var domains: [TopologyDomain] = []
         for node in labelled {
-            guard let name = SystemNames.place(of: node, kind) else { continue }
-            if let index = places.firstIndex(where: { $0.name == name }) {
-                places[index].nodes.append(node.name)
+            guard let name = SystemNames.domain(of: node, kind) else { continue }
+            if let index = domains.firstIndex(where: { $0.name == name }) {
+                domains[index].nodes.append(node.name)
             } else {
-                places.append(TopologyDomain(name: name, nodes: [node.name]))
+                domains.append(TopologyDomain(name: name, nodes: [node.name]))
             }
         }
-        return places.sorted { $0.name < $1.name }
+        return domains.sorted { $0.name < $1.name }
     }
 
-    private static func place(of node: KubernetesNode, _ kind: String) -> String? {
+    private static func domain(of node: KubernetesNode, _ kind: String) -> String? {
         switch kind {
         case "zone": node.zone
         case "rack": node.labels.entries.first { $0.key.split(separator: "/").last == "rack" }?.value

@@ -64,7 +64,7 @@ package struct GitOpsRelease: Sendable {
 
     private static func refusal(_ node: YAMLNode, _ what: String, instead: String) -> ModelError {
         ModelError([
-            Diagnostic(at: node.place, what, "the chart would not be rendered as it is deployed", instead: instead)
+            Diagnostic(at: node.location, what, "the chart would not be rendered as it is deployed", instead: instead)
         ])
     }
 
@@ -122,7 +122,7 @@ package struct GitOpsRelease: Sendable {
         }
         // The text of a password changes nothing that is simulated.
         if let path = reference["targetPath"], path.text?.lowercased().hasSuffix("password") == true {
-            return [try Self.setting(path, to: Fragment.string("placeholder").node(at: path.place), isText: true)]
+            return [try Self.setting(path, to: Fragment.string("placeholder").node(at: path.location), isText: true)]
         }
         guard let found else {
             throw Self.refusal(
@@ -139,7 +139,7 @@ package struct GitOpsRelease: Sendable {
         guard let documents = try? YAMLReader.documents(of: SourceFile(path: "values", text: text)) else {
             throw refusal(node, "values that are not valid YAML", instead: "correct them")
         }
-        return documents.map { Fragment($0).node(at: node.place) }
+        return documents.map { Fragment($0).node(at: node.location) }
     }
 
     /// The values of `helm --set PATH=VALUE`.
@@ -151,6 +151,6 @@ package struct GitOpsRelease: Sendable {
         let isTyped = !isText && (["true", "false", "null"].contains(text) || Int(text).map(String.init) == text)
         var values = Fragment.map([])
         values[at: keys] = isTyped ? .plain(text) : .string(text)
-        return values.node(at: path.place)
+        return values.node(at: path.location)
     }
 }

@@ -11,7 +11,7 @@ package struct HookJobReader {
 
     private struct Job {
         var pod: Pod
-        let place: InputLocation
+        let location: InputLocation
         var runsAtInstall = true
         var runsAtUpgrade = true
 
@@ -56,7 +56,7 @@ package struct HookJobReader {
         var template = PodManifest.template(fields)
         template.spec.volumes = []
         let job = Job(
-            pod: pod(ofJob: object.key.name, template), place: object.node.place,
+            pod: pod(ofJob: object.key.name, template), location: object.node.location,
             runsAtInstall: hooks.contains("post-install"), runsAtUpgrade: hooks.contains("post-upgrade"))
         return job.runsAtInstall || job.runsAtUpgrade ? job : nil
     }
@@ -68,7 +68,7 @@ package struct HookJobReader {
             let hook = KnownChart.rendering(object.node)?.hookJob
         else { return nil }
         let labels = set.selector.matchLabels.merging(["app.kubernetes.io/component": hook.component])
-        return Job(pod: Self.pod(ofJob: set.name + hook.suffix, PodTemplate(labels: labels)), place: object.node.place)
+        return Job(pod: Self.pod(ofJob: set.name + hook.suffix, PodTemplate(labels: labels)), location: object.node.location)
     }
 
     private mutating func examine(_ job: Job) {
@@ -85,8 +85,8 @@ package struct HookJobReader {
         guard !deployment.objects.nodes.contains(where: \.isAssumed) else { return countedJob(job) }
         if job.runsAtUpgrade { pods.append(job.pod) }
         let study = deployment.placementStudy
-        let places = deployment.placement.map(Self.assignment) ?? study.run(trials: 1, seed: 1)[0].assignment
-        if study.schedule(job.pod, beside: places).tied.isEmpty { jobWithoutWorker(job) } else { countedJob(job) }
+        let placement = deployment.placement.map(Self.assignment) ?? study.run(trials: 1, seed: 1)[0].assignment
+        if study.schedule(job.pod, beside: placement).tied.isEmpty { jobWithoutWorker(job) } else { countedJob(job) }
     }
 
     private static func assignment(_ workers: [String?]) -> [Placement] {
@@ -111,7 +111,7 @@ package struct HookJobReader {
                 "\(clause): helm \(isNew ? "install" : "upgrade") fails, with the Job or a server Pending",
                 advice: Self.remedy, isFundamental: true))
         if isNew {
-            notes.doubt(job.reference, "\(clause), and may never create the cluster", of: job.reference, at: job.place)
+            notes.doubt(job.reference, "\(clause), and may never create the cluster", of: job.reference, at: job.location)
         }
     }
 

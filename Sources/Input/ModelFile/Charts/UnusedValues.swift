@@ -5,7 +5,7 @@ import SystemModel
 package struct UnusedValues {
     private struct Key {
         let path: [String]
-        let place: InputLocation
+        let location: InputLocation
         /// The chart's own values don't have it.
         let isUnknown: Bool
     }
@@ -38,7 +38,7 @@ package struct UnusedValues {
         (values.entries ?? []).flatMap { entry -> [Key] in
             let (path, standard) = (parent + [entry.key], defaults[entry.key])
             guard let standard, standard.entries?.isEmpty == false, entry.value.entries != nil else {
-                return [Key(path: path, place: entry.keyPlace, isUnknown: standard == nil)]
+                return [Key(path: path, location: entry.keyLocation, isUnknown: standard == nil)]
             }
             return keys(of: entry.value, standard, below: path)
         }
@@ -59,16 +59,16 @@ package struct UnusedValues {
                 stable.allSatisfy({ without[$0] == first[$0] })
             else { return nil }
             return Diagnostic(
-                at: key.place,
+                at: key.location,
                 "\(YAMLNode.shortened(key.path.joined(separator: "."))) changes nothing in the rendered chart",
                 key.isUnknown ? "the chart has no such key" : "the chart ignores it with these values",
-                instead: likelyPlace(of: key).map { "did you mean \(PrintableText.line(of: $0))?" }
+                instead: likelyLocation(of: key).map { "did you mean \(PrintableText.line(of: $0))?" }
                     ?? "turn on the feature that uses it, or delete it")
         }
     }
 
     /// The chart's first key of the same name, or else a similar one beside it.
-    private func likelyPlace(of key: Key) -> String? {
+    private func likelyLocation(of key: Key) -> String? {
         guard key.isUnknown, let name = key.path.last else { return nil }
         var level: [(path: [String], node: YAMLNode)] = [([], defaults)]
         while !level.isEmpty {

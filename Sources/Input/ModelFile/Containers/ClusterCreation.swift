@@ -19,7 +19,7 @@ struct ClusterCreation {
     /// The scripts that have the steps.
     private(set) var scripts: [ManifestScripts.Script] = []
     /// The location of the first command.
-    private(set) var place: InputLocation
+    private(set) var location: InputLocation
     /// The option, variable or script that the commands come from.
     private(set) var source: String
     /// Nothing in the manifests runs the commands.
@@ -51,7 +51,7 @@ struct ClusterCreation {
             // Scripts that nothing runs are not combined: the first one counts.
             if found?.isUnused == true { break }
             if found == nil {
-                found = ClusterCreation(place: script.place, source: script.unusedName ?? name(of: first))
+                found = ClusterCreation(location: script.location, source: script.unusedName ?? name(of: first))
                 found?.isUnused = script.unusedName != nil
             }
             found?.steps += steps
@@ -108,17 +108,17 @@ struct ClusterCreation {
             let nodes = script.run.settings[name.replacing("CLUSTER_REPLICAS", with: "NODES")] ?? ""
             let hosts = nodes.split { $0.isWhitespace || $0 == "," || $0 == ";" }.map(String.init)
             return ClusterCreation(
-                steps: [.create(hosts: hosts, replicas: replicas)], place: script.place, source: name)
+                steps: [.create(hosts: hosts, replicas: replicas)], location: script.location, source: name)
         }
         return nil
     }
 
-    init(observed steps: [Step], place: InputLocation, source: String) {
-        self.init(steps: steps, place: place, source: source)
+    init(observed steps: [Step], location: InputLocation, source: String) {
+        self.init(steps: steps, location: location, source: source)
         isObserved = true
     }
 
-    private init(steps: [Step] = [], place: InputLocation, source: String) {
-        (self.steps, self.place, self.source) = (steps, place, source)
+    private init(steps: [Step] = [], location: InputLocation, source: String) {
+        (self.steps, self.location, self.source) = (steps, location, source)
     }
 }

@@ -10,12 +10,12 @@ struct ContainerServer {
     /// The version and its source, such as `7.2.4` and `image redis:7.2.4-alpine`; nil if unknown.
     let statedVersion: (version: String, source: String)?
     /// Where the image is named.
-    let place: InputLocation?
+    let location: InputLocation?
 
     init(of container: Container, in manifests: ManifestSet) {
         image = ImageVersion(of: container.image)
         let uses = manifests.sources.compactMap { Use(of: container, in: $0) }
-        place = uses.first?.image.place
+        location = uses.first?.image.location
         let labels = uses.lazy.compactMap(\.labelled).first
         let runsValkey = container.words.contains { $0.hasSuffix("valkey-server") }
         product = image.product ?? labels?.product ?? (runsValkey ? .valkey : .redis)

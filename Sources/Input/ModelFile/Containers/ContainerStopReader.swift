@@ -47,13 +47,13 @@ struct ContainerStopReader {
                         + "(\(denied.why))",
                     advice: "run it with sh, or give its volume defaultMode: 0755"))
         }
-        let place = pods.choice.node(of: pods.container, in: set)?["lifecycle"]?["preStop"]?.place ?? pods.place
+        let location = pods.choice.node(of: pods.container, in: set)?["lifecycle"]?["preStop"]?.location ?? pods.location
         let clauses = [
             hook.unmodelled.map { "does something that is not modelled (\($0))" },
             hook.loginDoubt.map { "may be refused: \($0)" },
         ]
         for case let clause? in clauses {
-            notes.doubt("hook/preStop", "its preStop hook \(clause)", of: object, at: place, affecting: .stops)
+            notes.doubt("hook/preStop", "its preStop hook \(clause)", of: object, at: location, affecting: .stops)
         }
     }
 }

@@ -11,14 +11,14 @@ struct ExternalControllers {
         var id: String
         var name: String
         var does: String
-        var place: InputLocation
+        var location: InputLocation
         var object: String
     }
 
     var notes: Notes {
         var notes = Notes()
         for one in containers {
-            notes.doubt(one.id, "\(one.name) \(one.does), which is not modelled", of: one.object, at: one.place)
+            notes.doubt(one.id, "\(one.name) \(one.does), which is not modelled", of: one.object, at: one.location)
         }
         return notes
     }
@@ -44,14 +44,14 @@ struct ExternalControllers {
             for container in pods?["containers"]?.elements ?? [] {
                 let own = container["name"]?.text ?? ""
                 guard !servers.contains(own), !FailbackJobReader.runsScript(container),
-                    !found.contains(where: { $0.place == container.place }),
+                    !found.contains(where: { $0.location == container.location }),
                     let order = order(of: container, in: pods, isRepeated: kind == "CronJob")
                 else { continue }
                 found.append(
                     ExternalController(
                         id: servers.isEmpty ? "\(kind.lowercased())/\(name)" : "sidecar/\(own)",
                         name: "container \(PrintableText.line(of: own))", does: "sends \(order) on its own",
-                        place: container.place, object: "\(kind.lowercased())/\(name)"))
+                        location: container.location, object: "\(kind.lowercased())/\(name)"))
             }
         }
         return found

@@ -47,7 +47,7 @@ struct FailbackJobReader {
             } catch {
                 broken.insert(name)
                 notes.warn(
-                    at: object.place, "the failback job \(name) is not simulated", error.why, instead: error.instead)
+                    at: object.location, "the failback job \(name) is not simulated", error.why, instead: error.instead)
             }
         }
         guard let name = Set(working.keys).subtracting(broken).min() else { return }

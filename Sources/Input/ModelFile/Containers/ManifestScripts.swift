@@ -10,7 +10,7 @@ struct ManifestScripts {
     struct Script {
         var run: ShellRun
         /// Where the command is written.
-        var place: InputLocation
+        var location: InputLocation
         /// The name of a script that no container runs, such as `create.sh of ConfigMap scripts`; otherwise nil.
         var unusedName: String?
         var owner: Owner?
@@ -111,17 +111,17 @@ struct ManifestScripts {
             status: object.node["status"], template: Self.template(of: object) ?? object.node, container: container,
             containerNode: node
         ) { file(at: $0, in: container, spec, object.namespace) }
-        func script(_ words: [String], _ place: InputLocation, hostname: String?) -> Script {
+        func script(_ words: [String], _ location: InputLocation, hostname: String?) -> Script {
             var run = ShellRun(image: container.image, variables: variables, hostname: hostname) { path in
                 // A script shows the intended cluster even if it can't be run.
                 owner.script(path).map { MountedScript(name: $0.name, text: $0.text) }
             }
             run.run(container: words.map(variables.substituted))
-            return Script(run: run, place: place, owner: owner)
+            return Script(run: run, location: location, owner: owner)
         }
-        let own = (container.command + container.arguments, (node["args"] ?? node["command"] ?? node).place)
+        let own = (container.command + container.arguments, (node["args"] ?? node["command"] ?? node).location)
         let hook = node["lifecycle"]?["postStart"]?["exec"]?["command"]
-        let hooked = hook.map { (RejoinScript.remainder(of: $0.elements?.compactMap(\.text) ?? []), $0.place) }
+        let hooked = hook.map { (RejoinScript.remainder(of: $0.elements?.compactMap(\.text) ?? []), $0.location) }
         let started = [own, hooked].compactMap { $0 }
         // The pods of one StatefulSet may behave differently depending on their names.
         let count = object.kind == "StatefulSet" ? object.node["spec"]?["replicas"]?.text.flatMap { Int($0) } ?? 1 : 0
@@ -163,7 +163,7 @@ struct ManifestScripts {
                     image: "", variables: ContainerVariables(of: Container()) { _ in nil }, script: { _ in nil })
                 run.run(container: ["bash", "-c", text])
                 return Script(
-                    run: run, place: entry.value.place, unusedName: "\(entry.key) of ConfigMap \(map.name)")
+                    run: run, location: entry.value.location, unusedName: "\(entry.key) of ConfigMap \(map.name)")
             }
         }
     }

@@ -28,13 +28,13 @@ extension RedisSetFinder {
     }
 
     /// The location of a container's command, or of its StatefulSet if it has none.
-    func placeOfCommand(of container: Container, in set: StatefulSet) -> InputLocation {
+    func locationOfCommand(of container: Container, in set: StatefulSet) -> InputLocation {
         let node = node(of: container, in: set)
-        return (node?["args"] ?? node?["command"])?.place ?? place(of: set)
+        return (node?["args"] ?? node?["command"])?.location ?? location(of: set)
     }
 
-    func place(of set: StatefulSet) -> InputLocation {
-        manifests.source("StatefulSet", set.namespace, set.name)?.node.place
+    func location(of set: StatefulSet) -> InputLocation {
+        manifests.source("StatefulSet", set.namespace, set.name)?.node.location
             ?? .start(of: directory.path + "/kubernetes")
     }
 
@@ -144,13 +144,13 @@ extension RedisSetFinder {
         guard let node = file.node else { return nil }
         guard file.isSecret else { return text(node, ofConfigMap: file.map) }
         var text = RedisConfText(
-            value: node, in: node.place.file.flatMap { directory.files[$0] }, origin: file.object)
+            value: node, in: node.location.file.flatMap { directory.files[$0] }, origin: file.object)
         for index in text.lines.indices { text.lines[index].isHidden = true }
         return text
     }
 
     func text(_ node: YAMLNode, ofConfigMap map: String) -> RedisConfText {
-        RedisConfText(value: node, in: node.place.file.flatMap { directory.files[$0] }, origin: "ConfigMap \(map)")
+        RedisConfText(value: node, in: node.location.file.flatMap { directory.files[$0] }, origin: "ConfigMap \(map)")
     }
 
     // MARK: What may be a redis.conf

@@ -11,7 +11,7 @@ extension PodConfigurationReader {
         else { return false }
         if hasHeadlessService(named: name), publishesUnreadyPods(service: name) == true { return true }
         notes.warn(
-            at: command.place, "the rejoin hook is not simulated",
+            at: command.location, "the rejoin hook is not simulated",
             "the input has no headless Service \(name) that selects the pods and has publishNotReadyAddresses: true",
             instead: "add that Service to the input, or create it")
         return false

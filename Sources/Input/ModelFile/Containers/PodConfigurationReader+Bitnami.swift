@@ -48,7 +48,7 @@ extension PodConfigurationReader {
             ("cluster-enabled", "yes"), ("dir", directory), ("cluster-config-file", "\(directory)/nodes.conf"),
             ("appendonly", "yes"),
         ]
-        for (name, value) in lines { conf.apply(name, value: value, at: place, origin: "Bitnami's image") }
+        for (name, value) in lines { conf.apply(name, value: value, at: location, origin: "Bitnami's image") }
         let isCovered = RedisSetFinder.innermostMount(over: image.layout.configuration, in: container) != nil
         guard !image.isOriginal || isCovered || choice.directory.redisConf != nil else { return }
         _ = readFile(image.layout.configuration, in: container)
@@ -57,7 +57,7 @@ extension PodConfigurationReader {
     private mutating func applyVariables(of image: BitnamiImage) {
         // The script changes lines of the file, and adds none. Without the variable it turns the AOF on.
         if image["AOF_ENABLED"] == nil, conf.given.contains(where: { $0.name == "appendonly" }) {
-            conf.apply("appendonly", value: "yes", at: place, origin: "Bitnami's image")
+            conf.apply("appendonly", value: "yes", at: location, origin: "Bitnami's image")
         }
         apply(ImageConventions.overrides(image.variables))
         for name in Self.simulatedVariables where image.isUnknown(name) {
@@ -73,7 +73,7 @@ extension PodConfigurationReader {
         if let flags = image["EXTRA_FLAGS"] ?? hidden, !flags.isEmpty {
             let entry = choice.node(of: container, in: set)?["env"]?.elements?.last { $0["name"]?.text == name }
             read(
-                options: ShellText.split(flags), hasFile: true, at: entry?["value"]?.place ?? place,
+                options: ShellText.split(flags), hasFile: true, at: entry?["value"]?.location ?? location,
                 origin: "variable \(name)", isHidden: image["EXTRA_FLAGS"] == nil)
             if !image.passesExtraFlags {
                 markUnknown(
@@ -84,19 +84,19 @@ extension PodConfigurationReader {
         } else if !image.variables.isComplete {
             markUnknown("all variables of the container", "a ConfigMap or Secret in envFrom may set \(name)")
         }
-        read(options: image.arguments, hasFile: true, at: commandPlace, origin: "the container's command")
+        read(options: image.arguments, hasFile: true, at: commandLocation, origin: "the container's command")
     }
 
     /// The password, the ACL file and the disabled commands, which the scripts take from variables.
     private mutating func addAccessSettings(of image: BitnamiImage) {
         if image["PASSWORD"] != nil || image.isUnknown("PASSWORD") {
             for name in ["requirepass", "masterauth"] {
-                conf.settings.add(name, ["$\(image.layout.variable("PASSWORD"))"], at: place)
+                conf.settings.add(name, ["$\(image.layout.variable("PASSWORD"))"], at: location)
             }
         }
-        if let path = image["ACLFILE"] { conf.settings.add("aclfile", [path], at: place) }
+        if let path = image["ACLFILE"] { conf.settings.add("aclfile", [path], at: location) }
         for command in ShellText.split(image["DISABLE_COMMANDS"] ?? "", at: ", ") {
-            conf.settings.add("rename-command", [command, ""], at: place)
+            conf.settings.add("rename-command", [command, ""], at: location)
         }
     }
 
@@ -104,7 +104,7 @@ extension PodConfigurationReader {
         let clause = "the manifests don't show \(subject)"
         conf.markUnread(clause)
         guard !choice.directory.reports.contains(where: \.hasWholeConfig) else { return }
-        notes.warn(at: place, clause, why, instead: Finding.askingServers)
+        notes.warn(at: location, clause, why, instead: Finding.askingServers)
     }
 
     /// Whether the start script writes the peers' current addresses into nodes.conf. Names that a script computes are

@@ -13,9 +13,9 @@ extension PodConfigurationReader {
         conf.isLiteral = true
         conf.read(file)
         conf.isLiteral = false
-        for directive in mounted.conf.given where RedisDirective.named(directive.name)?.isOfPlace == true {
+        for directive in mounted.conf.given where RedisDirective.named(directive.name)?.isHostSpecific == true {
             guard !conf.given.contains(where: { $0.name == directive.name }) else { continue }
-            conf.takePodPath(directive.name, directive.value, at: directive.place, origin: directive.origin)
+            conf.takePodPath(directive.name, directive.value, at: directive.location, origin: directive.origin)
         }
         assume("\(file.path) is used instead of the configuration in the manifests, because it is on the command line")
         return true

@@ -57,7 +57,7 @@ struct PodConfigurationReader {
     /// The display name of the text that scripts write.
     private static let scriptOrigin = "the start script"
 
-    var place: InputLocation { choice.place(of: set) }
+    var location: InputLocation { choice.location(of: set) }
     /// The file as the scripts write it. A redis.conf next to the manifests replaces it, unless the scripts start from
     /// a file in a ConfigMap.
     var written: WrittenFile? {
@@ -65,7 +65,7 @@ struct PodConfigurationReader {
         let first = written.original.flatMap { choice.configuration(at: $0.path, in: $0.container, of: set) }
         return first?.node == nil ? nil : written
     }
-    var commandPlace: InputLocation { choice.placeOfCommand(of: container, in: set) }
+    var commandLocation: InputLocation { choice.locationOfCommand(of: container, in: set) }
     /// The command that starts the server, unless the manifests show it or its rules are known.
     private var unknownCommand: String? { bitnami == nil ? start.unseen : nil }
     private var object: String { "statefulset/\(set.name)" }
@@ -97,7 +97,7 @@ struct PodConfigurationReader {
     private mutating func warnOfDefaultTimeout() {
         guard !conf.given.contains(where: { $0.name == "cluster-node-timeout" }) else { return }
         notes.warn(
-            at: place, "cluster-node-timeout is assumed to be the default, \(conf.conf.nodeTimeout) ms",
+            at: location, "cluster-node-timeout is assumed to be the default, \(conf.conf.nodeTimeout) ms",
             "the manifests don't show the servers' configuration",
             instead: "pass the servers' redis.conf or the output of CONFIG GET '*' on the command line, or add "
                 + "--set cluster-node-timeout=MILLISECONDS")
@@ -121,7 +121,7 @@ struct PodConfigurationReader {
     mutating func apply(_ settings: [ImageConventions.Setting]) {
         for setting in settings {
             conf.apply(
-                setting.directive, value: setting.value, at: place, origin: "variable \(setting.variable)")
+                setting.directive, value: setting.value, at: location, origin: "variable \(setting.variable)")
         }
     }
 
@@ -159,7 +159,7 @@ struct PodConfigurationReader {
             admit("what \(unseen) does", "the lines that the start script writes")
         }
         let known = written.lines.filter(\.isKnown).map(\.text)
-        read(RedisConfText(lines: known, at: commandPlace, origin: Self.scriptOrigin), at: start.file ?? "", from: "")
+        read(RedisConfText(lines: known, at: commandLocation, origin: Self.scriptOrigin), at: start.file ?? "", from: "")
         for line in written.lines where !line.isKnown { leaveOut(line.text.trimmed) }
         return isConfigKnown
     }
@@ -169,7 +169,7 @@ struct PodConfigurationReader {
         !written.unsupportedEdits.isEmpty || written.hasConditionalEdits
             || written.conditionalLines.contains { line in
                 let name = line.split(whereSeparator: \.isWhitespace).first?.lowercased() ?? ""
-                return name == "include" || RedisDirectives.find(name, engine)?.isOfPlace == false
+                return name == "include" || RedisDirectives.find(name, engine)?.isHostSpecific == false
             }
     }
 
@@ -196,7 +196,7 @@ struct PodConfigurationReader {
             isUnseen = true
             conf.markUnread("\(found.object) or its key \(found.key) is not among the manifests")
             notes.warn(
-                at: place, "the configuration \(path) of StatefulSet \(set.name)",
+                at: location, "the configuration \(path) of StatefulSet \(set.name)",
                 "\(found.object) or its key is not among the manifests",
                 instead: choice.directory.isFolder
                     ? "add it, or put redis.conf into kubernetes/"
@@ -250,7 +250,7 @@ struct PodConfigurationReader {
                 return choice.included(pattern, from: map, in: container, of: set)
             }
             return lines(ofFile: pattern).map { lines in
-                var text = RedisConfText(lines: lines, at: commandPlace, origin: Self.scriptOrigin)
+                var text = RedisConfText(lines: lines, at: commandLocation, origin: Self.scriptOrigin)
                 // The script may have copied it from a Secret.
                 for index in text.lines.indices { text.lines[index].isHidden = true }
                 return [IncludedFile(path: pattern, text: text)]
@@ -272,20 +272,20 @@ struct PodConfigurationReader {
         let lines = ServerCommandLine.lines(of: start.options, hasFile: start.file != nil, for: server)
         if let file = misplacedFile(in: lines, server) {
             choice.log.error(
-                at: commandPlace, "the file \(YAMLNode.shortened(file)) after options",
+                at: commandLocation, "the file \(YAMLNode.shortened(file)) after options",
                 "redis-server takes a configuration file as its first argument only, and would not start",
                 instead: "write redis-server \(YAMLNode.shortened(file)) before the options")
             return
         }
-        read(options: start.options, hasFile: start.file != nil, at: commandPlace, origin: "the container's command")
+        read(options: start.options, hasFile: start.file != nil, at: commandLocation, origin: "the container's command")
     }
 
     /// - Parameter isHidden: the options come from a Secret.
     mutating func read(
-        options: [String], hasFile: Bool, at place: InputLocation, origin: String, isHidden: Bool = false
+        options: [String], hasFile: Bool, at location: InputLocation, origin: String, isHidden: Bool = false
     ) {
         let lines = ServerCommandLine.lines(of: options, hasFile: hasFile, for: release ?? engine.version)
-        var text = RedisConfText(lines: lines.filter { isHidden || ShellText.isKnown($0) }, at: place, origin: origin)
+        var text = RedisConfText(lines: lines.filter { isHidden || ShellText.isKnown($0) }, at: location, origin: origin)
         for index in text.lines.indices { text.lines[index].isHidden = isHidden }
         read(text, at: origin, from: "")
         for line in lines where !isHidden && !ShellText.isKnown(line) {
@@ -319,7 +319,7 @@ struct PodConfigurationReader {
         conf.forget(name)
         if ShellText.isKnown(name), RedisDirectives.find(name, engine) == nil {
             let isLiteral = setting.hasPrefix("--") && !start.hasShell && !setting.contains("$(")
-            conf.settings.add(name, words.dropFirst().map { isLiteral ? ShellText.literal($0) : $0 }, at: commandPlace)
+            conf.settings.add(name, words.dropFirst().map { isLiteral ? ShellText.literal($0) : $0 }, at: commandLocation)
         }
         if name == "include" || !ShellText.isKnown(name) {
             conf.markUnread(
@@ -327,14 +327,14 @@ struct PodConfigurationReader {
         }
         guard let directive = RedisDirectives.find(name, engine) else { return }
         if ["dir", "cluster-config-file"].contains(directive.name), words.count > 1 {
-            return conf.takePodPath(name, words[1], at: commandPlace, origin: Self.scriptOrigin)
+            return conf.takePodPath(name, words[1], at: commandLocation, origin: Self.scriptOrigin)
         }
         if let line = choice.hiddenVariables(of: container, set.namespace).reveal(words.joined(separator: " ")) {
-            var text = RedisConfText(lines: [line], at: commandPlace, origin: "a Secret")
+            var text = RedisConfText(lines: [line], at: commandLocation, origin: "a Secret")
             text.lines[0].isHidden = true
             return conf.read(text)
         }
-        if !directive.isOfPlace { conf.markUnknownValue(of: directive) }
+        if !directive.isHostSpecific { conf.markUnknownValue(of: directive) }
         assume("\(PrintableText.line(of: setting)) is ignored: its value is known only at run time")
     }
 }

@@ -40,6 +40,6 @@ struct SecretKeys {
         guard let value = secret["data"]?[key], let encoded = value.text,
             let bytes = Data(base64Encoded: encoded, options: .ignoreUnknownCharacters)
         else { return nil }
-        return YAMLNode(content: .scalar(String(decoding: bytes, as: UTF8.self), .quoted), place: value.place)
+        return YAMLNode(content: .scalar(String(decoding: bytes, as: UTF8.self), .quoted), location: value.location)
     }
 }

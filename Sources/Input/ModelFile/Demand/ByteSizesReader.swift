@@ -24,7 +24,7 @@ struct ByteSizesReader {
         fields.finish()
         guard let entry else {
             log.error(
-                at: node.place, "\(noun) without a size", "it is required for sizing",
+                at: node.location, "\(noun) without a size", "it is required for sizing",
                 instead: "write {value: 100, source: guess} or {quantiles: {p50: 100B, p99: 4KiB}}")
             return nil
         }
@@ -36,13 +36,13 @@ struct ByteSizesReader {
             distribution.quantile(1 - 0x1p-20) <= Self.largest * 2
         else {
             log.error(
-                at: entry.value.place, "\(noun): invalid arguments for \(entry.key)",
+                at: entry.value.location, "\(noun): invalid arguments for \(entry.key)",
                 "sizes must increase with the quantile, up to 512 MiB",
                 instead: "write {quantiles: {p50: 100B, p99: 4KiB}}")
             return nil
         }
-        let words = arguments.map { "\($0.name) \($0.text)" }.joined(separator: ", ")
-        return Reading(sizes: ByteSizes(distribution, text: "\(entry.key)(\(words))"), source: source)
+        let phrase = arguments.map { "\($0.name) \($0.text)" }.joined(separator: ", ")
+        return Reading(sizes: ByteSizes(distribution, text: "\(entry.key)(\(phrase))"), source: source)
     }
 
     private struct Argument {
@@ -54,7 +54,7 @@ struct ByteSizesReader {
     private func arguments(of entry: YAMLNode.Entry) -> [Argument]? {
         guard let entries = entry.value.entries, !entries.isEmpty else {
             log.error(
-                at: entry.value.place, "\(entry.value.displayName) as \(entry.key)", "it needs named sizes",
+                at: entry.value.location, "\(entry.value.displayName) as \(entry.key)", "it needs named sizes",
                 instead: "write {p50: 100B, p99: 4KiB}")
             return nil
         }
@@ -92,12 +92,12 @@ struct ByteSizesReader {
         if let bytes = node.text.flatMap(UnitText.bytes), bytes <= Self.largest { return bytes }
         if let (thousands, decimals) = node.text.flatMap(UnitText.thousandsOrDecimals) {
             log.error(
-                at: node.place, "\(node.displayName) as \(noun)", "the point may be a thousands or a decimal separator",
+                at: node.location, "\(node.displayName) as \(noun)", "the point may be a thousands or a decimal separator",
                 instead: "write \(thousands) or \(decimals)")
             return nil
         }
         log.error(
-            at: node.place, "\(node.displayName) as \(noun)", "a size of at most 512 MiB is needed",
+            at: node.location, "\(node.displayName) as \(noun)", "a size of at most 512 MiB is needed",
             instead: "write a number of bytes, such as 100, 100B or 4KiB")
         return nil
     }

@@ -39,10 +39,10 @@ package enum DemandReader {
         }
         if documents.count > 1 {
             log.error(
-                at: documents[1].place, "a second document", "a workload file must have exactly one document",
+                at: documents[1].location, "a second document", "a workload file must have exactly one document",
                 instead: "merge it into the first")
         }
-        var root = documents.first ?? YAMLNode(content: .mapping([]), place: .start(of: file.path))
+        var root = documents.first ?? YAMLNode(content: .mapping([]), location: .start(of: file.path))
         for text in growthLast(overrides) { root = apply(text, to: root, log) }
         return demand(of: root, log)
     }
@@ -50,14 +50,14 @@ package enum DemandReader {
     /// Builds a workload from `--set` options alone, for a live cluster that supplies the rest.
     package static func read(overrides: [String]) throws(ModelError) -> Demand {
         let log = DiagnosticLog()
-        let place = InputLocation.start(of: "--set")
+        let location = InputLocation.start(of: "--set")
         func mapping(_ entries: [(String, YAMLNode)]) -> YAMLNode {
             YAMLNode(
-                content: .mapping(entries.map { YAMLNode.Entry(key: $0, keyPlace: place, value: $1) }), place: place)
+                content: .mapping(entries.map { YAMLNode.Entry(key: $0, keyLocation: location, value: $1) }), location: location)
         }
         // An amount that is measured later needs an entry now, to receive its growth.
         let unset = mapping(
-            [("value", "0"), ("source", "default")].map { ($0, YAMLNode(content: .scalar($1, .plain), place: place)) })
+            [("value", "0"), ("source", "default")].map { ($0, YAMLNode(content: .scalar($1, .plain), location: location)) })
         var root = mapping([("spec", mapping(growingAmounts.map { ($0, unset) }))])
         for text in growthLast(overrides) { root = apply(text, to: root, log) }
         var demand = Demand()
@@ -79,14 +79,14 @@ package enum DemandReader {
         growingAmounts.reduce(root) { root, name in
             guard let amount = root[alike: "spec"]?[alike: name] else { return root }
             let value = amount["value"] ?? amount
-            let place = growth.place
-            let source = amount["source"].map { [YAMLNode.Entry(key: "source", keyPlace: place, value: $0)] } ?? []
+            let location = growth.location
+            let source = amount["source"].map { [YAMLNode.Entry(key: "source", keyLocation: location, value: $0)] } ?? []
             let grown = YAMLNode(
                 content: .mapping(
                     [
-                        YAMLNode.Entry(key: "value", keyPlace: place, value: value),
-                        YAMLNode.Entry(key: "growth", keyPlace: place, value: growth),
-                    ] + source), place: amount.place)
+                        YAMLNode.Entry(key: "value", keyLocation: location, value: value),
+                        YAMLNode.Entry(key: "growth", keyLocation: location, value: growth),
+                    ] + source), location: amount.location)
             return root.replacing(["spec", name][...], by: grown) ?? root
         }
     }
@@ -100,7 +100,7 @@ package enum DemandReader {
         }
         var path = text[..<equals].trimmed.dropFirst(prefix.count).split(separator: ".").map(String.init)
         let value = YAMLNode(
-            content: .scalar(text[text.index(after: equals)...].trimmed, .plain), place: .option(text))
+            content: .scalar(text[text.index(after: equals)...].trimmed, .plain), location: .option(text))
         if path == ["growth"] { return grow(root, by: value) }
         // The value of a setting changes; its growth stays.
         let present = path.reduce(root[alike: "spec"]) { $0?[alike: $1] }
@@ -124,7 +124,7 @@ package enum DemandReader {
         fields.finish()
         guard let spec else {
             log.error(
-                at: root.place, "no \"spec\" in the workload", "it is required for sizing",
+                at: root.location, "no \"spec\" in the workload", "it is required for sizing",
                 instead: "add spec: {keys: {value: 100000, source: guess}}")
             return demand
         }
@@ -170,7 +170,7 @@ package enum DemandReader {
             demand.asOf = days.count == 1 ? days[0] : nil
             if demand.asOf == nil {
                 log.error(
-                    at: spec.take("asOf")?.place ?? spec.node.place, "\"\(YAMLNode.shortened(day))\" as asOf",
+                    at: spec.take("asOf")?.location ?? spec.node.location, "\"\(YAMLNode.shortened(day))\" as asOf",
                     days.isEmpty
                         ? "it must be a day of the calendar, with a four-digit year"
                         : "it may mean \(days[0]) or \(days[1])", instead: "write a date such as 2026-11-01")
@@ -188,7 +188,7 @@ package enum DemandReader {
         }
         guard let elements = node.elements, !elements.isEmpty, elements.count <= 100 else {
             log.error(
-                at: node.place, "\(node.displayName) as values", "a list of 1 to 100 value types is needed",
+                at: node.location, "\(node.displayName) as values", "a list of 1 to 100 value types is needed",
                 instead: "write - {type: string, share: 100%, size: 100} under it")
             return
         }
@@ -213,7 +213,7 @@ package enum DemandReader {
         let sum = demand.values.reduce(0) { $0 + $1.share }
         if (sum - 1).magnitude > 0.001 {
             log.error(
-                at: node.place, "shares that sum to \(Int((sum * 100).rounded()))%", "the entries must cover all keys",
+                at: node.location, "shares that sum to \(Int((sum * 100).rounded()))%", "the entries must cover all keys",
                 instead: "write shares that sum to 100%")
         }
     }
@@ -223,7 +223,7 @@ package enum DemandReader {
         let example = "write - {name: HGETALL, share: 0.2%, time: 30ms} under slowCommands"
         guard let elements = node.elements, elements.count <= 20 else {
             return log.error(
-                at: node.place, "\(node.displayName) as slowCommands", "a list of up to 20 commands is needed",
+                at: node.location, "\(node.displayName) as slowCommands", "a list of up to 20 commands is needed",
                 instead: example)
         }
         for (index, element) in elements.enumerated() {
@@ -306,7 +306,7 @@ package enum DemandReader {
                 expected.latency = Double(bound) / 1e9
             } else {
                 log.error(
-                    at: latency.node.place, "an invalid latency target",
+                    at: latency.node.location, "an invalid latency target",
                     "it must limit exactly one quantile from p1 to p99.99",
                     instead: "write latency: {p99: 5ms}")
             }

@@ -42,5 +42,5 @@ extension LoadedModel {
     }
 
     /// The location to report if the workload is missing.
-    package var demandPlace: InputLocation { isDirectory ? .start(of: "\(directoryPath)/demand.yaml") : place }
+    package var demandLocation: InputLocation { isDirectory ? .start(of: "\(directoryPath)/demand.yaml") : location }
 }

@@ -39,7 +39,7 @@ struct QuantityReader {
         guard let node = fields?.take(key) else {
             if isRequired, let fields {
                 log.error(
-                    at: fields.node.place, "no \"\(key)\" in \(fields.noun)", "it is required for sizing",
+                    at: fields.node.location, "no \"\(key)\" in \(fields.noun)", "it is required for sizing",
                     instead: "add \(key): {value: 100000, source: guess}")
             }
             provenance.append(.init(path: prefix + key, value: "0", source: "default"))
@@ -51,7 +51,7 @@ struct QuantityReader {
         guard let growth = parts.growth else { return Demand.Amount(value) }
         guard let rate = growth.text.flatMap(UnitText.growth) else {
             log.error(
-                at: growth.place, "\(growth.displayName) as the growth of \(prefix)\(key)",
+                at: growth.location, "\(growth.displayName) as the growth of \(prefix)\(key)",
                 "it must be a percentage or a number per day, week, month or year",
                 instead: "write 5%/month, 40%/year or 2000/month")
             return Demand.Amount(value)
@@ -99,7 +99,7 @@ struct QuantityReader {
     }
 
     private func isSet(_ node: YAMLNode) -> Bool {
-        if case .option = node.place { true } else { false }
+        if case .option = node.location { true } else { false }
     }
 
     private func parts(of node: YAMLNode, _ key: String, allowed: [String]) -> Parts? {
@@ -122,7 +122,7 @@ struct QuantityReader {
         guard let text = parts.value.text, let value = parse(text) else {
             if let text = parts.value.text, let (thousands, decimals) = UnitText.thousandsOrDecimals(text) {
                 log.error(
-                    at: parts.value.place, "\(parts.value.displayName) as \(prefix)\(key)",
+                    at: parts.value.location, "\(parts.value.displayName) as \(prefix)\(key)",
                     "the point may be a thousands or a decimal separator",
                     instead: "write \(thousands) or \(decimals)")
                 return nil
@@ -131,12 +131,12 @@ struct QuantityReader {
                 parse("\(number)GiB") != nil
             {
                 log.error(
-                    at: parts.value.place, "\(parts.value.displayName) as \(prefix)\(key)", "a size needs its unit",
+                    at: parts.value.location, "\(parts.value.displayName) as \(prefix)\(key)", "a size needs its unit",
                     instead: "write \(number)GiB, or use another unit")
                 return nil
             }
             log.error(
-                at: parts.value.place, "\(parts.value.displayName) as \(prefix)\(key)", "\(expected) is needed",
+                at: parts.value.location, "\(parts.value.displayName) as \(prefix)\(key)", "\(expected) is needed",
                 instead: "use that format")
             return nil
         }

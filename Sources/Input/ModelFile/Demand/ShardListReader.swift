@@ -10,7 +10,7 @@ enum ShardListReader {
         guard let node = spec.take("shards") else { return [] }
         guard let elements = node.elements, elements.count <= maxShards else {
             log.error(
-                at: node.place, "\(node.displayName) as shards", "a list of up to \(maxShards) shards is needed",
+                at: node.location, "\(node.displayName) as shards", "a list of up to \(maxShards) shards is needed",
                 instead: "write - {memory: 1.5, writes: 0.2, reads: 1} for each shard, where 1 is the average")
             return []
         }

@@ -75,7 +75,7 @@ struct DistributionReader {
             let isNamed = words.count > 1 && words[0].first?.isLetter == true
             let name = isNamed ? words[0].lowercased() : (index < names.count ? names[index] : "")
             let value = YAMLNode(
-                content: .scalar(words.dropFirst(isNamed ? 1 : 0).joined(separator: " "), .plain), place: node.place)
+                content: .scalar(words.dropFirst(isNamed ? 1 : 0).joined(separator: " "), .plain), location: node.location)
             return Argument(name: name, value: value)
         }
         return distribution(kind, arguments, at: node)
@@ -157,7 +157,7 @@ struct DistributionReader {
         guard let duration = Scalars.duration(node, noun, log) else { return nil }
         if duration <= Self.longest { return Double(duration) }
         log.error(
-            at: node.place, "\(node.displayName) as \(noun)", "a duration in the environment can't exceed 1 day",
+            at: node.location, "\(node.displayName) as \(noun)", "a duration in the environment can't exceed 1 day",
             instead: "write 24h or less")
         return nil
     }
@@ -167,18 +167,18 @@ struct DistributionReader {
             let distribution = try Distribution(form)
             if distribution.quantile(0.999999) <= Self.maxSample { return distribution }
             log.error(
-                at: node.place, "\(noun): \(distribution)", "1 in a million samples would be longer than 30 days",
+                at: node.location, "\(noun): \(distribution)", "1 in a million samples would be longer than 30 days",
                 instead: "write a distribution with a lighter tail")
             return nil
         } catch {
             log.error(
-                at: node.place, "\(noun): \(error.what)", error.why,
+                at: node.location, "\(noun): \(error.what)", error.why,
                 instead: "use arguments that are valid for the distribution")
             return nil
         }
     }
 
     private func refuse(_ node: YAMLNode, _ why: String, _ instead: String = Self.example) {
-        log.error(at: node.place, "\(node.displayName) as \(noun)", why, instead: instead)
+        log.error(at: node.location, "\(node.displayName) as \(noun)", why, instead: instead)
     }
 }

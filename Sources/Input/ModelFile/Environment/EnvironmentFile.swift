@@ -7,7 +7,7 @@ struct EnvironmentFile {
     /// A number with its source location, so that a later contradiction can be reported there.
     struct Count {
         var value: Int
-        var place: InputLocation
+        var location: InputLocation
     }
 
     struct Host {
@@ -17,20 +17,20 @@ struct EnvironmentFile {
         var zone: String?
         var rack: String?
         var resources: HostResources
-        var place: InputLocation
+        var location: InputLocation
     }
 
     /// A pod and the worker that it runs on.
     struct Pin {
         var pod: String
         var node: String
-        var place: InputLocation
+        var location: InputLocation
     }
 
     struct Directive {
         var name: String
         var value: String
-        var place: InputLocation
+        var location: InputLocation
     }
 
     /// Whether the addresses in CLUSTER NODES belong to hosts or to pods.
@@ -63,19 +63,19 @@ struct EnvironmentFile {
     var directives: [Directive] = []
     var environment = Environment()
     /// The start of the file, or of the directory if there is no file.
-    var place: InputLocation
+    var location: InputLocation
 
     /// Whether `--set cluster.…` changes the size that the files were written for, so that per-server lists no longer
     /// fit.
     var isResized: Bool {
         [masters, replicasPerMaster].contains { count in
-            if case .option = count?.place { true } else { false }
+            if case .option = count?.location { true } else { false }
         }
     }
 
     /// Reads the document; problems go to the log.
     init(_ root: YAMLNode, log: DiagnosticLog) {
-        place = root.place
+        location = root.location
         guard let fields = Fields(root, "environment.yaml", log) else { return }
         FileHeader.check(fields, kind: "Environment")
         name = FileHeader.name(fields)
@@ -83,7 +83,7 @@ struct EnvironmentFile {
         fields.finish()
         readSystem(spec, log)
         var settings = SettingsReader(log: log)
-        let empty = Fields(YAMLNode(content: .mapping([]), place: root.place), "spec", log)
+        let empty = Fields(YAMLNode(content: .mapping([]), location: root.location), "spec", log)
         if let spec = spec ?? empty {
             settings.read(spec)
             environment = settings.environment
@@ -107,11 +107,11 @@ struct EnvironmentFile {
         if let redis = spec.section("redis", "the redis section") {
             if let node = redis.take("statefulSet") {
                 statefulSets = (node.elements ?? [node]).compactMap { name in
-                    Scalars.text(name, "statefulSet", log).map { ($0, name.place) }
+                    Scalars.text(name, "statefulSet", log).map { ($0, name.location) }
                 }
                 if node.elements?.isEmpty ?? false {
                     log.error(
-                        at: node.place, "an empty list as statefulSet", "at least one name is needed",
+                        at: node.location, "an empty list as statefulSet", "at least one name is needed",
                         instead: "write the names of the StatefulSets that run the cluster, or delete the line")
                 }
             }
@@ -123,7 +123,7 @@ struct EnvironmentFile {
             zones = count(cluster, "zones", in: 1...HostLayout.maxZones)
             racksPerZone = count(cluster, "racksPerZone", in: 1...ModelLimits.processes)
             if let node = cluster.take("follows"), let masters = readIndices(node, log) {
-                follows = (masters, node.place)
+                follows = (masters, node.location)
             }
             addresses = cluster.choiceWithLocation("addresses", AddressKind.self)
             created = cluster.section("created", "the created section").map { InitialClusterStateReader($0) }
@@ -138,25 +138,25 @@ struct EnvironmentFile {
         let pins = kubernetes.texts(
             "placement", "a mapping from pods to nodes is needed",
             instead: "write redis-app-0: node1 under it, or delete it to let the scheduler place the pods")
-        placement = pins.map { Pin(pod: $0.key, node: $0.text, place: $0.place) }
+        placement = pins.map { Pin(pod: $0.key, node: $0.text, location: $0.place) }
     }
 
     private func count(_ fields: Fields, _ key: String, in range: ClosedRange<Int>) -> Count? {
         guard let node = fields.take(key), let value = Scalars.count(node, key, in: range, fields.log) else {
             return nil
         }
-        return Count(value: value, place: node.place)
+        return Count(value: value, location: node.location)
     }
 
     private mutating func readHosts(_ spec: Fields, _ log: DiagnosticLog) {
         guard let node = spec.take("hosts") else { return }
         guard let elements = node.elements, !elements.isEmpty else {
             log.error(
-                at: node.place, "\(node.displayName) as hosts", "a list of hosts is needed",
+                at: node.location, "\(node.displayName) as hosts", "a list of hosts is needed",
                 instead: "write - {name: a, processes: [0, 1, 2]} for each host")
             return
         }
-        guard ModelLimits.admit(elements.count, "hosts", at: node.place, log) else { return }
+        guard ModelLimits.admit(elements.count, "hosts", at: node.location, log) else { return }
         for element in elements {
             guard let fields = Fields(element, "a host", log) else { continue }
             let name = fields.require("name", "scenarios refer to hosts by name", instead: "add name: a")
@@ -167,12 +167,12 @@ struct EnvironmentFile {
             fields.finish()
             guard let name else { continue }
             if hosts.contains(where: { $0.name == name }) {
-                log.error(at: element.place, "two hosts named \(name)", "names must differ", instead: "rename one")
+                log.error(at: element.location, "two hosts named \(name)", "names must differ", instead: "rename one")
             }
             hosts.append(
                 Host(
                     name: name, processes: processes, zone: zone, rack: rack, resources: resources,
-                    place: element.place))
+                    location: element.location))
         }
     }
 
@@ -187,7 +187,7 @@ struct EnvironmentFile {
     private func readIndices(_ node: YAMLNode, _ log: DiagnosticLog) -> [Int]? {
         guard let elements = node.elements else {
             log.error(
-                at: node.place, "\(node.displayName) as processes", "a list of process numbers is needed",
+                at: node.location, "\(node.displayName) as processes", "a list of process numbers is needed",
                 instead: "write [0, 1, 2]")
             return nil
         }
@@ -198,7 +198,7 @@ struct EnvironmentFile {
         let given = spec.texts(
             "redisConf", "a mapping from directives to values is needed",
             instead: "write cluster-node-timeout: 5000 under it")
-        directives = given.map { Directive(name: Self.directive($0.key), value: $0.text, place: $0.place) }
+        directives = given.map { Directive(name: Self.directive($0.key), value: $0.text, location: $0.place) }
     }
 
     /// The name of a directive as redis.conf spells it, with hyphens between words.
@@ -224,7 +224,7 @@ package enum FileHeader {
             node.text.map(Spelling.plain) != Spelling.plain(value)
         else { return }
         fields.log.error(
-            at: node.place, "\(node.displayName) as \(key)", "this file must be \(key) \(value)",
+            at: node.location, "\(node.displayName) as \(key)", "this file must be \(key) \(value)",
             instead: "write \(key): \(value)")
     }
 
@@ -232,7 +232,7 @@ package enum FileHeader {
         guard let metadata = fields.section("metadata", "metadata") else {
             if fields.node[alike: "metadata"] == nil {
                 fields.log.error(
-                    at: fields.node.place, "no \"metadata\" in \(fields.noun)", "reports need the model's name",
+                    at: fields.node.location, "no \"metadata\" in \(fields.noun)", "reports need the model's name",
                     instead: "add metadata: {name: NAME}")
             }
             return nil

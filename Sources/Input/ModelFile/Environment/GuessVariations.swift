@@ -39,7 +39,7 @@ extension LoadedModel {
             let doubled = number * 2 <= 1 ? "\(number * 2)" : "1"
             return ("\(number / 2)", number < 1 ? doubled : nil)
         }
-        let node = YAMLNode(content: .scalar(entry.value, .plain), place: .option(entry.path))
+        let node = YAMLNode(content: .scalar(entry.value, .plain), location: .option(entry.path))
         guard let reading = DistributionReader(noun: entry.path, log: DiagnosticLog()).read(node) else {
             return (nil, nil)
         }

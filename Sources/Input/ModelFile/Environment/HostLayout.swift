@@ -50,7 +50,7 @@ struct HostLayout {
             let hosts = Array(deployment.hosts[first...])
             zonesWithHosts.append(FaultDomain(key: "zone", name: Self.letter(zone), workers: hosts))
         }
-        deployment.places = zonesWithHosts + (racksPerZone == nil ? [] : racksWithHosts)
+        deployment.domains = zonesWithHosts + (racksPerZone == nil ? [] : racksWithHosts)
         return deployment
     }
 

@@ -23,7 +23,7 @@ enum HostPlacement {
             for process in host.processes ?? [] {
                 guard process < shape.nodes else {
                     log.error(
-                        at: host.place, "process \(process) on host \(host.name)",
+                        at: host.location, "process \(process) on host \(host.name)",
                         "\(shape.displayName) are processes 0 to "
                             + "\(shape.nodes - 1)",
                         instead: "list only these, or change the cluster section")
@@ -31,7 +31,7 @@ enum HostPlacement {
                 }
                 guard placement[process] == nil else {
                     log.error(
-                        at: host.place, "process \(process) on host \(host.name)", "it is already on another host",
+                        at: host.location, "process \(process) on host \(host.name)", "it is already on another host",
                         instead: "list every process once")
                     return nil
                 }
@@ -40,7 +40,7 @@ enum HostPlacement {
         }
         guard let missing = placement.firstIndex(of: nil) else { return placement.compactMap { $0 } }
         log.error(
-            at: hosts.first?.place ?? .option(""), "process \(missing) is on no host",
+            at: hosts.first?.location ?? .option(""), "process \(missing) is on no host",
             "the hosts' lists must cover all \(shape.nodes) processes",
             instead: "add it to a host's processes, or omit all lists to spread the processes automatically")
         return nil

@@ -14,18 +14,18 @@ package enum HostTopology {
             guard let rack = host.rack, let twin = hosts.first(where: { $0.rack == rack && $0.zone != host.zone })
             else { continue }
             log.error(
-                at: host.place, "rack \(rack) in two zones", "host \(twin.name) has it in another zone",
+                at: host.location, "rack \(rack) in two zones", "host \(twin.name) has it in another zone",
                 instead: "give each rack a unique name")
             break
         }
-        return places("zone", hosts, \.zone) + places("rack", hosts, \.rack)
+        return domains("zone", hosts, \.zone) + domains("rack", hosts, \.rack)
     }
 
-    private static func places(
+    private static func domains(
         _ kind: String, _ hosts: [EnvironmentFile.Host], _ name: KeyPath<EnvironmentFile.Host, String?>
     ) -> [FaultDomain] {
-        Set(hosts.compactMap { $0[keyPath: name] }).sorted().map { place in
-            FaultDomain(key: kind, name: place, workers: hosts.filter { $0[keyPath: name] == place }.map(\.name))
+        Set(hosts.compactMap { $0[keyPath: name] }).sorted().map { domain in
+            FaultDomain(key: kind, name: domain, workers: hosts.filter { $0[keyPath: name] == domain }.map(\.name))
         }
     }
 
@@ -35,23 +35,23 @@ package enum HostTopology {
     static func lines(of deployment: ProcessDeployment, _ shape: ClusterShape) -> [CheckReport.Line] {
         let homes = deployment.placement.map { deployment.hosts[$0] }
         return ["zone", "rack"].compactMap { kind in
-            let places = deployment.places.filter { $0.kind == kind }
-            guard !places.isEmpty else { return nil }
-            let servers = places.map { place in
-                let names = Set(place.workers)
+            let domains = deployment.domains.filter { $0.kind == kind }
+            guard !domains.isEmpty else { return nil }
+            let servers = domains.map { domain in
+                let names = Set(domain.workers)
                 return homes.indices.filter { names.contains(homes[$0]) }
             }
             let masters = servers.map { $0.count { $0 < shape.masters } }
             return CheckReport.Line(
                 "\(kind)s",
-                "\(places.count) (\(names(places))), with \(range(servers.map(\.count))) servers each, "
+                "\(domains.count) (\(names(domains))), with \(range(servers.map(\.count))) servers each, "
                     + "\(range(masters)) of them masters")
         }
     }
 
-    private static func names(_ places: [FaultDomain]) -> String {
-        places.count <= 6
-            ? places.map(\.name).joined(separator: ", ") : "\(places[0].name) to \(places[places.count - 1].name)"
+    private static func names(_ domains: [FaultDomain]) -> String {
+        domains.count <= 6
+            ? domains.map(\.name).joined(separator: ", ") : "\(domains[0].name) to \(domains[domains.count - 1].name)"
     }
 
     private static func range(_ counts: [Int]) -> String {
@@ -69,7 +69,7 @@ extension EnvironmentFile {
         guard let count = racksPerZone ?? zones else { return nil }
         if let host = hosts.first, ![zones, racksPerZone].contains(where: { $0?.isOption ?? false }) {
             log.error(
-                at: count.place, "zones or racks together with a list of hosts",
+                at: count.location, "zones or racks together with a list of hosts",
                 "each host names its own zone and rack",
                 instead: "write zone: and rack: for host \(host.name) and the others, or delete the hosts")
             return nil
@@ -78,17 +78,17 @@ extension EnvironmentFile {
         let usual = HostLayout.usual(shape).zones
         let fits = usual * (racksPerZone?.value ?? 1) <= shape.nodes
         let layout = HostLayout(zones: zones?.value ?? (fits ? usual : 1), racksPerZone: racksPerZone?.value)
-        let places = layout.zones * (layout.racksPerZone ?? 1)
-        guard places > shape.nodes else { return layout }
+        let domainCount = layout.zones * (layout.racksPerZone ?? 1)
+        guard domainCount > shape.nodes else { return layout }
         let noun = racksPerZone == nil ? "zones" : "racks"
         log.error(
-            at: count.place, "\(places) \(noun) for \(shape.nodes) servers", "some would be empty",
-            instead: "write fewer zones or racks, or more masters: --set cluster.masters=\(places)")
+            at: count.location, "\(domainCount) \(noun) for \(shape.nodes) servers", "some would be empty",
+            instead: "write fewer zones or racks, or more masters: --set cluster.masters=\(domainCount)")
         return nil
     }
 }
 
 extension EnvironmentFile.Count {
     /// Whether the value comes from `--set` rather than from the file.
-    var isOption: Bool { if case .option = place { true } else { false } }
+    var isOption: Bool { if case .option = location { true } else { false } }
 }

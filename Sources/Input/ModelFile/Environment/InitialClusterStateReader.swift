@@ -5,7 +5,7 @@ import SystemModel
 /// Reads `cluster.created`: the initial state of the cluster, if it differs from what redis-cli creates.
 struct InitialClusterStateReader {
     private struct List {
-        var place: InputLocation
+        var location: InputLocation
         var elements: [YAMLNode]
     }
 
@@ -32,7 +32,7 @@ struct InitialClusterStateReader {
         if let node = fields.take("currentEpoch"),
             let epoch = Scalars.count(node, "currentEpoch", in: 0...Self.largestEpoch, log)
         {
-            currentEpoch = (UInt64(epoch), node.place)
+            currentEpoch = (UInt64(epoch), node.location)
         }
         if let last = fields.section("lastAddresses", "the lastAddresses section") {
             lastAddresses = last.node.entries ?? []
@@ -43,8 +43,8 @@ struct InitialClusterStateReader {
 
     private func list(_ fields: Fields, _ key: String, _ example: String) -> List? {
         guard let node = fields.take(key) else { return nil }
-        if let elements = node.elements { return List(place: node.place, elements: elements) }
-        log.error(at: node.place, "\(node.displayName) as \(key)", "a list is needed", instead: "write \(example)")
+        if let elements = node.elements { return List(location: node.location, elements: elements) }
+        log.error(at: node.location, "\(node.displayName) as \(key)", "a list is needed", instead: "write \(example)")
         return nil
     }
 
@@ -61,7 +61,7 @@ struct InitialClusterStateReader {
         }
         initialState.slots = values(slots, "slots", shape.masters, "masters", repeatable: .nothing, ownership)?.map(
             \.range)
-        if let ranges = initialState.slots, let slots { checkCoverage(ranges.compactMap { $0 }, slots.place) }
+        if let ranges = initialState.slots, let slots { checkCoverage(ranges.compactMap { $0 }, slots.location) }
         readAddresses(shape, nodes, into: &initialState)
         if let currentEpoch {
             let largest = initialState.configEpochs?.max() ?? UInt64(shape.masters)
@@ -79,9 +79,9 @@ struct InitialClusterStateReader {
     private func readAddresses(_ shape: ClusterShape, _ nodes: [String]?, into initialState: inout InitialClusterState)
     {
         guard let nodes else {
-            if let place = lastAddresses.first?.keyPlace {
+            if let location = lastAddresses.first?.keyLocation {
                 log.error(
-                    at: place, "pod addresses in a model without Kubernetes", "only pods get new addresses",
+                    at: location, "pod addresses in a model without Kubernetes", "only pods get new addresses",
                     instead: "leave them out")
             }
             return
@@ -90,7 +90,7 @@ struct InitialClusterStateReader {
         for entry in lastAddresses {
             guard nodes.contains(entry.key) else {
                 log.error(
-                    at: entry.keyPlace, "no node \(YAMLNode.shortened(entry.key))",
+                    at: entry.keyLocation, "no node \(YAMLNode.shortened(entry.key))",
                     "the model has \(nodes.joined(separator: ", "))",
                     instead: Suggestion.sentence(for: entry.key, among: nodes, noun: "node"))
                 continue
@@ -115,7 +115,7 @@ struct InitialClusterStateReader {
         guard let list else { return nil }
         guard list.elements.count == count else {
             log.error(
-                at: list.place, "\(list.elements.count) \(key)", "the cluster has \(count) \(noun)",
+                at: list.location, "\(list.elements.count) \(key)", "the cluster has \(count) \(noun)",
                 instead: "write one for each, or leave \(key) out")
             return nil
         }
@@ -124,7 +124,7 @@ struct InitialClusterStateReader {
             guard let value = read(element) else { continue }
             if areUnique, value != repeatable, values.contains(value) {
                 log.error(
-                    at: element.place, "\(element.displayName) twice in \(key)",
+                    at: element.location, "\(element.displayName) twice in \(key)",
                     "each of the \(noun) needs a unique one",
                     instead: "change one of them")
             }
@@ -136,7 +136,7 @@ struct InitialClusterStateReader {
     private func nodeID(_ node: YAMLNode) -> NodeName? {
         if let name = node.text.flatMap({ NodeName($0) }) { return name }
         log.error(
-            at: node.place, "\(node.displayName) as a node id", "an id has 40 hex digits",
+            at: node.location, "\(node.displayName) as a node id", "an id has 40 hex digits",
             instead: "copy it from the first column of CLUSTER NODES, in quotes")
         return nil
     }
@@ -147,7 +147,7 @@ struct InitialClusterStateReader {
             return text
         }
         log.error(
-            at: node.place, "\(node.displayName) as a pod address", "an IPv4 address is needed",
+            at: node.location, "\(node.displayName) as a pod address", "an IPv4 address is needed",
             instead: "write one such as 10.244.1.77")
         return nil
     }
@@ -177,17 +177,17 @@ struct InitialClusterStateReader {
             return first...last
         }
         log.error(
-            at: node.place, "\(node.displayName) as slots", "one range of slots from 0 to 16383 is needed",
+            at: node.location, "\(node.displayName) as slots", "one range of slots from 0 to 16383 is needed",
             instead: "write it as CLUSTER NODES does, such as 0-5461")
         return nil
     }
 
-    private func checkCoverage(_ ranges: [ClosedRange<Int>], _ place: InputLocation) {
+    private func checkCoverage(_ ranges: [ClosedRange<Int>], _ location: InputLocation) {
         var next = 0
         for range in ranges.sorted(by: { $0.lowerBound < $1.lowerBound }) {
             guard range.lowerBound == next else {
                 log.error(
-                    at: place, "slot \(min(range.lowerBound, next)) \(range.lowerBound < next ? "twice" : "missing")",
+                    at: location, "slot \(min(range.lowerBound, next)) \(range.lowerBound < next ? "twice" : "missing")",
                     "each of the 16384 slots must have exactly one master",
                     instead: "start each range right after the previous one")
                 return
@@ -196,7 +196,7 @@ struct InitialClusterStateReader {
         }
         if next < SlotLayout.slotCount {
             log.error(
-                at: place, "slots \(next) to 16383 missing", "each of the 16384 slots must have exactly one master",
+                at: location, "slots \(next) to 16383 missing", "each of the 16384 slots must have exactly one master",
                 instead: "end the last range at 16383")
         }
     }

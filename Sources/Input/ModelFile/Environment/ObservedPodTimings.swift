@@ -82,9 +82,9 @@ struct ObservedPodTimings {
         let again = "kubernetesTimings.containerRestart"
         let check = "kubernetesTimings.registryCheck"
         guard restarts.count >= Self.enough, let guess = source(again) else { return }
-        let words = "measured: \(restarts.count) restarts of the listed pods' containers"
+        let phrase = "measured: \(restarts.count) restarts of the listed pods' containers"
         environment.fillIn(
-            again, \.kubernetes.containerRestart, Self.distribution(of: restarts), words, insteadOf: guess)
+            again, \.kubernetes.containerRestart, Self.distribution(of: restarts), phrase, insteadOf: guess)
         guard asksRegistry, let guess = source(check) else { return }
         environment.fillIn(
             check, \.kubernetes.registryCheck, .constant(0), "included in containerRestart", insteadOf: guess)

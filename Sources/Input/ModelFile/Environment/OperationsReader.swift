@@ -58,7 +58,7 @@ struct OperationsReader {
         }
         guard time <= limit else {
             log.error(
-                at: node.place, "\(node.displayName) as operations.\(key)", "the longest that can be simulated is 2h",
+                at: node.location, "\(node.displayName) as operations.\(key)", "the longest that can be simulated is 2h",
                 instead: "write 2h or less")
             return nil
         }
@@ -68,8 +68,8 @@ struct OperationsReader {
 
     /// `0.76/year`, or `{value: 0.76/year, low: 0.2/year, high: 3/year, source: ...}`.
     private func rate(_ node: YAMLNode, _ path: String) -> EventRate? {
-        var origin = node.place.fileAndLine
-        if case .option = node.place { origin = "--set" }
+        var origin = node.location.fileAndLine
+        if case .option = node.location { origin = "--set" }
         guard node.entries != nil else {
             return perYear(node, path).map { EventRate($0, low: $0, high: $0, .stated, source: origin) }
         }
@@ -83,7 +83,7 @@ struct OperationsReader {
         guard let value else { return nil }
         guard low ?? value <= value, value <= high ?? value else {
             log.error(
-                at: node.place, "\(path) is outside its range", "the value must lie between low and high",
+                at: node.location, "\(path) is outside its range", "the value must lie between low and high",
                 instead: "change one of the three")
             return nil
         }
@@ -93,14 +93,14 @@ struct OperationsReader {
     private func perYear(_ node: YAMLNode, _ path: String) -> Double? {
         guard let rate = node.text.flatMap(Self.perYear) else {
             log.error(
-                at: node.place, "\(node.displayName) as \(path)",
+                at: node.location, "\(node.displayName) as \(path)",
                 "a rate is a number of events per year, month, week or day",
                 instead: "write 0.76/year, 1/month or 0")
             return nil
         }
         guard rate <= Self.highestRate else {
             log.error(
-                at: node.place, "\(node.displayName) as \(path)", "more than one event an hour can't be simulated",
+                at: node.location, "\(node.displayName) as \(path)", "more than one event an hour can't be simulated",
                 instead: "write 24/day or less")
             return nil
         }

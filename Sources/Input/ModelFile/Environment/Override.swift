@@ -22,10 +22,10 @@ package struct Override {
     /// The option as the user wrote it.
     var text: String
 
-    package var place: InputLocation { .option(text) }
+    package var location: InputLocation { .option(text) }
 
     /// The value as a YAML node.
-    package var node: YAMLNode { YAMLNode(content: .scalar(value, value.isEmpty ? .quoted : .plain), place: place) }
+    package var node: YAMLNode { YAMLNode(content: .scalar(value, value.isEmpty ? .quoted : .plain), location: location) }
 
     private static let shortcuts: [(key: String, path: [String])] = [
         ("engine", ["engine"]), ("kubernetes", ["kubernetes", "version"]), ("cluster.masters", ["cluster", "masters"]),
@@ -96,13 +96,13 @@ extension YAMLNode {
         guard var entries = isNull ? [] : entries else { return nil }
         let position =
             entries.firstIndex { $0.key == key } ?? entries.firstIndex { Spelling.plain($0.key) == Spelling.plain(key) }
-        let below = position.map { entries[$0].value } ?? YAMLNode(content: .mapping([]), place: value.place)
+        let below = position.map { entries[$0].value } ?? YAMLNode(content: .mapping([]), location: value.location)
         guard let replaced = below.replacing(path.dropFirst(), by: value) else { return nil }
         if let position {
             entries[position].value = replaced
         } else {
-            entries.append(Entry(key: key, keyPlace: value.place, value: replaced))
+            entries.append(Entry(key: key, keyLocation: value.location, value: replaced))
         }
-        return YAMLNode(content: .mapping(entries), place: place)
+        return YAMLNode(content: .mapping(entries), location: location)
     }
 }

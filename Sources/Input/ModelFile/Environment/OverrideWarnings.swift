@@ -12,11 +12,11 @@ struct OverrideWarnings {
         overrides.enumerated().compactMap { index, override in
             if let later = overrides[(index + 1)...].last(where: { $0.reach == override.reach }) {
                 return Diagnostic(
-                    at: override.place, "set twice", "the last value is used, --set \(later.text)",
+                    at: override.location, "set twice", "the last value is used, --set \(later.text)",
                     instead: "leave one out")
             }
             return whyIneffective(override).map {
-                Diagnostic(at: override.place, "changes nothing", $0, instead: "leave it out")
+                Diagnostic(at: override.location, "changes nothing", $0, instead: "leave it out")
             }
         }
     }

@@ -30,7 +30,7 @@ struct SettingsReader {
     private func rejectNegligibleLoad(_ spec: Fields) {
         guard environment.load > 0, environment.load < 0.001, let node = spec.take("load") else { return }
         log.error(
-            at: node.place, "a load of \(environment.load)", "that is less than one write in 1000 s",
+            at: node.location, "a load of \(environment.load)", "that is less than one write in 1000 s",
             instead: "write 0, or 0.001 or more")
     }
 
@@ -217,7 +217,7 @@ struct SettingsReader {
         guard let number = path == "load" ? rate : self.number(text, in: range) else {
             let unit = path == "load" ? "" : ", without a unit"
             log.error(
-                at: value.place, "\(value.displayName) as \(path)",
+                at: value.location, "\(value.displayName) as \(path)",
                 "\(noun) from \(Int(range.lowerBound)) to \(Int(range.upperBound)) is needed\(unit)",
                 instead: "write a number in that range")
             return
@@ -244,14 +244,14 @@ struct SettingsReader {
 
     /// A number without a source is treated as an estimate.
     private func source(_ stated: String?, _ node: YAMLNode) -> String {
-        if case .option = node.place { return "--set" }
+        if case .option = node.location { return "--set" }
         return stated ?? QuantityReader.missingSource
     }
 
     /// A switch is a decision, not a measurement, so its default source is the file itself.
     private func decided(_ stated: String?, _ node: YAMLNode) -> String {
-        if case .option = node.place { return "--set" }
-        return stated ?? node.place.fileAndLine
+        if case .option = node.location { return "--set" }
+        return stated ?? node.location.fileAndLine
     }
 
     private mutating func note(_ path: String, _ value: String, _ source: String) {

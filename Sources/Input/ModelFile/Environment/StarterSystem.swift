@@ -74,10 +74,10 @@ extension StarterEnvironment {
             let stated = [
                 ("memory", resources.memoryBytes), ("cores", resources.cores), ("disk", resources.diskBytes),
             ].compactMap { key, value in value.map { ", \(key): \($0)" } }
-            let places = deployment.places.filter { $0.workers.contains(name) }.map {
+            let domains = deployment.domains.filter { $0.workers.contains(name) }.map {
                 ", \($0.kind): \(quoted($0.name))"
             }
-            return "    - {name: \(quoted(name))\(places.joined()), processes: \(processes)\(stated.joined())}"
+            return "    - {name: \(quoted(name))\(domains.joined()), processes: \(processes)\(stated.joined())}"
         }
         return ["  hosts:"] + hosts
     }

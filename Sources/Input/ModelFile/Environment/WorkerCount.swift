@@ -14,7 +14,7 @@ struct WorkerCount {
         guard let option = overrides.last(where: { $0.reach == .workers }) else { return nil }
         guard let count = Int(option.value), Self.range.contains(count) else {
             log.error(
-                at: option.place, "not a number of workers",
+                at: option.location, "not a number of workers",
                 "expected a whole number from \(Self.range.lowerBound) to \(Self.range.upperBound)",
                 instead: "write --set \(Self.key)=3")
             return nil
@@ -40,7 +40,7 @@ struct WorkerCount {
         for pod in pending { model.servers[pod].health = Fact(.down, .option) }
         let pods = model.name(ofProcess: first) + (pending.count > 1 ? " and \(pending.count - 1) more" : "")
         notes.warn(
-            at: option.place, "without \(names), \(pods) would stay Pending",
+            at: option.location, "without \(names), \(pods) would stay Pending",
             "the requests, the scheduling rules or the volumes allow no other worker",
             instead: "keep more workers, or change the manifests")
         return notes

@@ -20,7 +20,7 @@ package final class Fields {
     package init?(_ node: YAMLNode, _ noun: String, _ log: DiagnosticLog) {
         guard let entries = node.entries else {
             log.error(
-                at: node.place, "\(node.displayName) as \(noun)", "a mapping of keys and values is needed",
+                at: node.location, "\(node.displayName) as \(noun)", "a mapping of keys and values is needed",
                 instead: "write key: value lines under it")
             return nil
         }
@@ -52,7 +52,7 @@ package final class Fields {
     /// The value under a required key.
     package func require(_ key: String, _ why: String, instead: String) -> YAMLNode? {
         if let value = take(key) { return value }
-        log.error(at: node.place, "no \"\(key)\" in \(noun)", why, instead: instead)
+        log.error(at: node.location, "no \"\(key)\" in \(noun)", why, instead: instead)
         return nil
     }
 
@@ -65,7 +65,7 @@ package final class Fields {
         let present = keys.compactMap { key in entry(key).map { (key: key, position: positions[$0.key] ?? 0) } }
         guard let first = present.min(by: { $0.position < $1.position }) else { return nil }
         let found = entries[first.position]
-        return YAMLNode.Entry(key: first.key, keyPlace: found.keyPlace, value: found.value)
+        return YAMLNode.Entry(key: first.key, keyLocation: found.keyLocation, value: found.value)
     }
 
     /// The keys in canonical spelling: `restartAfter` for `restart-after` or `Restart after`.
@@ -91,12 +91,12 @@ package final class Fields {
             let key = YAMLNode.shortened(entry.key)
             if let twin = found[Spelling.plain(entry.key)] {
                 log.error(
-                    at: entry.keyPlace, "the key \"\(key)\" together with \"\(YAMLNode.shortened(twin))\" in \(noun)",
+                    at: entry.keyLocation, "the key \"\(key)\" together with \"\(YAMLNode.shortened(twin))\" in \(noun)",
                     "both are spellings of the same key", instead: "delete one")
                 continue
             }
             log.error(
-                at: entry.keyPlace, "unknown key \"\(key)\" in \(noun)",
+                at: entry.keyLocation, "unknown key \"\(key)\" in \(noun)",
                 "it may be misspelt, and would have no effect",
                 instead: Suggestion.sentence(for: entry.key, among: knownKeys, noun: "key"))
         }
@@ -131,7 +131,7 @@ extension Fields {
         _ key: String, _ type: Value.Type
     ) -> (value: Value, place: InputLocation)? where Value.RawValue == String {
         guard let node = take(key), let value = Scalars.choice(node, key, type, log) else { return nil }
-        return (value, node.place)
+        return (value, node.location)
     }
 
     /// A mapping of names to scalars, in order; empty, with an error logged, if the value is something else.
@@ -140,11 +140,11 @@ extension Fields {
     )] {
         guard let node = take(key) else { return [] }
         guard let entries = node.entries else {
-            log.error(at: node.place, "\(node.displayName) as \(key)", why, instead: instead)
+            log.error(at: node.location, "\(node.displayName) as \(key)", why, instead: instead)
             return []
         }
         return entries.compactMap { entry in
-            Scalars.text(entry.value, entry.key, log).map { (entry.key, $0, entry.value.place) }
+            Scalars.text(entry.value, entry.key, log).map { (entry.key, $0, entry.value.location) }
         }
     }
 }

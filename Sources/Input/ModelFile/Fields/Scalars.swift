@@ -5,7 +5,7 @@ package enum Scalars {
     package static func text(_ node: YAMLNode, _ noun: String, _ log: DiagnosticLog) -> String? {
         if let text = node.text { return text }
         log.error(
-            at: node.place, "\(node.displayName) as \(noun)", "a single value is needed", instead: "write one value")
+            at: node.location, "\(node.displayName) as \(noun)", "a single value is needed", instead: "write one value")
         return nil
     }
 
@@ -15,7 +15,7 @@ package enum Scalars {
         case "false", "no", "off": return false
         default:
             log.error(
-                at: node.place, "\(node.displayName) as \(noun)", "it must be true or false",
+                at: node.location, "\(node.displayName) as \(noun)", "it must be true or false",
                 instead: "write true or false")
             return nil
         }
@@ -26,7 +26,7 @@ package enum Scalars {
     {
         if let text = node.text, let value = NumberText.whole(text), range.contains(value) { return value }
         log.error(
-            at: node.place, "\(node.displayName) as \(noun)",
+            at: node.location, "\(node.displayName) as \(noun)",
             "a whole number from \(range.lowerBound) to \(range.upperBound) is needed",
             instead: "write a number such as \(range.lowerBound)")
         return nil
@@ -43,7 +43,7 @@ package enum Scalars {
             if alike.count == 1, let value = Value(rawValue: alike[0]) { return value }
         }
         log.error(
-            at: node.place, "\(node.displayName) as \(noun)", "it must be one of \(legal.joined(separator: ", "))",
+            at: node.location, "\(node.displayName) as \(noun)", "it must be one of \(legal.joined(separator: ", "))",
             instead: Suggestion.sentence(for: node.text ?? "", among: legal, noun: "value"))
         return nil
     }
@@ -52,14 +52,14 @@ package enum Scalars {
     package static func duration(_ node: YAMLNode, _ noun: String, _ log: DiagnosticLog) -> Int64? {
         guard let text = node.text else {
             log.error(
-                at: node.place, "\(node.displayName) as \(noun)", "a duration is needed",
+                at: node.location, "\(node.displayName) as \(noun)", "a duration is needed",
                 instead: "write a number with its unit, such as 4ms, 1.5s, 2min or 1h")
             return nil
         }
         do {
             return try DurationText.parse(text)
         } catch {
-            log.error(at: node.place, "\(node.displayName) as \(noun)", error.why, instead: error.instead)
+            log.error(at: node.location, "\(node.displayName) as \(noun)", error.why, instead: error.instead)
             return nil
         }
     }

@@ -14,7 +14,7 @@ struct ClusterListing {
     var hosts: [String]
     let addresses: ListedAddresses
     /// The location where the listing begins.
-    let place: InputLocation
+    let location: InputLocation
     /// Nodes without slots that are gone, or that replicate no listed master.
     let leftOut: [ClusterView.Node]
     /// Members that own slots but don't respond to the cluster.
@@ -33,23 +33,23 @@ struct ClusterListing {
     /// Nil, with an error logged, if the text has no cluster to start from.
     init?(_ text: PastedListing, isInventory: Bool, _ log: DiagnosticLog) {
         self.text = text
-        place = text.place(ofLine: text.first, column: 1)
+        location = text.location(ofLine: text.first, column: 1)
         let view: ClusterView
         do throws(ClusterViewError) { view = try ClusterView(parsing: text.text) } catch {
             log.error(
-                at: text.place(ofLine: error.line, column: error.column), error.what.text,
+                at: text.location(ofLine: error.line, column: error.column), error.what.text,
                 "CLUSTER NODES prints one line for each node", instead: "paste its whole output, unchanged")
             return nil
         }
         let roles = ListedRoles(view, isInventory: isInventory)
         guard !roles.owners.isEmpty else {
             log.error(
-                at: place, "no master owns slots", "a simulation starts from a cluster that has already been created",
+                at: location, "no master owns slots", "a simulation starts from a cluster that has already been created",
                 instead: "paste the output of CLUSTER NODES after redis-cli --cluster create has finished")
             return nil
         }
         shape = ClusterShape(masters: roles.masters.count, attachments: roles.attachments)
-        guard ModelLimits.admit(shape, at: place, log), let slots = Self.slots(roles, view, text, log) else {
+        guard ModelLimits.admit(shape, at: location, log), let slots = Self.slots(roles, view, text, log) else {
             return nil
         }
         members = roles.masters + roles.replicas
@@ -67,8 +67,8 @@ struct ClusterListing {
         if roles.masters.contains(where: { $0.slots.count > 1 }) {
             remarks.append("masters own slots in several ranges: each is simulated with one range of the same size")
         }
-        for remark in remarks { notes.assume("cluster", remark, at: place) }
-        notes.warnings = Self.warnings(view, text, masters: roles.owners.count, at: place)
+        for remark in remarks { notes.assume("cluster", remark, at: location) }
+        notes.warnings = Self.warnings(view, text, masters: roles.owners.count, at: location)
     }
 
     /// Nil, with an error logged, if a slot has two owners, or if the line of a master is missing.
@@ -76,12 +76,12 @@ struct ClusterListing {
         _ roles: ListedRoles, _ view: ClusterView, _ text: PastedListing, _ log: DiagnosticLog
     ) -> ListedSlots? {
         let slots = ListedSlots(roles.masters)
-        let place = text.place(ofLine: text.first, column: 1)
+        let location = text.location(ofLine: text.first, column: 1)
         let lacksMaster = roles.orphans.contains { orphan in orphan.master.map { view[$0] == nil } ?? false }
         if let slots, slots.unowned == 0 || !lacksMaster { return slots }
         if let other = text.otherView {
             log.error(
-                at: text.place(ofLine: other.line, column: 1),
+                at: text.location(ofLine: other.line, column: 1),
                 other.isOfSameCluster ? "two views of one cluster that differ" : "a second cluster in one file",
                 other.isOfSameCluster
                     ? "from here on nodes are listed again, with different roles or slots"
@@ -89,39 +89,39 @@ struct ClusterListing {
                 instead: "keep the lines of one of them")
         } else if slots == nil {
             log.error(
-                at: place, "some slots are listed under two masters",
+                at: location, "some slots are listed under two masters",
                 "one server's CLUSTER NODES gives each slot to one master",
                 instead: "paste the output of one server, unchanged")
         } else {
             log.error(
-                at: place, "slots without a master", "a replica follows a master that is not listed",
+                at: location, "slots without a master", "a replica follows a master that is not listed",
                 instead: "paste the whole output of CLUSTER NODES")
         }
         return nil
     }
 
-    private static func warnings(_ view: ClusterView, _ text: PastedListing, masters: Int, at place: InputLocation)
+    private static func warnings(_ view: ClusterView, _ text: PastedListing, masters: Int, at location: InputLocation)
         -> [Diagnostic]
     {
         var warnings: [Diagnostic] = []
         if let other = text.otherView, other.isOfSameCluster {
             warnings.append(
                 Diagnostic(
-                    at: text.place(ofLine: other.line, column: 1), "a second view of the cluster, which differs",
+                    at: text.location(ofLine: other.line, column: 1), "a second view of the cluster, which differs",
                     "for each node, the line with the latest epoch is used",
                     instead: "keep the lines of one view if they were taken at different times"))
         }
         if view.isIsolated {
             warnings.append(
                 Diagnostic(
-                    at: place, "the node that printed this is connected to none of the others",
+                    at: location, "the node that printed this is connected to none of the others",
                     "it has just started, is loading its data or is partitioned, so its view may be out of date",
                     instead: "run CLUSTER NODES on another server"))
         }
         if masters == 2 {
             warnings.append(
                 Diagnostic(
-                    at: place, "two masters", "when one fails the other is not a majority, and no replica is promoted",
+                    at: location, "two masters", "when one fails the other is not a majority, and no replica is promoted",
                     instead: "use at least three masters"))
         }
         return warnings

@@ -55,7 +55,7 @@ package struct PastedListing {
         text = kept.joined(separator: "\n")
     }
 
-    func place(ofLine line: Int, column: Int) -> InputLocation {
+    func location(ofLine line: Int, column: Int) -> InputLocation {
         .file(path, line: isEscaped ? 1 : line, column: isEscaped ? 1 : column)
     }
 

@@ -22,11 +22,11 @@ extension ModelDirectory {
         }
         var edits: [ListedObject.Position: YAMLNode?] = [:]
         for object in ListedObject.all(in: manifests) where object.key.isNamespaced {
-            let found = object.node.place.file.map(namespaces) ?? []
+            let found = object.node.location.file.map(namespaces) ?? []
             guard found.count < 2 else {
                 return log.error(
-                    at: found[1].place, "a second namespace for \(object.key.reference)",
-                    "\(found[0].place) puts it into another one",
+                    at: found[1].location, "a second namespace for \(object.key.reference)",
+                    "\(found[0].location) puts it into another one",
                     instead: "run kubectl kustomize FOLDER | rehearse -, with the folder that is deployed")
             }
             guard let namespace = found.first else { continue }

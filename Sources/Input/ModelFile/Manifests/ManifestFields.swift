@@ -19,7 +19,7 @@ final class ManifestNotes {
 
     func warn(_ warning: Diagnostic) { all.warnings.append(warning) }
 
-    func assume(_ subject: String, _ text: String, at place: InputLocation) { all.assume(subject, text, at: place) }
+    func assume(_ subject: String, _ text: String, at location: InputLocation) { all.assume(subject, text, at: location) }
 
     /// Adds the assumptions and warnings that are new.
     func add(_ others: Notes) {
@@ -32,24 +32,24 @@ final class ManifestNotes {
 
     /// Returns whether this is the first ignored field at that path.
     @discardableResult
-    func ignore(_ path: String, at place: InputLocation) -> Bool {
+    func ignore(_ path: String, at location: InputLocation) -> Bool {
         if let position = positions[path] {
             all.ignored[position].count += 1
             return false
         }
         positions[path] = all.ignored.count
-        all.ignored.append(IgnoredField(path: path, count: 1, first: place))
+        all.ignored.append(IgnoredField(path: path, count: 1, first: location))
         return true
     }
 
     /// Warns once per path, however many objects have the same typo.
-    func suspect(_ path: String, of meant: String, at place: InputLocation) {
+    func suspect(_ path: String, of meant: String, at location: InputLocation) {
         guard positions[path].map({ all.ignored[$0].count }) == 1 else { return }
         let written = path.split(separator: ".").last.map(String.init) ?? path
         let isSameWord = written.count == meant.count && written.lowercased() == meant.lowercased()
         all.warnings.append(
             Diagnostic(
-                at: place, "an unknown field \(YAMLNode.shortened(path))",
+                at: location, "an unknown field \(YAMLNode.shortened(path))",
                 isSameWord
                     ? "Kubernetes field names are case-sensitive: it is ignored, so its rule has no effect"
                     : "it is ignored, so its rule has no effect",
@@ -63,20 +63,20 @@ final class ManifestNotes {
     ]
 
     /// Records an object of a kind that is not read, and warns once if the kind looks misspelt.
-    func ignore(kind: String, at place: InputLocation) {
+    func ignore(kind: String, at location: InputLocation) {
         let path = "\(kind) objects"
-        if positions[path] == nil { suspectKind(kind, at: place) }
-        ignore(path, at: place)
+        if positions[path] == nil { suspectKind(kind, at: location) }
+        ignore(path, at: location)
     }
 
-    private func suspectKind(_ kind: String, at place: InputLocation) {
+    private func suspectKind(_ kind: String, at location: InputLocation) {
         guard
             let meant = Self.kinds.first(where: { Spelling.plain($0) == Spelling.plain(kind) })
                 ?? Suggestion.typoCorrection(kind, of: Self.kinds)
         else { return }
         all.warnings.append(
             Diagnostic(
-                at: place, "an object of kind \(YAMLNode.shortened(kind))",
+                at: location, "an object of kind \(YAMLNode.shortened(kind))",
                 "Kubernetes has no such kind (kinds are case-sensitive): the object is ignored",
                 instead: "write kind: \(meant)"))
     }
@@ -102,7 +102,7 @@ final class ManifestFields {
     init?(_ node: YAMLNode, _ path: String, _ notes: ManifestNotes) {
         guard let entries = node.entries else {
             notes.log.error(
-                at: node.place, "\(path) is \(node.displayName)", "Kubernetes expects a mapping here",
+                at: node.location, "\(path) is \(node.displayName)", "Kubernetes expects a mapping here",
                 instead: "write fields with their values under it")
             return nil
         }
@@ -129,11 +129,11 @@ final class ManifestFields {
     func finish() {
         for entry in entries where !asked.contains(entry.key) {
             // A likely typo is reported once, however many objects have it.
-            guard notes.ignore("\(path).\(entry.key)", at: entry.keyPlace) else { continue }
+            guard notes.ignore("\(path).\(entry.key)", at: entry.keyLocation) else { continue }
             let absent = asked.filter { name in !entries.contains { $0.key == name } }
             let alike = absent.filter { Spelling.plain($0) == Spelling.plain(entry.key) }
             if let meant = alike.min() ?? Suggestion.typoCorrection(entry.key, of: absent.sorted()) {
-                notes.suspect("\(path).\(entry.key)", of: meant, at: entry.keyPlace)
+                notes.suspect("\(path).\(entry.key)", of: meant, at: entry.keyLocation)
             }
         }
     }
@@ -158,7 +158,7 @@ final class ManifestFields {
     }
 
     func refuse(_ node: YAMLNode, _ key: String, _ why: String, _ instead: String) {
-        notes.log.error(at: node.place, "\(path).\(key) is \(node.displayName)", why, instead: instead)
+        notes.log.error(at: node.location, "\(path).\(key) is \(node.displayName)", why, instead: instead)
     }
 }
 
@@ -176,7 +176,7 @@ extension ManifestFields {
         if let text = text(key), !text.isEmpty { return text }
         if take(key) == nil {
             notes.log.error(
-                at: node.place, "\(path) has no \(key)", "other objects refer to it by name",
+                at: node.location, "\(path) has no \(key)", "other objects refer to it by name",
                 instead: "add \(key): NAME")
         }
         return ""

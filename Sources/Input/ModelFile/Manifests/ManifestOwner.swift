@@ -38,7 +38,7 @@ package enum ManifestOwner: Sendable {
             self = .user
             return
         }
-        let file = loaded.modelFiles.first { $0.path == workload.place.file }
+        let file = loaded.modelFiles.first { $0.path == workload.location.file }
         self =
             Resource(owning: workload, in: loaded).map(ManifestOwner.resource)
             ?? Chart(rendering: workload, in: file).map(ManifestOwner.chart) ?? .user
@@ -92,7 +92,7 @@ extension ManifestOwner.Chart {
 
     /// The chart and its subcharts, from Helm's comment `# Source: app/charts/redis/templates/statefulset.yaml`.
     private static func sourceFolders(of workload: YAMLNode, in file: SourceFile?) -> [String] {
-        guard let file, case .file(_, let line, _) = workload.place else { return [] }
+        guard let file, case .file(_, let line, _) = workload.location else { return [] }
         let above = file.lines.prefix(line - 1).reversed().prefix { !$0.hasPrefix("---") }
         guard let source = above.first(where: { $0.hasPrefix("# Source: ") }), source.contains("/templates/") else {
             return []

@@ -123,7 +123,7 @@ struct ManifestSet {
         }
         guard document.entries != nil else {
             notes.log.error(
-                at: document.place, "\(document.displayName) where an object is expected",
+                at: document.location, "\(document.displayName) where an object is expected",
                 "kubernetes/ holds manifests only",
                 instead: "write a Kubernetes object, with apiVersion, kind and metadata")
             return
@@ -136,17 +136,17 @@ struct ManifestSet {
         guard let kind, !kind.isEmpty else {
             if node["items"]?.elements != nil {
                 return notes.log.error(
-                    at: node.place, "a truncated listing", "kubectl prints kind: List as one of the last lines",
+                    at: node.location, "a truncated listing", "kubectl prints kind: List as one of the last lines",
                     instead: "copy the whole output; the missing part may contain servers")
             }
             notes.log.error(
-                at: node.place, "an object without a kind", "every Kubernetes object needs one",
+                at: node.location, "an object without a kind", "every Kubernetes object needs one",
                 instead: "add kind: StatefulSet, Node, Service, ...")
             return
         }
         if node["apiVersion"]?.text?.hasPrefix("rehearse/") == true {
             notes.log.error(
-                at: node.place, "a Rehearse file among the manifests",
+                at: node.location, "a Rehearse file among the manifests",
                 "kubernetes/ is for Kubernetes objects only", instead: "move it up, to environment.yaml or scenarios/")
             return
         }
@@ -158,7 +158,7 @@ struct ManifestSet {
         guard let fields = ManifestFields(node, kind, notes) else { return }
         fields.skip("apiVersion", "kind")
         guard let name = read(fields, kind: kind) else {
-            if kind != "NetworkPolicy" { notes.ignore(kind: kind, at: node.place) }
+            if kind != "NetworkPolicy" { notes.ignore(kind: kind, at: node.location) }
             return
         }
         fields.finish()
@@ -176,7 +176,7 @@ struct ManifestSet {
         if items.isNull { return }
         guard let elements = items.elements else {
             notes.log.error(
-                at: items.place, "items is \(items.displayName)", "a List holds its objects as a list",
+                at: items.location, "items is \(items.displayName)", "a List holds its objects as a list",
                 instead: "write each object after \"- \"")
             return
         }
@@ -215,9 +215,9 @@ struct ManifestSet {
         let source = Source(kind: kind, namespace: name.namespace, name: name.name, node: node)
         let key = "\(kind)/\(name.namespace)/\(name.name)"
         guard known[key] == nil || kind == "Namespace" else {
-            let first = self.source(kind, name.namespace, name.name)?.node.place
+            let first = self.source(kind, name.namespace, name.name)?.node.location
             notes.log.error(
-                at: node.place, "\(kind) \(name.name) is defined twice",
+                at: node.location, "\(kind) \(name.name) is defined twice",
                 "a cluster can have only one\(first.map { ", and \($0.fileAndLine) also defines it" } ?? "")",
                 instead: "delete one of the two")
             return

@@ -15,7 +15,7 @@ struct Metadata {
         let fields = object.child("metadata")
         if fields == nil {
             object.notes.log.error(
-                at: object.node.place, "\(object.path) has no metadata", "other objects refer to it by name",
+                at: object.node.location, "\(object.path) has no metadata", "other objects refer to it by name",
                 instead: "add metadata: {name: NAME}")
         }
         namespace = fields?.text("namespace") ?? "default"

@@ -61,7 +61,7 @@ enum NodeManifest {
             return fields.text("kubeletVersion")
         }
         fields.notes.log.error(
-            at: fields.node["kubeletVersion"]?.place ?? fields.node.place,
+            at: fields.node["kubeletVersion"]?.location ?? fields.node.location,
             "the kubeletVersion \"\(YAMLNode.shortened(text))\"", "it is not a Kubernetes release",
             instead: "write one such as v1.29.3, or leave it out")
         return nil

@@ -27,7 +27,7 @@ enum ObjectConversions {
             return found
         }
         guard !texts.isEmpty else { return node }
-        let data = YAMLNode(content: .mapping(own + texts), place: node["data"]?.place ?? texts[0].keyPlace)
+        let data = YAMLNode(content: .mapping(own + texts), location: node["data"]?.location ?? texts[0].keyLocation)
         return node.replacing(["data"], by: data) ?? node
     }
 
@@ -40,7 +40,7 @@ enum ObjectConversions {
             notes.hasDeploymentConfig = true
             notes.warn(
                 Diagnostic(
-                    at: node.place, "DeploymentConfig \(YAMLNode.shortened(name))",
+                    at: node.location, "DeploymentConfig \(YAMLNode.shortened(name))",
                     "it is read as a Deployment, without its rollout triggers and hooks",
                     instead: "validate rollout forecasts against OpenShift"))
         }
@@ -48,12 +48,12 @@ enum ObjectConversions {
         if let index = spec.firstIndex(where: { $0.key == "selector" }), spec[index].value["matchLabels"] == nil {
             let labels = spec[index]
             spec[index].value = YAMLNode(
-                content: .mapping([.init(key: "matchLabels", keyPlace: labels.keyPlace, value: labels.value)]),
-                place: labels.value.place)
+                content: .mapping([.init(key: "matchLabels", keyLocation: labels.keyLocation, value: labels.value)]),
+                location: labels.value.location)
         }
-        func text(_ text: String) -> YAMLNode { YAMLNode(content: .scalar(text, .quoted), place: node.place) }
+        func text(_ text: String) -> YAMLNode { YAMLNode(content: .scalar(text, .quoted), location: node.location) }
         let changed = node.replacing(
-            ["spec"], by: YAMLNode(content: .mapping(spec), place: node["spec"]?.place ?? node.place))?
+            ["spec"], by: YAMLNode(content: .mapping(spec), location: node["spec"]?.location ?? node.location))?
             .replacing(["kind"], by: text("Deployment"))?.replacing(["apiVersion"], by: text("apps/v1"))
         return changed ?? node
     }

@@ -20,7 +20,7 @@ package enum ObjectsFile {
         }
         for node in manifests.objects.nodes where node.isUnmeasured {
             log.error(
-                at: manifests.source("Node", "default", node.name)?.node.place ?? .start(of: displayName(path)),
+                at: manifests.source("Node", "default", node.name)?.node.location ?? .start(of: displayName(path)),
                 "node \(node.name) has no status.allocatable", "without cpu and memory no pod fits on it",
                 instead: "add status: {allocatable: {cpu: \"2\", memory: 4Gi, pods: \"110\"}}")
         }

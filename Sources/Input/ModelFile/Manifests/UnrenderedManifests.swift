@@ -42,11 +42,11 @@ struct UnrenderedManifests {
                     + (others.isEmpty ? "" : " (or with \(others.joined(separator: " or ")), whichever is deployed)")))
     }
 
-    static func template(at place: InputLocation, _ file: String, _ tree: FileTree) -> UnrenderedManifests {
+    static func template(at location: InputLocation, _ file: String, _ tree: FileTree) -> UnrenderedManifests {
         UnrenderedManifests(
             name: "template \(tree.path(file))",
             refusal: Diagnostic(
-                at: place, "a template that is not rendered", "only helm fills in {{ }}",
+                at: location, "a template that is not rendered", "only helm fills in {{ }}",
                 instead:
                     "run helm template NAME CHART > \(ShellArgument.quoted(unusedFileName("rendered", tree))), "
                     + "with the "
@@ -55,11 +55,11 @@ struct UnrenderedManifests {
     }
 
     /// A chart whose file is named on the command line or piped in.
-    static func chart(named path: String, at place: InputLocation) -> Diagnostic {
+    static func chart(named path: String, at location: InputLocation) -> Diagnostic {
         let folder = path.lastIndex(of: "/").map { String(path[..<$0]) } ?? "."
         let target = path == SourceFile.standardInput ? "FOLDER" : ShellArgument.quoted(folder)
         return Diagnostic(
-            at: place, "a Helm chart that is not rendered",
+            at: location, "a Helm chart that is not rendered",
             "its templates need its values to become manifests",
             instead: "run rehearse --chart \(target) -f VALUES.yaml")
     }
@@ -70,7 +70,7 @@ struct UnrenderedManifests {
         return UnrenderedManifests(
             name: "OpenShift template \(path)",
             refusal: Diagnostic(
-                at: template.place, "an OpenShift Template that is not processed",
+                at: template.location, "an OpenShift Template that is not processed",
                 "its objects are created when its parameters are filled in",
                 instead: "run oc process --local -f \(file) -o yaml | rehearse run -, with -p NAME=VALUE for parameters"
             ))
@@ -109,8 +109,8 @@ extension ModelDirectory {
     func refuseUnrendered(beside objects: EditableObjects, _ log: DiagnosticLog) {
         guard let source = unrendered.first, !objects.workloads.isEmpty else { return }
         let areAllFromDump = objects.workloads.allSatisfy { workload in
-            let isInFolder = isFolder && workload.node.place.file?.hasPrefix(path + "/") == true
-            let isLive = objects.listed.contains { $0.isLive && $0.node.place == workload.node.place }
+            let isInFolder = isFolder && workload.node.location.file?.hasPrefix(path + "/") == true
+            let isLive = objects.listed.contains { $0.isLive && $0.node.location == workload.node.location }
             let isReplaced = overlay.replacements.contains { $0.key.isWorkload && $0.key.name == workload.name }
             return isLive && !isInFolder && !isReplaced
         }

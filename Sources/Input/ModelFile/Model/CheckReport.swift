@@ -6,12 +6,12 @@ package struct CheckReport: Sendable {
     package struct Line: Sendable, Equatable {
         package var subject: String
         package var text: String
-        package var place: InputLocation?
+        package var location: InputLocation?
 
-        package init(_ subject: String, _ text: String, at place: InputLocation? = nil) {
+        package init(_ subject: String, _ text: String, at location: InputLocation? = nil) {
             self.subject = subject
             self.text = text
-            self.place = place
+            self.location = location
         }
     }
 

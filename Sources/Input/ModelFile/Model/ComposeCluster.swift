@@ -48,7 +48,7 @@ struct ComposeCluster {
         let topology = OtherTopology(suggestedBy: services.flatMap(\.texts))
         guard let first = servers.first else {
             return Diagnostic(
-                at: root.place, "a docker-compose file without a cluster", "none of its services runs Redis or Valkey",
+                at: root.location, "a docker-compose file without a cluster", "none of its services runs Redis or Valkey",
                 instead:
                     "pass the file that defines the cluster's services, or pipe in the output of redis-cli "
                     + "cluster nodes"
@@ -56,13 +56,13 @@ struct ComposeCluster {
         }
         if topology == .standalone, let unseen = servers.first(where: { $0.isInClusterMode == nil }) {
             return Diagnostic(
-                at: unseen.node.place, "a docker-compose file that shows no cluster",
+                at: unseen.node.location, "a docker-compose file that shows no cluster",
                 "the configuration of \(PrintableText.line(of: unseen.name)) is not next to it, and nothing else "
                     + "suggests cluster mode",
                 instead: "put the mounted redis.conf next to it, or pipe in the output of redis-cli cluster nodes")
         }
         return topology.refusal(
-            of: "service \(first.name)", servers: servers.reduce(0) { $0 + $1.count }, at: first.node.place,
+            of: "service \(first.name)", servers: servers.reduce(0) { $0 + $1.count }, at: first.node.location,
             remedy: "add --cluster-enabled yes")
     }
 
@@ -87,11 +87,11 @@ struct ComposeCluster {
         return nil
     }
 
-    private func text(_ text: String) -> YAMLNode { YAMLNode(content: .scalar(text, .quoted), place: root.place) }
+    private func text(_ text: String) -> YAMLNode { YAMLNode(content: .scalar(text, .quoted), location: root.location) }
 
     private func mapping(_ entries: [(String, YAMLNode)]) -> YAMLNode {
         YAMLNode(
-            content: .mapping(entries.map { .init(key: $0.0, keyPlace: root.place, value: $0.1) }), place: root.place)
+            content: .mapping(entries.map { .init(key: $0.0, keyLocation: root.location, value: $0.1) }), location: root.location)
     }
 
     /// The cluster as an environment.yaml document.
@@ -121,7 +121,7 @@ struct ComposeCluster {
             guard let other = own.first(where: { one in !first.contains { $0 == one } }) else { continue }
             let known = first.first { $0.name == other.name }?.value ?? "no such directive"
             return Diagnostic(
-                at: server.node.place, "\(other.name) \(other.value) of \(PrintableText.line(of: server.name))",
+                at: server.node.location, "\(other.name) \(other.value) of \(PrintableText.line(of: server.name))",
                 "\(PrintableText.line(of: servers[0].name)) has \(known), and all servers are simulated with one "
                     + "configuration",
                 instead: "use the same value for all services")
@@ -137,7 +137,7 @@ struct ComposeCluster {
         for line in lines {
             guard let words = RedisConfText.words(of: line), words.count > 1,
                 let directive = RedisDirective.named(words[0].text.lowercased()), directive.isSimulated,
-                !directive.isOfPlace
+                !directive.isHostSpecific
             else { continue }
             found.removeAll { $0.name == directive.name }
             found.append((directive.name, words.dropFirst().map(\.text).joined(separator: " ")))

@@ -33,12 +33,12 @@ struct EngineChoice {
         let server = ContainerServer(of: container, in: manifests)
         let isExact: Bool
         (engine, isExact) = server.engine
-        let place = server.place ?? .start(of: "kubernetes")
+        let location = server.location ?? .start(of: "kubernetes")
         let image = "image \(YAMLNode.shortened(container.image))"
         if let otherProduct = server.image.otherProduct {
             guard otherProduct.origin != nil else {
                 log.error(
-                    at: place, image,
+                    at: location, image,
                     "\(otherProduct.name) has neither the cluster bus nor the elections of Redis Cluster, "
                         + "so the forecasts "
                         + "would not apply to it",
@@ -47,7 +47,7 @@ struct EngineChoice {
                 return
             }
             notes.warn(
-                at: place, image,
+                at: location, image,
                 "\(otherProduct.name) is a different product: it is simulated as \(engine.rawValue), from which it "
                     + "was forked",
                 instead: "validate the forecasts against your servers")
@@ -58,13 +58,13 @@ struct EngineChoice {
                 return
             }
             notes.warn(
-                at: place, image,
+                at: location, image,
                 "\(server.product.displayName) \(version) is not modelled: it is simulated as "
                     + "\(engine.rawValue), the closest to the image's \(version)",
                 instead: "write engine: under spec in environment.yaml if another engine is closer")
         } else {
             notes.warn(
-                at: place, image,
+                at: location, image,
                 "it has no version tag: it is simulated as \(engine.rawValue), the newest "
                     + "\(server.product.displayName) that is modelled",
                 instead: "put the running version in the tag, or write engine: under spec in environment.yaml")

@@ -1,7 +1,7 @@
 package import SavedText
 
 /// The source lines of findings, for tools that annotate a change.
-package struct FindingPlaces: Sendable {
+package struct FindingLocations: Sendable {
     /// Keyed by the name that findings use: `statefulset/redis-app`.
     private let objects: [String: InputLocation]
     private let directives: [(name: String, place: InputLocation)]
@@ -15,18 +15,18 @@ package struct FindingPlaces: Sendable {
         for object in (expansion.resources.map(\.node) + expansion.documents).flatMap({ $0["items"]?.elements ?? [$0] })
         {
             guard let kind = object["kind"]?.text, let name = object["metadata"]?["name"]?.text else { continue }
-            objects["\(kind.lowercased())/\(name)"] = object.place
+            objects["\(kind.lowercased())/\(name)"] = object.location
         }
         self.objects = objects
-        directives = conf.given.filter { $0.place.file != nil }.map { ($0.name, $0.editablePlace ?? $0.place) }
+        directives = conf.given.filter { $0.location.file != nil }.map { ($0.name, $0.editableLocation ?? $0.location) }
         redisConf = directory.redisConf.map { .start(of: $0.path) }
-        model = directory.files.keys.sorted().first.map { .start(of: $0) } ?? directory.place
+        model = directory.files.keys.sorted().first.map { .start(of: $0) } ?? directory.location
     }
 
     /// The location of its first object; else of the directive that it mentions; else the model's first file.
-    package func place(of finding: Finding) -> InputLocation {
+    package func location(of finding: Finding) -> InputLocation {
         let object = finding.object.split(separator: ",").first.map(String.init) ?? finding.object
-        if let place = objects[object] { return place }
+        if let location = objects[object] { return location }
         let words = finding.sentence.split { !($0.isLetter || $0.isNumber || $0 == "-") }.map { $0.lowercased() }
         if let directive = directives.last(where: { words.contains($0.name) }) { return directive.place }
         return object == "redis.conf" ? redisConf ?? model : model

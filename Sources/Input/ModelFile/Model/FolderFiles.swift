@@ -128,9 +128,9 @@ extension ModelDirectory {
 
     /// False if the file is not a Helm template.
     private mutating func skipTemplate(_ file: String, _ read: SourceFile, _ tree: FileTree) -> Bool {
-        guard let place = UnrenderedManifests.templateAction(in: read) else { return false }
+        guard let location = UnrenderedManifests.templateAction(in: read) else { return false }
         files[read.path] = nil
-        skipUnrendered(.template(at: place, file, tree))
+        skipUnrendered(.template(at: location, file, tree))
         return true
     }
 
@@ -180,8 +180,8 @@ extension ModelDirectory {
 
     private mutating func skipUnrendered(_ source: UnrenderedManifests) {
         unrendered.append(source)
-        if let file = source.refusal.place.file { files[file] = nil }
+        if let file = source.refusal.location.file { files[file] = nil }
         let name = source.name.replacingOccurrences(of: path + "/", with: "")
-        unread.append(IgnoredField(path: name, count: 1, first: source.refusal.place))
+        unread.append(IgnoredField(path: name, count: 1, first: source.refusal.location))
     }
 }

@@ -25,14 +25,14 @@ extension KubernetesModelReader {
         }
         if let first = missing.first, let pin = file.placement.first {
             return log.error(
-                at: pin.place, "a placement without \(roster.name(of: first))",
+                at: pin.location, "a placement without \(roster.name(of: first))",
                 "\(known) of \(nodes.count) pods have a node, and the scheduler places all or none",
                 instead: "write a node for each pod, or delete the placement")
         }
         deployment.placement = nodes
         let moved = moved(by: pins, roster)
         let unhealthy = (down.pods.map(\.number) + down.notReady).filter(moved.contains)
-        if !unhealthy.isEmpty, file.placement.contains(where: { $0.place.file != nil }) {
+        if !unhealthy.isEmpty, file.placement.contains(where: { $0.location.file != nil }) {
             structure.uncertainties.append(
                 .init(servers: unhealthy, clause: "kubernetes.placement moves pods that are not Ready"))
         }
@@ -49,7 +49,7 @@ extension KubernetesModelReader {
         for pod in down.pods { servers[pod.number].report(.down, from: .manifest) }
         notes.findings += down.findings
         for finding in down.findings {
-            notes.warn(at: place(of: roster.sets[0]), finding.object, finding.sentence, instead: finding.advice)
+            notes.warn(at: location(of: roster.sets[0]), finding.object, finding.sentence, instead: finding.advice)
         }
         for pod in down.notReady { servers[pod].report(.cannotTakeOver(.outOfSync), from: .manifest) }
     }
@@ -61,7 +61,7 @@ extension KubernetesModelReader {
         guard let pin = file.placement.first, let first = moved.first else { return [] }
         let actual = YAMLNode.shortened(listedNode(ofPod: first, of: roster) ?? "")
         notes.warn(
-            at: pin.place,
+            at: pin.location,
             "the Pod objects show a different placement: \(roster.name(of: first)) is on \(actual)"
                 + (moved.count > 1 ? ", and \(moved.count - 1) more differ" : ""),
             "the results are for kubernetes.placement, not for the cluster's current placement",
@@ -88,13 +88,13 @@ extension KubernetesModelReader {
         let isOfSet = roster.sets.contains { $0.ordinal(ofPod: pin.pod) != nil }
         if !isOfSet || roster.number(ofPod: pin.pod) == nil && !file.isResized {
             log.error(
-                at: pin.place, "\(YAMLNode.shortened(pin.pod)) is not a pod of \(roster.sets.displayName)",
+                at: pin.location, "\(YAMLNode.shortened(pin.pod)) is not a pod of \(roster.sets.displayName)",
                 "only \(roster.sets.count == 1 ? "its" : "their") pods are placed",
                 instead: "write \(roster.name(of: 0)) to \(roster.name(of: roster.count - 1))")
         }
         if !isNode(pin.node) {
             log.error(
-                at: pin.place, "\(YAMLNode.shortened(pin.node)) is not a node",
+                at: pin.location, "\(YAMLNode.shortened(pin.node)) is not a node",
                 "the manifests have no Node of that name",
                 instead: "write one of " + nodes.map(\.name).joined(separator: ", "))
         }
@@ -106,7 +106,7 @@ extension KubernetesModelReader {
         guard let node = listedNode(ofPod: number, of: roster) else { return nil }
         if !isNode(node) {
             log.error(
-                at: manifests.source("Pod", roster.namespace, name)?.node.place ?? place(of: roster.sets[0]),
+                at: manifests.source("Pod", roster.namespace, name)?.node.location ?? location(of: roster.sets[0]),
                 "pod \(name) is on \(YAMLNode.shortened(node))", "the manifests have no Node of that name",
                 instead: "add the Node, or pin the pods to others under kubernetes.placement in environment.yaml")
         }

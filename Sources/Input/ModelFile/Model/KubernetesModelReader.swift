@@ -51,9 +51,9 @@ struct KubernetesModelReader {
         guard log.errors.isEmpty else { return nil }
         let choice = RedisSetFinder(manifests: manifests, directory: directory, log: log)
         let sets = choice.statefulSets(named: file.statefulSets)
-        let place = InputLocation.start(of: directory.manifestRoot)
+        let location = InputLocation.start(of: directory.manifestRoot)
         guard !sets.isEmpty, let containers = containers(of: sets),
-            ModelLimits.admit(manifests.objects.nodes.count, "Nodes", at: place, log)
+            ModelLimits.admit(manifests.objects.nodes.count, "Nodes", at: location, log)
         else { return nil }
         remarkOnChoice(of: sets, choice)
         let leading = sets.firstIndex { SetRole.roleHint(by: $0)?.role == .master } ?? 0
@@ -118,7 +118,7 @@ struct KubernetesModelReader {
     private func shapeReader(_ file: EnvironmentFile, _ sets: [StatefulSet], _ log: DiagnosticLog) -> ShapeReader {
         ShapeReader(
             file, directory, pods: manifests.podsWithRoles, addresses: structure.podAddresses,
-            place: place(of: sets[0]), log: log)
+            location: location(of: sets[0]), log: log)
     }
 
     /// A `--set` that gives the cluster's current size changes nothing, so CLUSTER NODES still applies.
@@ -177,7 +177,7 @@ struct KubernetesModelReader {
             let written = manifests.objects.statefulSets.first { ($0.namespace, $0.name) == (set.namespace, set.name) }
             guard let written, written.replicas != set.replicas else { return nil }
             return Diagnostic(
-                at: place(of: set), "a starter file for \(set.replicas) pods of \([set].displayName)",
+                at: location(of: set), "a starter file for \(set.replicas) pods of \([set].displayName)",
                 "it has \(written.replicas) replicas, and the two would contradict each other",
                 instead: "write replicas: \(set.replicas) here first, or leave the size out of --set")
         }
@@ -264,8 +264,8 @@ struct KubernetesModelReader {
         notes.assume("nodes", "enough ephemeral-storage for all pods on \(names), whose status does not report it")
     }
 
-    func place(of set: StatefulSet) -> InputLocation {
-        manifests.source("StatefulSet", set.namespace, set.name)?.node.place ?? file.place
+    func location(of set: StatefulSet) -> InputLocation {
+        manifests.source("StatefulSet", set.namespace, set.name)?.node.location ?? file.location
     }
 
     /// The containers that run Redis; nil, with an error logged, if a StatefulSet has none.
@@ -273,7 +273,7 @@ struct KubernetesModelReader {
         let containers = sets.map(RedisSetFinder.container)
         for (set, container) in zip(sets, containers) where container == nil {
             log.error(
-                at: place(of: set), "\([set].displayName) has no container", "nothing runs in its pods",
+                at: location(of: set), "\([set].displayName) has no container", "nothing runs in its pods",
                 instead: "write its template's containers")
         }
         return containers.contains(nil) ? nil : containers.compactMap(\.self)
@@ -315,11 +315,11 @@ struct KubernetesModelReader {
     private func refuseProcessSettings() {
         let why = "the manifests say where the pods run"
         if let host = file.hosts.first {
-            log.error(at: host.place, "hosts in a model with manifests", why, instead: "delete the hosts")
+            log.error(at: host.location, "hosts in a model with manifests", why, instead: "delete the hosts")
         }
         if let count = file.zones ?? file.racksPerZone {
             log.error(
-                at: count.place, "zones or racks for a model with manifests",
+                at: count.location, "zones or racks for a model with manifests",
                 "the scheduler places the pods, and their zones and racks are those of the nodes",
                 instead: "label the Nodes in kubernetes/ with topology.kubernetes.io/zone, or leave it out")
         }
@@ -333,7 +333,7 @@ struct KubernetesModelReader {
         }
         if let directive = file.directives.first {
             log.error(
-                at: directive.place, "redisConf in a model with manifests", "the ConfigMap holds the configuration",
+                at: directive.location, "redisConf in a model with manifests", "the ConfigMap holds the configuration",
                 instead: "write \(directive.name) there, or use --set \(directive.name)=\(directive.value)")
         }
     }
@@ -369,6 +369,6 @@ extension RedisConfReader {
     mutating func apply(_ override: Override) {
         guard case .directive(let name) = override.reach else { return }
         source = .option
-        apply(name, value: override.value, at: override.place, origin: "--set")
+        apply(name, value: override.value, at: override.location, origin: "--set")
     }
 }

@@ -16,7 +16,7 @@ extension LoadedModel {
         let layout = HostLayout.usual(model.shape)
         loaded.warnings.append(
             Diagnostic(
-                at: place, "the files don't say where the servers run",
+                at: location, "the files don't say where the servers run",
                 "each is assumed to run on its own host, in \(layout.displayName)",
                 instead: "write --set cluster.zones=\(layout.zones) "
                     + "--set cluster.racks-per-zone=\(layout.racksPerZone ?? 1), or the real numbers"))
@@ -31,7 +31,7 @@ extension LoadedModel {
         if name == BuiltInScenarios.nameOfMassFailure {
             let isOfProcesses = if case .processes = model.deployment { true } else { false }
             return Diagnostic(
-                at: place, "no scenario \"\(name)\"",
+                at: location, "no scenario \"\(name)\"",
                 "there is one master",
                 instead: isOfProcesses
                     ? "add --set cluster.masters=\(BuiltInScenarios.minMastersForMassFailure), or run kill-master"
@@ -41,7 +41,7 @@ extension LoadedModel {
             ["lose-worker", "cut-worker"].contains(name)
         {
             return Diagnostic(
-                at: place, "no scenario \"\(name)\"",
+                at: location, "no scenario \"\(name)\"",
                 "without manifests, workers are called hosts",
                 instead: "run \(name.replacing("worker", with: "host"))")
         }
@@ -49,18 +49,18 @@ extension LoadedModel {
         let kinds = name == "lose-rack" ? "racks" : "zones"
         guard case .processes(let deployment) = model.deployment else {
             return Diagnostic(
-                at: place, "no scenario \"\(name)\"",
+                at: location, "no scenario \"\(name)\"",
                 "the scheduler places the pods, and no label distinguishes the nodes' \(kinds)",
                 instead: "label the Nodes in kubernetes/ with topology.kubernetes.io/\(kinds.dropLast())")
         }
         let why =
-            switch deployment.places.count(where: { $0.kind == kinds.dropLast() }) {
+            switch deployment.domains.count(where: { $0.kind == kinds.dropLast() }) {
             case 0: "the files don't say in which \(kinds) the servers run"
             case 1: "there is only one, and it holds all servers"
             default: "each of the \(kinds) has one server"
             }
         return Diagnostic(
-            at: place, "no scenario \"\(name)\"", why,
+            at: location, "no scenario \"\(name)\"", why,
             instead: HostTopology.advice(String(kinds.dropLast())))
     }
 
@@ -71,7 +71,7 @@ extension LoadedModel {
     /// Nil if the files give a layout, or there are too few servers to spread over racks.
     static func spread(_ model: SystemModel) -> SystemModel? {
         guard case .processes(let deployment) = model.deployment, deployment.hosts.count == 1,
-            deployment.places.isEmpty, model.shape.nodes >= HostLayout.minServers
+            deployment.domains.isEmpty, model.shape.nodes >= HostLayout.minServers
         else { return nil }
         var (model, spread) = (model, HostLayout.usual(model.shape).deployment(model.shape, deployment.storage))
         (spread.names, spread.restartPolicy) = (deployment.names, deployment.restartPolicy)

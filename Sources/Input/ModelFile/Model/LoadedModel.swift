@@ -33,7 +33,7 @@ package struct LoadedModel: Sendable {
     /// Where the model was read from.
     let directoryPath: String
     /// The location for messages about the model as a whole.
-    package let place: InputLocation
+    package let location: InputLocation
     /// False if the files were named one by one.
     let isDirectory: Bool
     /// The files that were read, excluding scenarios.
@@ -48,7 +48,7 @@ package struct LoadedModel: Sendable {
     /// Findings that need information which the model does not keep.
     package private(set) var readersFindings: [Finding]
     /// The source lines of findings.
-    @Indirect package private(set) var places: FindingPlaces
+    @Indirect package private(set) var locations: FindingLocations
     /// Names of the directives that are set explicitly.
     package let givenDirectives: [String]
     /// The directives' values in the files, regardless of what the running servers report.
@@ -82,10 +82,10 @@ package struct LoadedModel: Sendable {
         generatedTexts = modelFiles.compactMap { directory.inputFiles.generatedText(at: $0.path) }
 
         replacedObjects = directory.overlay.replacements.map(\.key.reference)
-        (directoryPath, place) = (directory.path, directory.place)
+        (directoryPath, location) = (directory.path, directory.location)
         isDirectory = directory.isFolder
         let savePoints = conf.given.filter { $0.name == "save" }.map {
-            (name: $0.name, arguments: [$0.value], place: $0.place)
+            (name: $0.name, arguments: [$0.value], place: $0.location)
         }
         otherDirectives = conf.others + savePoints
         readersFindings = all.findings
@@ -93,7 +93,7 @@ package struct LoadedModel: Sendable {
         let written = conf.given.compactMap { given in given.writtenValue.map { (given.name, $0) } }
         writtenDirectives = conf.writtenOthers.merging(written) { $1 }
         self.editable = editable ?? EditableObjects(directory)
-        places = FindingPlaces(directory, conf)
+        locations = FindingLocations(directory, conf)
         understood = ModelInterpretation.lines(of: model, conf: conf)
         assumed = all.assumed + ModelInterpretation.defaults(of: model)
         guessed = ModelInterpretation.guesses(of: model)

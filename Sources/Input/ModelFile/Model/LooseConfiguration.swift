@@ -9,17 +9,17 @@ enum LooseConfiguration {
         var own = RedisConfReader(engine: engine, log: DiagnosticLog())
         own.read(loose.text)
         for given in own.given {
-            guard let directive = RedisConf.directives.first(where: { $0.name == given.name && !$0.isOfPlace }) else {
+            guard let directive = RedisConf.directives.first(where: { $0.name == given.name && !$0.isHostSpecific }) else {
                 continue
             }
             // This file may be the effective one, and --set overrides any file.
-            let counted = conf.given.last { $0.name == given.name }?.place
-            if let counted, counted.file == nil || counted.file == given.place.file { continue }
+            let counted = conf.given.last { $0.name == given.name }?.location
+            if let counted, counted.file == nil || counted.file == given.location.file { continue }
             let (written, counting) = (directive.text(own.conf), directive.text(conf.conf))
             guard written != counting else { continue }
             return [
                 Diagnostic(
-                    at: given.place, "\(given.name) \(written) is ignored",
+                    at: given.location, "\(given.name) \(written) is ignored",
                     "the servers' own configuration takes precedence, and it has \(counting)",
                     instead: "to use this file instead, pass it on the command line too")
             ]

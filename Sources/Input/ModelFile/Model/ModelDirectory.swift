@@ -11,7 +11,7 @@ package struct ModelDirectory {
     /// The path as the user gave it. For several files, all their names.
     let path: String
     /// The location for messages about the model as a whole.
-    let place: InputLocation
+    let location: InputLocation
     /// The model's name, unless it states one.
     let name: String
     let inputFiles: InputFiles
@@ -91,7 +91,7 @@ package struct ModelDirectory {
         firstFile = files.first.map { inputFiles.generated[$0] == nil ? $0 : "" }
         path = files.map { $0 == "-" ? SourceFile.standardInput : $0 }.joined(separator: " ")
         manifestRoot = ModelInput(files, files: inputFiles).location
-        place = .start(of: manifestRoot)
+        location = .start(of: manifestRoot)
         let first = files.first { !SourceFile.isPiped($0) }
         name = first.map { inputFiles.generated[$0]?.title ?? Self.stem(of: $0) } ?? "cluster"
     }
@@ -100,14 +100,14 @@ package struct ModelDirectory {
         self.inputFiles = inputFiles
         path = directory.count > 1 && directory.hasSuffix("/") ? String(directory.dropLast()) : directory
         manifestRoot = path + "/kubernetes"
-        place = .start(of: path)
+        location = .start(of: path)
         firstFile = nil
         name = Self.folderName(path)
         let isEmpty = readEnvironment(log)
         readManifests(log)
         // An empty file counts as absent if there are manifests: the shell may have just created it for our output.
         if let isEmpty, !hasManifests {
-            environments.add(YAMLNode(content: .mapping([]), place: .start(of: isEmpty)), isEmpty, .usual)
+            environments.add(YAMLNode(content: .mapping([]), location: .start(of: isEmpty)), isEmpty, .usual)
         }
         readBesideManifests(log)
         addConfiguration(at: path + "/redis.conf", log)
@@ -152,7 +152,7 @@ package struct ModelDirectory {
         let documents = documents(at: first, log)
         if documents.count > 1 {
             log.error(
-                at: documents[1].place, "a second document", "an environment is one document",
+                at: documents[1].location, "a second document", "an environment is one document",
                 instead: "merge it into the first")
         }
         if let document = documents.first { environments.add(document, first, .usual) }

@@ -26,7 +26,7 @@ extension LoadedModel {
             .map { line in
                 Assumption(
                     subject: line.subject, value: line.text,
-                    source: line.place?.fileAndLine ?? "the files leave it open",
+                    source: line.location?.fileAndLine ?? "the files leave it open",
                     kind: .reader)
             }
         return Assumption.Kind.allCases.flatMap { kind in (numbers + decisions).filter { $0.kind == kind } }

@@ -65,10 +65,10 @@ enum ModelInterpretation {
             return CheckReport.Line(
                 "host/\(host)", "processes \(indices.map(String.init).joined(separator: ", ")); \(storage)")
         }
-        guard !deployment.places.isEmpty else { return hosts }
-        let places = HostTopology.lines(of: deployment, shape)
-        guard deployment.hosts.count == shape.nodes else { return places + hosts }
-        return places + [CheckReport.Line("hosts", "one for each server; \(storage)")]
+        guard !deployment.domains.isEmpty else { return hosts }
+        let domains = HostTopology.lines(of: deployment, shape)
+        guard deployment.hosts.count == shape.nodes else { return domains + hosts }
+        return domains + [CheckReport.Line("hosts", "one for each server; \(storage)")]
     }
 
     private static func kubernetes(_ deployment: KubernetesDeployment) -> [CheckReport.Line] {
@@ -79,8 +79,8 @@ enum ModelInterpretation {
         ]
         let assumed = objects.nodes.filter(\.isAssumed)
         if !assumed.isEmpty {
-            let places = assumed.map { node in node.name + (node.zone.map { " (\($0))" } ?? "") }
-            lines.append(CheckReport.Line("nodes", "\(places.joined(separator: ", ")); no Node object describes them"))
+            let domains = assumed.map { node in node.name + (node.zone.map { " (\($0))" } ?? "") }
+            lines.append(CheckReport.Line("nodes", "\(domains.joined(separator: ", ")); no Node object describes them"))
         }
         for node in objects.nodes where !node.isAssumed {
             let taints = node.taints.map { "\($0.key):\($0.effect.rawValue)" }

@@ -14,10 +14,10 @@ enum ModelLimits {
     static let workers = 5000
 
     /// False, with an error logged, if the cluster is too large.
-    static func admit(_ shape: ClusterShape, at place: InputLocation, _ log: DiagnosticLog) -> Bool {
+    static func admit(_ shape: ClusterShape, at location: InputLocation, _ log: DiagnosticLog) -> Bool {
         if shape.nodes <= processes { return true }
         log.error(
-            at: place, "\(shape.displayName), \(shape.nodes) nodes",
+            at: location, "\(shape.displayName), \(shape.nodes) nodes",
             "at most \(processes) are simulated; these would take \(gigabytes(shape.nodes)) GB for each of --jobs",
             instead: "write fewer masters or replicas")
         return false
@@ -28,10 +28,10 @@ enum ModelLimits {
     }
 
     /// False, with an error logged, if there are too many hosts or workers (`hosts`, `Nodes`).
-    static func admit(_ count: Int, _ noun: String, at place: InputLocation, _ log: DiagnosticLog) -> Bool {
+    static func admit(_ count: Int, _ noun: String, at location: InputLocation, _ log: DiagnosticLog) -> Bool {
         if count <= workers { return true }
         log.error(
-            at: place, "\(count) \(noun)", "at most \(workers) are modelled",
+            at: location, "\(count) \(noun)", "at most \(workers) are modelled",
             instead: "keep only those on which Redis can run")
         return false
     }

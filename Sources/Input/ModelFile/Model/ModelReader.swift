@@ -27,7 +27,7 @@ package enum ModelReader {
             if let refusal = ForeignFormat.refusal(inFolder: directory.path) { throw ModelError([refusal]) }
             throw ModelError([
                 Diagnostic(
-                    at: directory.place, "no model",
+                    at: directory.location, "no model",
                     "there are no manifests, no environment.yaml and no CLUSTER NODES output",
                     instead: "add the output of kubectl get -o yaml or of redis-cli cluster nodes")
             ])
@@ -43,7 +43,7 @@ package enum ModelReader {
         guard var loaded else {
             throw ModelError([
                 Diagnostic(
-                    at: directory.place, "no model", "its files don't describe a Redis Cluster",
+                    at: directory.location, "no model", "its files don't describe a Redis Cluster",
                     instead: "compare it with one of the shipped models")
             ])
         }
@@ -66,7 +66,7 @@ package enum ModelReader {
         if let report = directory.reports.first(where: { $0.version != nil }), let version = report.version,
             root["spec"]?["engine"] == nil
         {
-            let engine = YAMLNode(content: .scalar(Engine.nearest(to: version).rawValue, .quoted), place: report.place)
+            let engine = YAMLNode(content: .scalar(Engine.nearest(to: version).rawValue, .quoted), location: report.location)
             root = root.replacing(["spec", "engine"], by: engine) ?? root
         }
         for override in overrides {
@@ -77,7 +77,7 @@ package enum ModelReader {
                 root = replaced
             } else {
                 log.error(
-                    at: override.place, "the path \(path.joined(separator: "."))",
+                    at: override.location, "the path \(path.joined(separator: "."))",
                     "it goes through a value that is not a mapping",
                     instead: "use the path of the value itself")
             }
@@ -88,17 +88,17 @@ package enum ModelReader {
 
     private static func implied(_ directory: ModelDirectory) -> YAMLNode? {
         guard directory.hasManifests || directory.listing != nil else { return nil }
-        let place = directory.isFolder ? .start(of: directory.path + "/environment.yaml") : directory.place
-        func text(_ text: String) -> YAMLNode { YAMLNode(content: .scalar(text, .quoted), place: place) }
+        let location = directory.isFolder ? .start(of: directory.path + "/environment.yaml") : directory.location
+        func text(_ text: String) -> YAMLNode { YAMLNode(content: .scalar(text, .quoted), location: location) }
         func entry(_ key: String, _ value: YAMLNode) -> YAMLNode.Entry {
-            YAMLNode.Entry(key: key, keyPlace: place, value: value)
+            YAMLNode.Entry(key: key, keyLocation: location, value: value)
         }
-        let metadata = YAMLNode(content: .mapping([entry("name", text(directory.name))]), place: place)
+        let metadata = YAMLNode(content: .mapping([entry("name", text(directory.name))]), location: location)
         return YAMLNode(
             content: .mapping([
                 entry("apiVersion", text(FileHeader.apiVersion)), entry("kind", text("Environment")),
                 entry("metadata", metadata),
-            ]), place: place)
+            ]), location: location)
     }
 
     private static func readKubernetes(
@@ -156,7 +156,7 @@ package enum ModelReader {
         if model.evidence.hasStaleAddresses, let stale = reader.staleAddresses { notes += stale.notes(RedisCLI(model)) }
         notes +=
             UnhealthyServers(
-                of: model, at: directory.listing?.place ?? reader.place(of: deployment.roster.sets[0]),
+                of: model, at: directory.listing?.location ?? reader.location(of: deployment.roster.sets[0]),
                 isExplained: reader.hasStaleAddresses
             ).notes
         notes.warnings += LooseConfiguration.warnings(directory, reader.conf, reader.file.engine)
@@ -205,7 +205,7 @@ package enum ModelReader {
         notes += reader.account(isReplicated: shape.isReplicated)
         InputAccount(model, directory).close(&model, &notes)
         for outcome in directory.outcomes { outcome.apply(to: &model, in: nil, log) }
-        notes += UnhealthyServers(of: model, at: reader.listing?.place ?? file.place, isExplained: false).notes
+        notes += UnhealthyServers(of: model, at: reader.listing?.location ?? file.location, isExplained: false).notes
         return LoadedModel(model: model, directory: directory, conf: reader.conf, notes: notes)
     }
 }

@@ -119,9 +119,9 @@ extension ModelDirectory {
     }
 
     private mutating func addDocuments(of file: SourceFile, _ log: DiagnosticLog) {
-        if let place = UnrenderedManifests.templateAction(in: file) {
+        if let location = UnrenderedManifests.templateAction(in: file) {
             log.error(
-                at: place, "a template that is not rendered", "only helm fills in {{ }}",
+                at: location, "a template that is not rendered", "only helm fills in {{ }}",
                 instead: "run helm template NAME CHART | rehearse run -")
             return
         }
@@ -133,13 +133,13 @@ extension ModelDirectory {
             return refuse(file, log) || takeScript(file) ? () : log.add(error)
         }
         if let chart = documents.first(where: { Self.isChart($0, path: file.path) }) {
-            return log.add(UnrenderedManifests.chart(named: file.path, at: chart.place))
+            return log.add(UnrenderedManifests.chart(named: file.path, at: chart.location))
         }
         let others = takeOwn(documents, of: file, .named)
         if let unknownDocument = others.first(where: { $0["apiVersion"]?.text?.hasPrefix("rehearse/") ?? false }) {
             let kind = unknownDocument["kind"] ?? unknownDocument
             return log.error(
-                at: kind.place, "\(kind.displayName) as kind",
+                at: kind.location, "\(kind.displayName) as kind",
                 "a model has an Environment, a Demand, Scenarios and ServerReports",
                 instead: "write one of these; pass an Experiment to rehearse sweep")
         }
@@ -173,10 +173,10 @@ extension ModelDirectory {
     /// Takes a script or README with the command that created the cluster, which gives the roles.
     private mutating func takeScript(_ file: SourceFile) -> Bool {
         guard ["--cluster create", "redis-trib.rb create"].contains(where: file.text.contains) else { return false }
-        let place = InputLocation.start(of: file.path)
-        func text(_ text: String) -> YAMLNode { YAMLNode(content: .scalar(text, .quoted), place: place) }
+        let location = InputLocation.start(of: file.path)
+        func text(_ text: String) -> YAMLNode { YAMLNode(content: .scalar(text, .quoted), location: location) }
         func mapping(_ entries: [(String, YAMLNode)]) -> YAMLNode {
-            YAMLNode(content: .mapping(entries.map { .init(key: $0.0, keyPlace: place, value: $0.1) }), place: place)
+            YAMLNode(content: .mapping(entries.map { .init(key: $0.0, keyLocation: location, value: $0.1) }), location: location)
         }
         // Treat it as a ConfigMap script that is run by hand.
         let name = Self.name(of: file.path)

@@ -14,12 +14,12 @@ struct Notes {
     /// Items that reach the servers and are not understood.
     var unread: [UnreadInput] = []
 
-    mutating func assume(_ subject: String, _ text: String, at place: InputLocation? = nil) {
-        assumed.append(CheckReport.Line(subject, text, at: place))
+    mutating func assume(_ subject: String, _ text: String, at location: InputLocation? = nil) {
+        assumed.append(CheckReport.Line(subject, text, at: location))
     }
 
-    mutating func warn(at place: InputLocation, _ what: String, _ why: String, instead: String) {
-        warnings.append(Diagnostic(at: place, what, why, instead: instead))
+    mutating func warn(at location: InputLocation, _ what: String, _ why: String, instead: String) {
+        warnings.append(Diagnostic(at: location, what, why, instead: instead))
     }
 
     static func += (notes: inout Notes, others: Notes) {

@@ -55,7 +55,7 @@ struct OutdatedPods {
                 UnreadItem(
                     id: pod.key.reference,
                     clause: "\(pod.key.reference) has an older revision, whose configuration the input does not show",
-                    location: "\(pod.node.place)", scope: .everything))
+                    location: "\(pod.node.location)", scope: .everything))
         }
     }
 
@@ -67,7 +67,7 @@ struct OutdatedPods {
                 volume["persistentVolumeClaim"] == nil
                     || !set.volumeClaimTemplates.contains { $0.name == volume["name"]?.text }
             }
-            spec = spec?.setting(["volumes"], to: YAMLNode(content: .sequence(own), place: volumes.place))
+            spec = spec?.setting(["volumes"], to: YAMLNode(content: .sequence(own), location: volumes.location))
         }
         var changed = directory
         let workload = group.workload.node.setting(EditableObjects.podPath, to: spec)

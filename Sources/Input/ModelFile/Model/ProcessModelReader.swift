@@ -43,7 +43,7 @@ struct ProcessModelReader {
             notes.assume("cluster", shape.displayName)
         }
         let size = file.masters ?? file.replicasPerMaster
-        guard ModelLimits.admit(shape, at: size?.place ?? file.place, log) else { return nil }
+        guard ModelLimits.admit(shape, at: size?.location ?? file.location, log) else { return nil }
         if !file.engineIsGiven { notes.assume("engine", file.engine.rawValue) }
         if file.storage == nil { notes.assume("storage", "each server has a local disk") }
         if file.hasTopology {
@@ -57,14 +57,14 @@ struct ProcessModelReader {
         var deployment = ProcessDeployment(
             hosts: hosts, placement: placement,
             storage: file.storage?.value ?? .local)
-        deployment.places = HostTopology.all(of: file.hosts, log)
+        deployment.domains = HostTopology.all(of: file.hosts, log)
         for host in file.hosts { deployment.resources[host.name] = host.resources }
         return file.paired(shape, log).map { (deployment, $0) }
     }
 
     private mutating func read(_ listing: ClusterListing) -> (deployment: ProcessDeployment, shape: ClusterShape)? {
         var deployment = listing.deployment
-        notes.assume("cluster", "\(listing.shape.displayName), according to CLUSTER NODES", at: listing.place)
+        notes.assume("cluster", "\(listing.shape.displayName), according to CLUSTER NODES", at: listing.location)
         notes += listing.notes
         for member in listing.members.indices {
             listing.describe(member, in: &servers[member])
@@ -87,15 +87,15 @@ struct ProcessModelReader {
             deployment.hosts = file.hosts.map(\.name)
             guard let placement = placement(of: listing) else { return nil }
             deployment.placement = placement
-            deployment.places = HostTopology.all(of: file.hosts, log)
+            deployment.domains = HostTopology.all(of: file.hosts, log)
         }
         if file.hasTopology {
             guard let laidOut = laidOut(listing.shape) else { return nil }
             deployment.hosts = laidOut.hosts
-            (deployment.placement, deployment.places) = (laidOut.placement, laidOut.places)
+            (deployment.placement, deployment.domains) = (laidOut.placement, laidOut.domains)
             evidence.placement = .unknown
             notes.warn(
-                at: listing.place, "the listed servers are assigned to zones automatically",
+                at: listing.location, "the listed servers are assigned to zones automatically",
                 "their real zones are unknown", instead: "list each address under hosts, with its zone")
         }
         for host in file.hosts { deployment.resources[host.name] = host.resources }
@@ -111,7 +111,7 @@ struct ProcessModelReader {
         guard evidence.placement == .unknown else { return }
         evidence.workers = .unknown
         notes.warn(
-            at: listing.place, "these addresses look like pod IPs",
+            at: listing.location, "these addresses look like pod IPs",
             "CLUSTER NODES does not show which pods share a worker",
             instead:
                 "run kubectl get nodes,pods,sts,pvc,pv,sc,svc,cm,pdb,cj,netpol -n NAMESPACE -o yaml > cluster.yaml, "
@@ -133,7 +133,7 @@ struct ProcessModelReader {
         evidence.roles = RoleKnowledge(structure.isHypothetical ? .stated : .assumed)
         guard !file.isResized else { return }
         notes.warn(
-            at: listing.place, "the roles and flags of CLUSTER NODES are not used",
+            at: listing.location, "the roles and flags of CLUSTER NODES are not used",
             structure.isHypothetical
                 ? "environment.yaml describes a different cluster, which is assumed to be healthy"
                 : "environment.yaml contradicts them, so roles and health are unknown",
@@ -150,14 +150,14 @@ struct ProcessModelReader {
     private mutating func warnOfUnknowns(_ listing: ClusterListing) {
         if !file.engineIsGiven {
             notes.warn(
-                at: listing.place, "the servers are assumed to be \(file.engine.rawValue)",
+                at: listing.location, "the servers are assumed to be \(file.engine.rawValue)",
                 "CLUSTER NODES does not show the version",
                 instead: "write --set engine=... with the version from INFO server")
         }
         // If a redis.conf omits the directive, the default applies.
         if directory.redisConf == nil, !conf.given.contains(where: { $0.name == "cluster-node-timeout" }) {
             notes.warn(
-                at: listing.place, "cluster-node-timeout is assumed to be \(conf.conf.nodeTimeout) ms",
+                at: listing.location, "cluster-node-timeout is assumed to be \(conf.conf.nodeTimeout) ms",
                 "CLUSTER NODES does not show it, and every failover waits for it",
                 instead: "write --set cluster-node-timeout=... with the value from CONFIG GET, or add redis.conf")
         }
@@ -195,7 +195,7 @@ struct ProcessModelReader {
         }
         if let pin = file.placement.first {
             log.error(
-                at: pin.place, "a placement of pods in a model without manifests", "its servers run directly on hosts",
+                at: pin.location, "a placement of pods in a model without manifests", "its servers run directly on hosts",
                 instead: "list processes under hosts, or add kubernetes/ with the manifests")
         }
     }
@@ -205,7 +205,7 @@ struct ProcessModelReader {
         // CONFIG GET shows neither ACL users nor renamed commands.
         let isComplete = directory.redisConf?.isConfigGet == false && !conf.hasUnreadDirectives
         let links = ServerLinks(
-            access: ServerAccess(conf), object: "redis.conf", place: file.place, isComplete: isComplete)
+            access: ServerAccess(conf), object: "redis.conf", location: file.location, isComplete: isComplete)
         var notes = DirectiveAccount(conf: conf, object: links.object).notes
         notes += links.notes(replicating: isReplicated ? [links.access] : [])
         return notes
@@ -217,17 +217,17 @@ struct ProcessModelReader {
         // environment.yaml overrides a redis.conf next to it, but not one that the user names.
         conf.source = directory.redisConf?.isNamed == true ? .manifest : .file
         if let compose = directory.compose { readEvidence(of: compose) }
-        if directory.compose == nil, file.directives.contains(where: { $0.place.file != nil }) {
+        if directory.compose == nil, file.directives.contains(where: { $0.location.file != nil }) {
             conf.markComplete(.file)
         }
         for directive in file.directives {
-            conf.apply(directive.name, value: directive.value, at: directive.place, origin: "environment.yaml")
+            conf.apply(directive.name, value: directive.value, at: directive.location, origin: "environment.yaml")
         }
         conf.read(directory.reports)
         for override in overrides { conf.apply(override) }
         if !conf.conf.clusterEnabled {
             log.error(
-                at: conf.given.first { $0.name == "cluster-enabled" }?.place ?? file.place, "cluster-enabled is no",
+                at: conf.given.first { $0.name == "cluster-enabled" }?.location ?? file.location, "cluster-enabled is no",
                 "without it there is no Redis Cluster", instead: "write cluster-enabled yes, or leave it out")
         }
     }
@@ -237,7 +237,7 @@ struct ProcessModelReader {
         guard directory.redisConf?.isNamed != true, let clause = compose.unreadConfiguration else { return }
         conf.markUnread(clause)
         notes.warn(
-            at: file.place, clause, "the servers' configuration is unknown",
+            at: file.location, clause, "the servers' configuration is unknown",
             instead: "pass their redis.conf, or the output of CONFIG GET '*', on the command line")
     }
 
@@ -255,13 +255,13 @@ struct ProcessModelReader {
         if file.hosts.count > 1, file.hosts.allSatisfy({ $0.processes == nil }) {
             evidence.placement = .unknown
             notes.warn(
-                at: file.hosts[0].place, "the host names don't match the addresses in CLUSTER NODES",
+                at: file.hosts[0].location, "the host names don't match the addresses in CLUSTER NODES",
                 "each server's host is unknown, so the servers are spread automatically",
                 instead: "name the hosts \(Self.few(listed.hosts))")
         } else if splitsAddress || pairs.count != Set(placement).count && !file.hostsFollowNodeIDs {
             if splitsAddress, listed.hosts != [ListedAddresses.loopback] { evidence.placement = .unknown }
             notes.warn(
-                at: file.hosts[0].place, "hosts groups the servers differently from their addresses in CLUSTER NODES",
+                at: file.hosts[0].location, "hosts groups the servers differently from their addresses in CLUSTER NODES",
                 "the results are for these hosts, and the process numbers change with each failover",
                 instead:
                     "to simulate the cluster as it is, name the hosts \(Self.few(listed.hosts)), without processes")

@@ -49,8 +49,8 @@ extension ModelDirectory {
             }
             // Each document of a text counts as a separate file.
             func part() -> SourceFile {
-                guard documents.count > 1, case .file(_, let first, _) = document.place else { return file }
-                guard index + 1 < documents.count, case .file(_, let next, _) = documents[index + 1].place else {
+                guard documents.count > 1, case .file(_, let first, _) = document.location else { return file }
+                guard index + 1 < documents.count, case .file(_, let next, _) = documents[index + 1].location else {
                     return file.part(from: first, to: nil)
                 }
                 return file.part(from: first, to: next)
@@ -109,13 +109,13 @@ extension ModelDirectory {
 
     /// Uses the services of a compose file if nothing else describes the servers.
     private mutating func resolveCompose(_ log: DiagnosticLog) {
-        guard let composed = composed.first, case .file(let path, _, _) = composed.environment.place else { return }
+        guard let composed = composed.first, case .file(let path, _, _) = composed.environment.location else { return }
         if let difference = composed.difference { log.add(difference) }
         environments.add(composed.environment, path, .found)
         notes.assume("hosts", "the services of \(path) all run on one host")
         if composed.hasMixedRestartPolicies {
             notes.warn(
-                at: composed.environment.place, "the servers have different restart policies",
+                at: composed.environment.location, "the servers have different restart policies",
                 "the weakest policy is simulated for all of them",
                 instead: "use the same restart: value for all services")
         }
@@ -146,12 +146,12 @@ extension ModelDirectory {
 
     /// - Parameter isNeeded: false if neither file would have been read.
     func rejectDuplicate(
-        _ what: String, _ second: String, _ first: String, _ log: DiagnosticLog, at place: InputLocation? = nil,
+        _ what: String, _ second: String, _ first: String, _ log: DiagnosticLog, at location: InputLocation? = nil,
         isNeeded: Bool = true
     ) {
         guard isNeeded else { return }
         log.error(
-            at: place ?? .start(of: second), "a second \(what)",
+            at: location ?? .start(of: second), "a second \(what)",
             "a model can have only one, and it already has \(relative(first))",
             instead: isFolder
                 ? "pass the one to use after the directory, or move the other away" : "pass only one of the two files")
@@ -172,7 +172,7 @@ extension ModelDirectory {
             environment == nil, log.errors.isEmpty,
             let refusal = CapturedClientError("redis_version:")
         else { return }
-        log.error(at: report.place, refusal.what, refusal.why, instead: refusal.instead)
+        log.error(at: report.location, refusal.what, refusal.why, instead: refusal.instead)
     }
 
     /// Rejects kustomizations that are named or piped in, like those in a directory.
@@ -184,7 +184,7 @@ extension ModelDirectory {
             let folder = path.lastIndex(of: "/").map { String(path[..<$0]) } ?? "."
             let target = path == SourceFile.standardInput ? "FOLDER" : ShellArgument.quoted(folder)
             log.error(
-                at: node.place, "a kustomization that is not rendered", "it modifies the manifests that it lists",
+                at: node.location, "a kustomization that is not rendered", "it modifies the manifests that it lists",
                 instead: "run kubectl kustomize \(target) | rehearse run -")
         }
     }

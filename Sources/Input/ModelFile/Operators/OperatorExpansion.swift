@@ -34,7 +34,7 @@ struct OperatorExpansion {
         guard kind != "List" else { return items }
         return items.map { item in
             guard item["kind"] == nil else { return item }
-            return item.setting(["kind"], to: YAMLDraft.text(String(kind.dropLast(4))).node(at: item.place))
+            return item.setting(["kind"], to: YAMLDraft.text(String(kind.dropLast(4))).node(at: item.location))
         }
     }
 
@@ -45,8 +45,8 @@ struct OperatorExpansion {
             resources[index] = resource
         } else if !resource.isApplied, !first.node.hasSameContent(as: resource.node) {
             notes.log.error(
-                at: resource.node.place, "\(resource.kind.rawValue) \(resource.name) is defined twice",
-                "a cluster can have only one, and \(first.node.place.fileAndLine) also defines it",
+                at: resource.node.location, "\(resource.kind.rawValue) \(resource.name) is defined twice",
+                "a cluster can have only one, and \(first.node.location.fileAndLine) also defines it",
                 instead: "delete one of the two")
         }
     }
@@ -59,7 +59,7 @@ struct OperatorExpansion {
             notes.assume(
                 resource.reference,
                 "its running objects are read, not its spec; to try a changed spec, delete its status",
-                at: resource.node.place)
+                at: resource.node.location)
         } else {
             let errors = notes.log.errors.count
             let generated = generate(resource, running: running)
@@ -67,11 +67,11 @@ struct OperatorExpansion {
             let subject = workloads.isEmpty ? "its pods" : "the templates of its running pods"
             notes.assume(
                 resource.reference, "\(subject) are as \(resource.operatorVersion) creates them",
-                at: resource.node.place)
+                at: resource.node.location)
             if !workloads.isEmpty, Self.size(workloads) < Self.size(generated) {
                 notes.warn(
                     Diagnostic(
-                        at: resource.node.place, "\(name) has more pods than are running",
+                        at: resource.node.location, "\(name) has more pods than are running",
                         "the additional pods are treated as down, because scaling is not simulated",
                         instead: "pass only the resource and the Nodes, without its running objects"))
             }
@@ -124,7 +124,7 @@ struct OperatorExpansion {
         }
         guard claims(set) != claims(running) else { return }
         notes.log.error(
-            at: resource.node.place,
+            at: resource.node.location,
             "\(resource.kind.rawValue) \(YAMLNode.shortened(resource.name)) changes the volumes of StatefulSet "
                 + YAMLNode.shortened(set["metadata"]?["name"]?.text ?? ""),
             "the claim templates of a running StatefulSet can't be changed",

@@ -5,7 +5,7 @@ import SystemModel
 struct OperatorInstallation {
     let release: OperatorRelease
     /// The location of its image; nil if the input does not show it.
-    let place: InputLocation?
+    let location: InputLocation?
     /// It is assumed to run unless the input shows otherwise.
     let isRunning: Bool
     /// Nil if it is unknown, or if any of several replicas may hold the lease.
@@ -29,7 +29,7 @@ struct OperatorInstallation {
         // Several versions give a tag that is not known.
         let tag = YAMLNode.shortened(PrintableText.line(of: tags.joined(separator: " or ")))
         release = OperatorRelease(kind.controller, tag: tags.isEmpty ? nil : tag)
-        place = images.first?.place
+        location = images.first?.location
         isRunning = pods.isEmpty ? deployments.first?["spec"]?["replicas"]?.text != "0" : !ready.isEmpty
         worker = ready.count == 1 ? ready[0]["spec"]?["nodeName"]?.text : nil
     }

@@ -34,11 +34,11 @@ struct OperatorReader {
             report(
                 "the version \"\(tag)\" of \(kind.operatorName) is not known",
                 "it is simulated like \(installation.release.simulatedTag), and some verdicts are undecided",
-                at: installation.place ?? owner.place, instead: "see docs/operators.md for the known versions")
+                at: installation.location ?? owner.location, instead: "see docs/operators.md for the known versions")
         }
         if let reason = Self.reasonToLeaveOut(written, installation) {
             report(
-                "\(kind.operatorName) is not simulated", reason, at: installation.place ?? owner.place,
+                "\(kind.operatorName) is not simulated", reason, at: installation.location ?? owner.location,
                 instead: "expect results for the servers alone, without the operator")
             return
         }
@@ -47,7 +47,7 @@ struct OperatorReader {
         clusterOperator = settings
         let (subject, gaps) = (kind.operatorName, Self.gaps(settings))
         report(
-            "\(subject) is only partly simulated", "the forecast leaves out \(gaps)", at: owner.place,
+            "\(subject) is only partly simulated", "the forecast leaves out \(gaps)", at: owner.location,
             instead: "see docs/operators.md for the actions that are simulated")
         guard settings.worker == nil else { return }
         notes.assume("operator", "the manifests don't show its worker, so each run puts it on a random one")
@@ -62,8 +62,8 @@ struct OperatorReader {
                     + "FLUSHALL if all servers but one look failed", advice: "upgrade the operator"))
     }
 
-    private mutating func report(_ what: String, _ why: String, at place: InputLocation, instead: String) {
-        notes.warn(at: place, what, why, instead: instead)
+    private mutating func report(_ what: String, _ why: String, at location: InputLocation, instead: String) {
+        notes.warn(at: location, what, why, instead: instead)
         notes.findings.append(
             Finding(.note, deployment.roster.sets[0].reference, "\(what): \(why)", advice: instead, "findings"))
     }

@@ -76,7 +76,7 @@ struct OperatorResource {
             node = node.setting(path, to: nil)
             notes.warn(
                 Diagnostic(
-                    at: value.place, "spec.\(field.path) has no effect", "\(operatorVersion) does not apply it",
+                    at: value.location, "spec.\(field.path) has no effect", "\(operatorVersion) does not apply it",
                     instead: "upgrade the operator, or delete the field"))
         }
     }
@@ -125,7 +125,7 @@ struct OperatorResource {
         let metadata: YAMLDraft = [
             "name": .text(name), "namespace": .taken(node["metadata"]?["namespace"]), "ownerReferences": [owner],
         ]
-        return YAMLDraft.mapping([("kind", .text(kind)), ("metadata", metadata)] + body).node(at: node.place)
+        return YAMLDraft.mapping([("kind", .text(kind)), ("metadata", metadata)] + body).node(at: node.location)
     }
 
     /// A ConfigMap with a configuration file. All lines of a value share one source location, so each directive that
@@ -151,14 +151,14 @@ extension ManifestFields {
     func require(_ key: String, example: String) {
         guard !has(key) else { return }
         notes.log.error(
-            at: node.place, "\(path) has no \(key)", "the operator's schema requires it",
+            at: node.location, "\(path) has no \(key)", "the operator's schema requires it",
             instead: "add \(key): \(example)")
     }
 
     /// Warns about a field that is valid, but does not do what its name suggests.
     func warn(of key: String, _ why: String, instead: String) {
         guard let value = value(key) else { return }
-        notes.warn(Diagnostic(at: value.place, "\(path).\(key)", why, instead: instead))
+        notes.warn(Diagnostic(at: value.location, "\(path).\(key)", why, instead: instead))
     }
 
     /// Finishes reading a part of a custom resource. An unknown field may come from another operator version and change
@@ -166,7 +166,7 @@ extension ManifestFields {
     func finishResource() {
         let (ignored, warnings) = (notes.all.ignored.count, notes.all.warnings.count)
         finish()
-        let suspected = notes.all.warnings.dropFirst(warnings).map(\.place)
+        let suspected = notes.all.warnings.dropFirst(warnings).map(\.location)
         for field in notes.all.ignored.dropFirst(ignored) where !suspected.contains(field.first) {
             notes.warn(
                 Diagnostic(

@@ -30,7 +30,7 @@ struct RedisClusterObjects {
         if (1..<max(1, leaders)).contains(followers) {
             // redis.go, ExecuteRedisReplicationCommand: followers / leaders is 0, and its loop never advances.
             spec.notes.log.error(
-                at: (follower?.value("replicas") ?? leader?.value("replicas") ?? spec.node).place,
+                at: (follower?.value("replicas") ?? leader?.value("replicas") ?? spec.node).location,
                 "\(followers) followers for \(leaders) leaders",
                 "the operator adds no follower to the cluster if there are fewer followers than leaders",
                 instead: "write redisFollower.replicas: \(leaders)")
@@ -50,12 +50,12 @@ struct RedisClusterObjects {
         let stable: [(key: String, value: YAMLDraft)] = [
             ("app", .text(name)), ("redis_setup_type", "cluster"), ("role", .text(role)),
         ]
-        var labels = YAMLDraft.mapping(stable).node(at: resource.node.place)
+        var labels = YAMLDraft.mapping(stable).node(at: resource.node.location)
         let own = resource.node["metadata"]?["labels"]?.entries ?? []
         labels.content = .mapping(
             (labels.entries ?? []).filter { entry in !own.contains { $0.key == entry.key } } + own)
         if resource.release.has(.clusterLabel) {
-            labels = labels.setting(["cluster"], to: YAMLDraft.text(resource.name).node(at: labels.place))
+            labels = labels.setting(["cluster"], to: YAMLDraft.text(resource.name).node(at: labels.location))
         }
         let selector = YAMLDraft.mapping(stable.map { (key: $0.key, value: .taken(labels[$0.key])) })
         // statefulset.go, generateStatefulSetsDef.
@@ -88,7 +88,7 @@ struct RedisClusterObjects {
         let selector: YAMLDraft = ["matchLabels": ["app": .text(name), "role": .text(role)]]
         let body = YAMLDraft.mapping([limit, ("selector", selector)]).placed(at: fields.node)
         var budget = resource.object("PodDisruptionBudget", name: name, [("spec", body)])
-        budget.place = fields.node.place
+        budget.location = fields.node.location
         return [budget]
     }
 
@@ -102,7 +102,7 @@ struct RedisClusterObjects {
         guard resource.annotation(Self.webhookAnnotation) == "true" else { return }
         spec.notes.warn(
             Diagnostic(
-                at: resource.node["metadata"]?["annotations"]?[Self.webhookAnnotation]?.place ?? resource.node.place,
+                at: resource.node["metadata"]?["annotations"]?[Self.webhookAnnotation]?.location ?? resource.node.location,
                 "the annotation role-anti-affinity",
                 "it needs the operator's webhook, which is off by default, so the pods are scheduled without it",
                 instead: "write podAntiAffinity under affinity of redisLeader and redisFollower"))

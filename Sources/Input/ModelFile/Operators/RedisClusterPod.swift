@@ -205,7 +205,7 @@ struct RedisClusterPod {
         let exec: YAMLDraft = ["command": ["sh", "-ec", .text(script)]]
         guard let written else { return ["exec": exec] }
         if ["exec", "httpGet", "tcpSocket", "grpc"].contains(where: { written[$0] != nil }) { return .taken(written) }
-        return .taken(written.setting(["exec"], to: exec.node(at: written.place)))
+        return .taken(written.setting(["exec"], to: exec.node(at: written.location)))
     }
 
     /// Equivalent to generateClusterPreStop: a master asks a replica to take over, and does not wait for it.

@@ -87,13 +87,13 @@ struct RedisClusterStart {
             variables.append(.variable("POD_IP", field: "status.podIP"))
             command += ["--cluster-announce-ip", "$(POD_IP)"]
         }
-        let started = server.setting(["command"], to: YAMLDraft.texts(command).node(at: resource.node.place))
+        let started = server.setting(["command"], to: YAMLDraft.texts(command).node(at: resource.node.location))
             .setting(["args"], to: nil).appending(variables, to: ["env"])
             .appending([.mount("generated-config", at: Self.folder)], to: ["volumeMounts"])
         let path = Self.podSpec + ["containers"]
         let others = set.value(at: path)?.elements?.dropFirst() ?? []
         let volume: YAMLDraft = ["name": "generated-config", "configMap": ["name": .text(mapName)]]
-        return set.setting(path, to: YAMLNode(content: .sequence([started] + others), place: server.place))
+        return set.setting(path, to: YAMLNode(content: .sequence([started] + others), location: server.location))
             .appending([volume], to: Self.podSpec + ["volumes"])
     }
 
@@ -164,19 +164,19 @@ struct RedisClusterStart {
             }
             notes.doubt(
                 "replication", "dynamicConfig sets a password beside redisSecret", of: resource.reference,
-                at: setting.place,
+                at: setting.location,
                 settledBy: .replicasInSync)
         }
         if resource.release.has(.losesDynamicConfig), let first = dynamicConfig.first {
             notes.doubt(
                 "operator/dynamicConfig", "\(resource.operatorVersion) may not set dynamicConfig again after a restart",
-                of: resource.reference, at: first.place)
+                of: resource.reference, at: first.location)
         }
         if let external, usesAgent, !resource.release.has(.agentReadsConfig) {
             notes.doubt(
                 "operator/additionalRedisConfig",
                 "the init container of \(resource.operatorVersion) may ignore additionalRedisConfig",
-                of: resource.reference, at: external.place)
+                of: resource.reference, at: external.location)
         }
         if isGateAssumed {
             let gate = "the operator's feature gate GenerateConfigInInitContainer"
@@ -188,12 +188,12 @@ struct RedisClusterStart {
         }
         if let external, lacksExternalFile {
             notes.warn(
-                at: external.place, "ConfigMap \(YAMLNode.shortened(external.text ?? "")) has no \(Self.externalKey)",
+                at: external.location, "ConfigMap \(YAMLNode.shortened(external.text ?? "")) has no \(Self.externalKey)",
                 "the servers read only that key", instead: "rename its key to \(Self.externalKey)")
         }
         if !usesAgent, let variable = Self.variable("REDIS_MAX_MEMORY", of: server) {
             notes.warn(
-                at: variable.place, "maxMemoryPercentOfLimit is assumed to set maxmemory",
+                at: variable.location, "maxMemoryPercentOfLimit is assumed to set maxmemory",
                 "the image's entrypoint.sh of July 2025 ignores it, and only the operator's init container applies it",
                 instead: "check with CONFIG GET maxmemory, or set maxmemory in redisConfig.dynamicConfig")
         }

@@ -74,7 +74,7 @@ struct ValkeyClusterObjects {
         let grace = gracePeriod()
         guard shards * (1 + replicas) <= WorkloadManifest.replicaLimit else {
             spec.notes.log.error(
-                at: spec.node.place, "\(shards * (1 + replicas)) servers",
+                at: spec.node.location, "\(shards * (1 + replicas)) servers",
                 "at most \(WorkloadManifest.replicaLimit) are read", instead: "write fewer shards or replicas")
             return []
         }
@@ -86,17 +86,17 @@ struct ValkeyClusterObjects {
 
     /// The validation rules of ValkeyClusterSpec (api/v1alpha1/valkeycluster_types.go).
     private func refuseImpossiblePersistence() {
-        let place = (spec.node["persistence"] ?? spec.node).place
+        let location = (spec.node["persistence"] ?? spec.node).location
         if claim != nil, workloadType == .deployment {
             spec.notes.log.error(
-                at: place, "persistence with workloadType Deployment", "the API server rejects it",
+                at: location, "persistence with workloadType Deployment", "the API server rejects it",
                 instead: "delete workloadType")
         }
         guard let volumes = running.lazy.compactMap({ $0["spec"]?["template"]?["spec"]?["volumes"]?.elements }).first,
             volumes.contains(where: { $0["persistentVolumeClaim"] != nil }) != (claim != nil)
         else { return }
         spec.notes.log.error(
-            at: place, "persistence is \(claim == nil ? "removed from" : "added to") a running ValkeyCluster",
+            at: location, "persistence is \(claim == nil ? "removed from" : "added to") a running ValkeyCluster",
             "the API server rejects that change",
             instead: "create a new cluster, and pass its resource without the running objects")
     }
@@ -151,7 +151,7 @@ struct ValkeyClusterObjects {
                 ("containers", .list(YAMLDraft.each(containers.all))), ("volumes", .list(volumes)),
                 ("terminationGracePeriodSeconds", .number(grace)),
                 ("securityContext", .taken(spec.node["podSecurityContext"])),
-            ], shard: shard, node: node, at: resource.node.place)
+            ], shard: shard, node: node, at: resource.node.location)
         let isSet = workloadType == .statefulSet
         let workload: YAMLDraft = [
             "replicas": "1", "selector": ["matchLabels": labels], "serviceName": isSet ? .text(own) : .absent,
@@ -169,13 +169,13 @@ struct ValkeyClusterObjects {
         for entry in (spec.node["config"]?.entries ?? []).sorted(by: { $0.key < $1.key }) {
             let line = "\(entry.key) \(entry.value.text ?? "")"
             guard let fixed = base.first(where: { $0.hasPrefix(entry.key.lowercased() + " ") }) else {
-                lines.append(.taken(YAMLDraft.text(line).node(at: entry.keyPlace)))
+                lines.append(.taken(YAMLDraft.text(line).node(at: entry.keyLocation)))
                 continue
             }
             guard fixed != line else { continue }
             spec.notes.warn(
                 Diagnostic(
-                    at: entry.keyPlace, "\(YAMLNode.shortened(entry.key)) in spec.config has no effect",
+                    at: entry.keyLocation, "\(YAMLNode.shortened(entry.key)) in spec.config has no effect",
                     "the operator writes \(YAMLNode.shortened(fixed)) after it", instead: "delete the line"))
         }
         return resource.configMap(

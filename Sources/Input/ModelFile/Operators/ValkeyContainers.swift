@@ -22,7 +22,7 @@ struct ValkeyContainers {
     init(_ resource: OperatorResource, _ spec: ManifestFields, hasTLS: Bool) {
         let base = [Self.server(resource, spec, hasTLS: hasTLS)] + Self.exporter(spec)
         let patches = spec.children("containers").filter { !$0.name().isEmpty }.map(\.node)
-        all = Self.merged(base.map { $0.node(at: resource.node.place) }, with: patches, by: "name")
+        all = Self.merged(base.map { $0.node(at: resource.node.location) }, with: patches, by: "name")
     }
 
     private static func server(_ resource: OperatorResource, _ spec: ManifestFields, hasTLS: Bool) -> YAMLDraft {
@@ -108,6 +108,6 @@ struct ValkeyContainers {
             }
             entries[index] = change
         }
-        return YAMLNode(content: .mapping(entries), place: patch.place)
+        return YAMLNode(content: .mapping(entries), location: patch.location)
     }
 }

@@ -64,7 +64,7 @@ struct ValkeyScheduling {
     private static func withinShard(_ constraint: YAMLNode, of cluster: String) -> YAMLNode {
         let path = ["labelSelector", "matchLabels"]
         let scoped = constraint.setting(
-            path + [ManagedResource.clusterLabel], to: YAMLDraft.text(cluster).node(at: constraint.place))
+            path + [ManagedResource.clusterLabel], to: YAMLDraft.text(cluster).node(at: constraint.location))
         let shard = ManagedResource.shardLabel
         let namesShard = constraint.mentions(shard) || constraint.value(at: path + [shard]) != nil
         return namesShard ? scoped : scoped.appending([.text(shard)], to: ["matchLabelKeys"])
@@ -89,7 +89,7 @@ struct ValkeyScheduling {
         for spread in spreads where !spread.isAntiAffinity {
             if taken.contains([spread.topologyKey, spread.whenUnsatisfiable]) {
                 fields.notes.log.error(
-                    at: spread.field.place, "a second spread over \(spread.topologyKey) (\(spread.whenUnsatisfiable))",
+                    at: spread.field.location, "a second spread over \(spread.topologyKey) (\(spread.whenUnsatisfiable))",
                     "the API server rejects two constraints with the same topologyKey and whenUnsatisfiable",
                     instead: "set one of the two to another mode, or delete it")
             }
@@ -99,16 +99,16 @@ struct ValkeyScheduling {
             spreads.contains { $0.topologyKey == Self.zone } || fields.node["nodeSelector"]?[Self.zone] != nil
         guard let pinned = pinnedZones.first, hasZoneRule else { return }
         fields.notes.log.error(
-            at: pinned.place, "zone.pinning with zone.spread or a nodeSelector for zones",
+            at: pinned.location, "zone.pinning with zone.spread or a nodeSelector for zones",
             "the API server rejects it, because pinning already gives each pod its zone",
             instead: "delete one of the two")
     }
 
     /// A pod's spec with its scheduling rules (valkeycluster_controller.go, buildClusterValkeyNode).
-    func podSpec(_ others: [(key: String, value: YAMLDraft)], shard: Int, node: Int, at place: InputLocation)
+    func podSpec(_ others: [(key: String, value: YAMLDraft)], shard: Int, node: Int, at location: InputLocation)
         -> YAMLNode
     {
-        var spec = YAMLDraft.mapping(others + passed).node(at: place)
+        var spec = YAMLDraft.mapping(others + passed).node(at: location)
         for spread in spreads where spread.group != .primaries || node == 0 {
             let (rule, path) = rule(spread, shard: shard)
             spec = spec.appending([rule.placed(at: spread.field)], to: path)

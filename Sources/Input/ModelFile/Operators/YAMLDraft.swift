@@ -33,27 +33,27 @@ enum YAMLDraft {
     }
 
     /// The value, with one source location for all generated parts.
-    func node(at place: InputLocation) -> YAMLNode {
+    func node(at location: InputLocation) -> YAMLNode {
         switch self {
         case .text(let text):
-            return YAMLNode(content: .scalar(text, .quoted), place: place)
+            return YAMLNode(content: .scalar(text, .quoted), location: location)
         case .list(let elements):
-            return YAMLNode(content: .sequence(elements.filter(\.isPresent).map { $0.node(at: place) }), place: place)
+            return YAMLNode(content: .sequence(elements.filter(\.isPresent).map { $0.node(at: location) }), location: location)
         case .mapping(let pairs):
             let entries = pairs.filter(\.value.isPresent).map { key, draft in
-                let value = draft.node(at: place)
-                return YAMLNode.Entry(key: key, keyPlace: value.place, value: value)
+                let value = draft.node(at: location)
+                return YAMLNode.Entry(key: key, keyLocation: value.location, value: value)
             }
-            return YAMLNode(content: .mapping(entries), place: place)
+            return YAMLNode(content: .mapping(entries), location: location)
         case .taken(let node):
-            return node ?? YAMLNode(content: .scalar("", .plain), place: place)
+            return node ?? YAMLNode(content: .scalar("", .plain), location: location)
         }
     }
 
     /// The value with the source location of the field that it is derived from, if that field exists.
     func placed(at field: YAMLNode?) -> YAMLDraft {
         guard let field else { return self }
-        return .taken(node(at: field.place))
+        return .taken(node(at: field.location))
     }
 
     private var isPresent: Bool {
@@ -79,7 +79,7 @@ extension YAMLNode {
         guard let last = path.last, let parent = self.value(at: path.dropLast()), let entries = parent.entries else {
             return self
         }
-        let rest = YAMLNode(content: .mapping(entries.filter { $0.key != last }), place: parent.place)
+        let rest = YAMLNode(content: .mapping(entries.filter { $0.key != last }), location: parent.location)
         return replacing(path.dropLast(), by: rest) ?? self
     }
 
@@ -88,6 +88,6 @@ extension YAMLNode {
         let list = value(at: path)
         // A value that is not a list stays, so that its reader reports it.
         if let list, list.elements == nil, !list.isNull { return self }
-        return setting(path, to: YAMLDraft.list(YAMLDraft.each(list?.elements ?? []) + drafts).node(at: place))
+        return setting(path, to: YAMLDraft.list(YAMLDraft.each(list?.elements ?? []) + drafts).node(at: location))
     }
 }

@@ -31,11 +31,11 @@ struct ClusterGrowth: Sendable {
     /// Updates what the environment states about the smaller cluster.
     ///
     /// - Parameter placement: the worker of each pod afterwards.
-    func apply(to environment: inout YAMLNode, placement: [Fragment.Entry], at place: InputLocation) {
+    func apply(to environment: inout YAMLNode, placement: [Fragment.Entry], at location: InputLocation) {
         guard !follows.isEmpty else { return }
         func has(_ path: String...) -> Bool { environment.value(at: ["spec"] + path) != nil }
         func set(_ path: String..., to value: Fragment?) {
-            environment = environment.setting(["spec"] + path, to: value?.node(at: place))
+            environment = environment.setting(["spec"] + path, to: value?.node(at: location))
         }
         if !sets.isEmpty { set("redis", "statefulSet", to: .list(sets.map(Fragment.string))) }
         if has("cluster", "replicasPerMaster") {

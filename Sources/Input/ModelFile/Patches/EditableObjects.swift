@@ -58,5 +58,5 @@ package struct EditableObjects: Sendable {
     /// The servers' namespace; nil if the manifests leave it to `kubectl -n`.
     var namespace: String? { workloads.first?.node["metadata"]?["namespace"]?.text }
 
-    package func objects(inFile path: String) -> [ListedObject] { listed.filter { $0.node.place.file == path } }
+    package func objects(inFile path: String) -> [ListedObject] { listed.filter { $0.node.location.file == path } }
 }

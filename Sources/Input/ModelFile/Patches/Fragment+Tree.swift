@@ -17,16 +17,16 @@ extension Fragment {
         }
     }
 
-    package func node(at place: InputLocation) -> YAMLNode {
+    package func node(at location: InputLocation) -> YAMLNode {
         let content: YAMLNode.Content =
             switch self {
             case .plain(let text): .scalar(text, .plain)
             case .string, .script: .scalar(text ?? "", .quoted)
-            case .list(let items): .sequence(items.map { $0.node(at: place) })
+            case .list(let items): .sequence(items.map { $0.node(at: location) })
             case .map(let entries):
-                .mapping(entries.map { .init(key: $0.key, keyPlace: place, value: $0.value.node(at: place)) })
+                .mapping(entries.map { .init(key: $0.key, keyLocation: location, value: $0.value.node(at: location)) })
             }
-        return YAMLNode(content: content, place: place)
+        return YAMLNode(content: content, location: location)
     }
 
     package var entries: [Entry]? { if case .map(let entries) = self { entries } else { nil } }

@@ -25,8 +25,8 @@ package struct ModelPatch: Sendable {
 
     package init(values: String? = nil) { self.values = values }
 
-    package init(patches: [Fragment], objects: [Fragment] = [], at place: InputLocation) {
-        (self.patches, self.objects) = (patches.map { $0.node(at: place) }, objects.map { $0.node(at: place) })
+    package init(patches: [Fragment], objects: [Fragment] = [], at location: InputLocation) {
+        (self.patches, self.objects) = (patches.map { $0.node(at: location) }, objects.map { $0.node(at: location) })
     }
 }
 
@@ -79,7 +79,7 @@ extension ModelDirectory {
 
     private func rejectUnknownTarget(_ patch: YAMLNode, _ log: DiagnosticLog) {
         log.error(
-            at: patch.place, "a patch of \(ObjectKey(patch)?.reference ?? "an object without kind and name")",
+            at: patch.location, "a patch of \(ObjectKey(patch)?.reference ?? "an object without kind and name")",
             "the input has no such object", instead: "pass the files that the patch was made for")
     }
 
@@ -90,7 +90,7 @@ extension ModelDirectory {
         }
         var changed = MergePatch.apply(patch, to: old.node)
         if OperatorResource(changed) != nil {
-            let mark = Fragment.string("true").node(at: patch.place)
+            let mark = Fragment.string("true").node(at: patch.location)
             changed = changed.setting(["metadata", "annotations", OperatorResource.patchedAnnotation], to: mark)
         }
         manifests = ListedObject.editing(manifests, [old.position: changed])

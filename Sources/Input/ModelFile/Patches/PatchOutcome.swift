@@ -36,7 +36,7 @@ package struct PatchOutcome: Sendable {
     private var updatedPods: [String] = []
     /// `apply` chooses the roles, because the input does not show them.
     private var choosesRoles: Bool = false
-    private var place = InputLocation.option("--patch")
+    private var location = InputLocation.option("--patch")
 
     /// - Parameter after: nil if its placement is only an example.
     package init(from loaded: LoadedModel, to after: SystemModel?, settings: [String]) {
@@ -110,7 +110,7 @@ package struct PatchOutcome: Sendable {
         func list(_ key: String) -> [YAMLNode] { PatchIndex.list(key, in: fields, log) }
         let cluster = fields.take("madeFor")
         original = ((cluster?["servers"]?.elements ?? []).compactMap(\.text), cluster?["namespace"]?.text)
-        place = cluster?.place ?? fields.node.place
+        location = cluster?.location ?? fields.node.location
         settings = list("settings").compactMap(\.text)
         growth = ClusterGrowth(list: list)
         choosesRoles = list("chosenByApply").contains { $0.text == "roles" }
@@ -137,13 +137,13 @@ package struct PatchOutcome: Sendable {
                 Fragment.Entry(server.name, .string(workers.first { $0.name == name }?.like ?? name))
             }
         }
-        growth.apply(to: &environment, placement: placement, at: place)
+        growth.apply(to: &environment, placement: placement, at: location)
     }
 
     /// - Parameter namespace: the servers' namespace, if the input states it.
     func apply(to model: inout SystemModel, in namespace: String?, _ log: DiagnosticLog) {
         if let difference = difference(from: model, in: namespace) {
-            return log.error(at: place, "a patch for another cluster", difference, instead: Self.remedy)
+            return log.error(at: location, "a patch for another cluster", difference, instead: Self.remedy)
         }
         if case .kubernetes(var deployment) = model.deployment {
             addWorkers(to: &deployment)
@@ -166,7 +166,7 @@ package struct PatchOutcome: Sendable {
             servers.allSatisfy({ $0.worker.map(hosts.contains) ?? true })
         else {
             return log.error(
-                at: place, "a patch for other servers or workers", "the input lacks some that the patch lists",
+                at: location, "a patch for other servers or workers", "the input lacks some that the patch lists",
                 instead: Self.remedy)
         }
         let byName = Dictionary(servers.map { ($0.name, $0) }) { first, _ in first }

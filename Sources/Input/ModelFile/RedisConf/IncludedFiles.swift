@@ -39,7 +39,7 @@ extension RedisConfText {
                 let isCycle = chain.contains(file.path)
                 guard !isCycle, inclusions <= Self.inclusionLimit else {
                     log.error(
-                        at: line.place(column: pattern.column), "include \(YAMLNode.shortened(pattern.text))",
+                        at: line.location(column: pattern.column), "include \(YAMLNode.shortened(pattern.text))",
                         isCycle
                             ? "the file includes itself, so redis-server would never finish reading it"
                             : "more than \(Self.inclusionLimit) files are included",

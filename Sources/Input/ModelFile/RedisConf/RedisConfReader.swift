@@ -95,10 +95,10 @@ struct RedisConfReader {
                 continue
             }
             guard let name = words.first else { continue }
-            let place = line.place(column: words.count > 1 ? words[1].column : name.column)
+            let location = line.location(column: words.count > 1 ? words[1].column : name.column)
             apply(
-                name.text, words.dropFirst().map(\.text), directivePlace: line.place(column: name.column),
-                valuePlace: place, origin: line.origin, isAnother: true)
+                name.text, words.dropFirst().map(\.text), directiveLocation: line.location(column: name.column),
+                valueLocation: location, origin: line.origin, isAnother: true)
         }
     }
 
@@ -111,7 +111,7 @@ struct RedisConfReader {
         plain.text = lookalikes.plain(line.text)
         for replacement in lookalikes.replacements[known...] {
             remark(
-                at: line.place(column: replacement.column - 1), replacement.what, LookalikeCharacters.Replacement.why,
+                at: line.location(column: replacement.column - 1), replacement.what, LookalikeCharacters.Replacement.why,
                 instead: replacement.instead)
         }
         return plain
@@ -136,45 +136,45 @@ struct RedisConfReader {
     }
 
     /// Takes a file path that is fully known only in the pod: `/data/$(POD_NAME)`.
-    mutating func takePodPath(_ name: String, _ value: String, at place: InputLocation, origin: String) {
-        guard let directive = known(name), directive.isOfPlace, directive.take(&conf, value) else { return }
+    mutating func takePodPath(_ name: String, _ value: String, at location: InputLocation, origin: String) {
+        guard let directive = known(name), directive.isHostSpecific, directive.take(&conf, value) else { return }
         given.removeAll { $0.name == directive.name }
         given.append(
             Given(
-                name: directive.name, value: PrintableText.line(of: value), place: place, origin: origin,
-                source: source, editablePlace: place))
+                name: directive.name, value: PrintableText.line(of: value), location: location, origin: origin,
+                source: source, editableLocation: location))
     }
 
     /// Applies a directive whose arguments are one string, as in environment.yaml and `--set`: `save: 3600 1`, or
     /// empty.
-    mutating func apply(_ name: String, value: String, at place: InputLocation, origin: String) {
+    mutating func apply(_ name: String, value: String, at location: InputLocation, origin: String) {
         let words = RedisConfText.words(of: value)?.map(\.text) ?? [value]
         apply(
-            name, words.isEmpty ? [""] : words, directivePlace: place, valuePlace: place, origin: origin,
+            name, words.isEmpty ? [""] : words, directiveLocation: location, valueLocation: location, origin: origin,
             isAnother: false)
     }
 
     /// - Parameter isAnother: whether this is a further line of the servers' own configuration, in which save points
     ///   accumulate.
     private mutating func apply(
-        _ written: String, _ arguments: [String], directivePlace: InputLocation, valuePlace: InputLocation,
+        _ written: String, _ arguments: [String], directiveLocation: InputLocation, valueLocation: InputLocation,
         origin: String,
         isAnother: Bool
     ) {
         let name = written.lowercased()
         guard let directive = known(name) else {
-            return reportUnknown(written, name, at: directivePlace)
+            return reportUnknown(written, name, at: directiveLocation)
         }
         guard directive.isSimulated else {
-            return note(directive, name, arguments, directivePlace: directivePlace, valuePlace: valuePlace)
+            return note(directive, name, arguments, directiveLocation: directiveLocation, valueLocation: valueLocation)
         }
-        guard let arguments = isAnother && name == "save" ? savePoints(arguments, at: valuePlace) : arguments else {
+        guard let arguments = isAnother && name == "save" ? savePoints(arguments, at: valueLocation) : arguments else {
             return
         }
         let value = arguments.map { $0.isEmpty ? "\"\"" : $0 }.joined(separator: " ")
         if isLiteral, name == "dir", !ShellText.isKnown(value) {
             return log.error(
-                at: valuePlace, "dir \(quoted(value))",
+                at: valueLocation, "dir \(quoted(value))",
                 "redis-server does not expand variables, and exits if there is no such directory",
                 instead: "pass it on the command line: --dir /data/$(POD_NAME)")
         }
@@ -185,20 +185,20 @@ struct RedisConfReader {
             var changed = conf
             guard directive.take(&changed, text) else { throw directive.bound }
             let setting = Given(
-                name: directive.name, value: value, place: directivePlace, origin: origin, source: source,
-                editablePlace: directivePlace)
+                name: directive.name, value: value, location: directiveLocation, origin: origin, source: source,
+                editableLocation: directiveLocation)
             merge(setting, of: directive, giving: changed, isAnother: isAnother)
         } catch {
             guard isLiteral || ShellText.isKnown(value), !value.contains("{{") else {
-                if !directive.isOfPlace { markUnknownValue(of: directive) }
+                if !directive.isHostSpecific { markUnknownValue(of: directive) }
                 return remark(
-                    at: valuePlace, "\(name) \(quoted(value))",
+                    at: valueLocation, "\(name) \(quoted(value))",
                     "its value is known only at run time, so it is ignored", instead: "set it with --set \(name)=VALUE")
             }
             // Several options in one word are parsed as arguments of the first.
             let isJoined = arguments.dropFirst().contains { $0.hasPrefix("--") }
             log.error(
-                at: valuePlace, "\(name) \(quoted(value))", error.why,
+                at: valueLocation, "\(name) \(quoted(value))", error.why,
                 instead: isJoined ? "pass each option as a separate argument" : error.instead)
         }
     }
@@ -214,12 +214,12 @@ struct RedisConfReader {
     ) {
         var setting = setting
         let earlier = given.first { $0.name == directive.name }
-        if let earlier, earlier.source != source, !directive.isOfPlace {
+        if let earlier, earlier.source != source, !directive.isHostSpecific {
             let lower = earlier.source < source ? earlier : setting
             if lower.source > .assumed, directive.differs(conf, changed) { overridden.append(lower) }
             if earlier.source > source { return }
         }
-        if source == .server || source == .assumed { setting.editablePlace = earlier?.editablePlace }
+        if source == .server || source == .assumed { setting.editableLocation = earlier?.editableLocation }
         setting.writtenValue = source == .manifest || source == .file ? setting.value : earlier?.writtenValue
         if isAnother, setting.name == "save", let earlier, earlier.source == source,
             ![setting.value, earlier.value].contains("\"\"")
@@ -234,11 +234,11 @@ struct RedisConfReader {
 
     /// Versions that take one pair per line ignore other `save` lines, but the first line always replaces the default
     /// points. Nil if the line has no effect.
-    private mutating func savePoints(_ arguments: [String], at place: InputLocation) -> [String]? {
+    private mutating func savePoints(_ arguments: [String], at location: InputLocation) -> [String]? {
         guard let release, !Engine.nearest(to: release).rules.savesInOneLine, arguments.count != 2, arguments != [""]
         else { return arguments }
         remark(
-            at: place, "save \(quoted(arguments.joined(separator: " ")))",
+            at: location, "save \(quoted(arguments.joined(separator: " ")))",
             "\(release.server) takes one pair per line, and ignores this one", instead: "write a line for each pair")
         return given.contains { $0.name == "save" } ? nil : [""]
     }
@@ -255,30 +255,30 @@ struct RedisConfReader {
 
     /// A directive that is not simulated.
     private mutating func note(
-        _ directive: RedisDirective, _ name: String, _ arguments: [String], directivePlace: InputLocation,
-        valuePlace: InputLocation
+        _ directive: RedisDirective, _ name: String, _ arguments: [String], directiveLocation: InputLocation,
+        valueLocation: InputLocation
     ) {
         if name == "include" {
             markUnread("the included file \(quoted(arguments.joined(separator: " "))) is missing")
             return remark(
-                at: valuePlace, "include \(quoted(arguments.joined(separator: " ")))",
+                at: valueLocation, "include \(quoted(arguments.joined(separator: " ")))",
                 "the file is not part of the model, so its settings are unknown",
                 instead: "put a copy of it next to this file")
         }
         if directive.use == .nothing {
-            ignored.append(IgnoredField(path: "redis.conf: \(name)", count: 1, first: directivePlace))
+            ignored.append(IgnoredField(path: "redis.conf: \(name)", count: 1, first: directiveLocation))
         }
         let arguments = isLiteral ? arguments.map(ShellText.literal) : arguments
         // Sizing would quote an invalid value, so one from a Secret is rejected here.
         guard !isHidden || directive.use != .sizing || (try? directive.value(of: arguments, for: engine.version)) != nil
         else {
             return remark(
-                at: valuePlace, "\(name) \(quoted(""))", "redis-server would not start with it",
+                at: valueLocation, "\(name) \(quoted(""))", "redis-server would not start with it",
                 instead: "check its value")
         }
         unknown.remove(directive.name)
-        others.append((name, arguments, valuePlace))
-        settings.add(name, arguments, at: valuePlace)
+        others.append((name, arguments, valueLocation))
+        settings.add(name, arguments, at: valueLocation)
         let written = arguments.joined(separator: " ")
         // No advice changes the buffer limits of other clients than replicas.
         let clients = name == "client-output-buffer-limit" ? written.split(separator: " ").first : nil
@@ -290,40 +290,40 @@ struct RedisConfReader {
         do {
             _ = try directive.value(of: arguments, for: release)
         } catch {
-            if source != .server { refusedValues.append((directive.name, valuePlace)) }
+            if source != .server { refusedValues.append((directive.name, valueLocation)) }
             let value = directive.isSecret ? "" : " " + quoted(arguments.joined(separator: " "))
             remark(
-                at: valuePlace, name + value, "\(release.server) would not start with it: \(error.why)",
+                at: valueLocation, name + value, "\(release.server) would not start with it: \(error.why)",
                 instead: error.instead)
         }
     }
 
     /// A directive that the servers don't know is an error, unless they may be newer than Rehearse knows. Text after
     /// `=` or `:` is a value and may be a password.
-    private mutating func reportUnknown(_ written: String, _ name: String, at place: InputLocation) {
+    private mutating func reportUnknown(_ written: String, _ name: String, at location: InputLocation) {
         let joint = written.first { "=:".contains($0) }
         let written = String(written.prefix { !"=:".contains($0) })
         if let joint, !isHidden, RedisDirective.named(written.lowercased()) != nil {
             return log.error(
-                at: place, "\(written)\(joint)\(joint == "=" ? "..." : " with a colon")",
+                at: location, "\(written)\(joint)\(joint == "=" ? "..." : " with a colon")",
                 "redis-server takes a directive and its value as two words, with nothing but a space between them",
                 instead: "write \(written), a space, and the value")
         }
         if name == "sentinel" {
             return log.error(
-                at: place, "sentinel", "a Sentinel is not a node of a Redis Cluster",
+                at: location, "sentinel", "a Sentinel is not a node of a Redis Cluster",
                 instead: "delete it, or name the StatefulSet of the cluster in environment.yaml")
         }
         // Settings of modules have a dot: `search.timeout`.
         if name.contains("."), release.map({ Engine.nearest(to: $0).rules.knowsModulesDirectives }) ?? true {
-            return ignored.append(IgnoredField(path: "redis.conf: \(name)", count: 1, first: place))
+            return ignored.append(IgnoredField(path: "redis.conf: \(name)", count: 1, first: location))
         }
         guard let release, RedisDirective.isCovered(release) else {
-            settings.add(isHidden ? "in-a-secret" : written.lowercased(), [], at: place)
+            settings.add(isHidden ? "in-a-secret" : written.lowercased(), [], at: location)
             if !isHidden, !unknownDirectives.contains(where: { $0.name == name }),
                 unknownDirectives.count < Self.remarkLimit
             {
-                unknownDirectives.append((String(name.prefix { !"=:".contains($0) }), place))
+                unknownDirectives.append((String(name.prefix { !"=:".contains($0) }), location))
             }
             return
         }
@@ -333,7 +333,7 @@ struct RedisConfReader {
             ? ("\(release.server) would not start with it", "check the line (its text is not shown here)")
             : refusal(of: name, release)
         let what = isHidden ? quoted("") : "\"\(YAMLNode.shortened(written))\""
-        log.error(at: place, "unknown directive \(what)", why, instead: instead)
+        log.error(at: location, "unknown directive \(what)", why, instead: instead)
     }
 
     /// Why a version rejects a directive: it is unknown, has another name there, or exists only in other versions.
@@ -352,9 +352,9 @@ struct RedisConfReader {
         )
     }
 
-    private mutating func remark(at place: InputLocation, _ what: String, _ why: String, instead: String) {
+    private mutating func remark(at location: InputLocation, _ what: String, _ why: String, instead: String) {
         guard remarks.count < Self.remarkLimit else { return }
-        remarks.append(Diagnostic(at: place, what, why, instead: instead))
+        remarks.append(Diagnostic(at: location, what, why, instead: instead))
     }
 
     var notes: Notes { Notes(ignored: ignored, warnings: warnings + conflicts) }
@@ -369,7 +369,7 @@ struct RedisConfReader {
             let written = pairs.map { "\($0.loser.name) \(YAMLNode.shortened($0.loser.value))" }
             let values = pairs.map { YAMLNode.shortened($0.winner.value) }.joined(separator: ", ")
             return Diagnostic(
-                at: first.loser.place, "\(written.joined(separator: ", ")) \(pairs.count == 1 ? "is" : "are") ignored",
+                at: first.loser.location, "\(written.joined(separator: ", ")) \(pairs.count == 1 ? "is" : "are") ignored",
                 source == .server ? "the running servers have \(values)" : "\(first.winner.origin) has \(values)",
                 instead: "--set \(first.loser.name)=VALUE tries another value")
         }

@@ -13,7 +13,7 @@ struct RedisConfText {
         /// The text comes from a Secret, so it is never quoted.
         var isHidden = false
 
-        func place(column: Int) -> InputLocation {
+        func location(column: Int) -> InputLocation {
             guard hasColumns, case .file(let path, let line, let first) = start else { return start }
             return .file(path, line: line, column: first + column)
         }
@@ -34,15 +34,15 @@ struct RedisConfText {
     }
 
     /// Lines that share one source location.
-    init(lines contents: [String], at place: InputLocation, origin: String) {
-        lines = contents.map { Line(text: $0, start: place, hasColumns: false, origin: origin) }
+    init(lines contents: [String], at location: InputLocation, origin: String) {
+        lines = contents.map { Line(text: $0, start: location, hasColumns: false, origin: origin) }
     }
 
     /// A value of a ConfigMap. The lines of a literal block are those of the file, indented.
     init(value: YAMLNode, in file: SourceFile?, origin: String) {
         let contents = SourceFile.lines(of: value.text ?? "").map(String.init)
-        guard case .scalar(_, .block) = value.content, case .file(let path, let first, _) = value.place, let file else {
-            lines = RedisConfText(lines: contents, at: value.place, origin: origin).lines
+        guard case .scalar(_, .block) = value.content, case .file(let path, let first, _) = value.location, let file else {
+            lines = RedisConfText(lines: contents, at: value.location, origin: origin).lines
             return
         }
         lines = contents.enumerated().map { index, content in

@@ -11,7 +11,7 @@ enum SizingDirectiveReader {
         _ others: [(name: String, arguments: [String], place: InputLocation)], _ log: DiagnosticLog
     ) -> SizingDirectives {
         var directives = SizingDirectives()
-        for (name, arguments, place) in others where follows(name) {
+        for (name, arguments, location) in others where follows(name) {
             guard let directive = RedisDirective.named(name) else { continue }
             do {
                 // These directives accept the same values in all versions.
@@ -20,7 +20,7 @@ enum SizingDirectiveReader {
                 apply(directive.name, value, to: &directives)
             } catch {
                 log.error(
-                    at: place, "\(name) \(YAMLNode.shortened(arguments.joined(separator: " ")))", error.why,
+                    at: location, "\(name) \(YAMLNode.shortened(arguments.joined(separator: " ")))", error.why,
                     instead: error.instead)
             }
         }

@@ -24,7 +24,7 @@ extension RedisConfReader {
                 let index = reported.firstIndex(where: { $0[directive.name] == value })
             else { continue }
             if directive.accepted(value, by: engine) != nil {
-                apply(known, value: value, at: reports[index].place, origin: name)
+                apply(known, value: value, at: reports[index].location, origin: name)
             } else if reports[index].isForAllServers, directive.isSimulated {
                 markUnread("\(known) \(YAMLNode.shortened(value)) can't be simulated")
             }

@@ -22,7 +22,7 @@ extension ServerFactsReader {
                 unnamed.append(report)
             } else if report.error == nil, !isLeftOut(report) {
                 warn(
-                    at: report.place, "a report of a server that is not in the cluster", "it is not used",
+                    at: report.location, "a report of a server that is not in the cluster", "it is not used",
                     instead: Self.recaptureAdvice)
             }
         }
@@ -49,7 +49,7 @@ extension ServerFactsReader {
             let clause = "the CONFIG GET replies differ in \(directive.name)"
             for server in servers { unread[server, default: []].append(clause) }
             warn(
-                at: answers[0].place, clause, "they don't say which server has which value",
+                at: answers[0].location, clause, "they don't say which server has which value",
                 instead: "use rehearse import or kubectl rehearse, which query each server")
         }
     }
@@ -76,7 +76,7 @@ extension ServerFactsReader {
             let master = report.info["master_host"].map { "\($0):\(report.info["master_port"] ?? "")" }
             let subject = master.map { "a replica of \(YAMLNode.shortened($0))" } ?? "a server"
             doubt(
-                doubted, "INFO shows that \(subject) is not healthy, but not which one", at: report.place,
+                doubted, "INFO shows that \(subject) is not healthy, but not which one", at: report.location,
                 instead: Self.recaptureAdvice)
         }
     }
@@ -107,7 +107,7 @@ extension ServerFactsReader {
         } else if unrecognized.count(where: \.self) < missing.count {
             doubt(
                 missing, "INFO of \(model.name(ofProcess: master)) lists fewer replicas online than it has",
-                at: report.place, instead: Self.recaptureAdvice)
+                at: report.location, instead: Self.recaptureAdvice)
         }
     }
 
@@ -143,12 +143,12 @@ extension ServerFactsReader {
             guard model.servers[server].health.value == .ready else { return }
             return doubt(
                 [server], "\(model.name(ofProcess: server)) reports that it is a \(says ? "master" : "replica")",
-                at: report.place, instead: Self.recaptureAdvice)
+                at: report.location, instead: Self.recaptureAdvice)
         }
         if isMaster, report.isMaster != false, report.isLoading {
             update(server) { $0.report(.down, from: .server) }
             warn(
-                at: report.place, "\(model.name(ofProcess: server)) is loading its data",
+                at: report.location, "\(model.name(ofProcess: server)) is loading its data",
                 "it answers every write with LOADING", instead: "try again when it has finished")
         } else if let health = report.isMaster == true ? .ready : report.replicaHealth {
             update(server) { $0.report(health, from: .server) }
@@ -211,7 +211,7 @@ extension ServerFactsReader {
             guard let first = unknown.first else { continue }
             for server in unknown { unread[server, default: []].append(clause) }
             warn(
-                at: (matched[first]?.first ?? directory.reports[0]).place, clause,
+                at: (matched[first]?.first ?? directory.reports[0]).location, clause,
                 "\(unknown.count == 1 ? "its" : "their") configuration is unknown",
                 instead: "try again with access to every server, or pass the servers' redis.conf on the command line")
         }

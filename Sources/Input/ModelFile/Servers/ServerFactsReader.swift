@@ -59,21 +59,21 @@ struct ServerFactsReader {
 
     mutating func update(_ server: Int, _ change: (inout ServerRecord) -> Void) { change(&model.servers[server]) }
 
-    mutating func doubt(_ servers: [Int], _ clause: String, at place: InputLocation, instead: String) {
+    mutating func doubt(_ servers: [Int], _ clause: String, at location: InputLocation, instead: String) {
         guard !servers.isEmpty else { return }
         uncertainties.append(Uncertainty(servers: servers, clause: clause))
-        notes.warn(at: place, clause, "the state of \(model.names(of: servers)) is unknown", instead: instead)
+        notes.warn(at: location, clause, "the state of \(model.names(of: servers)) is unknown", instead: instead)
     }
 
-    mutating func warn(at place: InputLocation, _ what: String, _ why: String, instead: String) {
-        notes.warn(at: place, what, why, instead: instead)
+    mutating func warn(at location: InputLocation, _ what: String, _ why: String, instead: String) {
+        notes.warn(at: location, what, why, instead: instead)
     }
 
     private mutating func take(_ own: RedisConfReader, for server: Int) {
         model.servers[server].configuration = own.origin
         unread[server] = own.unreadClauses
         guard own.conf != conf.conf else { return }
-        for directive in RedisConf.directives where !directive.isOfPlace && directive.differs(own.conf, conf.conf) {
+        for directive in RedisConf.directives where !directive.isHostSpecific && directive.differs(own.conf, conf.conf) {
             model.servers[server].set(directive.name, to: Fact(directive.text(own.conf), .manifest))
         }
     }
@@ -119,7 +119,7 @@ struct ServerFactsReader {
         if let service = listing.addresses.managedService {
             markUnread("\(service) manages these servers with its own failover logic")
             notes.warn(
-                at: listing.place, "these servers seem to be managed by \(service)",
+                at: listing.location, "these servers seem to be managed by \(service)",
                 "the service replaces masters and hosts with its own logic, which is not simulated",
                 instead: "don't rely on these results; use the service's own failover test")
         }
@@ -140,7 +140,7 @@ struct ServerFactsReader {
             listed[server]?.isConnected == false && model.servers[server].health == Fact(.ready, .assumed)
         }
         doubt(
-            silent, "CLUSTER NODES shows \(model.names(of: silent)) as disconnected", at: listing.place,
+            silent, "CLUSTER NODES shows \(model.names(of: silent)) as disconnected", at: listing.location,
             instead: "save CLUSTER NODES again, or query every server")
     }
 

@@ -21,11 +21,11 @@ package struct ServerReport: Sendable {
     package var listsDifferences = false
     /// Why the server could not be queried.
     package var error: String?
-    var place: InputLocation
+    var location: InputLocation
     /// The report is a ServerReport document, so every server was meant to be queried.
     package internal(set) var isDocument = true
 
-    package init() { place = .start(of: "") }
+    package init() { location = .start(of: "") }
 
     static let kind = "ServerReport"
 
@@ -59,7 +59,7 @@ package struct ServerReport: Sendable {
     }
 
     /// The directives that a report may hold: those that simulation or sizing uses. None is a secret.
-    package static let directives = RedisDirective.all.filter { $0.use != .nothing && !$0.isOfPlace && !$0.isSecret }
+    package static let directives = RedisDirective.all.filter { $0.use != .nothing && !$0.isHostSpecific && !$0.isSecret }
 
     /// The names to ask for. Some servers know a directive only by its older name.
     package static let directiveNames = directives.flatMap { [$0.name] + [$0.alias].compactMap(\.self) }
@@ -118,14 +118,14 @@ extension ServerReport {
     /// Nil, with an error logged, if it is malformed.
     init?(_ document: YAMLNode, _ log: DiagnosticLog) {
         guard let fields = Fields(document, "a \(Self.kind)", log) else { return nil }
-        place = document.place
+        location = document.location
         FileHeader.check(fields, kind: Self.kind)
         (address, pod, error) = (fields.text("address"), fields.text("pod"), fields.text("error"))
         if let written = fields.take("node") {
             node = (try? ClusterView(parsing: written.text ?? ""))?.nodes.first
             if node == nil {
                 log.error(
-                    at: written.place, "\(written.displayName) as node", "one line of CLUSTER NODES is needed",
+                    at: written.location, "\(written.displayName) as node", "one line of CLUSTER NODES is needed",
                     instead: "copy the line that is flagged myself, in quotes")
             }
         }
@@ -143,7 +143,7 @@ extension ServerReport {
         fields.finish()
         guard id != nil || address != nil || pod != nil else {
             log.error(
-                at: place, "a \(Self.kind) without a server", "it must say which server it describes",
+                at: location, "a \(Self.kind) without a server", "it must say which server it describes",
                 instead: "add id, address or pod")
             return nil
         }
@@ -153,7 +153,7 @@ extension ServerReport {
         guard let written = fields.take("id") else { return nil }
         if let id = written.text.flatMap({ NodeName($0) }) { return id }
         fields.log.error(
-            at: written.place, "\(written.displayName) as id", "a node ID has 40 hex digits",
+            at: written.location, "\(written.displayName) as id", "a node ID has 40 hex digits",
             instead: "copy it from CLUSTER MYID, in quotes")
         return nil
     }
@@ -162,7 +162,7 @@ extension ServerReport {
         guard let node = fields.take(key) else { return nil }
         guard let entries = node.entries, entries.allSatisfy({ $0.value.text != nil || $0.value.isNull }) else {
             fields.log.error(
-                at: node.place, "\(node.displayName) as \(key)", "a mapping of names to single values is needed",
+                at: node.location, "\(node.displayName) as \(key)", "a mapping of names to single values is needed",
                 instead: "write name: \"value\" lines under it")
             return nil
         }
@@ -213,7 +213,7 @@ extension ServerReport {
             if reports.isEmpty || address != nil || reports[reports.count - 1].info[name] != nil {
                 var report = ServerReport()
                 (report.address, report.isDocument) = (address, false)
-                report.place = .file(file.path, line: reports.isEmpty ? 1 : number + 1, column: 1)
+                report.location = .file(file.path, line: reports.isEmpty ? 1 : number + 1, column: 1)
                 reports.append(report)
                 address = nil
             }
@@ -224,7 +224,7 @@ extension ServerReport {
 
     /// - Parameter answer: output of CONFIG GET, converted to a redis.conf.
     init(pastedConfig answer: SourceFile) {
-        place = .start(of: answer.path)
+        location = .start(of: answer.path)
         isDocument = false
         setConfig(
             answer.lines.compactMap { line in

@@ -6,12 +6,12 @@ import SystemModel
 struct UnhealthyServers {
     private let model: SystemModel
     private let replicaProblems: [Int: ReplicaProblem]
-    private let place: InputLocation
+    private let location: InputLocation
     private(set) var notes = Notes()
 
     /// - Parameter isExplained: whether another finding explains why servers don't respond.
-    init(of model: SystemModel, at place: InputLocation, isExplained: Bool) {
-        (self.model, self.place, replicaProblems) = (model, place, model.impairedReplicas)
+    init(of model: SystemModel, at location: InputLocation, isExplained: Bool) {
+        (self.model, self.location, replicaProblems) = (model, location, model.impairedReplicas)
         if !isExplained { describeServersThatAreDown() }
         for replicaProblem in ReplicaProblem.allCases where !isExplained || replicaProblem != .outOfSync {
             describe(replicaProblem)
@@ -31,7 +31,7 @@ struct UnhealthyServers {
         guard !servers.isEmpty else { return }
         let kind = if case .kubernetes = model.deployment { "pod" } else { "server" }
         let names = model.names(of: servers)
-        notes.warn(at: place, "\(names): \(cause)", consequence, instead: remedy)
+        notes.warn(at: location, "\(names): \(cause)", consequence, instead: remedy)
         notes.findings.append(
             Finding(
                 severity, "\(kind)/\(names)", "\(cause): \(consequence)", advice: remedy, isFundamental: true, rule))
@@ -98,7 +98,7 @@ struct UnhealthyServers {
             ? "with cluster-require-full-coverage yes, all writes get CLUSTERDOWN"
             : "their keys can't be read or written, and the results cover only the other slots"
         let remedy = "assign them with redis-cli --cluster fix"
-        notes.warn(at: place, what, consequence, instead: remedy)
+        notes.warn(at: location, what, consequence, instead: remedy)
         notes.findings.append(
             Finding(.problem, "cluster", "\(what): \(consequence)", advice: remedy, isFundamental: true, "unownedSlots")
         )

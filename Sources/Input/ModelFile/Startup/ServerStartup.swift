@@ -33,21 +33,21 @@ struct ServerStartup {
                 start(container)
             } else {
                 // Without its sidecar, a pod is never Ready.
-                add(container.creation.doubted, at: container.node.place)
+                add(container.creation.doubted, at: container.node.location)
             }
         }
     }
 
     /// Only the first failure is reported, because nothing runs after it.
     private mutating func add(
-        _ result: AccessResult, id: String = "start", rule: String = "start", at place: InputLocation
+        _ result: AccessResult, id: String = "start", rule: String = "start", at location: InputLocation
     ) {
         guard notes.findings.isEmpty else { return }
         switch result {
         case .works: break
         case .unknown(let reason):
             notes.doubt(
-                id, "it may be that no server starts: \(reason)", of: pods.set.reference, at: place,
+                id, "it may be that no server starts: \(reason)", of: pods.set.reference, at: location,
                 settledBy: .readyPods)
         case .fails(let reason, let advice):
             let sentence = "\(PrintableText.line(of: reason)): no server ever starts"
@@ -64,13 +64,13 @@ struct ServerStartup {
         guard namespace?.labels["pod-security.kubernetes.io/enforce"] == "restricted", pods.operatorKind == nil,
             let field = containers.compactMap(\.missingRestriction).first
         else { return }
-        add(.unknown("the namespace's Pod Security level requires \(field)"), at: pods.place)
+        add(.unknown("the namespace's Pod Security level requires \(field)"), at: pods.location)
     }
 
     @discardableResult
     private mutating func run(_ rights: ContainerRights) -> ScriptOutcome {
         let (container, choice, set) = (rights.container, pods.choice, pods.set)
-        add(rights.creation, at: rights.node.place)
+        add(rights.creation, at: rights.node.location)
         let outcome = ScriptOutcome(
             of: container, variables: choice.variables(of: container, set.namespace),
             script: { choice.script(at: $0, in: container, of: set) }, obstacle: rights.obstacle)
@@ -81,10 +81,10 @@ struct ServerStartup {
                 advice: fatal.path == nil
                     ? "run the script with sh, or give its volume defaultMode: 0755"
                     : "remove the command that fails, or let it write to a writable volume, such as an emptyDir")
-            add(fatal.isCertain ? result : result.doubted, rule: "dead", at: rights.node.place)
+            add(fatal.isCertain ? result : result.doubted, rule: "dead", at: rights.node.location)
         }
         for refusal in outcome.refusals where isConfiguration(refusal.path, in: container) {
-            add(.unknown(refusal.clause), at: rights.node.place)
+            add(.unknown(refusal.clause), at: rights.node.location)
         }
         return outcome
     }
@@ -105,7 +105,7 @@ struct ServerStartup {
         let usesEntrypoint = pods.hasOfficialImage && pods.container.command.isEmpty && !pods.start.hasShell
         server.hasLeftRoot = run(container).switchesUser || usesEntrypoint
         if server.hasLeftRoot, container.isRoot == true, let lost = ["SETUID", "SETGID"].first(where: server.drops) {
-            add(.unknown("it starts as root, and can't switch users without \(lost)"), at: container.node.place)
+            add(.unknown("it starts as root, and can't switch users without \(lost)"), at: container.node.location)
         }
         let paths = ServerPaths(of: pods.container, pods.set, pods.conf.conf)
         checkWrittenFiles(paths, server)
@@ -126,16 +126,16 @@ struct ServerStartup {
             files.append((name, ServerPaths.joined(paths.dataset, path), path.hasPrefix("/")))
         }
         for (name, path, isAbsolute) in files where isAbsolute || paths.knowsDirectory {
-            let (id, place) = ("directive/\(name)", pods.conf.settings[name]?.place ?? pods.commandPlace)
+            let (id, location) = ("directive/\(name)", pods.conf.settings[name]?.location ?? pods.commandLocation)
             if let obstacle = server.obstacle(to: .file(path)) {
                 let result = AccessResult.fails(
                     "the server can't write the path of \(name) (\(obstacle.clause))",
                     advice: "for \(name), \(Self.writeAdvice)")
                 // Without an AOF, the server starts, and fails at its first snapshot or full resync.
                 let isCertain = obstacle.isCertain && pods.showsAllSettings && (name != "dir" || conf.appendOnly)
-                add(isCertain ? result : result.doubted, id: id, at: place)
+                add(isCertain ? result : result.doubted, id: id, at: location)
             } else if mayLackDirectory(of: path, server) {
-                add(.unknown("nothing creates the directory for \(name)"), id: id, at: place)
+                add(.unknown("nothing creates the directory for \(name)"), id: id, at: location)
             }
         }
     }
@@ -163,7 +163,7 @@ struct ServerStartup {
                 !existing.contains(where: path.isPath),
                 RedisSetFinder.innermostMount(over: path, in: pods.container) == nil
             else { continue }
-            add(.unknown("no volume provides the path of \(name)"), id: "directive/\(name)", at: line.place)
+            add(.unknown("no volume provides the path of \(name)"), id: "directive/\(name)", at: line.location)
         }
     }
 
@@ -174,6 +174,6 @@ struct ServerStartup {
                 mount.volume),
             Self.diskDrivers.contains(where: storage.provisioner.replacing("openebs", with: "").contains)
         else { return }
-        add(.unknown("a new disk belongs to root, and the pod has runAsUser without fsGroup"), at: container.node.place)
+        add(.unknown("a new disk belongs to root, and the pod has runAsUser without fsGroup"), at: container.node.location)
     }
 }

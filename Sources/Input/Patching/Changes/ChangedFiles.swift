@@ -83,11 +83,11 @@ package struct ChangedFiles: Sendable {
     /// After `kubectl apply` of one of its objects, Helm 4 would refuse the next upgrade.
     private func requireUnowned(_ part: SettingChange) throws(UnsafeEdit) {
         let edited = try part.applied(to: direct)
-        let keys = (edited.added + edited.updated.map(\.after)).compactMap { ObjectKey($0.node(at: place)) }
+        let keys = (edited.added + edited.updated.map(\.after)).compactMap { ObjectKey($0.node(at: location)) }
         let owned = loaded.editable.listed.first { object in
             let isHelms =
                 object.node["metadata"]?["annotations"]?["meta.helm.sh/release-name"] != nil
-                || object.node.place.file.flatMap { loaded.generatedText(at: $0) } != nil
+                || object.node.location.file.flatMap { loaded.generatedText(at: $0) } != nil
             return isHelms && keys.contains(where: object.key.matches)
         }
         if let owned { throw UnsafeEdit("Helm owns \(owned.key.reference), so it must change in your values") }
@@ -156,7 +156,7 @@ package struct ChangedFiles: Sendable {
             guard let rereader, spec != nil, part.setting != .replicas, let patch = resourcePatch(fields) else {
                 return true
             }
-            return rereader.read(ModelPatch(patches: [patch], at: place)).map(part.isApplied) ?? false
+            return rereader.read(ModelPatch(patches: [patch], at: location)).map(part.isApplied) ?? false
         }
     }
 
@@ -194,7 +194,7 @@ package struct ChangedFiles: Sendable {
 
     /// The file in which the user keeps an object; nil for a dump, or if the object is generated.
     private func ownFile(of node: YAMLNode) -> SourceFile? {
-        guard case .user = owner, !loaded.editable.isPatched, let path = node.place.file else { return nil }
+        guard case .user = owner, !loaded.editable.isPatched, let path = node.location.file else { return nil }
         let isDump = loaded.editable.objects(inFile: path).contains {
             $0.key.kind == "Pod" || $0.isLive && !$0.key.isState
         }
@@ -218,7 +218,7 @@ package struct ChangedFiles: Sendable {
         var hasNewObjects = false
         while let file = files.first {
             files.removeAll { $0.path == file.path }
-            var own = changed.filter { $0.node.place.file == file.path }.map(\.patch)
+            var own = changed.filter { $0.node.location.file == file.path }.map(\.patch)
             // The namespace may be the kustomization's, and not the file's.
             for index in own.indices where loaded.isKustomized { own[index][at: ["metadata", "namespace"]] = nil }
             let neighbour = first.flatMap { ObjectKey($0) }
@@ -231,7 +231,7 @@ package struct ChangedFiles: Sendable {
             }
             if isApplicable(file) { applicable.append(file.path) }
         }
-        patches = changed.filter { !applicable.contains($0.node.place.file ?? "") }.map(\.patch)
+        patches = changed.filter { !applicable.contains($0.node.location.file ?? "") }.map(\.patch)
         objects = hasNewObjects ? [] : direct.added
         // The patch of the failback job has only text of our own.
         guard !patches.contains(where: { $0["kind"]?.text != "CronJob" && $0.hasLiteralPassword }) else {
@@ -264,7 +264,7 @@ package struct ChangedFiles: Sendable {
 
     // MARK: Reading it
 
-    private var place: InputLocation { loaded.editable.workloads.first?.node.place ?? loaded.place }
+    private var location: InputLocation { loaded.editable.workloads.first?.node.location ?? loaded.location }
 
     /// The object changes caused by the values, or by patching a resource that the input lacks.
     private var equivalents: (patches: [Fragment], objects: [Fragment]) {
@@ -286,10 +286,10 @@ package struct ChangedFiles: Sendable {
     /// The whole change, as a patch to apply when the model is loaded.
     package var patch: ModelPatch {
         let resource = [resourcePatch(resourceSpec)].compactMap(\.self).filter { !lacksTarget($0) }
-        var patch = ModelPatch(patches: direct.changed.map(\.patch) + resource, objects: direct.added, at: place)
+        var patch = ModelPatch(patches: direct.changed.map(\.patch) + resource, objects: direct.added, at: location)
         patch.values = values.map { Fragment.file(of: [$0]) }
-        patch.equivalentPatches = equivalents.patches.map { $0.node(at: place) }
-        patch.equivalentObjects = equivalents.objects.map { $0.node(at: place) }
+        patch.equivalentPatches = equivalents.patches.map { $0.node(at: location) }
+        patch.equivalentObjects = equivalents.objects.map { $0.node(at: location) }
         patch.areEquivalentsOfValues = values != nil
         if let (path, text) = configuration { patch.texts[path] = text }
         return patch

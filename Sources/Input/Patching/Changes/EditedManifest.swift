@@ -16,7 +16,7 @@ enum EditedManifest {
         guard let documents = try? YAMLReader.manifests(of: file) else { throw unsafe }
         let listed = ListedObject.all(in: ModelDirectory.apart(documents))
         let targets = listed.map { object in
-            let own = patches.map { $0.node(at: object.node.place) }.filter {
+            let own = patches.map { $0.node(at: object.node.location) }.filter {
                 ObjectKey($0)?.matches(object.key) == true
             }
             return Fragment(own.reduce(object.node) { MergePatch.apply($1, to: $0) })
@@ -24,7 +24,7 @@ enum EditedManifest {
         let last = listed.first { neighbour?.matches($0.key) == true }
         let list = last.flatMap { last in
             documents.lazy.map { $0["items"] ?? $0 }.first {
-                $0.elements?.contains { $0.place == last.node.place } ?? false
+                $0.elements?.contains { $0.location == last.node.location } ?? false
             }
         }
         for editsScalars in [true, false] {

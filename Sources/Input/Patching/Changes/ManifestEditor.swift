@@ -18,7 +18,7 @@ struct ManifestEditor {
         if let entries = target.entries, node.entries?.isEmpty == false { return change(node, entries) }
         if let items = target.items, node.elements?.isEmpty == false, !items.isEmpty { return change(node, items) }
         guard editsScalars, case .scalar(let old, let style) = node.content, !node.isNull, let new = target.text,
-            let start = node.place.textPosition
+            let start = node.location.textPosition
         else { return false }
         return style == .block ? changeBlock(at: start, old, new) : changeScalar(at: start, old, target)
     }
@@ -26,9 +26,9 @@ struct ManifestEditor {
     // MARK: Mappings
 
     private mutating func change(_ node: YAMLNode, _ entries: [Fragment.Entry]) -> Bool {
-        guard let start = node.place.textPosition, let all = node.entries else { return false }
+        guard let start = node.location.textPosition, let all = node.entries else { return false }
         // A key from a merge (<<) is written at its anchor, which must not change. It is overridden instead.
-        let own = all.filter { $0.keyPlace.textPosition.map { $0 >= start } ?? false }
+        let own = all.filter { $0.keyLocation.textPosition.map { $0 >= start } ?? false }
         var new: [Fragment.Entry] = []
         for entry in entries where node[entry.key].map(Fragment.init)?.isSame(as: entry.value) != true {
             guard let old = own.first(where: { $0.key == entry.key }) else {
@@ -38,7 +38,7 @@ struct ManifestEditor {
             guard change(old, to: entry, in: node) else { return false }
         }
         for old in all where !entries.contains(where: { $0.key == old.key }) {
-            guard !isFlow(node), let key = old.keyPlace.textPosition, key >= start, beginsLine(key) else {
+            guard !isFlow(node), let key = old.keyLocation.textPosition, key >= start, beginsLine(key) else {
                 return false
             }
             let end = patch.end(ofKeyAt: key)
@@ -49,7 +49,7 @@ struct ManifestEditor {
     }
 
     private mutating func change(_ old: YAMLNode.Entry, to entry: Fragment.Entry, in node: YAMLNode) -> Bool {
-        guard let key = old.keyPlace.textPosition, let value = old.value.place.textPosition else { return false }
+        guard let key = old.keyLocation.textPosition, let value = old.value.location.textPosition else { return false }
         // An alias has the position of its anchor, which must not change.
         let isAlias = value < key
         var inPlace = self
@@ -86,7 +86,7 @@ struct ManifestEditor {
     }
 
     private mutating func add(_ entries: [Fragment.Entry], to node: YAMLNode) -> Bool {
-        guard let start = node.place.textPosition, let known = node.entries else { return false }
+        guard let start = node.location.textPosition, let known = node.entries else { return false }
         if isFlow(node) {
             let inside = TextPatch.Position(line: start.line, column: start.column + 1)
             let texts = entries.map { "\(Fragment.json($0.key)): \($0.value.json)" }
@@ -100,13 +100,13 @@ struct ManifestEditor {
             patch.insert(texts.map { "\n\(blanks)\($0)," }.joined(), at: inside)
             return true
         }
-        guard let last = known.compactMap(\.keyPlace.textPosition).max(), last >= start else { return false }
+        guard let last = known.compactMap(\.keyLocation.textPosition).max(), last >= start else { return false }
         patch.insert(
             lines: Fragment.map(entries).readable.yaml(indent: last.column - 1), before: patch.end(ofKeyAt: last))
         return true
     }
 
-    private func isFlow(_ node: YAMLNode) -> Bool { node.place.textPosition.map { patch.sign(at: $0) == "{" } ?? false }
+    private func isFlow(_ node: YAMLNode) -> Bool { node.location.textPosition.map { patch.sign(at: $0) == "{" } ?? false }
 
     private func beginsLine(_ position: TextPatch.Position) -> Bool {
         patch.lines[position.line - 1].prefix(position.column - 1).allSatisfy { $0 == " " }
@@ -115,8 +115,8 @@ struct ManifestEditor {
     // MARK: Lists
 
     private mutating func change(_ list: YAMLNode, _ items: [Fragment]) -> Bool {
-        guard let start = list.place.textPosition, let old = list.elements else { return false }
-        let positions = old.compactMap(\.place.textPosition)
+        guard let start = list.location.textPosition, let old = list.elements else { return false }
+        let positions = old.compactMap(\.location.textPosition)
         // An alias has the position of its anchor, outside the list.
         guard positions.count == old.count, positions.allSatisfy({ $0 >= start }) else { return false }
         if items.count == old.count - 1 {
@@ -135,7 +135,7 @@ struct ManifestEditor {
 
     /// Inserts an item after another item of its list.
     mutating func add(_ item: Fragment, after last: YAMLNode, in list: YAMLNode) -> Bool {
-        guard let start = list.place.textPosition, let position = last.place.textPosition else { return false }
+        guard let start = list.location.textPosition, let position = last.location.textPosition else { return false }
         if patch.sign(at: start) == "[" {
             guard let end = patch.end(ofFlowAt: position) else { return false }
             patch.insert(", \(item.json)", at: end)

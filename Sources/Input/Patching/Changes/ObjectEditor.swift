@@ -151,7 +151,7 @@ struct ObjectEditor {
         var object = object
         let path = ["metadata", "namespace"]
         if workloads[0].before[at: path] == nil { object[at: path] = nil }
-        let key = ObjectKey(object.node(at: workloads[0].node.place))
+        let key = ObjectKey(object.node(at: workloads[0].node.location))
         let exists = originals.listed.contains { key?.matches($0.key) == true && Fragment($0.node).contains(object) }
         guard !exists, !added.contains(object) else { return }
         guard object["kind"]?.text == "CronJob",

@@ -37,11 +37,11 @@ struct ValueComparison {
         func property(_ name: String) -> ValuePath {
             // Results keep the name that this property had when the format was released.
             let label = name == "workers" ? "machines" : name
-            var place = self
-            place.path += path.isEmpty ? label : ".\(label)"
-            guard !ValueComparison.hiddenLevels.contains(label) else { return place }
-            place.own += own.isEmpty ? label : ".\(label)"
-            return place
+            var valuePath = self
+            valuePath.path += path.isEmpty ? label : ".\(label)"
+            guard !ValueComparison.hiddenLevels.contains(label) else { return valuePath }
+            valuePath.own += own.isEmpty ? label : ".\(label)"
+            return valuePath
         }
 
         /// The path of an element of the list at this path.
@@ -62,46 +62,46 @@ struct ValueComparison {
         "volumeClaimTemplates": "claim template",
     ]
 
-    private mutating func compare(_ first: Any, _ second: Any, _ place: ValuePath) {
-        guard differences.count < Self.most, !passed.contains(place.path), !Self.areEqual(first, second) else { return }
+    private mutating func compare(_ first: Any, _ second: Any, _ path: ValuePath) {
+        guard differences.count < Self.most, !passed.contains(path.path), !Self.areEqual(first, second) else { return }
         let (one, other) = (Mirror(reflecting: first), Mirror(reflecting: second))
         switch one.displayStyle {
         case .optional:
             if let first = one.children.first?.value, let second = other.children.first?.value {
-                compare(first, second, place)
+                compare(first, second, path)
             } else {
-                note(one.children.first?.value, other.children.first?.value, place)
+                note(one.children.first?.value, other.children.first?.value, path)
             }
         case .collection, .set, .dictionary:
-            compareElements(one.children.map(\.value), other.children.map(\.value), place)
+            compareElements(one.children.map(\.value), other.children.map(\.value), path)
         case .enum:
             let (chosen, another) = (one.children.first, other.children.first)
-            guard let chosen, let another, chosen.label == another.label else { return note(first, second, place) }
-            compare(chosen.value, another.value, place)
+            guard let chosen, let another, chosen.label == another.label else { return note(first, second, path) }
+            compare(chosen.value, another.value, path)
         case .struct, .class, .tuple:
-            guard !one.children.isEmpty, !Self.isText(first) else { return note(first, second, place) }
+            guard !one.children.isEmpty, !Self.isText(first) else { return note(first, second, path) }
             for (one, other) in zip(one.children, other.children) {
-                compare(one.value, other.value, place.property(one.label ?? ""))
+                compare(one.value, other.value, path.property(one.label ?? ""))
             }
-        default: note(first, second, place)
+        default: note(first, second, path)
         }
     }
 
     /// Named elements are matched by name and others by position. Lists of strings are compared as a whole.
-    private mutating func compareElements(_ first: [Any], _ second: [Any], _ place: ValuePath) {
-        guard !(first + second).contains(where: { $0 is String }) else { return note(first, second, place) }
+    private mutating func compareElements(_ first: [Any], _ second: [Any], _ path: ValuePath) {
+        guard !(first + second).contains(where: { $0 is String }) else { return note(first, second, path) }
         let (names, others) = (Self.names(first), Self.names(second))
         let known = Dictionary(zip(others, second)) { one, _ in one }
         for (name, element) in zip(names, first) {
             if let match = known[name] {
-                compare(element, match, place.element(name))
+                compare(element, match, path.element(name))
             } else {
-                note(element, nil, place.element(name))
+                note(element, nil, path.element(name))
             }
         }
         let old = Set(names)
         for (name, element) in zip(others, second) where !old.contains(name) {
-            note(nil, element, place.element(name))
+            note(nil, element, path.element(name))
         }
     }
 
@@ -115,16 +115,16 @@ struct ValueComparison {
             ? names : elements.indices.map { "\($0 + 1)" }
     }
 
-    private mutating func note(_ first: Any?, _ second: Any?, _ place: ValuePath) {
+    private mutating func note(_ first: Any?, _ second: Any?, _ path: ValuePath) {
         guard differences.count < Self.most else { return }
-        let (one, other) = (first.map { Self.words($0) }, second.map { Self.words($0) })
+        let (one, other) = (first.map { Self.phrase($0) }, second.map { Self.phrase($0) })
         guard one != other else { return }
         let (from, to) = Self.distinct(one, other)
-        let mayHold = Self.private.contains { place.path.contains($0) }
-        let isSecret = mayHold || Self.isSecret(place.name) || Self.isSecret(one ?? "") || Self.isSecret(other ?? "")
+        let mayHold = Self.private.contains { path.path.contains($0) }
+        let isSecret = mayHold || Self.isSecret(path.name) || Self.isSecret(one ?? "") || Self.isSecret(other ?? "")
         differences.append(
             Difference(
-                name: PrintableText.line(of: place.name),
+                name: PrintableText.line(of: path.name),
                 first: isSecret ? one.map { _ in "(not shown)" } : from.map(Self.shortened),
                 second: isSecret ? other.map { _ in "(different, not shown)" } : to.map(Self.shortened)))
     }
@@ -153,17 +153,17 @@ struct ValueComparison {
 
     // MARK: Values as text
 
-    private static func words(_ value: Any, depth: Int = 0) -> String {
+    private static func phrase(_ value: Any, depth: Int = 0) -> String {
         let mirror = Mirror(reflecting: value)
         func parts() -> [String] {
             guard depth < 8 else { return ["..."] }
             return mirror.children.map { child in
-                let text = words(child.value, depth: depth + 1)
+                let text = phrase(child.value, depth: depth + 1)
                 return child.label.map { "\($0) \(text)" } ?? text
             }
         }
         switch mirror.displayStyle {
-        case .optional: return mirror.children.first.map { words($0.value, depth: depth) } ?? "none"
+        case .optional: return mirror.children.first.map { phrase($0.value, depth: depth) } ?? "none"
         case .collection, .set, .dictionary: return mirror.children.isEmpty ? "none" : parts().joined(separator: ", ")
         case .struct, .class, .tuple:
             return mirror.children.isEmpty || isText(value) ? "\(value)" : parts().joined(separator: ", ")

@@ -18,10 +18,10 @@ package struct PlannedInputs {
         let (ofDemand, others) = DemandReader.split(overrides)
         for override in others.compactMap({ Override($0, log: log) }) {
             switch override.reach {
-            case .directive(let name): directives.append((name, override.value, override.place))
-            case .environment(let path): environment.append((path, override.value, override.place))
+            case .directive(let name): directives.append((name, override.value, override.location))
+            case .environment(let path): environment.append((path, override.value, override.location))
             case .parameter, .demand, .workers:
-                log.error(at: override.place, "a scenario's parameter", "a goal has no scenario", instead: "remove it")
+                log.error(at: override.location, "a scenario's parameter", "a goal has no scenario", instead: "remove it")
             }
         }
         try log.throwIfFailed()
@@ -51,7 +51,7 @@ package struct PlannedInputs {
         var root = demandRoot
         for (key, amount) in amounts where amount.growth != .none {
             let value = Fragment.plain("\(Int(min(amount.value, 1e18).rounded(.up)))")
-            root = root.replacing(["spec", key], by: value.node(at: root.place)) ?? root
+            root = root.replacing(["spec", key], by: value.node(at: root.location)) ?? root
         }
         var document = Fragment(root)
         document[at: ["spec", "asOf"]] = nil

@@ -45,7 +45,7 @@ package struct ExperimentFile: Sendable {
         guard documents.count == 1, let fields = Fields(documents[0], "an experiment", log) else {
             if log.errors.isEmpty {
                 log.error(
-                    at: documents.dropFirst().first?.place ?? .start(of: file.path),
+                    at: documents.dropFirst().first?.location ?? .start(of: file.path),
                     documents.isEmpty ? "an empty file" : "a second document",
                     "an experiment file must have exactly one document",
                     instead: "write apiVersion, kind, metadata and spec")
@@ -96,30 +96,30 @@ package struct ExperimentFile: Sendable {
         guard let node = spec.require("vary", why, instead: "add vary: and \(instead)") else { return }
         guard let entries = node.entries, !entries.isEmpty else {
             log.error(
-                at: node.place, "\(node.displayName) as vary", "a mapping from keys to values is needed",
+                at: node.location, "\(node.displayName) as vary", "a mapping from keys to values is needed",
                 instead: instead)
             return
         }
-        var places: [InputLocation] = []
+        var locations: [InputLocation] = []
         for entry in entries {
             guard let factor = ExperimentFile.factor(entry, instead, log) else { continue }
             factors.append(factor)
-            places.append(entry.keyPlace)
+            locations.append(entry.keyLocation)
         }
-        Factor.check(factors, at: { places[$0] }, log)
+        Factor.check(factors, at: { locations[$0] }, log)
     }
 
     private static func factor(_ entry: YAMLNode.Entry, _ instead: String, _ log: DiagnosticLog) -> Factor? {
-        let place = entry.value.place
-        if let text = entry.value.text { return Factor.read(key: entry.key, values: text, at: place, log) }
+        let location = entry.value.location
+        if let text = entry.value.text { return Factor.read(key: entry.key, values: text, at: location, log) }
         let values = entry.value.elements?.compactMap { Scalars.text($0, "a value of \(entry.key)", log) } ?? []
         guard !values.isEmpty else {
             log.error(
-                at: place, "\(entry.value.displayName) as values", "a list or a range is needed", instead: instead)
+                at: location, "\(entry.value.displayName) as values", "a list or a range is needed", instead: instead)
             return nil
         }
         do { return try Factor.checked(entry.key, values) } catch {
-            log.error(at: place, error.what, error.why, instead: error.instead)
+            log.error(at: location, error.what, error.why, instead: error.instead)
             return nil
         }
     }

@@ -14,10 +14,10 @@ package struct Factor: Sendable, Equatable {
         let log = DiagnosticLog()
         var factors: [Factor] = []
         for text in texts {
-            let place = { (column: Int) in InputLocation.argument(option: option, text: text, column: column) }
+            let location = { (column: Int) in InputLocation.argument(option: option, text: text, column: column) }
             guard let equals = text.firstIndex(of: "="), equals != text.startIndex else {
                 log.error(
-                    at: place(1), "no KEY=VALUES", "a key, an equals sign and values are needed",
+                    at: location(1), "no KEY=VALUES", "a key, an equals sign and values are needed",
                     instead: "write \(option) cluster-node-timeout=2000,5000,15000 or "
                         + "\(option) scenario.after=1s..30s:1s")
                 continue
@@ -25,7 +25,7 @@ package struct Factor: Sendable, Equatable {
             let values = text[text.index(after: equals)...]
             let column = text.unicodeScalars.distance(from: text.startIndex, to: values.startIndex) + 1
             let key = text[..<equals].trimmed
-            guard let factor = read(key: key, values: String(values), at: place(column), log) else { continue }
+            guard let factor = read(key: key, values: String(values), at: location(column), log) else { continue }
             factors.append(factor)
         }
         check(factors, at: { .argument(option: option, text: texts[$0], column: 1) }, log)
@@ -34,7 +34,7 @@ package struct Factor: Sendable, Equatable {
     }
 
     /// Parses a factor's values; nil, with an error logged, if they are invalid.
-    static func read(key: String, values text: String, at place: InputLocation, _ log: DiagnosticLog) -> Factor? {
+    static func read(key: String, values text: String, at location: InputLocation, _ log: DiagnosticLog) -> Factor? {
         do throws(Refusal) {
             let values = text.contains("..") ? try range(text) : list(text)
             guard !values.isEmpty, !values.contains("") else {
@@ -42,7 +42,7 @@ package struct Factor: Sendable, Equatable {
             }
             return try checked(key, values)
         } catch {
-            log.error(at: place, error.what, error.why, instead: error.instead)
+            log.error(at: location, error.what, error.why, instead: error.instead)
             return nil
         }
     }
@@ -60,17 +60,17 @@ package struct Factor: Sendable, Equatable {
     }
 
     /// Checks that involve several factors.
-    static func check(_ factors: [Factor], at place: (Int) -> InputLocation, _ log: DiagnosticLog) {
+    static func check(_ factors: [Factor], at location: (Int) -> InputLocation, _ log: DiagnosticLog) {
         for (index, factor) in factors.enumerated() where factors[..<index].contains(where: { $0.key == factor.key }) {
             log.error(
-                at: place(index), "\"\(YAMLNode.shortened(factor.key))\" varied twice",
+                at: location(index), "\"\(YAMLNode.shortened(factor.key))\" varied twice",
                 "it can have one value at a time", instead: "list all its values in one place")
         }
         // Each factor has at least one value, and none has more than a thousand: this can't overflow.
         let product = factors.reduce(1) { min($0 * $1.values.count, maxAlternatives + 1) }
         if product > maxAlternatives, let last = factors.indices.last {
             log.error(
-                at: place(last), "more than \(maxAlternatives) alternatives",
+                at: location(last), "more than \(maxAlternatives) alternatives",
                 "every value of each factor is combined with every value of the others",
                 instead: "use fewer values, or vary fewer keys")
         }

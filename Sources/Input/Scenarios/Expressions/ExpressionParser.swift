@@ -23,10 +23,10 @@ struct ExpressionParser {
     private let tokens: [Token]
     private var next = 0
     private let end: Int
-    private let place: (Int) -> InputLocation
+    private let location: (Int) -> InputLocation
 
-    /// - Parameter place: maps a one-based column of the text to its location in the user's input.
-    init(_ text: String, place: @escaping (Int) -> InputLocation) {
+    /// - Parameter location: maps a one-based column of the text to its location in the user's input.
+    init(_ text: String, location: @escaping (Int) -> InputLocation) {
         var tokens: [Token] = []
         let scalars = Array(text.unicodeScalars)
         var index = 0
@@ -45,7 +45,7 @@ struct ExpressionParser {
             tokens.append(Token(text: String(word), column: start + 1))
         }
         self.tokens = tokens
-        self.place = place
+        self.location = location
         end = scalars.count + 1
     }
 
@@ -316,12 +316,12 @@ struct ExpressionParser {
     private func shown(_ token: Token) -> String { YAMLNode.shortened(token.text) }
 
     private func error(at token: Token, _ what: String, _ why: String, instead: String) -> Diagnostic {
-        Diagnostic(at: place(token.column), what, why, instead: instead)
+        Diagnostic(at: location(token.column), what, why, instead: instead)
     }
 
     /// An error about a missing token, at that index or at the end.
     private func missing(_ what: String, _ why: String, _ example: String, at index: Int? = nil) -> Diagnostic {
         let column = index.flatMap { tokens.indices.contains($0) ? tokens[$0].column : nil } ?? end
-        return Diagnostic(at: place(column), "\(what) is missing", why, instead: "write it as in \(example)")
+        return Diagnostic(at: location(column), "\(what) is missing", why, instead: "write it as in \(example)")
     }
 }

@@ -59,7 +59,7 @@ enum ExpressionList {
     /// The single expression under `precision`.
     static func precision(_ node: YAMLNode?, _ log: DiagnosticLog) -> PrecisionGoal? {
         guard let node, let text = Scalars.text(node, "precision", log) else { return nil }
-        var parser = ExpressionParser(text) { place(of: $0, in: node) }
+        var parser = ExpressionParser(text) { location(of: $0, in: node) }
         do { return try parser.precision() } catch {
             log.add(error)
             return nil
@@ -73,24 +73,24 @@ enum ExpressionList {
         guard let node else { return [] }
         guard let elements = node.elements, elements.count <= limit else {
             log.error(
-                at: node.place, "\(node.displayName) as \(key)", "a list of at most \(limit) expressions is needed",
+                at: node.location, "\(node.displayName) as \(key)", "a list of at most \(limit) expressions is needed",
                 instead: "write - \(example) under it")
             return []
         }
         var values: [Value] = []
         for element in elements {
             guard let text = Scalars.text(element, key, log) else { continue }
-            var parser = ExpressionParser(text) { place(of: $0, in: element) }
+            var parser = ExpressionParser(text) { location(of: $0, in: element) }
             do { values.append(try parse(&parser)) } catch { log.add(error) }
         }
         return values
     }
 
     /// The location of a column in a scalar's text, or the scalar's start if it may span lines.
-    static func place(of column: Int, in node: YAMLNode) -> InputLocation {
-        guard case .scalar(_, let style) = node.content, case .file(let path, let line, let start) = node.place,
+    static func location(of column: Int, in node: YAMLNode) -> InputLocation {
+        guard case .scalar(_, let style) = node.content, case .file(let path, let line, let start) = node.location,
             style != .block
-        else { return node.place }
+        else { return node.location }
         return .file(path, line: line, column: start + column - 1 + (style == .quoted ? 1 : 0))
     }
 }

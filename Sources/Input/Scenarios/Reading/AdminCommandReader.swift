@@ -17,7 +17,7 @@ struct AdminCommandReader {
         guard let target = targets.read(fields), let master, let other = singleServer(master, "of") else { return nil }
         guard !selectsMasters(target) else {
             log.error(
-                at: fields.node.place, "replicate sent to a master", "a master refuses this while it has slots",
+                at: fields.node.location, "replicate sent to a master", "a master refuses this while it has slots",
                 instead: "write role: replica, or move its slots away first with moveSlots")
             return nil
         }
@@ -37,7 +37,7 @@ struct AdminCommandReader {
             recipients.isSubset(of: forgotten)
         {
             log.error(
-                at: node.place, "forget sent to the server itself", "no server can forget itself",
+                at: node.location, "forget sent to the server itself", "no server can forget itself",
                 instead: "write by: all, or leave it out")
             return nil
         }
@@ -50,7 +50,7 @@ struct AdminCommandReader {
         guard let target = targets.read(fields) else { return nil }
         guard !selectsMasters(target) else {
             log.error(
-                at: fields.node.place, "reset of a master", "a master refuses this while it has keys",
+                at: fields.node.location, "reset of a master", "a master refuses this while it has keys",
                 instead: "write role: replica, or move its slots away first with moveSlots")
             return nil
         }
@@ -97,7 +97,7 @@ struct AdminCommandReader {
         case .process, .pod, .masters(count: 1), .replicas(count: 1), .sameAs, .successorOf: return target
         case .masters, .replicas, .shard, .replicasOf, .node, .workerOf, .all, .union:
             log.error(
-                at: node.place, "\(node.displayName) as \(key)", "one server is needed, but this may match several",
+                at: node.location, "\(node.displayName) as \(key)", "one server is needed, but this may match several",
                 instead: "write \(key): \(example), or \(key): master")
             return nil
         }
@@ -113,14 +113,14 @@ struct AdminCommandReader {
 
     private func isMaster(_ target: Target, _ node: YAMLNode, _ why: String) -> Bool {
         guard targets.selectsReplicas(target, isFirst: isFirstStep) else { return true }
-        log.error(at: node.place, "\(node.displayName), which is a replica", why, instead: "name a master")
+        log.error(at: node.location, "\(node.displayName), which is a replica", why, instead: "name a master")
         return false
     }
 
     private func areDistinct(_ target: Target, _ other: Target, _ node: YAMLNode) -> Bool {
         guard let shared = extent.overlap(target, other) else { return true }
         log.error(
-            at: node.place, "\(shared) on both sides", "a server can't be both",
+            at: node.location, "\(shared) on both sides", "a server can't be both",
             instead: "name another one")
         return false
     }

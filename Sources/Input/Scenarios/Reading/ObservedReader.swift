@@ -22,7 +22,7 @@ struct ObservedReader {
         guard let values, let source else { return nil }
         guard let elements = values.elements, !elements.isEmpty, elements.count <= Self.observationLimit else {
             log.error(
-                at: values.place, "\(values.displayName) as values",
+                at: values.location, "\(values.displayName) as values",
                 "a list of 1 to \(Self.observationLimit) observations is needed",
                 instead: "write - {quantity: milestones.failed, seen: 7.1s, range: 7s..7.2s, note: ...} under it")
             return nil
@@ -56,7 +56,7 @@ struct ObservedReader {
 
     private func subject(_ node: YAMLNode) -> ObservedFact.Subject? {
         guard let text = Scalars.text(node, "quantity", log) else { return nil }
-        var parser = ExpressionParser(text) { ExpressionList.place(of: $0, in: node) }
+        var parser = ExpressionParser(text) { ExpressionList.location(of: $0, in: node) }
         do { return try parser.observable() } catch {
             log.add(error)
             return nil
@@ -70,7 +70,7 @@ struct ObservedReader {
     ) -> ObservedFact.Value? {
         guard let range else {
             log.error(
-                at: node.place, "no \"range\" in an observation", "every measured value has some uncertainty",
+                at: node.location, "no \"range\" in an observation", "every measured value has some uncertainty",
                 instead: "add range: \(quantity.kind == .duration ? "7s..7.2s" : "2..3"), and say why in note")
             return nil
         }
@@ -80,7 +80,7 @@ struct ObservedReader {
         }
         guard ends.low <= value, value <= ends.high else {
             log.error(
-                at: range.place, "\(range.displayName) as range", "\(seen.text ?? "the observed value") is not in it",
+                at: range.location, "\(range.displayName) as range", "\(seen.text ?? "the observed value") is not in it",
                 instead: "write a range that contains the observed value")
             return nil
         }
@@ -91,12 +91,12 @@ struct ObservedReader {
         let parts = (node.text ?? "").split(separator: "..", omittingEmptySubsequences: false)
         guard parts.count == 2 else {
             log.error(
-                at: node.place, "\(node.displayName) as range", "a low and a high end are needed",
+                at: node.location, "\(node.displayName) as range", "a low and a high end are needed",
                 instead: quantity.kind == .duration ? "write 7s..7.2s" : "write 2..3")
             return nil
         }
         let texts = parts.map {
-            YAMLNode(content: .scalar(String($0).trimmed, .plain), place: node.place)
+            YAMLNode(content: .scalar(String($0).trimmed, .plain), location: node.location)
         }
         guard let low = value(of: texts[0], quantity, "the range's low end"),
             let high = value(of: texts[1], quantity, "the range's high end")
@@ -108,7 +108,7 @@ struct ObservedReader {
         if quantity.kind == .duration { return Scalars.duration(node, noun, log).map(Double.init) }
         if let text = node.text, text.first?.isNumber == true, let value = try? NumberText.value(text) { return value }
         log.error(
-            at: node.place, "\(node.displayName) as \(noun)", "\(quantity.rawValue) is a count, without a unit",
+            at: node.location, "\(node.displayName) as \(noun)", "\(quantity.rawValue) is a count, without a unit",
             instead: "write a number such as 2")
         return nil
     }
@@ -120,14 +120,14 @@ struct ObservedReader {
     ) -> ObservedFact.Value? {
         if let range {
             log.error(
-                at: range.place, "a range for a yes/no observation", "an event either happened or did not",
+                at: range.location, "a range for a yes/no observation", "an event either happened or did not",
                 instead: "leave it out; write seen: 2 of 9 if it happened in some trials")
             return nil
         }
         if let (times, count) = Self.share(seen.text ?? "") {
             guard trials == nil, count > 0, times <= count, count <= Self.trialLimit else {
                 log.error(
-                    at: trials?.place ?? seen.place,
+                    at: trials?.location ?? seen.location,
                     "\((trials ?? seen).displayName) together with \(seen.displayName)",
                     "give the number of trials once, and no more occurrences than trials",
                     instead: "write seen: 2 of 9, without trials")
@@ -139,7 +139,7 @@ struct ObservedReader {
         guard let count else { return nil }
         guard let isSeen = Self.yesOrNo(seen.text) else {
             log.error(
-                at: seen.place, "\(seen.displayName) as seen", "\(event) either happened or did not",
+                at: seen.location, "\(seen.displayName) as seen", "\(event) either happened or did not",
                 instead: "write yes, no, or 2 of 9")
             return nil
         }

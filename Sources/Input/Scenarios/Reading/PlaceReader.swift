@@ -7,7 +7,7 @@ import SystemModel
 ///
 /// The forms are `zone: NAME`, `rack: NAME`, and the kubectl-style selector `topology: LABEL=VALUE`, which may also be
 /// written as a mapping with `key` and `value`.
-struct PlaceReader {
+struct DomainReader {
     static let keys = ["zone", "rack", "topology"]
 
     let names: SystemNames
@@ -16,24 +16,24 @@ struct PlaceReader {
     /// The domain's workers; nil, with an error logged, if the model has no such domain.
     func read(_ key: String, _ node: YAMLNode) -> Target? {
         guard key == "topology" else {
-            return check(node, as: key).map { name in target(name, in: names.places(key)) }
+            return check(node, as: key).map { name in target(name, in: names.domains(key)) }
         }
         guard let (label, value) = selector(node) else { return nil }
-        let places = names.places(label.text ?? "")
-        if places.isEmpty, names.isKubernetes {
+        let domains = names.domains(label.text ?? "")
+        if domains.isEmpty, names.isKubernetes {
             log.error(
-                at: label.place, "no node has the label \(label.displayName)", "the step would affect no server",
+                at: label.location, "no node has the label \(label.displayName)", "the step would affect no server",
                 instead: Suggestion.sentence(for: label.text ?? "", among: names.labels, noun: "label"))
             return nil
         }
-        return check(value, as: label.text ?? "").map { target($0, in: places) }
+        return check(value, as: label.text ?? "").map { target($0, in: domains) }
     }
 
     /// A fraction of a domain's workers or hosts, in order. Bare hosts are ordered rack by rack.
     func part(of target: Target, _ share: YAMLNode) -> Target? {
         guard let value = share.text.flatMap(UnitText.share), value > 0 else {
             log.error(
-                at: share.place, "\(share.displayName) as share", "a percentage of the failure domain is needed",
+                at: share.location, "\(share.displayName) as share", "a percentage of the failure domain is needed",
                 instead: "write 50%")
             return nil
         }
@@ -42,8 +42,8 @@ struct PlaceReader {
         return .union(workers.prefix(count).map { .node($0) })
     }
 
-    private func target(_ name: String, in places: [SystemNames.TopologyDomain]) -> Target {
-        .union(places.first { $0.name == name }?.nodes.map { .node($0) } ?? [])
+    private func target(_ name: String, in domains: [SystemNames.TopologyDomain]) -> Target {
+        .union(domains.first { $0.name == name }?.nodes.map { .node($0) } ?? [])
     }
 
     private func selector(_ node: YAMLNode) -> (label: YAMLNode, value: YAMLNode)? {
@@ -58,11 +58,11 @@ struct PlaceReader {
         let parts = (node.text ?? "").split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
         guard parts.count == 2 else {
             log.error(
-                at: node.place, "\(node.displayName) as topology", "a node label and its value are needed",
+                at: node.location, "\(node.displayName) as topology", "a node label and its value are needed",
                 instead: "write topology.kubernetes.io/rack=NAME")
             return nil
         }
-        let texts = parts.map { YAMLNode(content: .scalar(String($0).trimmed, .plain), place: node.place) }
+        let texts = parts.map { YAMLNode(content: .scalar(String($0).trimmed, .plain), location: node.location) }
         return (texts[0], texts[1])
     }
 
@@ -70,12 +70,12 @@ struct PlaceReader {
     @discardableResult
     func check(_ node: YAMLNode, as kind: String) -> String? {
         guard let name = Scalars.text(node, kind, log) else { return nil }
-        let known = names.places(kind).map(\.name)
+        let known = names.domains(kind).map(\.name)
         if known.contains(name) { return name }
         let (label, shown) = (kind == "zone" ? KubernetesNode.zoneKeys[0] : kind, YAMLNode.shortened(name))
         guard !known.isEmpty else {
             log.error(
-                at: node.place, "no \(kind) \(shown)",
+                at: node.location, "no \(kind) \(shown)",
                 names.isKubernetes ? "no node has a label \(label)" : "the files don't say which \(kind) a host is in",
                 instead: names.isKubernetes
                     ? "add it to the Nodes in kubernetes/, or write a step for each node" : HostTopology.advice(kind))
@@ -84,7 +84,7 @@ struct PlaceReader {
         // Users write "a" for a zone that the cloud calls "eu-central-1a".
         let ends = known.filter { $0.hasSuffix(name) && !name.isEmpty }
         log.error(
-            at: node.place, "no \(kind) \(shown)", "the model has \(known.joined(separator: ", "))",
+            at: node.location, "no \(kind) \(shown)", "the model has \(known.joined(separator: ", "))",
             instead: ends.count == 1
                 ? "did you mean \"\(ends[0])\"?" : Suggestion.sentence(for: name, among: known, noun: kind))
         return nil

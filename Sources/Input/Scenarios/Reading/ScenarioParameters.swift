@@ -14,7 +14,7 @@ struct ScenarioParameters {
         /// The default, or the value from `--set scenario.NAME=VALUE`.
         var value: YAMLNode
         /// Where the file declares it.
-        var place: InputLocation
+        var location: InputLocation
     }
 
     /// Durations without an end, and times that never come.
@@ -35,7 +35,7 @@ struct ScenarioParameters {
         for index in parameters.indices where parameters[index].kind == .duration {
             let value = parameters[index].value
             if let word = value.text?.lowercased(), Self.endless.contains(word) {
-                parameters[index].value = YAMLNode(content: .scalar(word, .plain), place: value.place)
+                parameters[index].value = YAMLNode(content: .scalar(word, .plain), location: value.location)
             }
         }
         for parameter in parameters { check(parameter) }
@@ -44,7 +44,7 @@ struct ScenarioParameters {
     private mutating func declare(_ node: YAMLNode) {
         guard let entries = node.entries else {
             log.error(
-                at: node.place, "\(node.displayName) as parameters", "a mapping from names to declarations is needed",
+                at: node.location, "\(node.displayName) as parameters", "a mapping from names to declarations is needed",
                 instead: "write for: {type: duration, default: 10s, description: ...}")
             return
         }
@@ -67,11 +67,11 @@ struct ScenarioParameters {
             if kind == .choice { legal[entry.key] = texts(choices, entry) }
             if !entry.key.allSatisfy({ $0.isLetter || $0.isNumber || $0 == "-" }) || entry.key.isEmpty {
                 log.error(
-                    at: entry.keyPlace, "the parameter name \"\(YAMLNode.shortened(entry.key))\"",
+                    at: entry.keyLocation, "the parameter name \"\(YAMLNode.shortened(entry.key))\"",
                     "it must be usable in --set scenario.NAME", instead: "use letters, digits and dashes")
             }
             parameters.append(
-                Parameter(name: entry.key, kind: kind, description: description, value: value, place: entry.keyPlace))
+                Parameter(name: entry.key, kind: kind, description: description, value: value, location: entry.keyLocation))
         }
     }
 
@@ -82,7 +82,7 @@ struct ScenarioParameters {
         let texts = node?.elements?.compactMap(\.text) ?? []
         if texts.isEmpty {
             log.error(
-                at: entry.keyPlace, "the choice \(entry.key) without choices", "any value would be accepted",
+                at: entry.keyLocation, "the choice \(entry.key) without choices", "any value would be accepted",
                 instead: "add choices: [one, all]")
         }
         return texts
@@ -95,7 +95,7 @@ struct ScenarioParameters {
         case .boolean: ["true", "false"]
         case .pod: names.pods
         case .node: names.nodes
-        case .zone, .rack: names.places(parameter.kind.rawValue).map(\.name)
+        case .zone, .rack: names.domains(parameter.kind.rawValue).map(\.name)
         case .process: (0..<names.processCount).map(String.init)
         case .duration, .count: []
         }
@@ -107,7 +107,7 @@ struct ScenarioParameters {
             if misdeclared.contains(name) { return }
             let known = parameters.map(\.name)
             log.error(
-                at: override.place, "no parameter \"\(YAMLNode.shortened(name))\"",
+                at: override.location, "no parameter \"\(YAMLNode.shortened(name))\"",
                 "the scenario declares \(known.isEmpty ? "none" : known.joined(separator: ", "))",
                 instead: known.isEmpty
                     ? "leave it out" : Suggestion.sentence(for: name, among: known, noun: "parameter"))
@@ -125,13 +125,13 @@ struct ScenarioParameters {
         case .boolean: _ = Scalars.boolean(value, name, log)
         case .pod: names.checkPod(value, log)
         case .node: if !names.isNodeOfMaster(value) { names.checkNode(value, log) }
-        case .zone, .rack: PlaceReader(names: names, log: log).check(value, as: parameter.kind.rawValue)
+        case .zone, .rack: DomainReader(names: names, log: log).check(value, as: parameter.kind.rawValue)
         case .process: _ = names.process(value, log)
         case .choice:
             let choices = legal[name] ?? []
             guard let text = Scalars.text(value, name, log), !choices.contains(text), !choices.isEmpty else { return }
             log.error(
-                at: value.place, "\(value.displayName) as \(name)",
+                at: value.location, "\(value.displayName) as \(name)",
                 "it must be one of \(choices.joined(separator: ", "))",
                 instead: Suggestion.sentence(for: text, among: choices, noun: "value"))
         }
@@ -146,19 +146,19 @@ struct ScenarioParameters {
             guard let parameter = parameters.first(where: { $0.name == name }) else {
                 if misdeclared.contains(name) { return node }
                 log.error(
-                    at: node.place, "\"\(YAMLNode.shortened(text))\"", "no parameter of that name is declared",
+                    at: node.location, "\"\(YAMLNode.shortened(text))\"", "no parameter of that name is declared",
                     instead: Suggestion.sentence(for: name, among: parameters.map(\.name), noun: "parameter"))
                 return node
             }
             used.insert(name)
             return parameter.value
         case .sequence(let elements):
-            return YAMLNode(content: .sequence(elements.map { substitute(in: $0) }), place: node.place)
+            return YAMLNode(content: .sequence(elements.map { substitute(in: $0) }), location: node.location)
         case .mapping(let entries):
             let replaced = entries.map { entry in
-                YAMLNode.Entry(key: entry.key, keyPlace: entry.keyPlace, value: substitute(in: entry.value))
+                YAMLNode.Entry(key: entry.key, keyLocation: entry.keyLocation, value: substitute(in: entry.value))
             }
-            return YAMLNode(content: .mapping(replaced), place: node.place)
+            return YAMLNode(content: .mapping(replaced), location: node.location)
         }
     }
 
@@ -166,7 +166,7 @@ struct ScenarioParameters {
     func refuseUnused() {
         for parameter in parameters where !used.contains(parameter.name) {
             log.error(
-                at: parameter.place, "the parameter \(parameter.name) is never used", "setting it would change nothing",
+                at: parameter.location, "the parameter \(parameter.name) is never used", "setting it would change nothing",
                 instead: "write $\(parameter.name) where it belongs, or delete it")
         }
     }

@@ -22,7 +22,7 @@ struct ScenarioReader {
         FileHeader.check(fields, kind: "Scenario")
         if let name = FileHeader.name(fields), name != file.name {
             log.error(
-                at: root.place, "the name \(YAMLNode.shortened(name))",
+                at: root.location, "the name \(YAMLNode.shortened(name))",
                 "it must match the name of the file, \(file.name)",
                 instead: "write name: \(file.name), or rename the file")
         }
@@ -38,7 +38,7 @@ struct ScenarioReader {
             let documents = try YAMLReader.documents(of: try file.source.get())
             if documents.count == 1 { return documents[0] }
             log.error(
-                at: documents.dropFirst().first?.place ?? .start(of: file.path),
+                at: documents.dropFirst().first?.location ?? .start(of: file.path),
                 documents.isEmpty ? "an empty file" : "a second document",
                 "a scenario file must have exactly one document",
                 instead: documents.isEmpty
@@ -83,13 +83,13 @@ struct ScenarioReader {
     private func withoutNever(_ timeline: YAMLNode) -> YAMLNode {
         guard let elements = timeline.elements else { return timeline }
         let left = elements.filter { $0["at"]?.text?.lowercased() != "never" }
-        return left.isEmpty ? timeline : YAMLNode(content: .sequence(left), place: timeline.place)
+        return left.isEmpty ? timeline : YAMLNode(content: .sequence(left), location: timeline.location)
     }
 
     private func steps(_ timeline: YAMLNode, _ names: SystemNames) -> [Scenario.Step]? {
         guard let elements = timeline.elements, !elements.isEmpty, elements.count <= Self.stepLimit else {
             log.error(
-                at: timeline.place, "\(timeline.displayName) as timeline",
+                at: timeline.location, "\(timeline.displayName) as timeline",
                 "a list of 1 to \(Self.stepLimit) steps is needed",
                 instead: "write - at: 0s, and a verb under it")
             return nil
@@ -100,7 +100,7 @@ struct ScenarioReader {
             let targets = TargetReader(shape: model.shape, names: names, earlier: earlier, log: log)
             if let label = element["as"], let text = label.text, earlier.labels.contains(text) {
                 log.error(
-                    at: label.place, "a second step called \(YAMLNode.shortened(text))",
+                    at: label.location, "a second step called \(YAMLNode.shortened(text))",
                     "sameAs could mean either", instead: "give each step a unique label")
             }
             guard let (step, label) = StepReader(model: model, targets: targets, log: log).read(element) else {
@@ -109,13 +109,13 @@ struct ScenarioReader {
             }
             if let last = steps.last, step.at < last.at {
                 log.error(
-                    at: element.place, "a step that is earlier than the one above it",
+                    at: element.location, "a step that is earlier than the one above it",
                     "steps must be in chronological order",
                     instead: "sort them by at")
             }
             if step.action == .create, !steps.isEmpty {
                 log.error(
-                    at: element.place, "create after another step", "the cluster doesn't exist before create",
+                    at: element.location, "create after another step", "the cluster doesn't exist before create",
                     instead: "make it the first step")
             }
             steps.append(step)
@@ -144,14 +144,14 @@ struct ScenarioReader {
             guard let node, let limit = Scalars.duration(node, "atMost", log) else { return nil }
             guard limit > span else {
                 log.error(
-                    at: node.place, "\(node.displayName) as atMost",
+                    at: node.location, "\(node.displayName) as atMost",
                     "the run would end before the last step has happened",
                     instead: "write more than \(DurationText.text(ofNanoseconds: Double(span)))")
                 return nil
             }
             if let late = steps.last?.at, late >= limit {
                 log.error(
-                    at: node.place, "\(node.displayName) as atMost",
+                    at: node.location, "\(node.displayName) as atMost",
                     "the last step is at \(DurationText.text(ofNanoseconds: Double(late)))",
                     instead: "write a longer time, or put the first step at 0s")
                 return nil

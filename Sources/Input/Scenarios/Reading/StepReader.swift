@@ -37,7 +37,7 @@ struct StepReader {
             if present.isEmpty, log.errors.count > errors { return nil }
             let count = present.isEmpty ? "no verb" : present.joined(separator: " and ")
             log.error(
-                at: node.place, "a step with \(count)", "a step must have exactly one verb",
+                at: node.location, "a step with \(count)", "a step must have exactly one verb",
                 instead: present.isEmpty
                     ? "add one of \(Self.verbs.joined(separator: ", "))" : "write a step for each, with the same at:")
             return nil
@@ -48,9 +48,9 @@ struct StepReader {
 
     private func action(_ entry: YAMLNode.Entry) -> Action? {
         guard let verb = Verb(rawValue: entry.key) else { return nil }
-        let place = entry.keyPlace
+        let location = entry.keyLocation
         switch verb {
-        case .delete: return mapping(entry) { delete($0, place) }
+        case .delete: return mapping(entry) { delete($0, location) }
         case .kill:
             return mapping(entry) { fields in
                 let (after, isNew) = restart(fields)
@@ -69,12 +69,12 @@ struct StepReader {
         case .partition:
             if entry.value.elements != nil { return partition(entry.value, duration: nil) }
             return mapping(entry, partition)
-        case .nfs: return mapping(entry) { nfs($0, place) }
+        case .nfs: return mapping(entry) { nfs($0, location) }
         case .link: return mapping(entry, link)
         case .failover:
             return mapping(entry) { fields in
                 let mode = fields.choice("mode", FailoverMode.self) ?? .plain
-                return targets.read(fields).flatMap { failover($0, mode, fields.node.place) }
+                return targets.read(fields).flatMap { failover($0, mode, fields.node.location) }
             }
         case .loseVolume:
             return mapping(entry) { fields in
@@ -82,14 +82,14 @@ struct StepReader {
                 return targets.read(fields).map { .loseVolume($0, restartAfter: after) }
             }
         case .rollout: return rollout(entry)
-        case .rollingRestart: return mapping(entry) { restartServers($0, place) }
-        case .drain: return mapping(entry) { drain($0, place) }
-        case .shutdown: return mapping(entry) { shutdown($0, place) }
-        case .upgrade: return mapping(entry) { upgrade($0, place) }
-        case .uncordon: return mapping(entry) { targets.workers($0).flatMap { uncordon($0, place) } }
+        case .rollingRestart: return mapping(entry) { restartServers($0, location) }
+        case .drain: return mapping(entry) { drain($0, location) }
+        case .shutdown: return mapping(entry) { shutdown($0, location) }
+        case .upgrade: return mapping(entry) { upgrade($0, location) }
+        case .uncordon: return mapping(entry) { targets.workers($0).flatMap { uncordon($0, location) } }
         case .outOfService:
             return mapping(entry) { fields in
-                requireKubernetes(place, "outOfService", "only a Kubernetes worker can be tainted")
+                requireKubernetes(location, "outOfService", "only a Kubernetes worker can be tainted")
                 return targets.workers(fields).map { .outOfService($0) }
             }
         case .preStop: return preStop(entry)
@@ -130,47 +130,47 @@ struct StepReader {
         let after = restartAfter(fields)
         if need == .now, let lasting {
             log.error(
-                at: lasting.place, "a duration (for) on a single OOM kill", "a single kill has no duration",
+                at: lasting.location, "a duration (for) on a single OOM kill", "a single kill has no duration",
                 instead: "add when: loaded, or copying, to have it killed again, or leave it out")
         }
         return targets.read(fields).map { .outOfMemory($0, need, duration: duration, restartAfter: after) }
     }
 
-    private func drain(_ fields: Fields, _ place: InputLocation) -> Action? {
-        requireKubernetes(place, "drain", "only a Kubernetes worker can be drained")
+    private func drain(_ fields: Fields, _ location: InputLocation) -> Action? {
+        requireKubernetes(location, "drain", "only a Kubernetes worker can be drained")
         return targets.workers(fields).map { .drain($0) }
     }
 
-    private func shutdown(_ fields: Fields, _ place: InputLocation) -> Action? {
-        requireKubernetes(place, "shutdown", "only a kubelet stops the pods of its worker")
+    private func shutdown(_ fields: Fields, _ location: InputLocation) -> Action? {
+        requireKubernetes(location, "shutdown", "only a kubelet stops the pods of its worker")
         return targets.workers(fields).map { .shutDownNode($0) }
     }
 
-    private func upgrade(_ fields: Fields, _ place: InputLocation) -> Action? {
-        requireKubernetes(place, "upgrade", "only Kubernetes workers can be drained")
+    private func upgrade(_ fields: Fields, _ location: InputLocation) -> Action? {
+        requireKubernetes(location, "upgrade", "only Kubernetes workers can be drained")
         let strategy = fields.choice("strategy", UpgradeStrategy.self)
         return targets.workers(fields).map { .upgradeWorkers($0, strategy) }
     }
 
-    private func uncordon(_ target: Target, _ place: InputLocation) -> Action? {
+    private func uncordon(_ target: Target, _ location: InputLocation) -> Action? {
         guard names.isKubernetes else {
             log.error(
-                at: place, "uncordon in a model without Kubernetes", "only a Kubernetes worker can be cordoned",
+                at: location, "uncordon in a model without Kubernetes", "only a Kubernetes worker can be cordoned",
                 instead: "leave the step out")
             return nil
         }
         let cordoned = targets.earlier.drained + names.cordoned
         guard let free = target.workers.first(where: { !cordoned.contains($0) }) else { return .uncordon(target) }
         log.error(
-            at: place, "uncordon of \(free), which is not cordoned", "it already accepts pods",
+            at: location, "uncordon of \(free), which is not cordoned", "it already accepts pods",
             instead: "write a step before it: drain: {node: \(free)}")
         return nil
     }
 
-    private func delete(_ fields: Fields, _ place: InputLocation) -> Action? {
+    private func delete(_ fields: Fields, _ location: InputLocation) -> Action? {
         guard names.isKubernetes else {
             log.error(
-                at: place, "delete in a model without Kubernetes", "only Kubernetes has pods to delete",
+                at: location, "delete in a model without Kubernetes", "only Kubernetes has pods to delete",
                 instead: "write kill (SIGKILL) or terminate (SIGTERM)")
             return nil
         }
@@ -184,16 +184,16 @@ struct StepReader {
         let (seconds, rest) = duration.quotientAndRemainder(dividingBy: 1_000_000_000)
         if rest == 0 { return seconds }
         log.error(
-            at: node.place, "\(node.displayName) as gracePeriod", "Kubernetes takes whole seconds",
+            at: node.location, "\(node.displayName) as gracePeriod", "Kubernetes takes whole seconds",
             instead: "write \(seconds)s or \(seconds + 1)s")
         return nil
     }
 
     /// `rollingRestart: {atOnce: 10, restartAfter: 3s, failover: true}`
-    private func restartServers(_ fields: Fields, _ place: InputLocation) -> Action? {
+    private func restartServers(_ fields: Fields, _ location: InputLocation) -> Action? {
         guard !names.isKubernetes else {
             log.error(
-                at: place, "rollingRestart in a model with manifests", "the StatefulSet controller replaces the pods",
+                at: location, "rollingRestart in a model with manifests", "the StatefulSet controller replaces the pods",
                 instead: "write rollout: restart")
             return nil
         }
@@ -204,7 +204,7 @@ struct StepReader {
         let handsOver = failover.flatMap { Scalars.boolean($0, "failover", log) } ?? false
         if handsOver, !model.shape.isReplicated, let failover {
             log.error(
-                at: failover.place, "failover in a cluster without replicas", "no replica could take over the slots",
+                at: failover.location, "failover in a cluster without replicas", "no replica could take over the slots",
                 instead: "write failover: false, or set cluster.replicas-per-master")
         }
         guard let atOnce, let downtime else { return nil }
@@ -214,38 +214,38 @@ struct StepReader {
     private func rollout(_ verb: YAMLNode.Entry) -> Action? {
         guard names.isKubernetes else {
             log.error(
-                at: verb.keyPlace, "rollout in a model without Kubernetes", "only a StatefulSet can be rolled out",
+                at: verb.keyLocation, "rollout in a model without Kubernetes", "only a StatefulSet can be rolled out",
                 instead: "write rollingRestart: {atOnce: 1, restartAfter: 3s}")
             return nil
         }
         if verb.value.text == "restart" { return .rollingRestart() }
         if verb.value.text == "restartInTurn" { return .rollingRestart(inTurn: true) }
         log.error(
-            at: verb.value.place, "\(verb.value.displayName) as rollout", "only a restart can be rolled out",
+            at: verb.value.location, "\(verb.value.displayName) as rollout", "only a restart can be rolled out",
             instead: "write rollout: restart, or restartInTurn for one StatefulSet after another")
         return nil
     }
 
     private func preStop(_ verb: YAMLNode.Entry) -> Action? {
-        requireKubernetes(verb.keyPlace, "preStop", "only pods have hooks")
+        requireKubernetes(verb.keyLocation, "preStop", "only pods have hooks")
         if verb.value.text == "failover" { return .handOverBeforeStop }
         log.error(
-            at: verb.value.place, "\(verb.value.displayName) as preStop", "a hook can only hand the master's role over",
+            at: verb.value.location, "\(verb.value.displayName) as preStop", "a hook can only hand the master's role over",
             instead: "write preStop: failover")
         return nil
     }
 
-    private func requireKubernetes(_ place: InputLocation, _ verb: String, _ why: String) {
+    private func requireKubernetes(_ location: InputLocation, _ verb: String, _ why: String) {
         guard !names.isKubernetes else { return }
         log.error(
-            at: place, "\(verb) in a model without Kubernetes", why,
+            at: location, "\(verb) in a model without Kubernetes", why,
             instead: "write terminate steps with restartAfter")
     }
 
     private func create(_ verb: YAMLNode.Entry) -> Action? {
         if verb.value.text == "cluster" { return .create }
         log.error(
-            at: verb.value.place, "\(verb.value.displayName) as create", "only the cluster can be created",
+            at: verb.value.location, "\(verb.value.displayName) as create", "only the cluster can be created",
             instead: "write create: cluster")
         return nil
     }
@@ -256,11 +256,11 @@ struct StepReader {
         let isNew = Scalars.boolean(node, "newAddress", log) ?? false
         if names.isKubernetes {
             log.error(
-                at: node.place, "newAddress in a model with manifests",
+                at: node.location, "newAddress in a model with manifests",
                 "a container that is started again keeps its pod's address", instead: "leave it out, or delete the pod")
         } else if isNew, fields.take("restartAfter") == nil {
             log.error(
-                at: node.place, "newAddress without restartAfter", "a server that is not restarted has no address",
+                at: node.location, "newAddress without restartAfter", "a server that is not restarted has no address",
                 instead: "add restartAfter: 3s")
         }
         return (after, isNew)
@@ -270,7 +270,7 @@ struct StepReader {
         guard let node = fields.take("restartAfter") else { return nil }
         if names.isKubernetes {
             log.error(
-                at: node.place, "restartAfter in a model with manifests", "the kubelet restarts containers that exit",
+                at: node.location, "restartAfter in a model with manifests", "the kubelet restarts containers that exit",
                 instead: "leave it out")
         }
         return Scalars.duration(node, "restartAfter", log)
@@ -282,7 +282,7 @@ struct StepReader {
             let duration = Scalars.duration(node, "for", log)
         else { return nil }
         if duration == 0 {
-            log.error(at: node.place, "for 0s", "a fault must last longer than 0s", instead: "write 1s, or forever")
+            log.error(at: node.location, "for 0s", "a fault must last longer than 0s", instead: "write 1s, or forever")
         }
         return duration
     }
@@ -298,7 +298,7 @@ struct StepReader {
     private func partition(_ node: YAMLNode, duration: Int64?) -> Action? {
         guard let elements = node.elements, elements.count >= 2 else {
             log.error(
-                at: node.place, "\(node.displayName) as groups", "a partition needs at least two groups",
+                at: node.location, "\(node.displayName) as groups", "a partition needs at least two groups",
                 instead: "write groups: [node/a, [process/3, process/4]]")
             return nil
         }
@@ -307,7 +307,7 @@ struct StepReader {
             for (position, other) in groups.enumerated().dropFirst(index + 1) {
                 guard let shared = extent.overlap(group, other), position < elements.count else { continue }
                 log.error(
-                    at: elements[position].place, "\(shared) in two groups", "nothing can be cut off from itself",
+                    at: elements[position].location, "\(shared) in two groups", "nothing can be cut off from itself",
                     instead: "name each member in one group only")
                 return nil
             }
@@ -318,7 +318,7 @@ struct StepReader {
     private var extent: TargetExtent { TargetExtent(model: model, names: names) }
 
     /// Roles change over time, so a server's number implies a role only in the first step.
-    private func failover(_ target: Target, _ mode: FailoverMode, _ place: InputLocation) -> Action? {
+    private func failover(_ target: Target, _ mode: FailoverMode, _ location: InputLocation) -> Action? {
         var selectsMasters = targets.earlier.isEmpty && extent.isMastersOnly(target)
         switch target {
         case .masters, .successorOf: selectsMasters = true
@@ -326,17 +326,17 @@ struct StepReader {
         }
         guard selectsMasters else { return .failover(target, mode) }
         log.error(
-            at: place, "failover of a master", "CLUSTER FAILOVER is sent to the replica that should take over",
+            at: location, "failover of a master", "CLUSTER FAILOVER is sent to the replica that should take over",
             instead: !model.shape.isReplicated
                 ? "give the masters replicas: cluster.replicasPerMaster"
                 : "write replicasOf: {role: master}, or role: replica")
         return nil
     }
 
-    private func nfs(_ fields: Fields, _ place: InputLocation) -> Action? {
+    private func nfs(_ fields: Fields, _ location: InputLocation) -> Action? {
         guard hasNFS else {
             log.error(
-                at: place, "nfs in a model without NFS", "its data is on local disks",
+                at: location, "nfs in a model without NFS", "its data is on local disks",
                 instead: "write storage: nfs in environment.yaml, or use volumes with nfs")
             return nil
         }
@@ -348,7 +348,7 @@ struct StepReader {
         guard let kind, let target else { return nil }
         if kind != .slow, let delay {
             log.error(
-                at: delay.place, "by in an nfs fault of kind \(kind.rawValue)", "only slow has a delay",
+                at: delay.location, "by in an nfs fault of kind \(kind.rawValue)", "only slow has a delay",
                 instead: "leave it out")
         }
         switch kind {
@@ -358,7 +358,7 @@ struct StepReader {
         case .slow:
             guard let delay else {
                 log.error(
-                    at: fields.node.place, "slow without by", "slow needs the delay to add to each request",
+                    at: fields.node.location, "slow without by", "slow needs the delay to add to each request",
                     instead: "add by: 200ms")
                 return nil
             }
@@ -382,14 +382,14 @@ struct StepReader {
         }
         guard let ends = node.elements, ends.count == 2 else {
             log.error(
-                at: node.place, "\(node.displayName) as between", "a link has two ends",
+                at: node.location, "\(node.displayName) as between", "a link has two ends",
                 instead: "write [node/a, node/b]")
             return nil
         }
         guard let first = targets.alone(ends[0]), let second = targets.alone(ends[1]) else { return nil }
         if let shared = extent.overlap(first, second) {
             log.error(
-                at: ends[1].place, "\(shared) at both ends of a link", "there is no link from something to itself",
+                at: ends[1].location, "\(shared) at both ends of a link", "there is no link from something to itself",
                 instead: "name two ends that don't overlap")
             return nil
         }

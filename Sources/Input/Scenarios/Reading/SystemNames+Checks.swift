@@ -12,7 +12,7 @@ extension SystemNames {
         guard let name = Scalars.text(node, "pod", log) else { return nil }
         if pods.contains(name) { return name }
         log.error(
-            at: node.place, "no pod \(YAMLNode.shortened(name))",
+            at: node.location, "no pod \(YAMLNode.shortened(name))",
             isKubernetes
                 ? "the model has \(pods.first ?? "none") to \(pods.last ?? "none")"
                 : "the model doesn't use Kubernetes",
@@ -26,7 +26,7 @@ extension SystemNames {
         guard let name = Scalars.text(node, "node", log) else { return nil }
         if nodes.contains(name) { return name }
         log.error(
-            at: node.place, "no node \(YAMLNode.shortened(name))", "the model has \(nodes.joined(separator: ", "))",
+            at: node.location, "no node \(YAMLNode.shortened(name))", "the model has \(nodes.joined(separator: ", "))",
             instead: Suggestion.sentence(for: name, among: nodes, noun: "node"))
         return nil
     }

@@ -10,7 +10,7 @@ import SystemModel
 /// or a list of targets.
 struct TargetReader {
     private static let keys =
-        ["pod", "process", "node", "role", "shard", "replicasOf", "sameAs", "successorOf", "target"] + PlaceReader.keys
+        ["pod", "process", "node", "role", "shard", "replicasOf", "sameAs", "successorOf", "target"] + DomainReader.keys
     private static let example = "write role: master, pod: NAME, process: 0 or node: NAME"
 
     private enum Role: String, CaseIterable { case master, replica }
@@ -25,13 +25,13 @@ struct TargetReader {
         let present = fields.keys.filter { Self.keys.contains($0) }
         guard let entry = fields.firstKey(among: Self.keys) else {
             log.error(
-                at: fields.node.place, "\(fields.noun) without a target", "it needs at least one target",
+                at: fields.node.location, "\(fields.noun) without a target", "it needs at least one target",
                 instead: Self.example)
             return nil
         }
         guard present.count == 1 else {
             log.error(
-                at: fields.node.place, "\(fields.noun) with \(present.joined(separator: " and "))",
+                at: fields.node.location, "\(fields.noun) with \(present.joined(separator: " and "))",
                 "a step has one target",
                 instead: "keep one, or write target: [...] with several")
             return nil
@@ -49,11 +49,11 @@ struct TargetReader {
         case "sameAs": return step(called: node, "sameAs").map { .sameAs(step: $0) }
         case "successorOf": return successorOf(node)
         case "target": return alone(node)
-        default: return places.read(entry.key, node)
+        default: return domainReader.read(entry.key, node)
         }
     }
 
-    private var places: PlaceReader { PlaceReader(names: names, log: log) }
+    private var domainReader: DomainReader { DomainReader(names: names, log: log) }
 
     private static let nodeOfMaster = Target.workerOf(.masters(count: 1))
 
@@ -67,24 +67,24 @@ struct TargetReader {
     /// Like `workers`, and also accepts `node: with-master`.
     func failingWorkers(_ fields: Fields) -> Target? {
         guard fields.take("node").map(names.isNodeOfMaster) == true,
-            !fields.keys.contains(where: PlaceReader.keys.contains)
+            !fields.keys.contains(where: DomainReader.keys.contains)
         else { return workers(fields) }
         return stepOnNodeOfMaster.map { .workerOf(.sameAs(step: $0)) } ?? Self.nodeOfMaster
     }
 
     /// The workers or hosts that a step's keys select; nil, with an error logged, if there are none.
     func workers(_ fields: Fields) -> Target? {
-        let present = fields.keys.filter { $0 == "node" || PlaceReader.keys.contains($0) }
+        let present = fields.keys.filter { $0 == "node" || DomainReader.keys.contains($0) }
         guard present.count < 2 else {
             log.error(
-                at: fields.node.place, "\(fields.noun) with \(present.joined(separator: " and "))",
+                at: fields.node.location, "\(fields.noun) with \(present.joined(separator: " and "))",
                 "a step has one target", instead: "keep one, or write a step for each, with the same at:")
             return nil
         }
-        if let place = fields.firstKey(among: PlaceReader.keys) {
+        if let domain = fields.firstKey(among: DomainReader.keys) {
             let share = fields.take("share")
-            return places.read(place.key, place.value).flatMap { target in
-                share.map { places.part(of: target, $0) } ?? target
+            return domainReader.read(domain.key, domain.value).flatMap { target in
+                share.map { domainReader.part(of: target, $0) } ?? target
             }
         }
         if fields.take("node")?.text == "all", !names.nodes.contains("all") {
@@ -101,7 +101,7 @@ struct TargetReader {
             let targets = elements.compactMap { alone($0) }
             if targets.isEmpty {
                 log.error(
-                    at: node.place, "an empty list of targets", "it needs at least one target", instead: Self.example)
+                    at: node.location, "an empty list of targets", "it needs at least one target", instead: Self.example)
                 return nil
             }
             return targets.count == elements.count ? .union(targets) : nil
@@ -124,17 +124,17 @@ struct TargetReader {
         default: break
         }
         if let slash = text.firstIndex(of: "/") {
-            let name = YAMLNode(content: .scalar(String(text[text.index(after: slash)...]), .plain), place: node.place)
+            let name = YAMLNode(content: .scalar(String(text[text.index(after: slash)...]), .plain), location: node.location)
             switch text[..<slash] {
             case "pod": return names.checkPod(name, log).map { .pod($0) }
             case "node": return names.checkNode(name, log).map { .node($0) }
             case "process": return names.process(name, log).map { .process($0) }
-            case "zone", "rack": return places.read(String(text[..<slash]), name)
+            case "zone", "rack": return domainReader.read(String(text[..<slash]), name)
             default: break
             }
         }
         log.error(
-            at: node.place, "\(node.displayName) as a target", "it names nothing in the model",
+            at: node.location, "\(node.displayName) as a target", "it names nothing in the model",
             instead: "write one, all, master, replica, shard, pod/NAME, node/NAME, zone/NAME or process/N")
         return nil
     }
@@ -152,7 +152,7 @@ struct TargetReader {
     private func masters(_ count: Int, _ node: YAMLNode) -> Target? {
         guard count <= shape.masters else {
             log.error(
-                at: node.place, "\(count) masters", "the cluster has \(shape.masters)",
+                at: node.location, "\(count) masters", "the cluster has \(shape.masters)",
                 instead: "write \(shape.masters) or less")
             return nil
         }
@@ -163,7 +163,7 @@ struct TargetReader {
         let present = shape.nodes - shape.masters
         guard count <= present else {
             log.error(
-                at: node.place, "\(count) replicas", "the cluster has \(present == 0 ? "none" : "\(present)")",
+                at: node.location, "\(count) replicas", "the cluster has \(present == 0 ? "none" : "\(present)")",
                 instead: present == 0
                     ? "set cluster.replicas-per-master, or target a master" : "write \(present) or less")
             return nil
@@ -174,14 +174,14 @@ struct TargetReader {
     private func replicasOf(_ node: YAMLNode) -> Target? {
         guard shape.isReplicated else {
             log.error(
-                at: node.place, "replicasOf in a cluster without replicas", "the step would affect no server",
+                at: node.location, "replicasOf in a cluster without replicas", "the step would affect no server",
                 instead: "set cluster.replicas-per-master, or target a master")
             return nil
         }
         guard let target = alone(node) else { return nil }
         guard !selectsReplicas(target, isFirst: earlier.isEmpty) else {
             log.error(
-                at: node.place, "replicasOf a replica", "a replica has no replicas, so the step would affect no server",
+                at: node.location, "replicasOf a replica", "a replica has no replicas, so the step would affect no server",
                 instead: "name a master")
             return nil
         }
@@ -201,7 +201,7 @@ struct TargetReader {
     private func shard(_ node: YAMLNode) -> Target? {
         if node.text == "any" { return .shard }
         log.error(
-            at: node.place, "\(node.displayName) as shard", "the shard is always chosen at random",
+            at: node.location, "\(node.displayName) as shard", "the shard is always chosen at random",
             instead: "write shard: any, or name a process and replicasOf it")
         return nil
     }
@@ -210,7 +210,7 @@ struct TargetReader {
     private func successorOf(_ node: YAMLNode) -> Target? {
         guard shape.isReplicated else {
             log.error(
-                at: node.place, "successorOf in a cluster without replicas", "no replica could take over the slots",
+                at: node.location, "successorOf in a cluster without replicas", "no replica could take over the slots",
                 instead: "set cluster.replicas-per-master, or write sameAs")
             return nil
         }
@@ -222,7 +222,7 @@ struct TargetReader {
         if case .replicasOf = victims { selectsReplicas = true }
         guard victims == nil || selectsReplicas else { return .successorOf(step: step) }
         log.error(
-            at: node.place, "successorOf a step that targets \(victims == nil ? "no server" : "replicas")",
+            at: node.location, "successorOf a step that targets \(victims == nil ? "no server" : "replicas")",
             "only masters have slots to take over", instead: "name a step that targets a master")
         return nil
     }
@@ -231,7 +231,7 @@ struct TargetReader {
         guard let label = Scalars.text(node, key, log) else { return nil }
         if let step = earlier.labels.firstIndex(of: label) { return step }
         log.error(
-            at: node.place, "no earlier step is called \(YAMLNode.shortened(label))",
+            at: node.location, "no earlier step is called \(YAMLNode.shortened(label))",
             "\(key) refers to a step's \"as\"",
             instead: "write as: \(YAMLNode.shortened(label)) in the earlier step that targets these servers")
         return nil

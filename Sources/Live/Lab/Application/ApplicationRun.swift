@@ -28,10 +28,10 @@ final class ApplicationRun: Sendable {
         let program = try application.program()
         let (tap, masters) = try await cluster.tap()
         do {
-            let place = await cluster.applicationEndpoint
+            let endpoint = await cluster.applicationEndpoint
             var setting = ChildProcess.Setting(output: output)
-            setting.environment = place.environment(application.environment) + [cluster.directory.mark]
-            let arguments = application.command.dropFirst().map(place.filled)
+            setting.environment = endpoint.environment(application.environment) + [cluster.directory.mark]
+            let arguments = application.command.dropFirst().map(endpoint.filled)
             let process = try ChildProcess(program, arguments, setting)
             cluster.directory.killOnCleanup(process)
             let run = ApplicationRun(tap, process, masters, output)

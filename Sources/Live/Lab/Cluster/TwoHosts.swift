@@ -67,11 +67,11 @@ struct TwoHosts: Sendable {
         try isolate(1, true)
     }
 
-    private func ip(_ words: String...) throws(LabError) {
-        let child = try ChildProcess(program, words)
+    private func ip(_ arguments: String...) throws(LabError) {
+        let child = try ChildProcess(program, arguments)
         guard child.succeeds(within: 5000) else {
             throw LabError(
-                "ip \(words.joined(separator: " "))", "it failed",
+                "ip \(arguments.joined(separator: " "))", "it failed",
                 instead: "check that this host allows network namespaces and bridges")
         }
     }

@@ -20,13 +20,13 @@ struct ChildProcess: Sendable {
     }
 
     init(_ program: String, _ arguments: [String], _ setting: Setting = Setting()) throws(LabError) {
-        var words = ([program] + arguments).map { strdup($0) } + [nil]
-        defer { for word in words { free(word) } }
+        var commandLine = ([program] + arguments).map { strdup($0) } + [nil]
+        defer { for word in commandLine { free(word) } }
         var variables = setting.environment.map { strdup($0) } + [nil]
         defer { for variable in variables { free(variable) } }
         var pid: pid_t = 0
         let failure = rehearse_launch(
-            &pid, program, &words, &variables, setting.directory, setting.input ?? -1, setting.output ?? "/dev/null")
+            &pid, program, &commandLine, &variables, setting.directory, setting.input ?? -1, setting.output ?? "/dev/null")
         guard failure == 0 else { throw .system("\(program) can't be started", failure) }
         self.pid = pid
     }

@@ -14,10 +14,10 @@ package struct SlowStorageSettings: Sendable {
         let program = ServerBinary.withoutLinks("/proc/self/exe")
         let directory = program.lastIndex(of: "/").map { program[..<$0] } ?? "."
         // Next to the program in a build directory, or in its own folder when installed.
-        let places = ["\(directory)/libSlowStorage.so", "\(directory)/../lib/rehearse/libSlowStorage.so"]
-        guard let library = places.first(where: { access($0, R_OK) == 0 }) else {
+        let paths = ["\(directory)/libSlowStorage.so", "\(directory)/../lib/rehearse/libSlowStorage.so"]
+        guard let library = paths.first(where: { access($0, R_OK) == 0 }) else {
             throw LabError(
-                "no slow storage", "there is no \(places[0])", instead: "build it: swift build --product SlowStorage")
+                "no slow storage", "there is no \(paths[0])", instead: "build it: swift build --product SlowStorage")
         }
         self.library = ServerBinary.withoutLinks(library)
         let onNFS = if case .processes(let processes) = deployment { processes.storage == .nfs } else { false }

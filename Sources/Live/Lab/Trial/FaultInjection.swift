@@ -17,8 +17,8 @@ extension LabCluster {
 
     /// Sends CLUSTER FAILOVER to each server. A refusal is a valid reply, not a lab error.
     func failOver(_ processes: [Int], _ mode: FailoverMode) async -> Moment {
-        let words = ["CLUSTER", "FAILOVER"] + (mode == .plain ? [] : [mode.rawValue.uppercased()])
-        return await send(processes.map { ($0, words) })
+        let arguments = ["CLUSTER", "FAILOVER"] + (mode == .plain ? [] : [mode.rawValue.uppercased()])
+        return await send(processes.map { ($0, arguments) })
     }
 
     /// Deletes all files of a stopped server.

@@ -67,8 +67,8 @@ extension LabCluster {
             guard let former = self.name(source) else { continue }
             let others = roles.indices.filter { $0 != target && $0 != source && roles[$0].isMaster }
             let moved = slots[index].prefix(amount).map(String.init)
-            func broadcast(_ process: Int, _ words: String...) {
-                commands += moved.map { (process, ["CLUSTER", "SETSLOT", $0] + words) }
+            func broadcast(_ process: Int, _ arguments: String...) {
+                commands += moved.map { (process, ["CLUSTER", "SETSLOT", $0] + arguments) }
             }
             broadcast(target, "IMPORTING", former.text)
             broadcast(source, "MIGRATING", name.text)

@@ -23,8 +23,8 @@ struct StepSchedule {
 
     /// Entries with the same time keep their insertion order.
     mutating func add(_ entry: Entry, at time: Int64) {
-        let place = entries.firstIndex { $0.time > time } ?? entries.endIndex
-        entries.insert((time, entry), at: place)
+        let index = entries.firstIndex { $0.time > time } ?? entries.endIndex
+        entries.insert((time, entry), at: index)
     }
 
     var isEmpty: Bool { entries.isEmpty }

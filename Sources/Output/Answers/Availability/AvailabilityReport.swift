@@ -22,7 +22,7 @@ struct AvailabilityReport {
     var withFixes: YearForecast?
 
     private var state: ClusterState { study.state }
-    private var words: AvailabilityText { AvailabilityText(study: study) }
+    private var text: AvailabilityText { AvailabilityText(study: study) }
     private var budgetSeconds: Double? { target.map { (1 - $0) * YearForecast.secondsPerYear } }
 
     /// False if the search for a plan was interrupted.
@@ -39,7 +39,7 @@ struct AvailabilityReport {
         let conditions = GateReport(state: state, cluster: loaded.model.name, evidence: evidence, replay: replay)
             .conditions(requirements, targets: gate.availabilityTargets, year: study)
         var summary = options.summary(
-            loaded, answer: words.headline, notes: words.notes(evidence), isComplete: isComplete)
+            loaded, answer: text.headline, notes: text.notes(evidence), isComplete: isComplete)
         summary.replications = study.runs
         var result = AvailabilityResult(
             header: envelope.header, study: summary, years: study.expected.years,
@@ -49,7 +49,7 @@ struct AvailabilityReport {
                 perYear: range(\.outages), lastingPerYear: range(\.lastingOutages),
                 yearsWithLasting: range(\.yearsWithLastingOutage)),
             downtimeMinutes: study.range(decimals: 4) { $0.downtime.inMinutes }, availability: study.availabilityRange,
-            causes: causes, slo: objective(evidence), rates: rates, settings: words.settings,
+            causes: causes, slo: objective(evidence), rates: rates, settings: text.settings,
             missing: evidence.joined(study.missingEvidence),
             safeLayout: state.layoutSafeUnderAllRoles.map { .init(places: $0.places, serversEach: $0.serversEach) },
             fixes: plan?.fixes ?? [], withFixes: improvement, typicalYear: timeline,
@@ -76,7 +76,7 @@ struct AvailabilityReport {
             let now = today.first { $0.cause == cause }
             let then = withFixes.map { $0.causes.first { $0.cause == cause }?.downtime ?? 0 }
             return DowntimeByCause(
-                cause: cause.id, lasting: cause.isLasting, words: words.name(of: cause),
+                cause: cause.id, lasting: cause.isLasting, words: text.name(of: cause),
                 perYear: (now?.count ?? 0).rounded(decimals: 5),
                 minutes: ((now?.downtime ?? 0) / 60).rounded(decimals: 5),
                 minutesWithFixes: then.map { ($0 / 60).rounded(decimals: 5) },
@@ -123,7 +123,7 @@ struct AvailabilityReport {
             outages: year.outages.map { outage in
                 .init(
                     day: day(outage.time), seconds: outage.length.rounded(decimals: 1), lasting: outage.cause.isLasting,
-                    words: words.name(of: outage.cause))
+                    words: text.name(of: outage.cause))
             }, exposed: year.exposed.map { Bounds(low: day($0.lowerBound), high: day($0.upperBound)) })
     }
 }

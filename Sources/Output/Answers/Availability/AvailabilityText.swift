@@ -22,7 +22,7 @@ struct AvailabilityText {
         let today =
             switch state.verdict(of: .loseWorker) {
             case .survives where resyncFailure != nil:
-                "A server that restarts stays out of sync today (\(resyncFailure?.words ?? "")), and"
+                "A server that restarts stays out of sync today (\(resyncFailure?.phrase ?? "")), and"
             case .survives: "It survives the loss of any \(worker) today, \(isExposed ? "but" : "and")"
             case .fails where state.knowsPlacement:
                 "The loss of a \(worker) is fatal today, \(isExposed ? "and" : "but")"

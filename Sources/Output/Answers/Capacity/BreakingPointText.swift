@@ -22,25 +22,25 @@ extension BreakingPoint.Cause {
     }
 
     /// The description as a clause.
-    var words: String {
+    var phrase: String {
         switch self {
-        case .resync(let failure): failure.words
+        case .resync(let failure): failure.phrase
         case .harm(.tooSlow): "the downtime is over the limit"
-        case .harm(let harm): harm.words
+        case .harm(let harm): harm.phrase
         case .limit(let limit): "\(limit.reached): \(limit.consequence)"
         }
     }
 }
 
 extension ResyncFailure {
-    var words: String { Outcome.Obstacle(self).rawValue }
+    var phrase: String { Outcome.Obstacle(self).rawValue }
 }
 
 extension BreakingPoint {
     /// The result for a dataset of unknown size, as a clause.
     var sizeClause: String {
-        guard factor > 0 else { return "holds only without data and writes; with them, \(cause.words)" }
-        return "holds up to about \(Phrase.bytes(usedMemory)) per shard; with more, \(cause.words)"
+        guard factor > 0 else { return "holds only without data and writes; with them, \(cause.phrase)" }
+        return "holds up to about \(Phrase.bytes(usedMemory)) per shard; with more, \(cause.phrase)"
     }
 }
 
@@ -52,6 +52,6 @@ extension EventLimit {
                 ? ((point.factor * 1000).rounded(.down) / 1000).finite(decimals: 3) : nil,
             usedMemory: point.usedMemory.rounded(), months: point.months?.finite(decimals: 1),
             date: point.months.flatMap { months in model.workload?.demand.asOf.map { "\($0.adding(months: months))" } },
-            cause: point.cause.id, consequence: point.cause.words)
+            cause: point.cause.id, consequence: point.cause.phrase)
     }
 }

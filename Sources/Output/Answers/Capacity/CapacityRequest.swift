@@ -36,7 +36,7 @@ package struct CapacityRequest {
         guard let model = CapacityModel(loaded.model), loaded.model.workload?.isSizeKnown == true else {
             throw ModelError([
                 Diagnostic(
-                    at: loaded.demandPlace, "no workload", "the number of keys, reads and writes is not set",
+                    at: loaded.demandLocation, "no workload", "the number of keys, reads and writes is not set",
                     instead: "add --set demand.keys=2M, pass a file with --demand, or measure a live cluster with "
                         + "--from HOST:PORT")
             ])

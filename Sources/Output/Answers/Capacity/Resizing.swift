@@ -51,11 +51,11 @@ struct Resizing {
         row(resource).map { KubernetesUnits.text($0.needed, $0.unit) }
     }
 
-    private static func words(_ row: ResourceSize) -> String {
+    private static func phrase(_ row: ResourceSize) -> String {
         "\(row.name) \(KubernetesUnits.text(row.needed, row.unit))"
     }
 
-    var title: String { "Increase sizes: " + Phrase.list(rows.map(Self.words)) }
+    var title: String { "Increase sizes: " + Phrase.list(rows.map(Self.phrase)) }
 
     /// The running servers get the memory and then the directives, because they serve the rollout's resyncs.
     var proposal: Proposal {
@@ -121,7 +121,7 @@ struct Resizing {
                 + "which needs a StorageClass with allowVolumeExpansion"
         }
         let texts = [
-            workers.isEmpty ? nil : "provision for the servers: \(Phrase.list(workers.map(Self.words)))", volume,
+            workers.isEmpty ? nil : "provision for the servers: \(Phrase.list(workers.map(Self.phrase)))", volume,
             text(.shards).map {
                 "add servers and move slots until there are \($0) shards; the other sizes assume this shard count"
             },

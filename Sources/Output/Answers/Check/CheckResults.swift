@@ -5,7 +5,7 @@ import SavedText
 extension CheckResult {
     init(_ report: CheckReport, roles: RoleNotice, command: String) {
         func lines(_ lines: [CheckReport.Line]) -> [Line] {
-            lines.map { Line(subject: $0.subject, text: $0.text, place: $0.place?.description) }
+            lines.map { Line(subject: $0.subject, text: $0.text, place: $0.location?.description) }
         }
         self.init(
             header: ResultHeader(format: Self.format, version: ResultHeader.currentVersion, roles: roles.source),

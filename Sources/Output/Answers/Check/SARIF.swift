@@ -28,7 +28,7 @@ enum SARIF {
                 .object([
                     ("ruleId", .text(rolesRule)), ("level", .text("note")),
                     ("message", .object([("text", .text(text))])),
-                    ("locations", locations(loaded.places.model, loaded)),
+                    ("locations", locations(loaded.locations.model, loaded)),
                 ])
             ]
         } ?? []
@@ -40,8 +40,8 @@ enum SARIF {
     private static func rules(of findings: [Finding], _ roles: RoleNotice) -> [JSONValue] {
         let names = (roles.text == nil ? [] : [rolesRule]) + findings.map(\.rule)
         return Set(names).sorted().map { name in
-            let words = name.capitalizedFirst.replacing("-", with: " ")
-            return .object([("id", .text(name)), ("shortDescription", .object([("text", .text(words))]))])
+            let phrase = name.capitalizedFirst.replacing("-", with: " ")
+            return .object([("id", .text(name)), ("shortDescription", .object([("text", .text(phrase))]))])
         }
     }
 
@@ -55,13 +55,13 @@ enum SARIF {
         return .object([
             ("ruleId", .text(finding.rule)), ("level", .text(level)),
             ("message", .object([("text", .text("\(finding.object): \(finding.sentence); \(finding.advice)"))])),
-            ("locations", locations(loaded.places.place(of: finding), loaded)),
+            ("locations", locations(loaded.locations.location(of: finding), loaded)),
         ])
     }
 
     /// GitHub refuses a file in which a result has no location. For a chart, the location is its values file.
-    private static func locations(_ place: InputLocation, _ loaded: LoadedModel) -> JSONValue {
-        var position = place.position ?? loaded.places.model.position ?? (".", 1, 1)
+    private static func locations(_ sourceLocation: InputLocation, _ loaded: LoadedModel) -> JSONValue {
+        var position = sourceLocation.position ?? loaded.locations.model.position ?? (".", 1, 1)
         if let text = loaded.generatedText(at: position.file) { position = (text.editedFile, 1, 1) }
         let region = JSONValue.object([
             ("startLine", .integer(position.line)), ("startColumn", .integer(position.column)),

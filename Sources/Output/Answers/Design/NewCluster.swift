@@ -111,7 +111,7 @@ struct NewCluster {
         guard let folder = request.patchFolder else {
             return answer.result.notes.append("--patch FOLDER writes the files, and a plan that creates the cluster.")
         }
-        let check = writer.form.words(reading: folder) + ["--policy", "\(folder)/\(Gate.policyName)", "--no-advice"]
+        let check = writer.form.arguments(reading: folder) + ["--policy", "\(folder)/\(Gate.policyName)", "--no-advice"]
         answer.files = best.written.files
         answer.instructions = [
             "\(folder): \(answer.files.map(\.path).joined(separator: ", "))",

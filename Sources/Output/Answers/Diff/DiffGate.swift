@@ -54,12 +54,12 @@ package struct DiffGate {
     /// not hide a harm that is new.
     func accepting(_ rollout: RolloutResult) -> RolloutResult {
         var rollout = rollout
-        for (index, harm) in rollout.harms.enumerated() where harm.id == .lostKeys || harm.evictedFraction != nil {
-            rollout.harms[index].accepted = harm.accepted ?? reason(forAccepting: AcceptedRisk.lostKeys)
+        for (index, damage) in rollout.harms.enumerated() where damage.id == .lostKeys || damage.evictedFraction != nil {
+            rollout.harms[index].accepted = damage.accepted ?? reason(forAccepting: AcceptedRisk.lostKeys)
         }
-        for (index, harm) in rollout.harms.enumerated() where [.lostKeys, .emptiedReplicas].contains(harm.id) {
-            let usual = harm.ofAnyRestart ? reason(forAccepting: FaultKind.rollingRestart.rawValue) : nil
-            rollout.harms[index].accepted = harm.accepted ?? reason(forAccepting: "rollout") ?? usual
+        for (index, damage) in rollout.harms.enumerated() where [.lostKeys, .emptiedReplicas].contains(damage.id) {
+            let usual = damage.ofAnyRestart ? reason(forAccepting: FaultKind.rollingRestart.rawValue) : nil
+            rollout.harms[index].accepted = damage.accepted ?? reason(forAccepting: "rollout") ?? usual
         }
         return rollout
     }

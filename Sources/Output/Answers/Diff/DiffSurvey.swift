@@ -71,9 +71,9 @@ package struct DiffSurvey {
         return result
     }
 
-    private func comparison(of words: [String]) throws -> Comparison {
+    private func comparison(of arguments: [String]) throws -> Comparison {
         let live = options.input.paths
-        var (old, new) = (Array(words.dropLast()), Array(words.suffix(1)))
+        var (old, new) = (Array(arguments.dropLast()), Array(arguments.suffix(1)))
         let saved = try [old, new].map { try $0.first.flatMap(Self.savedOverview) }
         let plan = ChangeFolder.plan(in: new[0])
         let isChange = plan?.change?.manifests == [ChangeFolder.manifestName] && !PatchIndex.isPatch(new[0])

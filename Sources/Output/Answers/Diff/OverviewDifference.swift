@@ -87,7 +87,7 @@ package struct OverviewDifference {
         let isWorse = before == nil || new.machines == 0
         return Change(
             id: event.id, words: subject(event), verdict: isWorse ? .worse : .better,
-            before: before.map(words) ?? "can't happen", after: after.map(words) ?? "can't happen",
+            before: before.map(phrase) ?? "can't happen", after: after.map(phrase) ?? "can't happen",
             undecided: event.isUndecided)
     }
 
@@ -96,7 +96,7 @@ package struct OverviewDifference {
     private static func change(from old: Event, to new: Event) -> Change? {
         guard let isWorse = isWorse(new, than: old) else { return nil }
         var change = Change(
-            id: new.id, words: subject(new), verdict: isWorse ? .worse : .better, before: words(old), after: words(new),
+            id: new.id, words: subject(new), verdict: isWorse ? .worse : .better, before: phrase(old), after: phrase(new),
             undecided: new.isUndecided)
         let isAsQuick =
             new.ends == old.ends && !isSlower(new, than: old)
@@ -116,7 +116,7 @@ package struct OverviewDifference {
         let after = SampledFigure(drift.lasting.value ?? 0, low: drift.lasting.interval?.low)
         guard after.isWorse(than: before, as: .fraction) else { return nil }
         return Change(
-            id: new.id, words: subject(new), verdict: .worse, before: words(old), after: "\(words(new)); \(drift.words)"
+            id: new.id, words: subject(new), verdict: .worse, before: phrase(old), after: "\(phrase(new)); \(drift.words)"
         )
     }
 
@@ -151,7 +151,7 @@ package struct OverviewDifference {
         return nil
     }
 
-    private static func words(_ event: Event) -> String {
+    private static func phrase(_ event: Event) -> String {
         // Writes continue while kubectl waits.
         if event.ends == .never { return "it never ends" }
         let (p50, p99) = event.downtimeColumns

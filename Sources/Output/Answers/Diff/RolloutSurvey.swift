@@ -154,12 +154,12 @@ struct RolloutSurvey {
     {
         let (now, then) = (ClusterState(today.model), ClusterState(rollout.after.model))
         let unchanged = baseline.map { (state: ClusterState($0.after.model), probability: $0.probability) }
-        for (kind, place) in [(FaultKind.loseWorker, "worker"), (.loseZone, "zone")] {
+        for (kind, domainNoun) in [(FaultKind.loseWorker, "worker"), (.loseZone, "zone")] {
             let verdict = then.verdict(of: kind)
             guard now.verdict(of: kind).isSurvival, !verdict.isSurvival, !diff.isWorse(kind.rawValue) else { continue }
             let rollouts = "\(Int((100 * rollout.probability).rounded())) % of rollouts"
             let doubt = verdict.harm == nil ? "that depends on the new roles" : "it is fatal in \(rollouts)"
-            let risk = "The loss of a \(place) is survived today. After the restart, \(doubt)."
+            let risk = "The loss of a \(domainNoun) is survived today. After the restart, \(doubt)."
             let isOfAnyRestart = unchanged.map { old in
                 let severity = old.state.verdict(of: kind).severity
                 return severity > verdict.severity
@@ -171,8 +171,8 @@ struct RolloutSurvey {
             } else if let harm = verdict.harm, rollout.probability >= 0.5 {
                 diff.changes.append(
                     DiffResult.Change(
-                        id: kind.rawValue, words: "a \(place) dies", verdict: .worse, before: "survived today",
-                        after: "\(harm.words), after \(rollouts)"))
+                        id: kind.rawValue, words: "a \(domainNoun) dies", verdict: .worse, before: "survived today",
+                        after: "\(harm.phrase), after \(rollouts)"))
             } else {
                 diff.unknown.append("\(risk) Run rehearse CLUSTER on a new dump after the rollout.")
             }

@@ -33,18 +33,18 @@ package struct ForecastReport {
     /// The writes per second, if the model's workload gives them.
     var writes: Double?
     /// The problems that remain at the end; nil if there are none.
-    var remains: EndState?
+    var remainingProblem: EndState?
     /// Set if the scenario has a rolling restart or a drain.
-    var work: MaintenanceDuration?
+    var maintenanceDuration: MaintenanceDuration?
     /// The placement and roles at the end.
-    var end: FinalStates?
+    var finalStates: FinalStates?
     var drift: Drift?
     var isInterrupted = false
-    var best: BestChange?
+    var bestChange: BestChange?
     package var patch: PlannedPatch?
     /// The remedy, if the fault does not end by itself.
     var intervention: Intervention?
-    var cases: [RunResult.Example] = []
+    var exampleRuns: [RunResult.Example] = []
     /// The picture of the typical run.
     var picture: Scene?
 
@@ -57,13 +57,13 @@ package struct ForecastReport {
     /// The best change. If the typical run is drawn, the change comes with a picture of the same run, which hits the
     /// same servers, or of another run if the typical one is among the few that the change does not help.
     var change: AdvisedChange? {
-        var change = BestChangeReport(best: best, modelPath: modelPath, overrides: modelOverrides).change
-        guard picture != nil, let run = cases.typical?.replication, let trial = best?.trial else { return change }
-        let simulation = ClusterSimulation(model: trial.model, scenario: trial.scenario, seed: UInt64(seed))
+        var change = BestChangeReport(best: bestChange, modelPath: modelPath, overrides: modelOverrides).change
+        guard picture != nil, let run = exampleRuns.typical?.replication, let example = bestChange?.example else { return change }
+        let simulation = ClusterSimulation(model: example.model, scenario: example.scenario, seed: UInt64(seed))
         let isHelped = simulation.replicate(run).recovered
         let scene = StoryScene(
-            of: isHelped ? run : trial.runNumber, in: simulation, names: trial.names)
-        change?.outage = Nullable(trial.outage.inMilliseconds)
+            of: isHelped ? run : example.runNumber, in: simulation, names: example.names)
+        change?.outage = Nullable(example.outage.inMilliseconds)
         change?.picture = scene.picture
         return change
     }

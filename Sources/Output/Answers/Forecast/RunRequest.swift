@@ -70,21 +70,21 @@ package struct RunRequest {
         _ report: inout ForecastReport, _ loaded: LoadedModel, _ scenario: Scenario, _ details: RunEndDetails
     ) {
         let (model, table) = (loaded.model, report.table)
-        report.remains = details.remains
-        report.end = details.endings
+        report.remainingProblem = details.remains
+        report.finalStates = details.endings
         report.drift = details.drift
-        report.cases = ExampleRun.all(of: table, model, scenario, seed: UInt64(seed), known: details.unserved)
+        report.exampleRuns = ExampleRun.all(of: table, model, scenario, seed: UInt64(seed), known: details.unserved)
             .map { report.example($0.name, run: $0.runNumber, unserved: $0.unserved) }
-        report.work = details.restart ?? MaintenanceDuration(model, scenario, most: table.count, effort)
+        report.maintenanceDuration = details.restart ?? MaintenanceDuration(model, scenario, most: table.count, effort)
         report.intervention = InterventionSearch(model, scenario).best(
             insteadOf: report.forecast.recovered.value, most: table.count / 4, effort)
-        guard let median = report.cases.first?.replication else { return }
+        guard let median = report.exampleRuns.first?.replication else { return }
         let typical = report.typicalRun(median: median)
         lazy var simulation = ClusterSimulation(model: model, scenario: scenario, seed: UInt64(seed))
         if typical != median {
             simulation.recorder.keepsServing = true
             let unserved = ExampleRun.unserved(simulation, simulation.replicate(typical))
-            report.cases.append(report.example("typical", run: typical, unserved: unserved))
+            report.exampleRuns.append(report.example("typical", run: typical, unserved: unserved))
         }
         guard model.shape.nodes <= Self.maxDrawnServers else { return }
         report.picture = StoryScene(of: typical, in: simulation).picture
@@ -115,8 +115,8 @@ package struct RunRequest {
         guard let plan = try? Planner(today, goal: goal ?? PlanGoal(), reader: reader).plan(for: events) else { return }
         report.patch = PlannedPatch(fixes: plan.fixes, reader: reader, input: input)
         guard let effect = ScenarioEffect(of: plan, on: scenario, before: ends, effort) else { return }
-        report.best = BestChange(plan, measure: effect.measure, reader)
-        report.best?.trial = effect.trial
+        report.bestChange = BestChange(plan, measure: effect.measure, reader)
+        report.bestChange?.example = effect.example
     }
 
     /// The envelope lists everything that affects the numbers, which excludes threads and output formats.

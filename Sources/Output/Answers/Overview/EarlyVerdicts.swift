@@ -10,17 +10,17 @@ import Wording
 enum EarlyVerdicts {
     static func lines(_ state: ClusterState, name: String) -> [String] {
         let verdicts = [FaultKind.loseZone, .loseWorker, .freeze].map { kind in
-            let (faults, words) = (state.faults(of: kind), kind.phrase(in: state))
+            let (faults, phrase) = (state.faults(of: kind), kind.phrase(in: state))
             switch state.verdict(of: kind) {
-            case .survives: return "  \(words): OK" + (faults.count > 1 ? ", all \(faults.count) checked" : "")
+            case .survives: return "  \(phrase): OK" + (faults.count > 1 ? ", all \(faults.count) checked" : "")
             case .undecided(let needs):
                 let evidence = MissingEvidenceText(state: state, rolesCommand: nil)
-                return "  \(words): UNKNOWN, without \(needs.map { evidence.gap($0).text }.joined(separator: "; "))"
+                return "  \(phrase): UNKNOWN, without \(needs.map { evidence.gap($0).text }.joined(separator: "; "))"
             case .fails(let harm):
                 let fatal = faults.filter { state.verdict(of: $0).harm != nil }.compactMap(state.subject)
                 let names =
                     fatal.prefix(4).joined(separator: ", ") + (fatal.count > 4 ? " and \(fatal.count - 4) more" : "")
-                return "  \(words): DOWN, \(harm.words)" + (fatal.isEmpty ? "" : " (\(names))")
+                return "  \(phrase): DOWN, \(harm.phrase)" + (fatal.isEmpty ? "" : " (\(names))")
             }
         }
         return ["\(name): first verdicts, from the placement and the quorum"] + verdicts + ["Simulating downtimes ..."]

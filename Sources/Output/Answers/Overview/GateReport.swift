@@ -40,7 +40,7 @@ struct GateReport {
                 id: requirement.kind.rawValue, cluster: cluster, verdict: outcome, found: finding(requirement),
                 allowed: requirement.worst == nil ? "-" : Phrase.setting(requirement.limit),
                 harm: requirement.verdict.harm?.rawValue, needs: needs.isEmpty ? nil : needs,
-                runs: requirement.worst?.trials.count)
+                runs: requirement.worst?.runs.count)
             condition.slowRuns = slowRuns(of: requirement)
             return condition
         }
@@ -50,10 +50,10 @@ struct GateReport {
     private func slowRuns(of requirement: RequirementResult) -> [OverviewResult.SlowRun]? {
         let matters = requirement.verdict == .fails(.tooSlow) || requirement.verdict.needs.contains(.moreRuns)
         guard matters, !requirement.slowRuns.isEmpty else { return nil }
-        return requirement.slowRuns.sorted { $0.downtime > $1.downtime }.prefix(Self.maxListedRuns).map { trial in
-            let (run, subject) = (trial.outcome.runNumber, state.subject(of: trial.fault))
+        return requirement.slowRuns.sorted { $0.downtime > $1.downtime }.prefix(Self.maxListedRuns).map { faultRun in
+            let (run, subject) = (faultRun.outcome.runNumber, state.subject(of: faultRun.fault))
             return OverviewResult.SlowRun(
-                run: run, subject: subject, downtime: trial.downtime.inMilliseconds,
+                run: run, subject: subject, downtime: faultRun.downtime.inMilliseconds,
                 command: replay?.command(requirement.kind, subject: subject, run: run))
         }
     }
@@ -80,7 +80,7 @@ struct GateReport {
         let tail = result.downtime.p99.value
         let downtime =
             "downtime p99 \(tail.isFinite ? Phrase.duration(tail) : "is unbounded") in "
-            + Phrase.count(result.trials.count, "run")
+            + Phrase.count(result.runs.count, "run")
         let names = result.faults.compactMap(state.subject)
         let subject =
             names.isEmpty
@@ -89,7 +89,7 @@ struct GateReport {
         case .survives where result.aftermath.withoutKeys.value > 0:
             return "\(downtime); \(result.lostKeysClause(in: state.model)), as accepted"
         case .survives: return downtime
-        case .fails(.tooSlow) where result.trials.allSatisfy { $0.avoidableDowntime <= requirement.limit }:
+        case .fails(.tooSlow) where result.runs.allSatisfy { $0.avoidableDowntime <= requirement.limit }:
             return "\(downtime); \(result.kind.unavoidableDelay), so consider \(result.generousCondition)"
         case .fails(.tooSlow): return downtime + subject
         case .fails(let harm):
@@ -98,7 +98,7 @@ struct GateReport {
                 + (harm == .doesNotFit ? "" : subject)
         case .undecided(let needs):
             guard needs == [.moreRuns] else { return unknown }
-            return closeCall(requirement, runs: result.trials.count) ?? "\(downtime), too close to the limit"
+            return closeCall(requirement, runs: result.runs.count) ?? "\(downtime), too close to the limit"
         }
     }
 

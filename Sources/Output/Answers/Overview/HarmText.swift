@@ -9,16 +9,16 @@ extension FaultResult {
     /// A harm of this result as a clause, with its cause or its extent.
     func clause(for harm: Harm, in model: SystemModel) -> String {
         switch harm {
-        case .resyncFails: resyncFailure?.words ?? harm.words
-        case .doesNotFit: Overload(model)?.verdict ?? harm.words
+        case .resyncFails: resyncFailure?.phrase ?? harm.phrase
+        case .doesNotFit: Overload(model)?.verdict ?? harm.phrase
         case .keysLost: lostKeysClause(in: model)
-        default: harm.words
+        default: harm.phrase
         }
     }
 
     /// The most keys that a run loses.
     func lostKeysClause(in model: SystemModel) -> String {
-        guard aftermath.withoutKeys.value > 0 else { return Harm.keysLost.words }
+        guard aftermath.withoutKeys.value > 0 else { return Harm.keysLost.phrase }
         if emptiedShards == 0 { return "recently written keys are lost" }
         let shards = (0..<model.shape.masters).count { model.initialState.part(ofMaster: $0) != nil }
         return emptiedShards >= shards ? "all keys are lost" : "keys are lost (\(emptiedShards) of \(shards) shards)"

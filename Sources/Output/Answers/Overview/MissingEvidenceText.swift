@@ -165,7 +165,7 @@ struct MissingEvidenceText {
 
 extension Harm {
     /// The description as a clause.
-    var words: String {
+    var phrase: String {
         switch self {
         case .downAlready: "some slots refuse writes already"
         case .noQuorum: "no quorum of masters is left"

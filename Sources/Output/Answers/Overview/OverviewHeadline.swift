@@ -47,19 +47,19 @@ struct OverviewHeadline {
             return study.events.isEmpty ? "no event was simulated" : "every event is an accepted risk"
         }
         if first.result.isDown || first.verdict.harm?.stopsWrites == true && first.result.endless == 0 {
-            return "\(condition(first))if \(first.words), \(scope(first)) \(duration(first))\(extent(first))"
+            return "\(condition(first))if \(first.phrase), \(scope(first)) \(duration(first))\(extent(first))"
         }
         // Even if the median run recovers, up to half of the runs may not.
         if let risky = events.max(by: { $0.result.endless < $1.result.endless }), risky.result.endless > 0 {
-            return "\(condition(risky))if \(risky.words), \(scope(risky)) \(until(risky)) in "
+            return "\(condition(risky))if \(risky.phrase), \(scope(risky)) \(until(risky)) in "
                 + "\(Phrase.percent(risky.result.endless)) of runs"
         }
         if let failed = events.first(where: { $0.status == .down || $0.verdict.harm != nil }),
-            let harm = failed.verdict.harm ?? failed.result.trials.harm
+            let harm = failed.verdict.harm ?? failed.result.runs.harm
         {
             return harm == .hangs
                 ? "kubectl hangs if \(failed.kind.phrase(in: state))"
-                : "\(condition(failed))if \(failed.words), \(failure(failed, harm))"
+                : "\(condition(failed))if \(failed.phrase), \(failure(failed, harm))"
         }
         let hasAccepted = events.count < study.events.count
         let all = [1: "this event", 2: "both events"][events.count] ?? "all \(events.count) events"
@@ -89,7 +89,7 @@ struct OverviewHeadline {
     /// The rules find a harm in some of the scheduler's placements that no run has sampled.
     private func failure(_ event: OverviewEvent, _ harm: Harm) -> String {
         harm.stopsWrites && !state.situations.isKnown
-            ? "\(harm.words) with some placements" : event.result.clause(for: harm, in: state.model)
+            ? "\(harm.phrase) with some placements" : event.result.clause(for: harm, in: state.model)
     }
 
     private func condition(_ event: OverviewEvent) -> String {
@@ -101,7 +101,7 @@ struct OverviewHeadline {
 
     /// Without a quorum every master sets cluster_state:fail, whatever `cluster-require-full-coverage` says.
     private func scope(_ event: OverviewEvent) -> String {
-        let harm = event.verdict.harm ?? event.result.trials.lazy.compactMap(\.harm).first
+        let harm = event.verdict.harm ?? event.result.runs.lazy.compactMap(\.harm).first
         let isIsolated = [.addressesLost, .neverFormed].contains(event.result.obstacle)
         let isAll = harm == .noQuorum || isIsolated || state.model.conf.requireFullCoverage && harm != .writesRefused
         return isAll ? "all writes stop" : "some slots refuse writes"
@@ -125,16 +125,16 @@ struct OverviewHeadline {
     /// The state that an event leaves, or the action that ends it; nil if there is nothing to say.
     func consequence(of event: OverviewEvent) -> String? {
         let (result, aftermath) = (event.result, event.result.aftermath)
-        if event.verdict.harm == .doesNotFit, !result.isDown { return Harm.doesNotFit.words }
-        if let failure = result.resyncFailure { return failure.words }
-        if let trial = result.failureIfFull {
+        if event.verdict.harm == .doesNotFit, !result.isDown { return Harm.doesNotFit.phrase }
+        if let failure = result.resyncFailure { return failure.phrase }
+        if let run = result.failureIfFull {
             return study.breakingPoints.first { $0.kind == event.kind }?.sizeClause
-                ?? "with as much data as fits, \(BreakingPoint.Cause(trial).words)"
+                ?? "with as much data as fits, \(BreakingPoint.Cause(run).phrase)"
         }
         if !result.isDown, result.endless > 0 { return "\(Phrase.percent(result.endless)) of runs never recover" }
         if let title = event.rescue?.title { return title.lowercasedFirst }
         let isAccepted = state.model.evidence.acceptsLostKeys
-        if aftermath.withoutKeys.value > 0, !isAccepted || result.trials.harm == nil {
+        if aftermath.withoutKeys.value > 0, !isAccepted || result.runs.harm == nil {
             return result.lostKeysClause(in: state.model) + (isAccepted ? ", as accepted" : "")
         }
         if result.hangs, event.kind == .upgradeWorkers, study.assessment.model.upgradeStrategy == .surge,
@@ -161,7 +161,7 @@ struct OverviewHeadline {
     func remark(on kind: FaultKind) -> String? {
         let verdict = study.verdict(of: kind)
         if pending.contains(kind) {
-            return "\(kind.phrase(in: state)): \(verdict.harm.map { "\($0.words); " } ?? "")not simulated"
+            return "\(kind.phrase(in: state)): \(verdict.harm.map { "\($0.phrase); " } ?? "")not simulated"
         }
         let shown = Verdict.worst(of: study.events.filter { $0.kind == kind }.map(\.verdict))?.severity ?? 0
         guard kind == .loseZone || kind == .loseWorker, verdict.severity > shown, !state.isDownAlready else {

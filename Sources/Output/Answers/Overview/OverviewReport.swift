@@ -196,7 +196,7 @@ struct OverviewReport {
                 downtime: DurationSummary(fix.result.downtime))
         }
         var line = ClusterOverview.Event(
-            id: event.kind.rawValue, words: event.words, subject: event.subjects.first, subjects: event.subjects,
+            id: event.kind.rawValue, words: event.phrase, subject: event.subjects.first, subjects: event.subjects,
             alike: max(1, event.subjects.count), of: event.total, status: .init(event.status),
             verdict: VerdictValue(event.verdict), survived: ShareValue(aftermath.recovered),
             downtime: DurationSummary(result.downtime), ends: .init(event), limit: (event.limit / 1e6).rounded(),
@@ -244,7 +244,7 @@ struct OverviewReport {
     }
 
     private var crashDowntime: Bounds? {
-        guard let summary = Summary((study.results[.crash] ?? []).flatMap(\.trials).map(\.downtime)) else { return nil }
+        guard let summary = Summary((study.results[.crash] ?? []).flatMap(\.runs).map(\.downtime)) else { return nil }
         let quantiles = [0.05, 0.95].map { summary.unboundedQuantileEstimate($0).value.inMilliseconds }
         return Bounds(low: quantiles[0], high: quantiles[1])
     }

@@ -8,16 +8,16 @@ import Wording
 extension RoleDrift {
     init(_ drift: Drift, _ model: SystemModel) {
         let worker = model.kubernetes == nil ? "a host" : "a worker"
-        let place = drift.place ?? (drift.kind == .loseZone ? "a zone" : worker)
+        let domain = drift.domain ?? (drift.kind == .loseZone ? "a zone" : worker)
         let state =
             switch drift.reason {
-            case .masters(let count, let total): "\(place) has \(count) of \(total) masters"
-            case .wholeShard: "\(place) has all servers of a shard"
-            case .other: "the loss of \(place) is fatal"
+            case .masters(let count, let total): "\(domain) has \(count) of \(total) masters"
+            case .wholeShard: "\(domain) has all servers of a shard"
+            case .other: "the loss of \(domain) is fatal"
             }
         let frequency = drift.share.value < 0.95 ? " in \(Digits.fixed(drift.share.value * 100, 0)) % of runs" : ""
         self.init(
-            loss: drift.kind.rawValue, place: drift.place, share: ShareValue(drift.share),
+            loss: drift.kind.rawValue, place: drift.domain, share: ShareValue(drift.share),
             lasting: ShareValue(drift.lasting),
             words: "afterwards \(state)\(frequency)\(drift.isLasting ? "" : ", until the failback job runs")")
     }

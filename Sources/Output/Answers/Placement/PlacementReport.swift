@@ -99,13 +99,13 @@ struct PlacementReport {
         let others = state.faults(of: .loseWorker).filter { situation.losing(worker: $0.domainName).recovers }
         let verdicts = others.map { (name: $0.domainName, verdict: state.verdict(of: $0)) }
         if let failed = verdicts.first(where: { $0.verdict.harm != nil }), let harm = failed.verdict.harm {
-            return "But if \(failed.name) is lost, \(harm.words)."
+            return "But if \(failed.name) is lost, \(harm.phrase)."
         }
         guard let needs = Verdict.worst(of: verdicts.map(\.verdict))?.needs, !needs.isEmpty else { return nil }
-        let words = MissingEvidenceText(state: state, rolesCommand: nil)
+        let text = MissingEvidenceText(state: state, rolesCommand: nil)
         return
             "This does not prove that the cluster is safe. Unknown: "
-            + "\(needs.map { words.gap($0).text }.joined(separator: "; "))."
+            + "\(needs.map { text.gap($0).text }.joined(separator: "; "))."
     }
 
     /// The pods' placement according to the files.
@@ -155,7 +155,7 @@ struct PlacementReport {
     // MARK: Machine-readable result
 
     var result: PlaceResult {
-        let claims = claims.map { ($0.name, probability($0.probability, $0.fraction, words: $0.text)) }
+        let claims = claims.map { ($0.name, probability($0.probability, $0.fraction, phrase: $0.text)) }
         let zones = (zones?.domains ?? []).map { domain in
             PlaceResult.Zone(kind: domain.kind, label: domain.key, value: domain.name, machines: domain.workers)
         }
@@ -194,9 +194,9 @@ struct PlacementReport {
         return ServerPlacement(model, on: deployment.objects.nodes.map(\.name), pinned, probability: 1)
     }
 
-    private func probability(_ value: Double, _ fraction: Fraction?, words: String? = nil) -> PlaceResult.Probability {
+    private func probability(_ value: Double, _ fraction: Fraction?, phrase: String? = nil) -> PlaceResult.Probability {
         PlaceResult.Probability(
             value: value.rounded(decimals: 9), fraction: distribution.isExact ? Nullable(fraction?.description) : nil,
-            interval: interval(value).map { Bounds($0) }, words: words)
+            interval: interval(value).map { Bounds($0) }, words: phrase)
     }
 }

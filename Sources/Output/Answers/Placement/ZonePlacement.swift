@@ -26,22 +26,22 @@ struct ZonePlacement {
     /// `zone`, or `rack`.
     var kind: String { domains[0].kind }
 
-    private func place(of placement: Placement) -> Int? {
+    private func zoneIndex(of placement: Placement) -> Int? {
         placement.node.flatMap { node in domains.firstIndex { $0.workers.contains(node) } }
     }
 
     func holdsShard(_ assignment: [Placement]) -> Bool {
         (0..<model.shape.masters).contains { master in
             let replicas = model.shape.replicas(of: master)
-            guard !replicas.isEmpty, let here = place(of: assignment[master]) else { return false }
-            return replicas.allSatisfy { place(of: assignment[$0]) == here }
+            guard !replicas.isEmpty, let here = zoneIndex(of: assignment[master]) else { return false }
+            return replicas.allSatisfy { zoneIndex(of: assignment[$0]) == here }
         }
     }
 
     func holdsMajority(_ assignment: [Placement]) -> Bool {
-        let places = assignment.prefix(model.shape.masters).compactMap(place)
+        let zones = assignment.prefix(model.shape.masters).compactMap(zoneIndex)
         return domains.indices.contains { here in
-            !Quorum(of: model.shape.masters).isKept(losing: places.count { $0 == here })
+            !Quorum(of: model.shape.masters).isKept(losing: zones.count { $0 == here })
         }
     }
 

@@ -24,7 +24,7 @@ struct DeficitText {
             "a year has \(YearFormat.time(minutes: new / 60)) of downtime "
                 + "instead of \(YearFormat.time(minutes: old / 60))"
         case .moreExposure(let kind, let old, let new):
-            "some \(place(kind)) is a single point of failure for \(YearFormat.percent(new)) of the year instead of "
+            "some \(domainNoun(kind)) is a single point of failure for \(YearFormat.percent(new)) of the year instead of "
                 + YearFormat.percent(old)
         case .finding(let text): text
         }
@@ -42,11 +42,11 @@ struct DeficitText {
         case .hangs: "kubectl hangs"
         case .slow(let tail): "writes stop for up to \(tail < 10e9 ? Phrase.duration(tail) : Phrase.workingTime(tail))"
         case .leavesServerMissing: "a replica stays missing"
-        case .drifts(let kind): "some \(place(kind)) becomes a single point of failure"
+        case .drifts(let kind): "some \(domainNoun(kind)) becomes a single point of failure"
         }
     }
 
-    private func place(_ kind: FaultKind) -> String {
+    private func domainNoun(_ kind: FaultKind) -> String {
         if kind == .loseZone { return "zone" }
         return state.kubernetes == nil ? "host" : "worker"
     }

@@ -181,10 +181,10 @@ struct PlanReport {
             plan.goal.events.contains(kind) && !plan.events.contains { $0.kind == kind }
                 && plan.after.state.faults(of: kind).count == 1 && plan.after.state.verdict(of: kind).harm != nil
         }.prefix(1).map { kind in
-            let place = kind == .loseZone ? "zone" : "host"
+            let domainNoun = kind == .loseZone ? "zone" : "host"
             return .init(
-                id: kind.rawValue, status: .warn, finding: "all servers are in one \(place)",
-                reason: "That needs servers in three \(place)s.")
+                id: kind.rawValue, status: .warn, finding: "all servers are in one \(domainNoun)",
+                reason: "That needs servers in three \(domainNoun)s.")
         }
     }
 

@@ -52,7 +52,7 @@ package struct ReplayReport {
 
     private func stage(_ stage: Agreement.StageAgreement) -> ReplayResult.Stage {
         ReplayResult.Stage(
-            stage: stage.stage.name, words: stage.stage.words, reached: stage.reached,
+            stage: stage.stage.name, words: stage.stage.phrase, reached: stage.reached,
             expected: stage.expected.finite(decimals: 3), occurrenceProbability: stage.occurrence.finite(decimals: 6),
             compared: stage.compared, distance: stage.distance?.finite(decimals: 6),
             limit: stage.limit?.finite(decimals: 6),
@@ -63,7 +63,7 @@ package struct ReplayReport {
 
     private func kind(_ kind: Agreement.KindAgreement) -> ReplayResult.TransitionKind {
         ReplayResult.TransitionKind(
-            kind: kind.kind.name, words: kind.kind.words, count: kind.transitions,
+            kind: kind.kind.name, words: kind.kind.phrase, count: kind.transitions,
             distance: kind.distance.finite(decimals: 6),
             limit: kind.limit.finite(decimals: 6), error: kind.error.map(error), bands: kind.bands.map(band))
     }

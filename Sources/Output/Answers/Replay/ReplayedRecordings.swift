@@ -46,7 +46,7 @@ extension ReplayedRecording {
             after: stage.after?.inMilliseconds, before: stage.before?.inMilliseconds,
             rank: stage.rank?.finite(decimals: 6),
             predicted: stage.prediction.inResults)
-        return Stage(stage: stage.stage.name, words: stage.stage.words, timing: timing)
+        return Stage(stage: stage.stage.name, words: stage.stage.phrase, timing: timing)
     }
 
     private static func transition(_ finding: RecordingReplay.ComparedViewChange, of replay: RecordingReplay)

@@ -91,7 +91,7 @@ extension AdviceReport {
             survivesAnyZone: losses.anyDomainSurvived?.finite(decimals: 6), placement: placement,
             machines: table.workers.map { safety($0, all) }, zones: table.domains.compactMap { zone($0, all) },
             servers: table.servers.map { safety($0, []) },
-            faults: lostWorkers + lostServers + others.map { .init($0.words, $0.result) }, proposals: proposals,
+            faults: lostWorkers + lostServers + others.map { .init($0.phrase, $0.result) }, proposals: proposals,
             proposed: proposed, rescue: rescue, provenance: envelope.provenance)
 
         result.plan = plan?.summary
@@ -164,23 +164,23 @@ extension AdviceReport {
         let planned = zip(steps, plan?.plan.steps ?? []).enumerated().map { index, pair in
             let (judged, benefit) = (pair.0, plan?.benefit(of: pair.1))
             return ProposedChange(
-                alone: trial(judged.alone, step: index + 1, benefit: benefit),
-                afterEarlierSteps: steps.count > 1 ? trial(judged.inPlan, step: index + 1, benefit: benefit) : nil
+                alone: evaluation(judged.alone, step: index + 1, benefit: benefit),
+                afterEarlierSteps: steps.count > 1 ? evaluation(judged.inPlan, step: index + 1, benefit: benefit) : nil
             )
         }
-        return planned + offers.map { ProposedChange(alone: trial($0, step: nil, benefit: nil)) }
+        return planned + offers.map { ProposedChange(alone: evaluation($0, step: nil, benefit: nil)) }
     }
 
-    private func trial(_ judged: JudgedProposal, step: Int?, benefit: String?) -> ChangeTrial {
+    private func evaluation(_ judged: JudgedProposal, step: Int?, benefit: String?) -> ChangeTrial {
         let fix = judged.proposal
-        var trial = ChangeTrial(
+        var evaluation = ChangeTrial(
             kind: fix.kind.rawValue, title: fix.title, verdict: verdict(judged), advised: step != nil,
             dangerous: judged.losses.fatal.map(\.name), step: step, problems: judged.problems, tradeOff: nil,
             outlook: [outlook(judged), fix.condition].compactMap(\.self).joined(separator: " "),
             reservation: reservation(judged), apply: plan?.reader.instructions(for: fix) ?? [],
             measures: judged.measures.map(measure))
-        (trial.key, trial.benefit) = (fix.kind.traits.id, benefit)
-        return trial
+        (evaluation.key, evaluation.benefit) = (fix.kind.traits.id, benefit)
+        return evaluation
     }
 
     private func outlook(_ judged: JudgedProposal) -> String {

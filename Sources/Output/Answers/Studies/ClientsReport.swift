@@ -56,7 +56,7 @@ struct ClientsReport {
         let isOneClient = best.client.name == worst.client.name
         func called(_ row: ClientStudy.Row) -> String {
             row.access == .service || isOneClient && best.access != worst.access
-                ? "\(row.client.name), \(row.access.words)" : row.client.name
+                ? "\(row.client.name), \(row.access.phrase)" : row.client.name
         }
         let isSame = back(best) == back(worst) && isOneClient
         let others = isSame ? "" : " and after \(back(worst)) with \(called(worst))"
@@ -84,13 +84,13 @@ struct ClientsReport {
     }
 
     private func client(_ row: ClientStudy.Row) -> ClientsResult.Client {
-        let validation = row.client.measured.map { trial in
+        let validation = row.client.measured.map { measurement in
             ClientsResult.Validation(
-                version: trial.version, trials: trial.trials,
-                p50: .init(measured: trial.measured.inMilliseconds, forecast: trial.forecast.inMilliseconds))
+                version: measurement.version, trials: measurement.trials,
+                p50: .init(measured: measurement.measured.inMilliseconds, forecast: measurement.forecast.inMilliseconds))
         }
         return ClientsResult.Client(
-            client: row.client.name, access: row.access.inResults, words: row.access.words, summary: row.client.summary,
+            client: row.client.name, access: row.access.inResults, words: row.access.phrase, summary: row.client.summary,
             source: row.client.source, measured: Nullable(validation), back: DurationSummary(row.back),
             cure: answers[0].study.cure(for: row).map(ClientCure.init))
     }
@@ -100,7 +100,7 @@ struct ClientsReport {
         func row(_ client: String?, _ access: ClientAccess?, _ back: Durations) -> ClientsResult.OtherRow {
             ClientsResult.OtherRow(
                 scenario: answer.scenario.name, horizon: answer.scenario.horizon.inMilliseconds, client: client,
-                access: access?.inResults, words: access?.words, back: DurationSummary(back))
+                access: access?.inResults, words: access?.phrase, back: DurationSummary(back))
         }
         return (answer.study.servers.map { [row(nil, nil, $0)] } ?? [])
             + answer.study.rows.map { row($0.client.name, $0.access, $0.back) }
@@ -114,7 +114,7 @@ extension ClientAccess {
         case .service: .service
         }
     }
-    fileprivate var words: String {
+    fileprivate var phrase: String {
         switch self {
         case .addresses: "seeds are server addresses"
         case .service: "seed is the Service"

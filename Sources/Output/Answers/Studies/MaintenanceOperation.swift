@@ -15,7 +15,7 @@ extension MaintenanceResult.Operation {
     init?(_ fault: Fault, with fixes: Set<Proposal.Kind>, in cluster: Assessment) throws(Interrupted) {
         guard let work = fault.maintenance, let deployment = cluster.model.kubernetes else { return nil }
         let (result, model) = (try cluster.result(of: fault), cluster.model)
-        let runs = result.trials
+        let runs = result.runs
         guard let worstSlot = Durations(runs.map(\.outcome.worstSlotOutage)) else { return nil }
         var end = MaintenanceResult.End.done
         if result.hangs { end = runs.compactMap(\.work).allSatisfy(\.hasEnded) ? .hangs : .stillRunning }

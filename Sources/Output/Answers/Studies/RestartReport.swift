@@ -24,7 +24,7 @@ struct RestartReport {
     /// For a master whose pod is deleted, or whose process is killed.
     let best: BestChange?
 
-    private func words(_ how: RestartRace.Return) -> String {
+    private func phrase(_ how: RestartRace.Return) -> String {
         switch how {
         case .sameAddress: "at its old address"
         case .newAddress: "at a new address"
@@ -47,7 +47,7 @@ struct RestartReport {
         guard let first = races.first else { return "No results yet." }
         let timeout = Phrase.setting(Double(loaded.model.conf.nodeTimeout) * 1e6)
         let isAlike = races.allSatisfy { $0 == first }
-        let sentences = isAlike ? [first] : zip(curves, races).map { "\(words($0.how)), \($1)" }
+        let sentences = isAlike ? [first] : zip(curves, races).map { "\(phrase($0.how)), \($1)" }
         return "With a node timeout of \(timeout)\(isAlike ? "," : ":") \(sentences.joined(separator: "; "))."
             + (asModelled.map { " \($0)" } ?? "")
     }
@@ -106,7 +106,7 @@ struct RestartReport {
         }
         let curves = race.curves.map { curve in
             RestartResult.Curve(
-                returns: curve.how.rawValue, words: words(curve.how),
+                returns: curve.how.rawValue, words: phrase(curve.how),
                 crossing: curve.crossing.map(EstimateValue.init(duration:)),
                 points: curve.points.map {
                     .init(away: $0.away.inMilliseconds, outcome: outcome($0.promoted, $0.outage))
@@ -147,5 +147,5 @@ extension RestartResult {
 }
 
 extension FaultResult {
-    fileprivate var promoted: Share? { Share(trials.count(where: \.outcome.promoted), of: trials.count) }
+    fileprivate var promoted: Share? { Share(runs.count(where: \.outcome.promoted), of: runs.count) }
 }

@@ -106,7 +106,7 @@ struct TradeoffReport {
 
     private static func cause(_ part: FalseFailovers.Part) -> TradeoffResult.Cause {
         TradeoffResult.Cause(
-            cause: part.disturbance.rawValue, words: part.disturbance.words,
+            cause: part.disturbance.rawValue, words: part.disturbance.phrase,
             eventsPerMonth: part.perMonth.rounded(decimals: 6),
             probability: EstimateValue(part.probability, decimals: 9),
             perMonth: EstimateValue(monthly(part)))
@@ -131,7 +131,7 @@ struct TradeoffReport {
 }
 
 extension Disturbance {
-    fileprivate var words: String {
+    fileprivate var phrase: String {
         switch self {
         case .fork: "fork pauses"
         case .copyOnWrite: "copy-on-write pauses"

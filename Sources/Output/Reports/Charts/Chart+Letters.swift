@@ -22,7 +22,7 @@ extension Chart {
         let rows = names.indices.reversed().map { index in
             var letters = [Character](repeating: " ", count: Chart.columns)
             for bar in bars where bar.at == Double(index + 1) {
-                for place in column(bar.low)...max(column(bar.low), column(bar.high)) { letters[place] = "=" }
+                for position in column(bar.low)...max(column(bar.low), column(bar.high)) { letters[position] = "=" }
                 letters[column(bar.value)] = "|"
             }
             for point in points where point.y == Double(index + 1) { letters[column(point.x)] = "o" }

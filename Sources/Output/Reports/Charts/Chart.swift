@@ -187,14 +187,14 @@ package struct Chart: Sendable, Equatable {
 
         /// A bar for a result's value; nil if the value is infinite. An unknown end of the interval is set to the
         /// value.
-        init?(_ estimate: some IntervalEstimate, scale: Double = 1, at place: Double = 0) {
-            self.init(estimate.value, within: estimate.interval, scale: scale, at: place)
+        init?(_ estimate: some IntervalEstimate, scale: Double = 1, at position: Double = 0) {
+            self.init(estimate.value, within: estimate.interval, scale: scale, at: position)
         }
 
-        init?(_ value: Double?, within ends: Bounds?, scale: Double, at place: Double = 0) {
+        init?(_ value: Double?, within ends: Bounds?, scale: Double, at position: Double = 0) {
             guard let value else { return nil }
             self.init(
-                at: place, value: value * scale, low: (ends?.low ?? value) * scale, high: (ends?.high ?? value) * scale)
+                at: position, value: value * scale, low: (ends?.low ?? value) * scale, high: (ends?.high ?? value) * scale)
         }
     }
 }

@@ -51,8 +51,8 @@ struct ChartScript {
         if axis.hasLabelsAboveTicks {
             lines.append("unset \(name)tics")
             for tick in axis.ticks ?? [] {
-                let place = "graph 0.005,first \(number(tick.at + 0.47))"
-                lines.append(label(shortened(tick.text, to: width / 8), place, .left, .text))
+                let position = "graph 0.005,first \(number(tick.at + 0.47))"
+                lines.append(label(shortened(tick.text, to: width / 8), position, .left, .text))
             }
         } else if let ticks = axis.ticks {
             // gnuplot treats a tick's text as a format string.

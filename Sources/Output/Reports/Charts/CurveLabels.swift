@@ -3,7 +3,7 @@ import Foundation
 /// Places labels above or below the points of a falling curve, wherever the neighbouring labels leave room.
 struct CurveLabels {
     /// Positions in pixels from the drawing's lower left. The margins and the width of a character are estimates.
-    private let places: [(point: Chart.Point, x: Double, y: Double)]
+    private let positions: [(point: Chart.Point, x: Double, y: Double)]
 
     private static let (width, height, character, line) = (620.0, 230.0, 7.5, 15.0)
 
@@ -19,7 +19,7 @@ struct CurveLabels {
             let share = (here - start) / (end - start)
             return share.isFinite ? share : 0
         }
-        places = points.map {
+        positions = points.map {
             ($0, share($0.x, x) * CurveLabels.width, share($0.y, y) * CurveLabels.height)
         }
     }
@@ -27,18 +27,18 @@ struct CurveLabels {
     /// One mark for each text. A text that fits nowhere is omitted, since the table has it.
     func marks(_ texts: [(text: String, ink: Chart.Ink)]) -> [Chart.Mark] {
         var taken: [(x: ClosedRange<Double>, y: ClosedRange<Double>)] = []
-        return zip(places, texts).compactMap { place, label in
+        return zip(positions, texts).compactMap { position, label in
             let width = Double(label.text.count) * CurveLabels.character
             for anchor in [Chart.Anchor.aboveRight, .belowLeft] {
                 let isRight = anchor == .aboveRight
-                let left = place.x + (isRight ? 6 : -6 - width)
-                let middle = place.y + (isRight ? 9 : -9)
+                let left = position.x + (isRight ? 6 : -6 - width)
+                let middle = position.y + (isRight ? 9 : -9)
                 let box = (
                     x: left...(left + width), y: (middle - CurveLabels.line / 2)...(middle + CurveLabels.line / 2)
                 )
                 if taken.contains(where: { $0.x.overlaps(box.x) && $0.y.overlaps(box.y) }) { continue }
                 taken.append(box)
-                return .text(label.text, at: place.point, anchor, label.ink)
+                return .text(label.text, at: position.point, anchor, label.ink)
             }
             return nil
         }

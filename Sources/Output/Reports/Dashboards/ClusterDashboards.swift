@@ -109,7 +109,7 @@ extension PlaceResult {
         let tiles = Self.risks.compactMap { key in
             probabilities[key].map { risk in
                 Tile(
-                    Phrase.percent(risk.value), "of new placements: \(risk.words ?? Amounts.words(for: key))",
+                    Phrase.percent(risk.value), "of new placements: \(risk.words ?? Amounts.phrase(for: key))",
                     risk.value > 0 ? .warn : .neutral)
             }
         }
@@ -122,7 +122,7 @@ extension PlaceResult {
         }
         let rows = probabilities.entries.map { key, probability in
             BarChart.Row(
-                label: (probability.words ?? Amounts.words(for: key)).capitalizedFirst,
+                label: (probability.words ?? Amounts.phrase(for: key)).capitalizedFirst,
                 value: Phrase.percent(probability.value),
                 tone: Self.risks.contains(key) && probability.value > 0 ? .warn : .neutral,
                 marks: [.bar(probability.value)])

@@ -25,7 +25,7 @@ struct RecordingSet: Equatable {
         else { return }
         let tone = ReplayDashboard(result: result).dashboard.tone
         gap = abs(measured - forecast)
-        row.detail = stage.map { $0.words ?? Amounts.words(for: $0.stage) } ?? kind?.words ?? ""
+        row.detail = stage.map { $0.words ?? Amounts.phrase(for: $0.stage) } ?? kind?.words ?? ""
         if tone != .ok { row.detail += " (\(tone.label))" }
         row.value = "\(Amounts.duration(measured)) / \(Amounts.duration(forecast))"
         row.marks = [

@@ -65,13 +65,13 @@ struct ReplayDashboard {
         if let observed = stage.observedMedian { marks.append(.dot(observed, isOff ? .down : .neutral)) }
         let times = [stage.observedMedian, stage.predictedMedian].map { $0.map(Amounts.duration) ?? "none" }
         return BarChart.Row(
-            label: stage.words ?? Amounts.words(for: stage.stage), value: "\(times[0]), forecast \(times[1])",
+            label: stage.words ?? Amounts.phrase(for: stage.stage), value: "\(times[0]), forecast \(times[1])",
             marks: marks)
     }
 
     private func row(_ stage: ReplayedRecording.Stage) -> BarChart.Row {
         let (timing, forecast) = (stage.timing, stage.timing.predicted)
-        var row = BarChart.Row(label: stage.words ?? Amounts.words(for: stage.stage), value: "not seen", marks: [])
+        var row = BarChart.Row(label: stage.words ?? Amounts.phrase(for: stage.stage), value: "not seen", marks: [])
         if let low = forecast.p5, let median = forecast.p50, let high = forecast.p95 {
             row.marks = [.range(from: low, to: high), .rule(median)]
         }
@@ -100,7 +100,7 @@ struct ReplayDashboard {
                 BarChart.Mark.dot(ranks[index], Self.tone(ofRank: ranks[index]))
             }
             return BarChart.Row(
-                label: kind.words ?? Amounts.words(for: kind.kind),
+                label: kind.words ?? Amounts.phrase(for: kind.kind),
                 value: "\(ranks.count(where: Self.isInRange)) of \(ranks.count) inside",
                 marks: [.range(from: 0.05, to: 0.95)] + dots)
         }

@@ -71,7 +71,7 @@ extension RestartResult {
         var tiles: [Tile] = []
         var cards: [Card] = []
         for curve in curves {
-            let address = curve.words ?? Amounts.words(for: curve.returns)
+            let address = curve.words ?? Amounts.phrase(for: curve.returns)
             if let crossing = curve.crossing?.value {
                 tiles.append(Tile(Amounts.duration(crossing), "down, and back \(address): half of the runs fail over"))
             }

@@ -26,7 +26,7 @@ extension ClusterOverview {
             if event.accepted != nil { return 1 }
             return [.unknown: 2, .ok: 3][event.status] ?? 0
         }
-        return (0...3).flatMap { place in events.filter { rank($0) == place } }
+        return (0...3).flatMap { index in events.filter { rank($0) == index } }
     }
 
     /// The note of an event's own line; nil if it has none, or shares it with others.

@@ -27,7 +27,7 @@ struct HTMLBlocks {
     }
 
     private mutating func markup(_ figure: Report.Picture, below heading: String) throws(Gnuplot.Failure) -> String {
-        let numbers = try markup(figure.numbers.map { [.table($0)] } ?? figure.standIn)
+        let numbers = try markup(figure.numbers.map { [.table($0)] } ?? figure.textFallback)
         let title = figure.title == heading ? "" : Markup.text("b", figure.title)
         guard figure.isDrawn else { return Markup.element("figure", [Markup.group("figcaption", [title])] + numbers) }
         var parts = [Markup.element("figcaption", [title, Markup.text("span", figure.description)])]
@@ -45,7 +45,7 @@ struct HTMLBlocks {
             parts.append(try drawing.markup(by: gnuplot))
         }
         // A table that a terminal prints is part of the answer. Other numbers only repeat the chart.
-        let table = figure.standIn.isEmpty ? [Markup.folded("The numbers", numbers)] : numbers
+        let table = figure.textFallback.isEmpty ? [Markup.folded("The numbers", numbers)] : numbers
         return Markup.element("figure", parts + table)
     }
 }

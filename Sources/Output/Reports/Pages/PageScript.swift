@@ -20,8 +20,8 @@ struct PageScript {
             let group = bytes[start..<min(start + 3, bytes.count)]
             var bits = 0
             for index in 0..<3 { bits = bits << 8 | (index < group.count ? Int(group[start + index]) : 0) }
-            let digits: [Character] = (0...group.count).map { place in
-                let shift = 18 - 6 * place
+            let digits: [Character] = (0...group.count).map { position in
+                let shift = 18 - 6 * position
                 return letters[(bits >> shift) & 63]
             }
             return String(digits) + String(repeating: "=", count: 3 - group.count)

@@ -84,7 +84,7 @@ struct AdvicePage {
                 + "\(Phrase.percent(placement.probability)) likely"
                 + (placement.trials.map { " (of \($0) sampled)" } ?? "") + ":"
         return Report.Section(
-            "Permanent loss of a \(worker)", [.paragraph(text), .table(places(result.machines, "\(worker) lost"))])
+            "Permanent loss of a \(worker)", [.paragraph(text), .table(lossTable(result.machines, "\(worker) lost"))])
     }
 
     /// One of many equally likely placements is not informative.
@@ -99,10 +99,10 @@ struct AdvicePage {
         let article = kind.first.map("aeiou".contains) == true ? "An" : "A"
         return Report.Section(
             "Permanent loss of \(article.lowercased()) \(kind), with all its \(worker)s",
-            [.table(places(zoneLosses.map(\.loss), "lost"))])
+            [.table(lossTable(zoneLosses.map(\.loss), "lost"))])
     }
 
-    private func places(_ losses: [PermanentLoss], _ noun: String) -> Report.Table {
+    private func lossTable(_ losses: [PermanentLoss], _ noun: String) -> Report.Table {
         let rows = losses.map { row -> [String] in
             var cells = safety(row)
             // With a master down already, it may depend on which replica replaces it.

@@ -75,13 +75,13 @@ enum Amounts {
     }
 
     /// The median of a downtime as a bar in seconds; nil if it has no end.
-    static func medianBar(_ downtime: DurationSummary, at place: Double = 0) -> Chart.Bar? {
-        Chart.Bar(downtime.estimate(.p50), scale: 1e-3, at: place)
+    static func medianBar(_ downtime: DurationSummary, at position: Double = 0) -> Chart.Bar? {
+        Chart.Bar(downtime.estimate(.p50), scale: 1e-3, at: position)
     }
 
     /// A milestone's label, or a label derived from any other name: `copyOnWrite` as "copy on write".
-    static func words(for name: String) -> String {
-        Milestone(named: name)?.words
+    static func phrase(for name: String) -> String {
+        Milestone(named: name)?.phrase
             ?? name.reduce(into: "") { $0 += $1.isUppercase ? " \($1.lowercased())" : String($1) }
     }
 

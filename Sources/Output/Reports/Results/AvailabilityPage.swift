@@ -29,9 +29,9 @@ struct AvailabilityPage {
     }
 
     /// The range is omitted if its ends are formatted the same.
-    private func ranged(_ range: RateRange, _ words: (Double) -> String) -> String {
-        let (low, high) = (words(range.low), words(range.high))
-        return words(range.value) + (low == high ? "" : " (\(low) to \(high))")
+    private func ranged(_ range: RateRange, _ phrase: (Double) -> String) -> String {
+        let (low, high) = (phrase(range.low), phrase(range.high))
+        return phrase(range.value) + (low == high ? "" : " (\(low) to \(high))")
     }
 
     private var details: [String] {
@@ -83,7 +83,7 @@ struct AvailabilityPage {
             let slo = after.sloYear.map { " The SLO is met in \(YearFormat.percent($0)) of years." } ?? ""
             blocks.append(
                 .paragraph(
-                    "After this plan, losing a \(place) is fatal for \(YearFormat.percent(after.workerExposure)) "
+                    "After this plan, losing a \(workerNoun) is fatal for \(YearFormat.percent(after.workerExposure)) "
                         + "of the year\(zone), and the downtime is \(YearFormat.time(minutes: after.downtimeMinutes))."
                         + "\(largestCauseAfterPlan)\(slo) \(OverviewScreen.whereFilesAre(result.patch))"))
         }
@@ -98,21 +98,21 @@ struct AvailabilityPage {
         return " Its largest cause is \"\(largest.words)\", with \(YearFormat.time(minutes: minutes))."
     }
 
-    private var place: String { result.header.workerNoun }
+    private var workerNoun: String { result.header.workerNoun }
 
     /// Nil if neither workers nor zones are exposed.
     private var safeLayout: String? {
-        let exposures = [(place, result.exposure.worker), ("zone", result.exposure.zone)]
+        let exposures = [(workerNoun, result.exposure.worker), ("zone", result.exposure.zone)]
         let exposed = exposures.filter { $1.value ?? 0 >= 0.01 }.map(\.0)
         guard !exposed.isEmpty else { return nil }
         guard let layout = result.safeLayout else {
             return "No layout is safe for all role assignments: that needs at least 3 masters, each with a replica."
         }
-        let places = Phrase.list(exposed.map { Phrase.count(layout.places, $0) })
+        let domainText = Phrase.list(exposed.map { Phrase.count(layout.places, $0) })
         let limit =
             layout.serversEach == 1
             ? "one server in each" : "at most \(layout.serversEach) servers in each, all of different shards"
-        return "A layout that is safe for all role assignments needs \(places), with \(limit)."
+        return "A layout that is safe for all role assignments needs \(domainText), with \(limit)."
     }
 
     private var rates: Report.Section {

@@ -61,6 +61,6 @@ package struct BreakingPointSection {
             chart: .rows(
                 rows.map(\.id), x: Chart.Axis("times today's workload", low: 0, high: end), marks: marks,
                 rightMargin: 0.05),
-            numbers: numbers, standIn: [.table(numbers)])
+            numbers: numbers, textFallback: [.table(numbers)])
     }
 }

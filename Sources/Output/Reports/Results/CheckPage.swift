@@ -73,8 +73,8 @@ struct CheckPage {
     }
 
     /// `FILE:LINE:COLUMN` without the column.
-    private static func line(_ place: String) -> String {
-        let parts = place.split(separator: ":", omittingEmptySubsequences: false)
+    private static func line(_ location: String) -> String {
+        let parts = location.split(separator: ":", omittingEmptySubsequences: false)
         let isFile = parts.count > 2 && parts.suffix(2).allSatisfy { Int($0) != nil }
         return parts.dropLast(isFile ? 1 : 0).joined(separator: ":")
     }

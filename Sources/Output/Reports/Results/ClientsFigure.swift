@@ -47,18 +47,18 @@ struct ClientsFigure {
         }
         return Report.Picture(
             title: "Application recovery time by client",
-            description: (line ?? "") + words(rows),
+            description: (line ?? "") + phrase(rows),
             chart: .rows(
                 rows.map(name), x: Chart.Axis("time after the fault, s", low: 0, high: edge),
                 marks: boxes.filter { !$0.0.isEmpty }.map { .boxes($0.0, $0.1, faint: false, name: $0.2) } + rule),
-            numbers: numbers, standIn: [.table(numbers)])
+            numbers: numbers, textFallback: [.table(numbers)])
     }
 
     private func seconds(_ back: DurationSummary, _ quantile: SummaryStatistic) -> Double? {
         back[quantile].map { max(0, $0) / 1e3 }
     }
 
-    private func words(_ rows: [ClientsPage.Row]) -> String {
+    private func phrase(_ rows: [ClientsPage.Row]) -> String {
         let known = rows.compactMap { row in
             seconds(row.back, .p50).map { (name: row.client, seconds: $0) }
         }

@@ -13,10 +13,10 @@ struct ClientsPage {
         var accessText: String
         var back: DurationSummary
 
-        init(_ client: String, _ access: ClientsResult.Access?, _ words: String?, back: DurationSummary) {
+        init(_ client: String, _ access: ClientsResult.Access?, _ phrase: String?, back: DurationSummary) {
             self.client = client
             self.access = access
-            accessText = words ?? access?.rawValue ?? "?"
+            accessText = phrase ?? access?.rawValue ?? "?"
             self.back = back
         }
     }
@@ -124,7 +124,7 @@ struct ClientsPage {
     private var presets: Report.Section {
         var rows: [[String]] = []
         for client in result.clients where !rows.contains(where: { $0[0] == client.client }) {
-            rows.append([client.client, client.summary, trial(client)] + (room == .narrow ? [] : [client.source]))
+            rows.append([client.client, client.summary, validation(client)] + (room == .narrow ? [] : [client.source]))
         }
         return Report.Section(
             "Client libraries",
@@ -136,10 +136,10 @@ struct ClientsPage {
             ])
     }
 
-    private func trial(_ client: ClientsResult.Client) -> String {
-        guard let trial = client.measured?.value, let measured = trial.p50.measured, let forecast = trial.p50.forecast
+    private func validation(_ client: ClientsResult.Client) -> String {
+        guard let validation = client.measured?.value, let measured = validation.p50.measured, let forecast = validation.p50.forecast
         else { return "not run" }
-        return "\(trial.version): \(Amounts.duration(measured)) (forecast \(Amounts.duration(forecast)))"
+        return "\(validation.version): \(Amounts.duration(measured)) (forecast \(Amounts.duration(forecast)))"
     }
 }
 

@@ -56,8 +56,8 @@ struct Envelope {
         guard count > 0 else { return nil }
         // Scenario parameters don't change the model.
         let settings = settings.filter { !$0.hasPrefix("scenario.") }
-        let words = settings.map { " --set \(Phrase.shellQuoted($0))" }.joined()
-        let listing = path.map { ": rehearse check \($0) --verbose\(words)\(PipedModel.explanation(of: $0))" } ?? ""
+        let phrase = settings.map { " --set \(Phrase.shellQuoted($0))" }.joined()
+        let listing = path.map { ": rehearse check \($0) --verbose\(phrase)\(PipedModel.explanation(of: $0))" } ?? ""
         return "\(Phrase.count(count, "input")) \(count == 1 ? "is an estimate" : "are estimates")\(listing)"
     }
 

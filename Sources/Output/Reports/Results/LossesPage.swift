@@ -8,7 +8,7 @@ struct LossesPage {
     var report: Report {
         let rows = result.rows.map { row in
             [
-                row.fault, row.words ?? Amounts.words(for: row.protection), Amounts.amount(row.lost.mean),
+                row.fault, row.words ?? Amounts.phrase(for: row.protection), Amounts.amount(row.lost.mean),
                 Phrase.small(row.lost.p99.value ?? .infinity), Amounts.share(row.anyLost),
                 Amounts.estimate(row.unavailable.estimate(.p50)), Amounts.duration(row.unavailable.p99 ?? .infinity),
             ]

@@ -25,8 +25,8 @@ extension DiffResult: Reportable {
 
     /// The cost of the rollout, and beside it that of the plan.
     private func costs(_ cluster: Cluster) -> [String] {
-        let accepted = (cluster.rollout?.harms ?? []).compactMap { harm in
-            harm.accepted.map { "Not counted as worse: it \(harm.words) (\($0))." }
+        let accepted = (cluster.rollout?.harms ?? []).compactMap { damage in
+            damage.accepted.map { "Not counted as worse: it \(damage.words) (\($0))." }
         }
         let hasCost = cluster.rollout.map { !$0.harms.isEmpty || $0.downtimeSeconds ?? 0 >= 1 } == true
         let hint =
@@ -39,7 +39,7 @@ extension DiffResult: Reportable {
     /// Empty if the two years are identical.
     private func yearRows(_ cluster: Cluster) -> [[String]] {
         guard let year = cluster.year, year.contains(where: { $0.before != $0.after }) else { return [] }
-        return year.map { [Self.label($0.verdict), $0.words, $0.text($0.before), $0.text($0.after)] }
+        return year.map { [Self.label($0.verdict), $0.phrase, $0.text($0.before), $0.text($0.after)] }
     }
 
     /// New findings, open points and resolved findings, each with its label.

@@ -55,7 +55,7 @@ struct PlacementPage {
 
     private func claim(_ name: String, _ share: PlaceResult.Probability) -> [String] {
         let interval = share.interval.map { "(95 %: \(Amounts.percents($0)))" }
-        return [share.words ?? Amounts.words(for: name)] + PlacementPage.cells(share) + [interval ?? ""]
+        return [share.words ?? Amounts.phrase(for: name)] + PlacementPage.cells(share) + [interval ?? ""]
     }
 
     /// The probability as a percentage, and as an exact value if that is known.

@@ -75,7 +75,7 @@ struct RecordedCase {
         let observed = ends.count == 2 ? ends[0] / 2 + ends[1] / 2 : nil
         let quantiles = [predicted.p5, predicted.p50, predicted.p95]
         let known = quantiles.compactMap(\.self)
-        let name = stage.words ?? Amounts.words(for: stage.stage)
+        let name = stage.words ?? Amounts.phrase(for: stage.stage)
         return Stage(
             name: name, observed: observed.map { $0 / 1e3 },
             predicted: known.count == 3
@@ -110,7 +110,7 @@ struct RecordedCase {
                 Report.Picture(
                     title: "Observed and predicted time of each stage",
                     description: "By chance alone, 1 observation in 10 falls outside its bar.",
-                    chart: chart, numbers: numbers, standIn: [.table(numbers), .code(chart.asText)]
+                    chart: chart, numbers: numbers, textFallback: [.table(numbers), .code(chart.asText)]
                 ).undrawn(if: isOnDashboard))
         ]
     }

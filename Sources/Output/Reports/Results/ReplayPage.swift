@@ -114,7 +114,7 @@ struct ReplayPage {
 
     private var stageRows: [ReplayResult.Stage] { result.stages }
 
-    private func name(_ stage: ReplayResult.Stage) -> String { stage.words ?? Amounts.words(for: stage.stage) }
+    private func name(_ stage: ReplayResult.Stage) -> String { stage.words ?? Amounts.phrase(for: stage.stage) }
 
     private var stageBlocks: [Report.Block] {
         if stageRows.isEmpty {
@@ -153,7 +153,7 @@ struct ReplayPage {
                 known.reversed().map(\.0),
                 x: Chart.Axis("observed minus predicted, ms", low: low - margin, high: high + margin),
                 marks: [.verticalRule(0, "", .muted), .horizontalBars(bars, .first, name: nil)]),
-            numbers: stages, standIn: [.table(stages)])
+            numbers: stages, textFallback: [.table(stages)])
     }
 
     private var stages: Report.Table {
@@ -195,7 +195,7 @@ struct ReplayPage {
                     .line([Chart.Point(0, 0), Chart.Point(100, 100)], .muted, dashed: true, name: "ideal"),
                     .verticalBars(bars, .first, name: "observed, with 95 % intervals"),
                 ]),
-            numbers: transitions, standIn: [.table(transitions)])
+            numbers: transitions, textFallback: [.table(transitions)])
     }
 
     /// How many transitions fall within the middle of their predictions, in total and by kind.
@@ -213,7 +213,7 @@ struct ReplayPage {
                 + (isFile ? ["error (95 %)", "distance", "limit"] : []),
             rows: (all ?? [])
                 + result.transitions.map { kind in
-                    [kind.words ?? Amounts.words(for: kind.kind), "\(kind.count)"] + cells(kind.bands)
+                    [kind.words ?? Amounts.phrase(for: kind.kind), "\(kind.count)"] + cells(kind.bands)
                         + tests(kind)
                 })
     }

@@ -19,7 +19,7 @@ struct RestartPage {
         [Amounts.share(outcome.promoted)] + [.p50, .p99].map { Amounts.estimate(outcome.outage.estimate($0)) }
     }
 
-    private func address(_ curve: RestartResult.Curve) -> String { curve.words ?? Amounts.words(for: curve.returns) }
+    private func address(_ curve: RestartResult.Curve) -> String { curve.words ?? Amounts.phrase(for: curve.returns) }
 
     private func section(_ curve: RestartResult.Curve) -> Report.Section {
         let rows = curve.points.map { [Amounts.duration($0.away)] + RestartPage.cells($0.outcome) }

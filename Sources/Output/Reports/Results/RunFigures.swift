@@ -74,16 +74,16 @@ struct RunFigures {
     }
 
     /// The quantiles of the downtime with their intervals, in seconds, without those that are endless or unbounded.
-    private func bars(at place: (_ percent: Double) -> Double) -> [Chart.Bar] {
+    private func bars(at position: (_ percent: Double) -> Double) -> [Chart.Bar] {
         RunFigures.marked.compactMap { quantile, percent in
             guard let ends = anySlot.intervals[quantile], ends.low != nil, ends.high != nil else { return nil }
-            return Chart.Bar(anySlot[quantile], within: ends, scale: 1e-3, at: place(percent))
+            return Chart.Bar(anySlot[quantile], within: ends, scale: 1e-3, at: position(percent))
         }
     }
 
     private var quantilesText: String {
         let quantiles = [(anySlot.p50, "50 % of runs recover"), (anySlot.p90, "90 %"), (anySlot.p99, "99 %")]
-        let known = quantiles.compactMap { time, words in time.map { "\(words) within \(Amounts.duration($0))" } }
+        let known = quantiles.compactMap { time, phrase in time.map { "\(phrase) within \(Amounts.duration($0))" } }
         return known.isEmpty ? "" : known.joined(separator: ", ").capitalizedFirst + "."
     }
 

@@ -160,10 +160,10 @@ struct RunPage {
         func time(_ value: Double?) -> String? { value.map { Phrase.workingTime($0 * 1e6) } }
         let most = time(takes.p90).map { "\($0) (p90)" } ?? "not within \(limit) in 10 % of runs"
         let isNeverDone = takes.unended == takes.count
-        let words =
+        let phrase =
             time(takes.p50).map { "done after \($0) (p50), \(most)" }
             ?? "not done within \(limit)\(isNeverDone ? "" : " in half of the runs")"
-        return plain("Duration", [.line("\(name): \(words)")])
+        return plain("Duration", [.line("\(name): \(phrase)")])
     }
 
     private func outages(_ figures: RunFigures) -> [Report.Section] {
@@ -171,8 +171,8 @@ struct RunPage {
         let quantiles: [SummaryStatistic] = [.p50, .p90, .p95, .p99]
         func value(_ outage: Downtime, _ quantile: SummaryStatistic) -> Double { outage[quantile] ?? .infinity }
         guard any.unended != 0 || quantiles.contains(where: { value(any, $0) > 0 }) else {
-            let words = "No write downtime: every slot always has a master that accepts writes."
-            return [plain("Write downtime", [.line(words)])]
+            let phrase = "No write downtime: every slot always has a master that accepts writes."
+            return [plain("Write downtime", [.line(phrase)])]
         }
         let differs = quantiles.contains { abs(value(worst, $0) - value(any, $0)) > 0.05 * value(any, $0) }
         return [
@@ -227,7 +227,7 @@ struct RunPage {
             func interval(_ statistic: SummaryStatistic) -> String {
                 stage.spread.intervals?[statistic].map(Amounts.durations) ?? "-"
             }
-            var cells = [Amounts.words(for: name), Digits.grouped(stage.count)]
+            var cells = [Amounts.phrase(for: name), Digits.grouped(stage.count)]
             for statistic in statistics {
                 cells.append(stage.spread[statistic].map(Amounts.duration) ?? "-")
                 if isWide { cells.append(interval(statistic)) }
@@ -263,11 +263,11 @@ struct RunPage {
                 + "counted up to \(horizon)."
             blocks = [.figure(figure)] + (room == .file ? [.paragraph(how)] : [])
         } else if room == .file {
-            let words =
+            let phrase =
                 result.sensitivity != nil
                 ? "There are no estimates to vary."
                 : "Not analyzed. Add --sensitivity to halve and double each estimate."
-            blocks = [.paragraph(words)]
+            blocks = [.paragraph(phrase)]
         }
         return plain("Sensitivity", blocks)
     }

@@ -11,7 +11,7 @@ struct ShardsSection {
 
     /// One of the two ways in which shards are out of service.
     private struct Series {
-        var words: String
+        var phrase: String
         var recovery: ShardDowntime.Recovery
         var counts: [ShardDowntime.Counts]
     }
@@ -19,10 +19,10 @@ struct ShardsSection {
     private var series: [Series] {
         [
             Series(
-                words: "Shards without a writable master", recovery: shards.withoutWrites,
+                phrase: "Shards without a writable master", recovery: shards.withoutWrites,
                 counts: moments.map(\.withoutWrites)),
             Series(
-                words: "Shards whose master is gone and not replaced", recovery: shards.withoutMaster,
+                phrase: "Shards whose master is gone and not replaced", recovery: shards.withoutMaster,
                 counts: moments.map(\.withoutMaster)),
         ]
     }
@@ -53,9 +53,9 @@ struct ShardsSection {
                 back.p50.map { "after \(Amounts.duration($0))" } ?? "not by the end"
             }
             let most = series.recovery.most.value ?? 0
-            if most == 0 { return [series.words, "none", "-", "-"] }
+            if most == 0 { return [series.phrase, "none", "-", "-"] }
             let share = "\(Phrase.amount(most)) of \(shards.of)"
-            return [series.words, share, time(series.recovery.halfBack), time(series.recovery.allBack)]
+            return [series.phrase, share, time(series.recovery.halfBack), time(series.recovery.allBack)]
         }
     }
 
@@ -103,7 +103,7 @@ struct ShardsSection {
         let inks = [Chart.Ink.first, .second]
         let marks = series.enumerated().flatMap { index, series in
             [
-                Chart.Mark.line(steps(series, \.p50), inks[index], dashed: false, name: series.words),
+                Chart.Mark.line(steps(series, \.p50), inks[index], dashed: false, name: series.phrase),
                 .line(steps(series, \.p5), inks[index], dashed: true, name: nil),
                 .line(steps(series, \.p95), inks[index], dashed: true, name: nil),
             ]

@@ -185,7 +185,7 @@ struct SizeSections {
                 "The peak memory of the \(servers) on each remaining \(isOnHosts ? "host" : "worker"), fullest first.",
             chart: .rows(
                 workers.reversed().map(\.name), x: Chart.Axis(unit, low: 0), marks: marks.compactMap(\.self),
-                rightMargin: 0.05), numbers: numbers, standIn: [.table(numbers)])
+                rightMargin: 0.05), numbers: numbers, textFallback: [.table(numbers)])
     }
 }
 

@@ -14,13 +14,13 @@ struct SweepCurves {
     ///   - name: returns a factor's short name for its key.
     ///   - meaning: returns a factor's description for its key, if known.
     init?(
-        _ places: [(settings: [(key: String, value: String)], bar: Chart.Bar)], name short: (String) -> String,
+        _ points: [(settings: [(key: String, value: String)], bar: Chart.Bar)], name short: (String) -> String,
         meaning: (String) -> String?
     ) {
-        let keys = places.first?.settings.map(\.key) ?? []
+        let keys = points.first?.settings.map(\.key) ?? []
         func values(_ key: String) -> [String] {
             var values: [String] = []
-            for value in places.compactMap({ $0.settings.first { $0.key == key }?.value }) where !values.contains(value)
+            for value in points.compactMap({ $0.settings.first { $0.key == key }?.value }) where !values.contains(value)
             {
                 values.append(value)
             }
@@ -34,13 +34,13 @@ struct SweepCurves {
             short(along) + (meaning(along).map { " (\($0))" } ?? ""),
             values(along).map { Chart.Tick(SweepCurves.number(in: $0) ?? 0, $0) }
         )
-        for place in places {
-            guard let text = place.settings.first(where: { $0.key == along })?.value,
+        for point in points {
+            guard let text = point.settings.first(where: { $0.key == along })?.value,
                 let position = SweepCurves.number(in: text)
             else { return nil }
-            let others = place.settings.filter { $0.key != along }.map { "\(short($0.key))=\($0.value)" }
+            let others = point.settings.filter { $0.key != along }.map { "\(short($0.key))=\($0.value)" }
             let name = others.joined(separator: ", ")
-            var bar = place.bar
+            var bar = point.bar
             bar.at = position
             if let index = curves.firstIndex(where: { $0.name == name }) {
                 curves[index].bars.append(bar)

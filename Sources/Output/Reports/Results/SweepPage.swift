@@ -40,8 +40,8 @@ struct SweepPage {
         report.closing = alternatives.compactMap { alternative in
             alternative.precision.map { precision in
                 let replications = alternative.replications
-                let words = StatisticValue.precision(precision, replications: replications)
-                return .line("\(fullName(alternative)): \(words)")
+                let phrase = StatisticValue.precision(precision, replications: replications)
+                return .line("\(fullName(alternative)): \(phrase)")
             }
         }
         return report
@@ -79,9 +79,9 @@ struct SweepPage {
 
     private func section(_ name: String) -> Report.Section {
         let isGrid = factors.count == 2 && result.complete
-        let standIn = isGrid ? grid(name) : [.table(table(name))]
+        let textFallback = isGrid ? grid(name) : [.table(table(name))]
         let heading = room == .file ? StatisticText(name).title : name
-        let figure = figure(name, standIn: standIn)?.undrawn(if: !result.varies(name))
+        let figure = figure(name, textFallback: textFallback)?.undrawn(if: !result.varies(name))
         return Report.Section(heading, [figure.map(Report.Block.figure) ?? .table(table(name))])
             .prominent(if: name == result.leadingStatistic)
     }
@@ -130,7 +130,7 @@ struct SweepPage {
 
     /// The largest value and the settings that produce it, and the settings for which the value is 0.
     private func answer(_ name: String) -> String {
-        let words = StatisticText(name)
+        let text = StatisticText(name)
         let values = alternatives.map { statistic(name, of: $0) }
         let numbers = values.map(\.number)
         guard let most = numbers.indices.max(by: { numbers[$0] < numbers[$1] }) else { return "\(name) is unknown." }
@@ -138,16 +138,16 @@ struct SweepPage {
         if largest.number == 0 {
             let highest = values.compactMap { $0.ends?.high }.max() ?? 0
             let bound = highest > 0 ? " (95 %: at most \(largest.unit.phrase(highest)))" : ""
-            return "\(words.none.capitalizedFirst) in any of these cases\(bound)."
+            return "\(text.none.capitalizedFirst) in any of these cases\(bound)."
         }
         let value = largest.number.isFinite ? largest.value : "longer than was simulated"
         let interval = largest.ends.map { _ in "95 %: \(largest.interval)" }
         if Set(numbers).count == 1 {
-            return "\(words.some(value + (interval.map { " (\($0))" } ?? "")).capitalizedFirst) in every case."
+            return "\(text.some(value + (interval.map { " (\($0))" } ?? "")).capitalizedFirst) in every case."
         }
-        let place = [self.name(settings(alternatives[most])), interval].compactMap(\.self).joined(separator: "; ")
+        let label = [self.name(settings(alternatives[most])), interval].compactMap(\.self).joined(separator: "; ")
         let without = zeroSettings(numbers)
-        return "\(words.some("up to \(value)").capitalizedFirst) (\(place))"
+        return "\(text.some("up to \(value)").capitalizedFirst) (\(label))"
             + (without.isEmpty ? "" : ", and not at all with \(without.joined(separator: " or with "))") + "."
     }
 
@@ -212,7 +212,7 @@ struct SweepPage {
     }
 
     /// Curves over a numeric factor, one for each setting of the other factors, or else a row for each alternative.
-    private func figure(_ name: String, standIn: [Report.Block]) -> Report.Picture? {
+    private func figure(_ name: String, textFallback: [Report.Block]) -> Report.Picture? {
         guard let unit = alternatives.first?.statistics[name]?.unit else { return nil }
         let (scale, label): (Double, String) =
             switch unit {
@@ -220,22 +220,22 @@ struct SweepPage {
             case .share: (100, "% of runs")
             case .count: (1, "per run")
             }
-        let places = alternatives.compactMap { alternative -> Row? in
+        let points = alternatives.compactMap { alternative -> Row? in
             let bar = alternative.statistics[name].flatMap { Chart.Bar($0, scale: scale) }
             return bar.map { Row(settings: settings(alternative), bar: $0) }
         }
-        guard places.count > 1 else { return nil }
-        let words = StatisticText(name)
+        guard points.count > 1 else { return nil }
+        let text = StatisticText(name)
         let measure = Chart.Axis(label, low: 0)
         return Report.Picture(
-            title: words.title, description: "With 95 % intervals. \(answer(name))",
-            chart: SweepCurves(places.map { ($0.settings, $0.bar) }, name: SweepPage.short, meaning: meaning)?
+            title: text.title, description: "With 95 % intervals. \(answer(name))",
+            chart: SweepCurves(points.map { ($0.settings, $0.bar) }, name: SweepPage.short, meaning: meaning)?
                 .chart(measure)
-                ?? rows(places, measure),
-            numbers: table(name), standIn: standIn)
+                ?? rows(points, measure),
+            numbers: table(name), textFallback: textFallback)
     }
 
-    private func rows(_ places: [Row], _ measure: Chart.Axis) -> Chart {
-        .horizontal(places.prefix(30).reversed().map { (name($0.settings), $0.bar) }, axis: measure)
+    private func rows(_ points: [Row], _ measure: Chart.Axis) -> Chart {
+        .horizontal(points.prefix(30).reversed().map { (name($0.settings), $0.bar) }, axis: measure)
     }
 }

@@ -100,7 +100,7 @@ struct TimelinePage {
                     text.isEmpty ? nil : "\(indent)\(sign) \(text)"
                 }
             }
-            return ["\(clock) s  \(column(line.who))  \(line.words)"] + changes
+            return ["\(clock) s  \(column(line.who))  \(line.phrase)"] + changes
         }
     }
 

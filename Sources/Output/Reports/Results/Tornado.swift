@@ -65,13 +65,13 @@ struct Tornado {
                 ]),
             numbers: Report.Table(
                 header: ["Estimate", "value", "lower", "changes the mean by", "higher", "changes the mean by"],
-                rows: settings.map(\.words), left: [0, 1, 2, 4]), standIn: standIn)
+                rows: settings.map(\.words), left: [0, 1, 2, 4]), textFallback: textFallback)
     }
 
     /// The number of rows in the text version.
     private static let told = 5
 
-    private var standIn: [Report.Block] {
+    private var textFallback: [Report.Block] {
         let rows = sensitivity.settings.prefix(Tornado.told).map { setting in
             [setting.setting]
                 + [setting.low, setting.high].flatMap { end -> [String] in

@@ -53,22 +53,22 @@ struct TradeoffPage {
     private var curve: Report.Picture? {
         let points = points
         guard points.count > 1 else { return nil }
-        let places = points.map { Chart.Point($0.outage.value, max($0.falseFailovers, TradeoffPage.least)) }
-        let (x, y) = (places.map(\.x), places.map(\.y))
+        let positions = points.map { Chart.Point($0.outage.value, max($0.falseFailovers, TradeoffPage.least)) }
+        let (x, y) = (positions.map(\.x), positions.map(\.y))
         let axes = (
             Chart.Axis("median write downtime, s", low: (x.min() ?? 0) * 0.8, high: (x.max() ?? 1) * 1.05),
             Chart.Axis(
                 "false failovers per month", low: (y.min() ?? 1) / 2, high: (y.max() ?? 1) * 2, isLogarithmic: true)
         )
-        var marks: [Chart.Mark] = [.line(places, .first, dashed: false, name: nil), .points(places, .first, name: nil)]
-        marks += CurveLabels(places, x: axes.0, y: axes.1).marks(
+        var marks: [Chart.Mark] = [.line(positions, .first, dashed: false, name: nil), .points(positions, .first, name: nil)]
+        marks += CurveLabels(positions, x: axes.0, y: axes.1).marks(
             points.map { point in
                 let text = Amounts.setting(point.timeout * 1e3)
                 if point.timeout == knee?.timeout { return ("\(text): best", .alert) }
                 return isPresent(point) ? ("\(text): current", .text) : (text, .muted)
             })
         if let index = points.firstIndex(where: { $0.timeout == knee?.timeout }) {
-            marks.append(.points([places[index]], .alert, name: nil))
+            marks.append(.points([positions[index]], .alert, name: nil))
         }
         return Report.Picture(
             title: "Failover downtime versus false failovers",
@@ -79,7 +79,7 @@ struct TradeoffPage {
                         + "timeouts save little downtime and cause many more false failovers."
                 } ?? "The curve has no clear best trade-off."),
             chart: Chart(x: axes.0, y: axes.1, marks: marks, rightMargin: 0.08),
-            numbers: numbers, standIn: [.table(numbers)])
+            numbers: numbers, textFallback: [.table(numbers)])
     }
 
     private func isPresent(_ point: Point) -> Bool {
@@ -127,7 +127,7 @@ struct TradeoffPage {
 
     private var causes: Report.Section {
         let points = result.points
-        let names = points.first?.causes.map { $0.words ?? Amounts.words(for: $0.cause) } ?? []
+        let names = points.first?.causes.map { $0.words ?? Amounts.phrase(for: $0.cause) } ?? []
         let rows =
             names.isEmpty
             ? []

@@ -12,11 +12,11 @@ struct SceneDrawing {
     /// With more ranges than this, only colours are legible.
     private static let fewRanges = 8
 
-    var markup: String { scene.slots.isEmpty ? places : "\(places)\n\(slots)" }
+    var markup: String { scene.slots.isEmpty ? domains : "\(domains)\n\(slots)" }
 
     // MARK: Machines
 
-    private var places: String {
+    private var domains: String {
         let size = scene.servers.count > SceneDrawing.few ? " many" : ""
         let zones = scene.machines.indices.reduce(into: [String?]()) { zones, machine in
             if !zones.contains(scene.machines[machine].zone) { zones.append(scene.machines[machine].zone) }

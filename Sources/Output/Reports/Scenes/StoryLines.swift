@@ -14,7 +14,7 @@ enum StoryLines {
         /// The kind and subject of an observation that several servers can share.
         var news: String?
 
-        var words: String {
+        var phrase: String {
             others == 0 ? text : "\(text); \(Phrase.count(others, "other")) too, by \(Digits.fixed(until / 1e3, 3)) s"
         }
     }
@@ -34,11 +34,11 @@ enum StoryLines {
         var lines: [Line] = []
         var known: [String: (place: Int, latest: Double, speakers: Set<String>)] = [:]
         /// The index of each server's last line.
-        var places: [String: Int] = [:]
+        var positions: [String: Int] = [:]
         for value in story {
             let line = line(value)
             guard let who = line.who, let news = value.news?.value, line.others == 0 else {
-                if let who = line.who { places[who] = lines.count }
+                if let who = line.who { positions[who] = lines.count }
                 lines.append(line)
                 continue
             }
@@ -48,7 +48,7 @@ enum StoryLines {
             let former = known[news].flatMap { line.time - $0.latest < episode ? $0 : nil }
             guard let former, !former.speakers.contains(who) || isReport else {
                 known[news] = (lines.count, line.time, [who])
-                places[who] = lines.count
+                positions[who] = lines.count
                 lines.append(line)
                 continue
             }
@@ -58,7 +58,7 @@ enum StoryLines {
                 lines[former.place].until = line.time
             }
             // A server's last line at a moment gets the changes of all its lines at that moment.
-            if let place = places[who], lines[place].time == line.time { lines[place].changes += line.changes }
+            if let index = positions[who], lines[index].time == line.time { lines[index].changes += line.changes }
         }
         return lines
     }

@@ -66,14 +66,14 @@ struct StoryChapter: Sendable, Equatable {
 
     /// All chapters or, if there are many, the first and the last of each kind.
     static func chosen(_ moments: [StoryPlayback.Moment]) -> [StoryPlayback.Moment] {
-        let places = moments.indices.filter { moments[$0].chapter != nil }
-        guard places.count > most else { return moments }
+        let positions = moments.indices.filter { moments[$0].chapter != nil }
+        guard positions.count > most else { return moments }
         let kept = Kind.allCases.flatMap { kind in
-            let alike = places.filter { moments[$0].chapter?.kind == kind }
+            let alike = positions.filter { moments[$0].chapter?.kind == kind }
             return [alike.first, alike.last].compactMap(\.self)
         }
         var chosen = moments
-        for place in places where !kept.contains(place) { chosen[place].chapter = nil }
+        for index in positions where !kept.contains(index) { chosen[index].chapter = nil }
         return chosen
     }
 }

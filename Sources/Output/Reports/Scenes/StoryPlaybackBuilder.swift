@@ -81,7 +81,7 @@ struct StoryPlaybackBuilder {
 
     private static func line(_ event: StoryEvent) -> StoryPlayback.Line {
         StoryPlayback.Line(
-            who: event.who, text: StoryLines.line(event).words,
+            who: event.who, text: StoryLines.line(event).phrase,
             nodes: event.clusterNodes.map { StoryPlayback.Change(before: $0.before, after: $0.after) })
     }
 

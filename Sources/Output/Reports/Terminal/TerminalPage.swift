@@ -33,7 +33,7 @@ package struct TerminalPage {
     /// Omits blocks that would show nothing.
     private static func told(_ block: Report.Block) -> [Report.Block] {
         switch block {
-        case .figure(let figure): figure.standIn.flatMap(told)
+        case .figure(let figure): figure.textFallback.flatMap(told)
         case .table(let table) where table.rows.isEmpty: []
         case .code(let lines) where lines.isEmpty: []
         case .paragraph(""): []

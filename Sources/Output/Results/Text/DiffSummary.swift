@@ -6,7 +6,7 @@ extension DiffResult.Cluster {
     /// Regressions first, in one line.
     package var summary: String {
         let subject = rollout?.atNextRestart == true ? "the next restart" : "the rollout"
-        let harm = harms.prefix(1).map { "\(subject) \($0.words.prefix { $0 != "(" }.trimmingCharacters(in: [" "]))" }
+        let harm = damages.prefix(1).map { "\(subject) \($0.words.prefix { $0 != "(" }.trimmingCharacters(in: [" "]))" }
         let limits = exceededLimits.isEmpty ? [] : ["\(Phrase.count(exceededLimits.count, "limit")) exceeded"]
         let others =
             harm + limits + Self.counts(newFindings, of: [.problem, .warning], "new") + yearPhrases(.worse, "rises")
@@ -25,7 +25,7 @@ extension DiffResult.Cluster {
         return (others.isEmpty ? "" : "WORSE: ") + (regressions + doubts + gains).joined(separator: ", ")
     }
 
-    private var harms: [RolloutResult.Damage] { rollout?.harms.filter { $0.accepted == nil } ?? [] }
+    private var damages: [RolloutResult.Damage] { rollout?.harms.filter { $0.accepted == nil } ?? [] }
 
     private var exceededLimits: [DiffResult.Size] { sizes?.filter { $0.verdict == .worse } ?? [] }
 
@@ -54,7 +54,7 @@ extension DiffResult.Cluster {
         {
             OverviewResult.Condition(id: id, cluster: name, verdict: verdict, found: found, allowed: "no regression")
         }
-        var all = harms.map { condition($0.id.rawValue, .failed, "the rollout \($0.words)") }
+        var all = damages.map { condition($0.id.rawValue, .failed, "the rollout \($0.words)") }
         all += exceededLimits.map { condition($0.id, .failed, "the \($0.words) needs \($0.after)") }
         all += (newFindings ?? []).filter { $0.severity != .note }.map { finding in
             condition("finding", .failed, "new \(finding.severity.rawValue): \(finding.object): \(finding.finding)")
@@ -93,7 +93,7 @@ extension DiffResult.YearFigure {
         }
     }
 
-    package var words: String {
+    package var phrase: String {
         switch id {
         case .workerExposure: "time in which one worker's loss is fatal"
         case .zoneExposure: "time in which one zone's loss is fatal"

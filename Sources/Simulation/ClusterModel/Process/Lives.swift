@@ -37,13 +37,13 @@ extension ClusterSimulation {
     }
 
     /// SIGSTOP: the kernel goes on accepting and buffering, the process does nothing.
-    func freeze(_ p: Int, for duration: Int64?, _ words: String = "process frozen") {
+    func freeze(_ p: Int, for duration: Int64?, _ phrase: String = "process frozen") {
         guard processes[p].state == .running else { return }
         noteChange()
         passQuietTicks(p, until: events.now)
         updateOffset(p, at: events.now)
         processes[p].state = .frozen
-        note(p, words)
+        note(p, phrase)
         watch.note(.silent, p, events.now - faultTime)
         servingChanged(at: events.now)
         if let duration {

@@ -110,8 +110,8 @@ extension ClusterSimulation {
     /// A ping that is on its way counts as answered.
     fileprivate var pongAges: [Int32] {
         let time = wall(now)
-        return (0..<count * count).map { place in
-            let (p, q) = place.quotientAndRemainder(dividingBy: count)
+        return (0..<count * count).map { position in
+            let (p, q) = position.quotientAndRemainder(dividingBy: count)
             let index = nodes[p].table.index(of: processes[q].nodeID)
             guard p != q, nodes[p].table.peers[Int(index)].pingSent == 0 else { return 0 }
             return Int32(clamping: time - nodes[p].table.pongReceived(index))
@@ -131,11 +131,11 @@ extension ClusterSimulation {
         guard skipsIdleGossip else { return pretendToSleep() }
         let state = warmUps.state(ofRun: outcome.runNumber, model, seed: seed)
         var random = stream(.warmUp, 1)
-        let places = random.shuffled(Array(0..<count))
+        let positions = random.shuffled(Array(0..<count))
         let start = clock.start(ofSecond: clock.second(at: 0))
         for p in 0..<count {
             for q in 0..<count where q != p {
-                let age = Milliseconds(state.pongAges[places[p] * count + places[q]])
+                let age = Milliseconds(state.pongAges[positions[p] * count + positions[q]])
                 nodes[p].table.record(pongOf: nodes[p].table.index(of: processes[q].nodeID), at: wall(start) - age)
             }
         }

@@ -10,12 +10,12 @@ extension ClusterSimulation {
     private func describe(_ target: Target, _ step: Int, _ one: String, _ several: String) -> String? {
         guard case .processes(let deployment) = model.deployment else { return nil }
         let workers = Set(target.workers)
-        guard workers.count > 1, let place = deployment.places.last(where: { workers.isSubset(of: $0.workers) })
+        guard workers.count > 1, let domain = deployment.domains.last(where: { workers.isSubset(of: $0.workers) })
         else { return nil }
         let what =
-            workers.count == place.workers.count
-            ? "\(place.displayName) \(one)"
-            : "\(workers.count) of the \(place.workers.count) hosts in \(place.displayName) \(several)"
+            workers.count == domain.workers.count
+            ? "\(domain.displayName) \(one)"
+            : "\(workers.count) of the \(domain.workers.count) hosts in \(domain.displayName) \(several)"
         let masters = faults.parts[step].count
         return "\(what), with \(faults.targets[step].count) servers, \(masters) of them masters"
     }

@@ -5,7 +5,7 @@ import Statistics
 
 /// One thread's context for tilted runs: a simulation whose delays come from the meter, and a scoring function. A
 /// higher score is closer to the event.
-package struct WeightedTrial {
+package struct WeightedRun {
     package let meter: TailMeter
     package let score: (Int) -> Double
 
@@ -44,17 +44,17 @@ package struct RareEventSampler: Sendable {
     /// The event has happened if the score reaches this value.
     package let threshold: Double
     /// Makes a thread's trial.
-    package let makeTrial: @Sendable (TailProposal) -> WeightedTrial
+    package let makeRun: @Sendable (TailProposal) -> WeightedRun
     /// Ends the search early.
     package let shouldStop: @Sendable () -> Bool
 
     package init(
         delays: [String], threshold: Double, shouldStop: @escaping @Sendable () -> Bool = { false },
-        makeTrial: @escaping @Sendable (TailProposal) -> WeightedTrial
+        makeRun: @escaping @Sendable (TailProposal) -> WeightedRun
     ) {
         self.delays = delays
         self.threshold = threshold
-        self.makeTrial = makeTrial
+        self.makeRun = makeRun
         self.shouldStop = shouldStop
     }
 
@@ -226,13 +226,13 @@ package struct RareEventSampler: Sendable {
         _ range: Range<Int>, _ proposal: TailProposal, _ threads: Int, onProgress: (Int) -> Void
     ) -> [Observation] {
         ThreadPool(size: threads).map(
-            range, shouldStop: shouldStop, onProgress: onProgress, context: { makeTrial(proposal) },
-            body: { trial, runNumber in
-                trial.meter.reset()
-                let score = trial.score(runNumber)
+            range, shouldStop: shouldStop, onProgress: onProgress, context: { makeRun(proposal) },
+            body: { weightedRun, runNumber in
+                weightedRun.meter.reset()
+                let score = weightedRun.score(runNumber)
                 return Observation(
-                    score: score, logWeight: trial.meter.logWeight,
-                    tallies: trial.meter.tallies.map { Draws(draws: $0.draws, lower: $0.lower, upper: $0.upper) })
+                    score: score, logWeight: weightedRun.meter.logWeight,
+                    tallies: weightedRun.meter.tallies.map { Draws(draws: $0.draws, lower: $0.lower, upper: $0.upper) })
             })
     }
 }

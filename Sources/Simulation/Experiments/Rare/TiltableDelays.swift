@@ -59,7 +59,7 @@ extension RareEventSampler {
             }
             let simulation = ClusterSimulation(model: tilted, scenario: scenario, seed: seed, warmUps: warmUps)
             let row = OutcomeTable(capacity: 1)
-            return WeightedTrial(meter: meter) { runNumber in
+            return WeightedRun(meter: meter) { runNumber in
                 row.set(0, simulation.replicate(runNumber))
                 row.close(count: 1)
                 return score.score(of: row.value(of: event.quantity, in: 0))

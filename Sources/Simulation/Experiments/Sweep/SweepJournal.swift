@@ -19,13 +19,13 @@ package final class SweepJournal {
         ended = Array(repeating: false, count: alternatives.count)
         file = try LineFile(path: path)
         let header = JournalHeader(digest: digest, alternatives: alternatives)
-        var place = Progress()
+        var progress = Progress()
         let decoder = JSONDecoder()
         try file.begin(header: header) { (line, number) throws(JournalError) in
             if number == 1 {
                 try check(line, header, decoder)
             } else {
-                try take(line, number, &place, decoder)
+                try take(line, number, &progress, decoder)
             }
         }
     }
@@ -92,24 +92,24 @@ package final class SweepJournal {
     }
 
     private func take(
-        _ line: Data, _ number: Int, _ place: inout Progress, _ decoder: JSONDecoder
+        _ line: Data, _ number: Int, _ progress: inout Progress, _ decoder: JSONDecoder
     ) throws(JournalError) {
         if let row = try? decoder.decode(OutcomeLine.self, from: line),
-            row.facts.alternative == place.alternative, known.indices.contains(place.alternative),
-            row.facts.replication == place.runNumber
+            row.facts.alternative == progress.alternative, known.indices.contains(progress.alternative),
+            row.facts.replication == progress.runNumber
         {
-            known[place.alternative].append(row)
-            place.runNumber += 1
+            known[progress.alternative].append(row)
+            progress.runNumber += 1
         } else if let end = try? decoder.decode(AlternativeEndLine.self, from: line),
-            end.alternative == place.alternative, known.indices.contains(end.alternative),
-            end.replications == place.runNumber
+            end.alternative == progress.alternative, known.indices.contains(end.alternative),
+            end.replications == progress.runNumber
         {
             ended[end.alternative] = true
-            place = Progress(alternative: end.alternative + 1)
+            progress = Progress(alternative: end.alternative + 1)
         } else {
             throw JournalError(
                 path, line: number,
-                why: "expected run \(place.runNumber) of alternative \(place.alternative)",
+                why: "expected run \(progress.runNumber) of alternative \(progress.alternative)",
                 isOutput: false)
         }
     }

@@ -102,20 +102,20 @@ struct ImpliedClasses {
         guard let made = VolumeBinder.storageClass(of: claim, in: objects), made.provisions else { return nil }
         let isShown = self.objects.storageClasses.contains { $0.name == made.name }
         let name = claim.storageClass.map { "StorageClass \($0)" } ?? "the default StorageClass"
-        let place: String
+        let location: String
         switch made.reach {
         case .everywhere:
             if isShown { return nil }
             return line(claim, "\(name) is not among the manifests: every node is assumed to reach its volumes")
-        case .node: place = "on the worker where it is first placed"
+        case .node: location = "on the worker where it is first placed"
         case .zone:
             let isKnown = objects.nodes.contains { made.reach.affinity(to: $0) != nil }
-            place =
+            location =
                 isKnown
                 ? "in the zone where it is first placed"
                 : "in its first zone (but no node has a zone label, so it can move anywhere)"
         }
-        let kept = "its volumes keep a pod \(place)"
+        let kept = "its volumes keep a pod \(location)"
         guard isShown else {
             return line(
                 claim, "\(name) is not among the manifests, and is assumed to use \(made.provisioner): \(kept)")

@@ -113,7 +113,7 @@ struct ImpliedNodes {
     }
 
     /// Reports the assumption once: as a warning if workers had to be invented, else as a note.
-    func remark(at place: InputLocation, shownBy command: String) -> Notes {
+    func remark(at location: InputLocation, shownBy command: String) -> Notes {
         let names = nodes.prefix(4).map(\.name).joined(separator: ", ") + (nodes.count > 4 ? ", ..." : "")
         let room = "each with room for all pods"
         let turns = assumedKeys.isEmpty ? "" : "; \(assumedKeys.joined(separator: " and ")) assigned round-robin"
@@ -123,7 +123,7 @@ struct ImpliedNodes {
                 ? "identical workers are" : "workers beyond those named by pods and volumes are"
             return Notes(warnings: [
                 Diagnostic(
-                    at: place, "no Node objects describe the workers",
+                    at: location, "no Node objects describe the workers",
                     "\(assumedCount) \(kind) assumed, \(room)\(turns)",
                     instead: "run \(command); if you lack permission, dump the running pods, which name their workers")
             ])

@@ -78,8 +78,8 @@ struct ImpliedSets {
     private static func manifest(of pod: YAMLNode) -> YAMLNode {
         func mapping(_ entries: [(String, YAMLNode)]) -> YAMLNode {
             YAMLNode(
-                content: .mapping(entries.map { YAMLNode.Entry(key: $0.0, keyPlace: $0.1.place, value: $0.1) }),
-                place: pod.place)
+                content: .mapping(entries.map { YAMLNode.Entry(key: $0.0, keyLocation: $0.1.location, value: $0.1) }),
+                location: pod.location)
         }
         let parts = ["metadata", "spec"].compactMap { key in pod[key].map { (key, $0) } }
         return mapping([("spec", mapping([("template", mapping(parts))]))])

@@ -61,7 +61,7 @@ struct ManifestOverlay {
     init(_ documents: [YAMLNode], isWritten: (InputLocation) -> Bool? = { _ in nil }) {
         var objects = ListedObject.all(in: documents)
         for index in objects.indices {
-            if let isWritten = isWritten(objects[index].node.place) { objects[index].isLive = !isWritten }
+            if let isWritten = isWritten(objects[index].node.location) { objects[index].isLive = !isWritten }
         }
         let (live, written) = (objects.filter(\.isLive), objects.filter { !$0.isLive })
         let home = Self.namespace(for: written, in: live)
@@ -140,7 +140,7 @@ struct ManifestOverlay {
             let names = replacements.map(\.key.reference).joined(separator: ", ")
             notes.assume(
                 "manifests", "they replace these objects of the dump: \(names); pods, placement and roles stay",
-                at: first.written.place)
+                at: first.written.location)
         }
         if !ignored.isEmpty {
             notes.assume(
@@ -152,7 +152,7 @@ struct ManifestOverlay {
 
 extension YAMLNode {
     fileprivate func setting(_ path: [String], to text: String) -> YAMLNode {
-        var changed = replacing(path[...], by: YAMLNode(content: .scalar(text, .quoted), place: place)) ?? self
+        var changed = replacing(path[...], by: YAMLNode(content: .scalar(text, .quoted), location: location)) ?? self
         changed.remarks = remarks
         return changed
     }

@@ -56,7 +56,7 @@ extension ModelDirectory {
             }
             guard let promoted = candidate.flatMap(line) else {
                 return log.error(
-                    at: overlay.replacements.first { $0.scaling != nil }?.written.place ?? listing.place,
+                    at: overlay.replacements.first { $0.scaling != nil }?.written.location ?? listing.location,
                     "scaling down deletes master \(listing.displayName(member)), and no replica can take over",
                     "its slots and their keys would be lost",
                     instead: "move its slots first (redis-cli --cluster reshard), then save CLUSTER NODES again")

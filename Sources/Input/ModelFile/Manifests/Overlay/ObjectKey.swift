@@ -85,7 +85,7 @@ package struct ListedObject {
                 guard let edit = edits[Position(document: index, item: item)] else { return items[item] }
                 return edit
             }
-            return document.replacing(["items"], by: YAMLNode(content: .sequence(kept), place: document.place))
+            return document.replacing(["items"], by: YAMLNode(content: .sequence(kept), location: document.location))
         }
     }
 
@@ -104,7 +104,7 @@ extension YAMLNode {
     /// The object as `kubectl apply -n` or `helm install -n` creates it.
     func placed(inNamespace name: String?) -> YAMLNode {
         guard let name, let key = ObjectKey(self), key.isNamespaced, key.namespace == nil else { return self }
-        return setting(["metadata", "namespace"], to: YAMLNode(content: .scalar(name, .quoted), place: place))
+        return setting(["metadata", "namespace"], to: YAMLNode(content: .scalar(name, .quoted), location: location))
     }
 
     /// Whether any of its values contains a word.

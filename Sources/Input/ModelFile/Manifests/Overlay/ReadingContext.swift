@@ -18,8 +18,8 @@ package struct ReadingContext: Sendable {
     package static func assuming(_ workers: [KubernetesNode]) -> ReadingContext { ReadingContext(workers: workers) }
 
     /// Nil if the object's own fields decide.
-    func isWritten(_ place: InputLocation) -> Bool? {
-        guard !written.isEmpty, let file = place.file else { return nil }
+    func isWritten(_ location: InputLocation) -> Bool? {
+        guard !written.isEmpty, let file = location.file else { return nil }
         return written.contains { path in
             file == path || file.hasPrefix(path.hasSuffix("/") ? path : path + "/")
         }
@@ -30,7 +30,7 @@ package struct ReadingContext: Sendable {
         guard !removed.isEmpty || ignoresServers else { return documents }
         let objects = ListedObject.all(in: documents)
         let gone = objects.filter { object in
-            guard isWritten(object.node.place) != true else { return false }
+            guard isWritten(object.node.location) != true else { return false }
             if ignoresServers, object.key.kind == "Pod" { return true }
             var keys = [object.key]
             if object.key.kind == "Pod", let dash = object.key.name.lastIndex(of: "-") {

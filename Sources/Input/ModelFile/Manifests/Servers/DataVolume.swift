@@ -36,24 +36,24 @@ package struct DataVolume {
         let source = volumes.source(mounted)
         // `subPathExpr: $(POD_NAME)` gives each pod its own directory on the volume, and so do per-pod names in
         // redis.conf.
-        let place = "\(paths.identityMount?.subPath ?? ""):\(paths.identity)"
+        let location = "\(paths.identityMount?.subPath ?? ""):\(paths.identity)"
         switch source {
-        case .claim(let claim) where template == nil && ShellText.isKnown(place):
-            shared = ("persistentvolumeclaim/\(claim)", place)
-        case .other(let kind) where Self.sharedKinds.contains(kind) && ShellText.isKnown(place):
-            shared = ("volume/\(mounted ?? kind)", place)
+        case .claim(let claim) where template == nil && ShellText.isKnown(location):
+            shared = ("persistentvolumeclaim/\(claim)", location)
+        case .other(let kind) where Self.sharedKinds.contains(kind) && ShellText.isKnown(location):
+            shared = ("volume/\(mounted ?? kind)", location)
         default: shared = nil
         }
-        let dataPlace = "\(paths.datasetMount?.subPath ?? ""):\(paths.dataset)"
+        let dataLocation = "\(paths.datasetMount?.subPath ?? ""):\(paths.dataset)"
         if template == nil, shared == nil, case .claim(let claim) = volumes.source(paths.datasetMount?.volume),
-            ShellText.isKnown(dataPlace)
+            ShellText.isKnown(dataLocation)
         {
             sharedData = claim
         } else {
             sharedData = nil
         }
-        if case .hostPath(let path) = source, ShellText.isKnown(place) {
-            hostPath = path + place
+        if case .hostPath(let path) = source, ShellText.isKnown(location) {
+            hostPath = path + location
         } else {
             hostPath = nil
         }
@@ -93,16 +93,16 @@ package struct DataVolume {
     package static func shared(
         by all: [(set: StatefulSet, data: DataVolume)]
     ) -> [(claim: String, sets: [StatefulSet], pods: Int)] {
-        var places: [(place: (claim: String, path: String), sets: [StatefulSet])] = []
+        var volumes: [(place: (claim: String, path: String), sets: [StatefulSet])] = []
         for (set, data) in all {
-            guard let place = data.shared else { continue }
-            if let index = places.firstIndex(where: { $0.place == place }) {
-                places[index].sets.append(set)
+            guard let location = data.shared else { continue }
+            if let index = volumes.firstIndex(where: { $0.place == location }) {
+                volumes[index].sets.append(set)
             } else {
-                places.append((place, [set]))
+                volumes.append((location, [set]))
             }
         }
-        return places.map { ($0.place.claim, $0.sets, $0.sets.reduce(0) { $0 + $1.replicas }) }
+        return volumes.map { ($0.place.claim, $0.sets, $0.sets.reduce(0) { $0 + $1.replicas }) }
             .filter { $0.pods > 1 }
     }
 }

@@ -24,7 +24,7 @@ struct MissingServers {
             let namespace =
                 (release == nil ? object["metadata"]?["namespace"]?.text : release?.namespace) ?? "NAMESPACE"
             log.error(
-                at: object.place, "\(YAMLNode.shortened(object["kind"]?.text ?? "")) without its servers",
+                at: object.location, "\(YAMLNode.shortened(object["kind"]?.text ?? "")) without its servers",
                 "its operator creates them in the Kubernetes cluster",
                 instead: (release == nil ? "" : "add --chart PATH with a copy of its chart (helm pull), or ")
                     + "run kubectl get \(Self.kinds) -n \(ShellArgument.quoted(namespace)) -o yaml \(target), "
@@ -33,7 +33,7 @@ struct MissingServers {
         }
         if let pod = ServerWorkloads(manifests: choice.manifests).barePods.first {
             log.error(
-                at: pod.node.place, "pod \(pod.name) runs Redis, and nothing owns it",
+                at: pod.node.location, "pod \(pod.name) runs Redis, and nothing owns it",
                 "nothing recreates it, so each loss is permanent",
                 instead: "write a StatefulSet with volumeClaimTemplates for such pods")
             return true
@@ -41,7 +41,7 @@ struct MissingServers {
         let workloads = ServerWorkloads(manifests: choice.manifests)
         if let set = objects.first(where: { $0["kind"]?.text == "DaemonSet" && workloads.makesServers($0) }) {
             log.error(
-                at: set.place, "a DaemonSet that runs the servers",
+                at: set.location, "a DaemonSet that runs the servers",
                 "it runs one server on every node, and such clusters are not modelled",
                 instead:
                     "write it as a StatefulSet with as many replicas as nodes, and required podAntiAffinity on "
@@ -56,7 +56,7 @@ struct MissingServers {
         guard choice.manifests.objects.statefulSets.isEmpty else { return false }
         if objects.isEmpty, let listing = directory.manifests.first {
             log.error(
-                at: listing.place, "an empty listing", "kubectl found no objects",
+                at: listing.location, "an empty listing", "kubectl found no objects",
                 instead: "use the servers' namespace: kubectl get \(Self.kinds) -n NAMESPACE -o yaml")
             return true
         }

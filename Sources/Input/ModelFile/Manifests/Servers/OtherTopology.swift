@@ -43,7 +43,7 @@ enum OtherTopology: Comparable {
     /// - Parameters:
     ///   - subject: the workload that runs the servers, such as `StatefulSet cache`.
     ///   - remedy: the advice to give in case the servers are a cluster after all.
-    func refusal(of subject: String, servers: Int, at place: InputLocation, remedy: String) -> Diagnostic {
+    func refusal(of subject: String, servers: Int, at location: InputLocation, remedy: String) -> Diagnostic {
         let name =
             switch self {
             case .standalone: servers == 1 ? "a standalone server" : "\(servers) standalone servers"
@@ -51,7 +51,7 @@ enum OtherTopology: Comparable {
             case .sentinel: "a master and replicas behind Sentinel"
             }
         return Diagnostic(
-            at: place, "\(name), not a Redis Cluster",
+            at: location, "\(name), not a Redis Cluster",
             "cluster-enabled is not yes in \(PrintableText.line(of: subject)), "
                 + "and Rehearse simulates only Redis Cluster",
             instead: "if it is meant to be a cluster, \(remedy)")

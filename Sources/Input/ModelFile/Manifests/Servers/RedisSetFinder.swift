@@ -62,7 +62,7 @@ struct RedisSetFinder {
             of: set, among: manifests.objects.statefulSets.filter { matchScore($0) > 0 })
     }
 
-    private func statefulSets(listed names: [(name: String, place: InputLocation)], at place: InputLocation)
+    private func statefulSets(listed names: [(name: String, place: InputLocation)], at location: InputLocation)
         -> [StatefulSet]
     {
         let sets = names.compactMap { statefulSet(named: $0.name, at: $0.place) }
@@ -83,12 +83,12 @@ struct RedisSetFinder {
     }
 
     /// Finds a StatefulSet by name, or by NAMESPACE/NAME if several have that name.
-    private func statefulSet(named name: String, at place: InputLocation) -> StatefulSet? {
+    private func statefulSet(named name: String, at location: InputLocation) -> StatefulSet? {
         let sets = manifests.objects.statefulSets
         let found = sets.filter { $0.name == name || "\($0.namespace)/\($0.name)" == name }
         if found.count > 1 {
             log.error(
-                at: place, "\(found.count) StatefulSets \(YAMLNode.shortened(name))",
+                at: location, "\(found.count) StatefulSets \(YAMLNode.shortened(name))",
                 "they are in different namespaces",
                 instead: "write one of \(found.map(displayName).joined(separator: ", "))")
             return nil
@@ -96,7 +96,7 @@ struct RedisSetFinder {
         if let set = found.first { return set }
         if sets.isEmpty, MissingServers(choice: self).refuse() { return nil }
         log.error(
-            at: place, "no StatefulSet \(YAMLNode.shortened(name))", "kubernetes/ doesn't describe it",
+            at: location, "no StatefulSet \(YAMLNode.shortened(name))", "kubernetes/ doesn't describe it",
             instead: Suggestion.sentence(for: name, among: sets.map(displayName), noun: "StatefulSet"))
         return nil
     }

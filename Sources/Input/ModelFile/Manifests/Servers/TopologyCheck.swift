@@ -9,7 +9,7 @@ extension RedisSetFinder {
     private static let remedy = "write cluster-enabled yes, or pass the servers' redis.conf on the command line"
 
     /// - Parameter workloads: the manifests of at least one StatefulSet or Deployment.
-    func refusal(of workloads: [ManifestSet.Source], at place: InputLocation? = nil) -> Diagnostic {
+    func refusal(of workloads: [ManifestSet.Source], at location: InputLocation? = nil) -> Diagnostic {
         var topology = OtherTopology(suggestedBy: workloads.flatMap(texts(of:)))
         // Sentinels may be a workload of their own.
         let neighbours = manifests.sources.filter {
@@ -19,7 +19,7 @@ extension RedisSetFinder {
         let servers = workloads.reduce(0) { $0 + ($1.node["spec"]?["replicas"]?.kubectlInteger ?? 1) }
         let subject = workloads.prefix(4).map { "\($0.node["kind"]?.text ?? $0.kind) \($0.name)" }
         return topology.refusal(
-            of: subject.joined(separator: ", "), servers: servers, at: place ?? workloads[0].node.place,
+            of: subject.joined(separator: ", "), servers: servers, at: location ?? workloads[0].node.location,
             remedy: Self.remedy)
     }
 
@@ -66,14 +66,14 @@ extension PodConfigurationReader {
         let texts = choice.texts(of: source)
         let isSuggested = StatefulSetGroup(manifests: choice.manifests).suggestsClusterMode(set)
         if isConfigKnown || stated != nil || isOutsideCluster(texts, isSuggested: isSuggested) {
-            return choice.log.add(choice.refusal(of: [source], at: stated?.place))
+            return choice.log.add(choice.refusal(of: [source], at: stated?.location))
         }
         assume("cluster-enabled is yes, set by the image")
         conf.enableCluster()
         conf.markUnread("the manifests don't show cluster-enabled yes")
         guard !isSuggested else { return }
         notes.warn(
-            at: place, "the files don't show that these servers are a Redis Cluster",
+            at: location, "the files don't show that these servers are a Redis Cluster",
             "they are assumed to be one; standalone servers have no failover",
             instead: "add the redis.conf that sets cluster-enabled yes")
     }

@@ -93,7 +93,7 @@ struct ListedPods {
             return ClusterCreation.Step.add(server: names[index], existing: master, isReplica: true, master: master)
         }
         return ClusterCreation(
-            observed: [.create(hosts: masters, replicas: 0)] + replicas, place: listing.place, source: "CLUSTER NODES")
+            observed: [.create(hosts: masters, replicas: 0)] + replicas, location: listing.location, source: "CLUSTER NODES")
     }
 
     /// IDs, epochs and slots by pod. Nil if the pods' masters differ from those in the listing.

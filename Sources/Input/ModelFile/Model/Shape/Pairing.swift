@@ -29,9 +29,9 @@ extension ClusterShape {
 
     private static func attachments(_ masters: Int, _ replicas: Int, _ perMaster: Int) -> [Int] {
         (0..<max(0, replicas)).map { replica in
-            let place = (replica + replicas - 1) % replicas
-            let extra = place - masters * perMaster
-            return extra < 0 ? place / perMaster : extra % masters
+            let index = (replica + replicas - 1) % replicas
+            let extra = index - masters * perMaster
+            return extra < 0 ? index / perMaster : extra % masters
         }
     }
 

@@ -72,7 +72,7 @@ struct SetLayout {
             (basis, order, masters, pairing) = (.none, isZoned ? spread : seats, 0, [])
             return
         }
-        basis = hasRoleHints ? .roles(Self.words(roleHint.compactMap(\.self))) : .shards
+        basis = hasRoleHints ? .roles(Self.phrase(roleHint.compactMap(\.self))) : .shards
         func isMaster(_ index: Int) -> Bool {
             hasRoleHints ? roleHint[index]?.role == .master : seats[index].ordinal == 0
         }
@@ -97,20 +97,20 @@ struct SetLayout {
     /// Uses numbered shards. The master of each is the server that is marked as such, or else its first server.
     private init(_ seats: [PodRoster.Seat], _ numbers: ShardNumbers, _ roleHint: [SetRole.RoleHint?]) {
         let ranked = seats.indices.sorted {
-            (numbers.places[$0].node, numbers.places[$0].shard, $0)
-                < (numbers.places[$1].node, numbers.places[$1].shard, $1)
+            (numbers.positions[$0].node, numbers.positions[$0].shard, $0)
+                < (numbers.positions[$1].node, numbers.positions[$1].shard, $1)
         }
         let leading = (0..<numbers.shards).compactMap { shard in
-            let own = ranked.filter { numbers.places[$0].shard == shard }
+            let own = ranked.filter { numbers.positions[$0].shard == shard }
             let called = own.filter { roleHint[$0]?.role == .master }
             return called.count == 1 ? called[0] : own.first
         }
         let others = ranked.filter { !leading.contains($0) }
         let currentRole = leading.lazy.compactMap { roleHint[$0]?.by }.first
-        basis = .roles([numbers.words, currentRole].compactMap(\.self).joined(separator: " and "))
+        basis = .roles([numbers.phrase, currentRole].compactMap(\.self).joined(separator: " and "))
         order = (leading + others).map { seats[$0] }
         masters = leading.count
-        pairing = others.map { numbers.places[$0].shard }
+        pairing = others.map { numbers.positions[$0].shard }
     }
 
     /// For a single StatefulSet whose current roles are known. Shards are assumed to be as redis-cli created them,
@@ -125,7 +125,7 @@ struct SetLayout {
         }
         guard leading.count == count else { return nil }
         let others = seats.indices.filter { !leading.contains($0) }
-        basis = .roles(Self.words(roleHint.compactMap(\.self)))
+        basis = .roles(Self.phrase(roleHint.compactMap(\.self)))
         order = (leading + others).map { seats[$0] }
         masters = count
         pairing = others.map { shards[$0] }
@@ -149,7 +149,7 @@ struct SetLayout {
     }
 
     /// The evidence for the master role and for the replica role.
-    private static func words(_ roleHint: [SetRole.RoleHint]) -> String {
+    private static func phrase(_ roleHint: [SetRole.RoleHint]) -> String {
         [SetRole.master, .replica].compactMap { role in roleHint.first { $0.role == role }?.by }.joined(
             separator: " and ")
     }

@@ -13,7 +13,7 @@ struct ShapeReader {
     /// The addresses of each pod, by name.
     private let addresses: [String: [String]]
     /// The location of the first StatefulSet.
-    private let place: InputLocation
+    private let location: InputLocation
     private let log: DiagnosticLog
     private var notes = Notes()
     /// The source of the roles.
@@ -26,7 +26,7 @@ struct ShapeReader {
 
     init(
         _ file: EnvironmentFile, _ directory: ModelDirectory, pods: [Pod], addresses: [String: [String]],
-        place: InputLocation,
+        location: InputLocation,
         log: DiagnosticLog
     ) {
         self.addresses = addresses
@@ -34,7 +34,7 @@ struct ShapeReader {
         self.directory = directory
         creation = ClusterCreation.find(in: directory.manifests)
         self.pods = pods
-        self.place = place
+        self.location = location
         self.log = log
     }
 
@@ -45,7 +45,7 @@ struct ShapeReader {
         observe(sets)
         let count = sets.reduce(0) { $0 + $1.replicas }
         guard count > 0 || file.masters != nil else {
-            log.error(at: place, "\(displayName(sets)) no replicas", "nothing runs", instead: "write replicas: 6")
+            log.error(at: location, "\(displayName(sets)) no replicas", "nothing runs", instead: "write replicas: 6")
             return nil
         }
         var layout = SetLayout(sets, pods: pods, stated: written("masters"))
@@ -61,7 +61,7 @@ struct ShapeReader {
         if file.masters == nil || file.replicasPerMaster == nil {
             assumeShape(layout.paired(whole(before, layout)), count, layout, sets)
         }
-        let given = [file.masters, file.replicasPerMaster].compactMap { $0?.place }.first ?? place
+        let given = [file.masters, file.replicasPerMaster].compactMap { $0?.location }.first ?? location
         guard ModelLimits.admit(plain, at: given, log) else { return nil }
         var sets = sets
         if file.isResized {
@@ -122,7 +122,7 @@ struct ShapeReader {
         let arbitrary = match(listing.asInventory).completedArbitrarily(sets) ?? matched.completedArbitrarily(sets)
         if arbitrary == nil, !hasStaleAddresses, let owner = matched.ownerWithoutPod {
             return log.error(
-                at: listing.place, "\(listing.displayName(owner)) owns slots, and no pod has its address",
+                at: listing.location, "\(listing.displayName(owner)) owns slots, and no pod has its address",
                 "results for these pods would leave out its slots",
                 instead: listing.silentMasters.contains(owner)
                     ? "it has failed, so these slots are down now: give them a master, then save the dump and CLUSTER "
@@ -133,7 +133,7 @@ struct ShapeReader {
         guard !hasStaleAddresses else { return }
         let count = matched.names.count - matched.unmatched.count
         notes.warn(
-            at: listing.place, "CLUSTER NODES lists \(count == 0 ? "none" : "only \(count)") of the pods",
+            at: listing.location, "CLUSTER NODES lists \(count == 0 ? "none" : "only \(count)") of the pods",
             arbitrary == nil
                 ? "it also has a different number of servers, so the roles and the number of replicas are unknown"
                 : "its masters, replicas and flags are used, but servers can't be matched to pods",
@@ -203,8 +203,8 @@ struct ShapeReader {
         return count % 2 == 0 || count > 6 ? 1 : 0
     }
 
-    private mutating func assume(_ text: String, at place: InputLocation? = nil) {
-        notes.assume("cluster", text, at: place)
+    private mutating func assume(_ text: String, at location: InputLocation? = nil) {
+        notes.assume("cluster", text, at: location)
     }
 
     private mutating func assumeShape(
@@ -212,7 +212,7 @@ struct ShapeReader {
     ) {
         let said = "\(count) pods are \(shape.displayName)"
         switch layout.basis {
-        case .roles(let words): return assume("\(said), judging by \(words)")
+        case .roles(let phrase): return assume("\(said), judging by \(phrase)")
         case .shards:
             assume("\(said): each of the \(sets.count) StatefulSets is a shard, and its first pod is the master")
             if sets.allSatisfy({ $0.name.contains("shard") }) { return }
@@ -222,7 +222,7 @@ struct ShapeReader {
             if count == 6, shape.masters == 3, creation == nil { return }
         }
         notes.warn(
-            at: place, "\(count) pods are assumed to be \(shape.displayName)",
+            at: location, "\(count) pods are assumed to be \(shape.displayName)",
             "the files don't specify this",
             instead: "write cluster: {masters: \(shape.masters), replicasPerMaster: \(shape.replicasPerMaster)} "
                 + "under spec in environment.yaml, with the real numbers")
@@ -233,14 +233,14 @@ struct ShapeReader {
     private mutating func take(
         _ created: CreatedCluster, _ sets: [StatefulSet], _ count: Int
     ) -> (roster: PodRoster, shape: ClusterShape)? {
-        guard let creation, ModelLimits.admit(created.shape, at: creation.place, log) else { return nil }
+        guard let creation, ModelLimits.admit(created.shape, at: creation.location, log) else { return nil }
         let roster = PodRoster(sets, order: created.order)
         let isStated = file.masters != nil && file.replicasPerMaster != nil
         if !isStated {
             let unused = creation.isUnused ? ", which nothing in the manifests runs" : ""
             assume(
                 "\(count) pods are \(created.shape.displayName), according to \(creation.source)\(unused)",
-                at: creation.place)
+                at: creation.location)
         }
         if sets.count == 1, zip(created.order, created.order.dropFirst()).contains(where: { $0.ordinal > $1.ordinal }) {
             let names = roster.names.enumerated().map { "\($0.offset) \($0.element)" }
@@ -251,7 +251,7 @@ struct ShapeReader {
             let stated = file.paired(created.shape, log)
             if let stated, listed != nil, stated.pairing != created.shape.pairing {
                 notes.warn(
-                    at: creation.place,
+                    at: creation.location,
                     "CLUSTER NODES pairs replicas and masters differently from cluster.follows in environment.yaml",
                     "the simulation uses the pairs in environment.yaml, and treats the roles as unknown",
                     instead: "delete cluster.follows")
@@ -271,7 +271,7 @@ struct ShapeReader {
         }
         if !unmatched.isEmpty, listed == nil {
             notes.warn(
-                at: creation.place, "nothing adds \(unmatched.joined(separator: ", ")) to the cluster",
+                at: creation.location, "nothing adds \(unmatched.joined(separator: ", ")) to the cluster",
                 "they are assumed to be replicas of the masters with the fewest replicas",
                 instead:
                     "write masters and follows under spec.cluster in environment.yaml to match CLUSTER NODES")
@@ -279,14 +279,14 @@ struct ShapeReader {
         let shape = created.shape
         if shape.masters < 3, created.isSingleCommand {
             notes.warn(
-                at: creation.place, "a cluster of \(shape.displayName)",
+                at: creation.location, "a cluster of \(shape.displayName)",
                 "redis-cli needs at least 3 masters to create a cluster",
                 instead: "use fewer replicas per master, or add pods")
         }
         let alone = (0..<shape.masters).filter { !shape.hasReplicas($0) }
         if !alone.isEmpty, alone.count < shape.masters {
             notes.warn(
-                at: creation.place, "\(alone.map(roster.name).joined(separator: ", ")) without a replica",
+                at: creation.location, "\(alone.map(roster.name).joined(separator: ", ")) without a replica",
                 "if such a master fails, its slots are down until it returns",
                 instead: "give each master a replica with --cluster-master-id")
         }

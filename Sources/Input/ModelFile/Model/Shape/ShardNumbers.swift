@@ -4,11 +4,11 @@ import Kubernetes
 /// `valkey.io/node-index`, `shard: "0"`) or from names (`redis-shard0-1`).
 struct ShardNumbers {
     /// For each seat: its shard, numbered in the order of the shards' first pods, and its index in the shard.
-    private(set) var places: [(shard: Int, node: Int)] = []
+    private(set) var positions: [(shard: Int, node: Int)] = []
     /// The evidence, in words.
-    let words: String
+    let phrase: String
 
-    var shards: Int { (places.map(\.shard).max() ?? -1) + 1 }
+    var shards: Int { (positions.map(\.shard).max() ?? -1) + 1 }
 
     /// - Parameter labels: the labels of each pod.
     init?(_ sets: [StatefulSet], _ seats: [PodRoster.Seat], _ labels: [Labels]) {
@@ -26,13 +26,13 @@ struct ShardNumbers {
                 guard let found = values(key)?.compactMap({ Int($0) }), found.count == seats.count else { return nil }
                 return Set(zip(numbers, found).map { "\($0)/\($1)" }).count == seats.count ? (key, found) : nil
             }.first
-            words = ([shard.0] + (node.map { [$0.0] } ?? [])).joined(separator: " and ")
-            places = Array(zip(numbers, node?.1 ?? seats.map(\.ordinal))).map { (shard: $0, node: $1) }
+            phrase = ([shard.0] + (node.map { [$0.0] } ?? [])).joined(separator: " and ")
+            positions = Array(zip(numbers, node?.1 ?? seats.map(\.ordinal))).map { (shard: $0, node: $1) }
             return
         }
         guard sets.allSatisfy(\.isOneServer), let named = Self.numbers(in: sets.map(\.name)) else { return nil }
-        words = "the names \(sets[0].name) to \(sets[sets.count - 1].name)"
-        places = seats.map { named[$0.set] }
+        phrase = "the names \(sets[0].name) to \(sets[sets.count - 1].name)"
+        positions = seats.map { named[$0.set] }
     }
 
     /// Numbers the texts in order of first appearance.
@@ -61,7 +61,7 @@ struct ShardNumbers {
 
     /// Parses names with a common stem and two numbers, such as `cache-0-1`. Requires three shards of several servers.
     private static func numbers(in names: [String]) -> [(shard: Int, node: Int)]? {
-        var places: [(stem: String, shard: Int, node: Int)] = []
+        var positions: [(stem: String, shard: Int, node: Int)] = []
         for name in names {
             let words = name.split(separator: "-")
             guard words.count > 2, let node = Int(words[words.count - 1]) else { return nil }
@@ -69,15 +69,15 @@ struct ShardNumbers {
             let kind = word.prefix { !$0.isNumber }
             guard ["", "shard", "s", "group", "partition"].contains(kind), let shard = Int(word.dropFirst(kind.count))
             else { return nil }
-            places.append((words.dropLast(2).joined(separator: "-"), shard, node))
+            positions.append((words.dropLast(2).joined(separator: "-"), shard, node))
         }
-        let shards = Dictionary(grouping: places, by: \.shard)
-        let lowest = places.map(\.node).min()
-        guard Set(places.map(\.stem)).count == 1, shards.count >= 3, shards.count < names.count,
+        let shards = Dictionary(grouping: positions, by: \.shard)
+        let lowest = positions.map(\.node).min()
+        guard Set(positions.map(\.stem)).count == 1, shards.count >= 3, shards.count < names.count,
             shards.values.allSatisfy({ shard in
                 shard.map(\.node).min() == lowest && Set(shard.map(\.node)).count == shard.count
             })
         else { return nil }
-        return zip(numbers(of: places.map { "\($0.shard)" }), places).map { (shard: $0, node: $1.node) }
+        return zip(numbers(of: positions.map { "\($0.shard)" }), positions).map { (shard: $0, node: $1.node) }
     }
 }

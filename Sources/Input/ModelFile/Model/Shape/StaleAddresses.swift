@@ -10,7 +10,7 @@ struct StaleAddresses {
     private let pods: [String]
     /// The address of the first pod.
     private let address: String
-    private let place: InputLocation
+    private let location: InputLocation
 
     /// Nil unless the server that printed the listing reaches no other server, and most of their addresses belong to no
     /// pod.
@@ -26,7 +26,7 @@ struct StaleAddresses {
         guard pods.count > 1, let address = addresses[pods[0]]?.first, peers.allSatisfy(\.isUnreachable),
             peers.contains(where: { $0.flags.has([.pfail, .fail, .noAddress]) }), 2 * stale.count > peers.count
         else { return nil }
-        (self.set, self.pods, self.address, place) = (sets[0], pods, address, listing.place)
+        (self.set, self.pods, self.address, location) = (sets[0], pods, address, listing.location)
     }
 
     func notes(_ cli: RedisCLI) -> Notes {
@@ -38,7 +38,7 @@ struct StaleAddresses {
             + "\(ShellArgument.quoted(address)) \(cli.port(for: .bus)); done; then repair the replicas that still "
             + "follow an old address (rehearse advise has all commands)"
         var notes = Notes()
-        notes.warn(at: place, cause, consequence, instead: remedy)
+        notes.warn(at: location, cause, consequence, instead: remedy)
         notes.findings.append(
             Finding(
                 .problem, "statefulset/\(set.name)", "\(cause): \(consequence)", advice: remedy, isFundamental: true,
