@@ -20,7 +20,9 @@ let layers: [String: [String]] = [
         "RESP", "RedisClient", "LiveCluster", "LiveModel", "LiveCapacity", "FlightRecorder",
         "StatusServer", "RequestTap", "Lab", "Watch", "Apply",
     ],
-    "Output": ["Results", "Requests", "SceneCapture", "PatchFolders", "DesignFolders", "SafeChanges", "Answers", "Reports"],
+    "Output": [
+        "Results", "Requests", "SceneCapture", "PatchFolders", "DesignFolders", "SafeChanges", "Answers", "Reports",
+    ],
     "CLI": ["Commands", "rehearse"],
     "Tools": ["rehearse-bench", "measure-capacity", "CapacityChecks"],
     "C": [
@@ -119,7 +121,7 @@ let package = Package(
         busy("Indirection"),
         // A thread pool, and values that threads compute once. Imports nothing.
         busy("Parallelism"),
-        // The simulation kernel: event list, distributions and tallies. Independent of Redis.
+        // The simulation kernel: event list, distributions and queues. Independent of Redis.
         hot("DiscreteEvent", ["CGSL", "CProcessor", "Randomness"]),
         // Estimates with confidence intervals. Independent of the simulation.
         busy("Statistics", ["CGSL", "Randomness"]),
@@ -129,148 +131,147 @@ let package = Package(
         hot("Kubernetes", ["Indirection", "Randomness"]),
         // The user's validated input: topology, environment and scenario.
         hot(
-            "SystemModel", ["Indirection", "Parallelism", "Quantities", "DiscreteEvent", "Kubernetes", "RedisCluster"]),
+            "SystemModel", ["DiscreteEvent", "Indirection", "Kubernetes", "Parallelism", "Quantities", "RedisCluster"]),
         // Whether a cluster survives a fault, given what is known about it.
-        busy("Survival", ["SystemModel", "Kubernetes", "RedisCluster"]),
+        busy("Survival", ["Kubernetes", "RedisCluster", "SystemModel"]),
         // A plan as typed steps, and the controller that carries it out. No I/O.
-        hot("Rollouts", ["SystemModel", "Kubernetes", "RedisCluster", "Wording"]),
+        hot("Rollouts", ["Kubernetes", "RedisCluster", "SystemModel", "Wording"]),
         // The steps of a fix, as commands to paste and as steps of a plan, and the hooks and jobs that fixes add.
-        seldom("Runbook", ["Kubernetes", "RedisCluster", "Rollouts", "Survival", "SystemModel", "Wording"],
+        seldom(
+            "Runbook", ["Kubernetes", "RedisCluster", "Rollouts", "Survival", "SystemModel", "Wording"],
             resources: ["helm", "failback", "places"].map { .embedInCode("Scripts/\($0).sh") }),
         // Required and available capacity: memory, files, traffic, threads, and simulated load.
-        hot(
-            "Capacity",
-            ["SystemModel", "Statistics", "DiscreteEvent", "RedisCluster", "Kubernetes", "Randomness"]),
+        hot("Capacity", ["DiscreteEvent", "Kubernetes", "Randomness", "RedisCluster", "Statistics", "SystemModel"]),
         // Parses saved or pasted text into trees with source positions, or reports errors by line.
-        seldom("SavedText", ["CCrypto", "YAML", "RedisCluster"]),
+        seldom("SavedText", ["CCrypto", "RedisCluster", "YAML"]),
         // Traces a container's commands to the servers that they start and the files that they write.
-        seldom("ContainerScripts", ["SavedText", "Kubernetes"]),
+        seldom("ContainerScripts", ["Kubernetes", "SavedText"]),
         // Reads manifests and environment files into a SystemModel, or reports diagnostics.
         seldom(
             "ModelFile",
             [
-                "Indirection", "Rollouts", "Runbook", "Parallelism", "ContainerScripts", "SavedText", "YAML",
-                "SystemModel",
-                "Kubernetes", "DiscreteEvent", "RedisCluster",
+                "ContainerScripts", "DiscreteEvent", "Indirection", "Kubernetes", "Parallelism", "RedisCluster",
+                "Rollouts", "Runbook", "SavedText", "SystemModel", "YAML",
             ]),
         // Reads scenarios, expectations and experiments, and validates them against a model.
         seldom(
             "Scenarios",
-            ["ModelFile", "DiscreteEvent", "Kubernetes", "Quantities", "RedisCluster", "SavedText", "SystemModel"]),
+            ["DiscreteEvent", "Kubernetes", "ModelFile", "Quantities", "RedisCluster", "SavedText", "SystemModel"]),
         // Writes changes into a model's files, and compares two models.
         seldom(
             "Patching",
-            ["Indirection", "Rollouts", "ModelFile", "Kubernetes", "RedisCluster", "SavedText", "SystemModel"]),
+            ["Indirection", "Kubernetes", "ModelFile", "RedisCluster", "Rollouts", "SavedText", "SystemModel"]),
         // Renders a chart by running Helm.
         seldom("HelmCharts", ["ModelFile", "SavedText", "Wording"]),
         // Static checks of a model: one small file per finding, and one list of them all.
         seldom(
             "Findings",
             [
-                "ModelFile", "Scenarios", "SavedText", "Survival", "Wording", "SystemModel", "Kubernetes",
-                "DiscreteEvent", "RedisCluster", "Randomness",
+                "DiscreteEvent", "Kubernetes", "ModelFile", "Randomness", "RedisCluster", "SavedText", "Scenarios",
+                "Survival", "SystemModel", "Wording",
             ]),
         // Measures a workload from the servers' replies, and derives the times to load and copy its dataset.
-        seldom("Dataset", ["ModelFile", "Capacity", "SystemModel", "RedisCluster", "DiscreteEvent"]),
+        seldom("Dataset", ["Capacity", "DiscreteEvent", "ModelFile", "RedisCluster", "SystemModel"]),
         // The simulation of processes, network, storage and control plane.
         hot(
             "ClusterModel",
             [
-                "SystemModel", "Quantities", "DiscreteEvent", "RedisCluster", "Kubernetes", "Randomness", "Parallelism",
-                "CProcessor",
+                "CProcessor", "DiscreteEvent", "Kubernetes", "Parallelism", "Quantities", "Randomness", "RedisCluster",
+                "SystemModel",
             ]),
         // Runs on all cores, with summaries and forecasts.
-        busy("Experiments", ["ClusterModel", "DiscreteEvent", "Parallelism", "Quantities", "Statistics", "SystemModel"]),
+        busy(
+            "Experiments", ["ClusterModel", "DiscreteEvent", "Parallelism", "Quantities", "Statistics", "SystemModel"]),
         // Runs a plan's rollout in the simulator.
         hot(
             "RolloutSimulation",
-            ["Rollouts", "ClusterModel", "SystemModel", "Kubernetes", "RedisCluster", "DiscreteEvent", "Quantities"]),
+            ["ClusterModel", "DiscreteEvent", "Kubernetes", "Quantities", "RedisCluster", "Rollouts", "SystemModel"]),
         // How an application's client library experiences a simulated failover.
         hot("Clients", ["ClusterModel", "Randomness", "RedisCluster"]),
         // The verdict and the durations of each fault, from runs that are simulated once and on demand.
-        busy("Assessment", ["Capacity", "ClusterModel", "DiscreteEvent", "Kubernetes", "Parallelism", "Quantities", "RedisCluster", "Statistics", "Survival", "SystemModel"]),
+        busy(
+            "Assessment",
+            [
+                "Capacity", "ClusterModel", "DiscreteEvent", "Kubernetes", "Parallelism", "Quantities", "RedisCluster",
+                "Statistics", "Survival", "SystemModel",
+            ]),
         // Years of failures and maintenance, one after another on the same cluster.
         hot(
             "Availability",
             [
-                "Assessment", "ClusterModel", "Survival", "SystemModel", "Statistics", "DiscreteEvent", "RedisCluster",
-                "Kubernetes", "Randomness", "Parallelism", "Capacity",
+                "Assessment", "Capacity", "ClusterModel", "DiscreteEvent", "Kubernetes", "Parallelism", "Randomness",
+                "RedisCluster", "Statistics", "Survival", "SystemModel",
             ]),
         // Single questions about a cluster: timeouts, lost writes, clients and maintenance. It inspects each run, which
         // costs `losses` a second; optimising it would add half a minute to the build.
         seldom(
             "Studies",
             [
-                "Assessment", "Clients", "ClusterModel", "DiscreteEvent", "Experiments", "Kubernetes", "Quantities",
-                "Randomness", "RedisCluster", "Runbook", "Statistics", "Survival", "SystemModel", "Wording",
+                "Assessment", "Clients", "ClusterModel", "DiscreteEvent", "Experiments", "Kubernetes", "Randomness",
+                "RedisCluster", "Runbook", "Statistics", "Survival", "SystemModel", "Wording",
             ]),
         // The planner: the fixes, and the search for the cheapest that meet a goal.
         seldom(
             "Planning",
             [
                 "Assessment", "Availability", "ClusterModel", "DiscreteEvent", "Indirection", "Kubernetes",
-                "Parallelism", "Quantities", "Randomness", "RedisCluster", "Runbook", "Statistics", "Studies",
-                "Survival", "SystemModel", "Wording",
+                "Parallelism", "Randomness", "RedisCluster", "Runbook", "Statistics", "Studies", "Survival",
+                "SystemModel", "Wording",
             ]),
         // The search for a new cluster that meets a goal, and its files.
         seldom(
             "Design",
-            ["Planning", "Capacity", "ModelFile", "Rollouts", "Survival", "SystemModel", "RedisCluster", "Wording"]),
+            ["Capacity", "ModelFile", "Planning", "RedisCluster", "Rollouts", "Survival", "SystemModel", "Wording"]),
         // Bytes in, values out: RESP2 and RESP3. No I/O.
         busy("RESP"),
         // One connection to one server: sockets by Dispatch, TLS, AUTH, timeouts.
-        busy("RedisClient", ["RESP", "COpenSSL"]),
+        busy("RedisClient", ["COpenSSL", "RESP"]),
         // Observations of a live cluster, as a value and as a file of JSON lines.
-        busy("Recording", ["RedisCluster", "JSON"]),
+        busy("Recording", ["JSON", "RedisCluster"]),
         // The retained history of a cluster, and its metrics. No I/O.
-        busy("FlightRecorder", ["Recording", "RedisCluster", "Survival", "SystemModel", "Kubernetes", "ModelFile"]),
+        busy("FlightRecorder", ["Kubernetes", "ModelFile", "Recording", "RedisCluster", "Survival", "SystemModel"]),
         // Pages and metrics over HTTP, on one thread.
         seldom("StatusServer", ["CEvent", "COpenSSL"]),
         // Finds, follows and polls a live cluster's nodes. Only reads.
-        busy("LiveCluster", ["RedisClient", "RESP", "Recording", "RedisCluster"]),
+        busy("LiveCluster", ["RESP", "Recording", "RedisClient", "RedisCluster"]),
         // A live cluster's numbers for sizing.
-        seldom(
-            "LiveCapacity",
-            [
-                "LiveCluster", "RedisClient", "RESP", "RedisCluster", "SystemModel", "Dataset",
-            ]),
+        seldom("LiveCapacity", ["Dataset", "LiveCluster", "RESP", "RedisClient", "RedisCluster", "SystemModel"]),
         // Writes a live cluster as the files of a model.
         seldom(
             "LiveModel",
             [
-                "Dataset",
-                "LiveCluster", "LiveCapacity", "ModelFile", "SavedText", "RedisClient", "RESP", "RedisCluster",
-                "SystemModel", "DiscreteEvent",
+                "Dataset", "DiscreteEvent", "LiveCapacity", "LiveCluster", "ModelFile", "RESP", "RedisClient",
+                "RedisCluster", "SavedText", "SystemModel",
             ]),
         // Starts a program, using the parts of glibc that Swift does not import.
         c("CLaunch"),
         // Preloaded into a lab's servers to slow down their storage.
         c("SlowStorage"),
         // A proxy between an application and a cluster that records the outcome of its requests.
-        busy("RequestTap", ["RedisClient", "RESP"]),
+        busy("RequestTap", ["RESP", "RedisClient"]),
         // Starts a real cluster, and injects a scenario's faults into it.
         seldom(
             "Lab",
             [
-                "CLaunch", "LiveCluster", "RequestTap", "RedisClient", "RESP", "Recording", "SystemModel",
-                "Quantities", "DiscreteEvent", "RedisCluster", "Randomness",
+                "CLaunch", "DiscreteEvent", "LiveCluster", "Quantities", "RESP", "Randomness", "Recording",
+                "RedisClient", "RedisCluster", "RequestTap", "SystemModel",
             ]),
         // Sizing's formulas, checked on a lab's servers.
         seldom(
             "CapacityChecks",
-            ["Capacity", "Lab", "RedisClient", "RESP", "SystemModel", "DiscreteEvent", "RedisCluster", "Randomness"]),
+            ["Capacity", "DiscreteEvent", "Lab", "RESP", "Randomness", "RedisClient", "RedisCluster", "SystemModel"]),
         // Compares a recording with the simulation.
         hot(
             "Replay",
             [
-                "Recording", "Experiments", "ClusterModel", "SystemModel", "Statistics", "DiscreteEvent",
-                "RedisCluster", "Randomness", "Wording", "Parallelism",
+                "ClusterModel", "DiscreteEvent", "Parallelism", "Randomness", "Recording", "RedisCluster", "Statistics",
+                "SystemModel", "Wording",
             ]),
         // Writes fixes as a folder: the changed files, the plan for `apply`, and a README.
         seldom(
             "PatchFolders",
             [
-                "Planning", "HelmCharts", "Indirection", "Kubernetes", "ModelFile", "Patching", "RedisCluster",
+                "HelmCharts", "Indirection", "Kubernetes", "ModelFile", "Patching", "Planning", "RedisCluster",
                 "Rollouts", "Runbook", "SavedText", "Survival", "SystemModel", "Wording",
             ]),
         // The typed results of all commands, and their JSON. Swift makes memberwise initialisers internal, so the files
@@ -279,31 +280,72 @@ let package = Package(
             name: "Results", dependencies: ["JSON", "Quantities", "Wording"], path: path("Results"),
             swiftSettings: settings + unoptimised + [.unsafeFlags(["-enable-testing"])]),
         // A user's request: the cluster, the effort, the gate and the goal.
-        seldom("Requests", ["Assessment", "Capacity", "Dataset", "Findings", "HelmCharts", "Indirection", "ModelFile", "Planning", "Results", "SavedText", "Scenarios", "Studies", "Survival", "SystemModel", "Wording"]),
+        seldom(
+            "Requests",
+            [
+                "Assessment", "Capacity", "Dataset", "Findings", "HelmCharts", "Indirection", "ModelFile", "Planning",
+                "Results", "SavedText", "Scenarios", "Studies", "Survival", "SystemModel", "Wording",
+            ]),
         // Follows a run or a recording, and keeps the changes that a page draws.
-        seldom("SceneCapture", ["ClusterModel", "Kubernetes", "Recording", "RedisCluster", "Replay", "Results", "SystemModel"]),
+        seldom(
+            "SceneCapture",
+            ["ClusterModel", "Kubernetes", "Recording", "RedisCluster", "Replay", "Results", "SystemModel"]),
         // Writes a design as manifests or values, and reads it back.
-        seldom("DesignFolders", ["Capacity", "Dataset", "Design", "HelmCharts", "Kubernetes", "ModelFile", "PatchFolders", "Patching", "Planning", "RedisCluster", "Requests", "Rollouts", "Runbook", "SavedText", "Survival", "SystemModel", "Wording"]),
+        seldom(
+            "DesignFolders",
+            [
+                "Capacity", "Design", "HelmCharts", "Kubernetes", "ModelFile", "PatchFolders", "Patching", "Planning",
+                "RedisCluster", "Requests", "Rollouts", "Runbook", "SavedText", "Survival", "SystemModel", "Wording",
+            ]),
         // Simulates the rollout of a user's change, and writes the plan that makes it safely.
-        seldom("SafeChanges", ["Assessment", "Capacity", "ClusterModel", "Dataset", "HelmCharts", "Indirection", "Kubernetes", "ModelFile", "PatchFolders", "Patching", "Planning", "RedisCluster", "Requests", "Results", "RolloutSimulation", "Rollouts", "SavedText", "Survival", "SystemModel", "Wording"]),
+        seldom(
+            "SafeChanges",
+            [
+                "Assessment", "Capacity", "ClusterModel", "Dataset", "HelmCharts", "Indirection", "Kubernetes",
+                "ModelFile", "PatchFolders", "Patching", "Planning", "RedisCluster", "Requests", "Results",
+                "RolloutSimulation", "Rollouts", "SavedText", "Survival", "SystemModel", "Wording",
+            ]),
         // The answer of each command: a function from a request to a result.
-        seldom("Answers", ["Assessment", "Availability", "Capacity", "Clients", "ClusterModel", "Dataset", "Design", "DesignFolders", "DiscreteEvent", "Experiments", "Findings", "HelmCharts", "Indirection", "JSON", "Kubernetes", "ModelFile", "Parallelism", "PatchFolders", "Patching", "Planning", "Quantities", "Randomness", "Recording", "RedisCluster", "Replay", "Requests", "Results", "RolloutSimulation", "Rollouts", "Runbook", "SafeChanges", "SavedText", "Scenarios", "SceneCapture", "Statistics", "Studies", "Survival", "SystemModel", "Wording"]),
+        seldom(
+            "Answers",
+            [
+                "Assessment", "Availability", "Capacity", "Clients", "ClusterModel", "Dataset", "Design",
+                "DesignFolders", "DiscreteEvent", "Experiments", "Findings", "HelmCharts", "Indirection", "JSON",
+                "Kubernetes", "ModelFile", "Parallelism", "PatchFolders", "Patching", "Planning", "Quantities",
+                "Randomness", "Recording", "RedisCluster", "Replay", "Requests", "Results", "RolloutSimulation",
+                "Rollouts", "Runbook", "SafeChanges", "SavedText", "Scenarios", "SceneCapture", "Statistics", "Studies",
+                "Survival", "SystemModel", "Wording",
+            ]),
         // Renders results as pages, terminal text and data. It imports no simulation module.
         seldom("Reports", ["CCrypto", "JSON", "Quantities", "Results", "SystemModel", "Wording"]),
         // Monitors a cluster: its incidents, forecasts, metrics and status page.
-        seldom("Watch", ["Answers", "FlightRecorder", "JSON", "Kubernetes", "LiveCluster", "ModelFile", "Recording", "RedisClient", "RedisCluster", "Reports", "Results", "SavedText", "StatusServer", "SystemModel", "Wording", "YAML"]),
+        seldom(
+            "Watch",
+            [
+                "Answers", "FlightRecorder", "JSON", "Kubernetes", "LiveCluster", "Recording", "RedisClient",
+                "RedisCluster", "Reports", "Results", "SavedText", "StatusServer", "SystemModel", "Wording", "YAML",
+            ]),
         // Runs a plan's rollout on a real cluster. It has every call that changes a user's cluster, and only the
         // command `apply` imports it.
         seldom(
             "Apply",
             [
-                "Rollouts", "Runbook", "Patching", "ModelFile", "SavedText", "SystemModel", "Kubernetes", "LiveCluster",
-                "RedisClient", "RESP", "RedisCluster", "JSON", "Wording", "CLaunch", "LiveModel",
+                "CLaunch", "JSON", "Kubernetes", "LiveCluster", "LiveModel", "ModelFile", "Patching", "RESP",
+                "RedisClient", "RedisCluster", "Rollouts", "Runbook", "SavedText", "SystemModel", "Wording",
             ], resources: [.embedInCode("kubectl-rehearse")]),
         // Name resolution for builds that link glibc statically.
         c("CNameLookup"),
         // The command line: options, subcommands and exit statuses.
-        seldom("Commands", ["Answers", "Apply", "Assessment", "Clients", "Dataset", "Experiments", "FlightRecorder", "HelmCharts", "JSON", "Kubernetes", "Lab", "LiveCapacity", "LiveCluster", "LiveModel", "ModelFile", "PatchFolders", "Planning", "Quantities", "Recording", "RedisClient", "RedisCluster", "Replay", "Reports", "Requests", "Results", "Runbook", "SafeChanges", "SavedText", "Scenarios", "SceneCapture", "Statistics", "StatusServer", "Survival", "SystemModel", "Watch", "Wording", .product(name: "ArgumentParser", package: "swift-argument-parser")]),
+        seldom(
+            "Commands",
+            [
+                "Answers", "Apply", "Assessment", "Clients", "Experiments", "FlightRecorder", "HelmCharts", "JSON",
+                "Kubernetes", "Lab", "LiveCapacity", "LiveCluster", "LiveModel", "ModelFile", "PatchFolders",
+                "Planning", "Quantities", "Recording", "RedisClient", "RedisCluster", "Replay", "Reports", "Requests",
+                "Results", "Runbook", "SafeChanges", "SavedText", "Scenarios", "SceneCapture", "Statistics",
+                "StatusServer", "Survival", "SystemModel", "Watch", "Wording",
+                .product(name: "ArgumentParser", package: "swift-argument-parser"),
+            ]),
         .executableTarget(
             name: "rehearse", dependencies: ["Commands", "CNameLookup"], path: path("rehearse"),
             swiftSettings: settings + unoptimised),
@@ -333,7 +375,8 @@ let package = Package(
             swiftSettings: settings),
         tests("ModelFileTests", ["Findings", "Patching", "ScratchModels"]),
         tests("FindingsTests", ["Findings", "ScratchModels"]),
-        tests("ClusterModelTests", ["Experiments", "Scenarios"],
+        tests(
+            "ClusterModelTests", ["Experiments", "Scenarios"],
             resources: [.copy("Truth")]),
         tests("RESPTests", ["RESP"]),
         tests("RedisClientTests", ["RedisClient"]),
@@ -358,7 +401,8 @@ let package = Package(
         tests("IncidentTests", ["Experiments", "Scenarios"]),
         tests("ReportTests", ["Reports"], resources: [.copy("OldResults")]),
         tests("DesignTests", ["Design"]),
-        tests("CommandTests", ["Commands"],
+        tests(
+            "CommandTests", ["Commands"],
             resources: [.copy("Answers")]),
     ]
 )

@@ -8,8 +8,8 @@ import SystemModel
 import Testing
 
 @testable import Answers
-@testable import Results
 @testable import Requests
+@testable import Results
 
 @Suite("Input that is not understood passes no gate that it could affect")
 struct UnreadItemTests {

@@ -5,8 +5,8 @@ import Statistics
 import SystemModel
 import Testing
 
-@testable import Planning
 @testable import Clients
+@testable import Planning
 @testable import Studies
 
 @Suite struct ClientTests {
@@ -116,7 +116,7 @@ import Testing
 
     @Test func lookingChangesNothing() throws {
         let model = try Models.load("two-nodes-six-pods")
-        let fault = ClientStudy.defaultScenario(model)
+        let fault = ClientFaults(model).master
         let plain = ClusterSimulation(model: model, scenario: fault, seed: 9).replicate(3)
         struct SamplingObserver: WorldObserver {
             mutating func observe(at time: Int64, _ world: ClusterSimulation) -> Int64? {

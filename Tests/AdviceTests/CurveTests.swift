@@ -1,11 +1,12 @@
 import Assessment
 import ClusterModel
 import DiscreteEvent
+import Experiments
 import RedisCluster
 import Statistics
 import SystemModel
-import Experiments
 import Testing
+
 @testable import Planning
 @testable import Studies
 

@@ -1,8 +1,8 @@
 import Testing
 
 @testable import Answers
-@testable import Results
 @testable import Requests
+@testable import Results
 
 @Suite("The table of events agrees with the gate")
 struct GateAgreementTests {

@@ -1,18 +1,19 @@
 import Answers
-import Scenarios
-import Survival
-import ScratchModels
 import Assessment
 import ClusterModel
 import Experiments
 import Kubernetes
 import ModelFile
+import Scenarios
+import ScratchModels
 import Statistics
+import Survival
 import SystemModel
 import Testing
+
 @testable import Planning
-@testable import Studies
 @testable import Results
+@testable import Studies
 
 /// The headline of a result: how long an operation takes, the problems that remain at its end, and the best fix.
 @Suite struct HeadlineTests {

@@ -1,9 +1,10 @@
-import Survival
 import Assessment
 import ModelFile
 import Statistics
+import Survival
 import SystemModel
 import Testing
+
 @testable import Planning
 @testable import Studies
 

@@ -1,19 +1,20 @@
-import Scenarios
 import Assessment
 import ClusterModel
+import Experiments
 import Kubernetes
 import ModelFile
+import Scenarios
 import Statistics
+import Survival
 import SystemModel
 import Testing
-import Experiments
-import Survival
-@testable import Planning
+
 @testable import Answers
-@testable import Studies
-@testable import Runbook
-@testable import Results
+@testable import Planning
 @testable import Requests
+@testable import Results
+@testable import Runbook
+@testable import Studies
 
 @Suite struct MaintenanceTests {
     private static let reference = Result {

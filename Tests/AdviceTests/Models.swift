@@ -1,9 +1,10 @@
-import Planning
 import Assessment
 import Foundation
 import ModelFile
+import Planning
 import Survival
 import SystemModel
+
 @testable import Studies
 
 /// The shipped models, by name.

@@ -4,11 +4,11 @@ import Survival
 import SystemModel
 import Testing
 
-@testable import Planning
 @testable import Answers
-@testable import Studies
-@testable import Results
+@testable import Planning
 @testable import Requests
+@testable import Results
+@testable import Studies
 
 extension SystemModel {
     /// Every fix that applies to this model.

@@ -4,6 +4,7 @@ import Randomness
 import Survival
 import SystemModel
 import Testing
+
 @testable import Planning
 @testable import Studies
 

@@ -1,8 +1,8 @@
-import Survival
 import Assessment
 import Kubernetes
 import ModelFile
 import Statistics
+import Survival
 import SystemModel
 import Testing
 

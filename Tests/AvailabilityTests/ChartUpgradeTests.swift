@@ -1,19 +1,19 @@
-import Patching
 import Assessment
 import ClusterModel
 import Findings
 import Kubernetes
 import ModelFile
+import Patching
+import Rollouts
 import SavedText
 import ScratchModels
 import Statistics
 import Survival
 import SystemModel
-import Rollouts
 import Testing
 
-@testable import Planning
 @testable import Answers
+@testable import Planning
 
 @Suite("Fixes beside a chart's Jobs, and in its later upgrades")
 struct ChartUpgradeTests {

@@ -1,9 +1,9 @@
-import Planning
 import Assessment
 import ClusterModel
 import Findings
 import Kubernetes
 import ModelFile
+import Planning
 import SavedText
 import ScratchModels
 import Statistics

@@ -1,8 +1,8 @@
-import Patching
 import Assessment
 import Availability
 import Kubernetes
 import ModelFile
+import Patching
 import SavedText
 import ScratchModels
 import Statistics
@@ -10,8 +10,8 @@ import Survival
 import SystemModel
 import Testing
 
-@testable import Planning
 @testable import Answers
+@testable import Planning
 
 @Suite("Advice against drift")
 struct DriftAdviceTests {

@@ -1,6 +1,6 @@
-import Planning
 import ModelFile
 import Patching
+import Planning
 import ScratchModels
 import Survival
 import SystemModel

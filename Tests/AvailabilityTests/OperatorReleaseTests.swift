@@ -1,16 +1,17 @@
-import Planning
 import Assessment
 import ClusterModel
 import Findings
 import Kubernetes
 import ModelFile
+import Planning
+import Rollouts
 import SavedText
 import ScratchModels
 import Statistics
 import Survival
 import SystemModel
-import Rollouts
 import Testing
+
 @testable import Runbook
 
 @Suite("Operators by released version")

@@ -92,6 +92,6 @@ struct RuleTests {
 
     @Test(arguments: [(shards: 3, places: 6), (5, 5), (6, 6), (15, 5)])
     func layoutSafeUnderAllRoles(shards: Int, places: Int) throws {
-        #expect(try Ring(shards: shards, isKubernetes: false).state().layoutSafeUnderAllRoles?.places == places)
+        #expect(try Ring(shards: shards, isKubernetes: false).state().layoutSafeUnderAllRoles?.domains == places)
     }
 }

@@ -1,15 +1,15 @@
-import Patching
 import Assessment
 import ModelFile
+import Patching
 import Rollouts
 import ScratchModels
 import Survival
 import SystemModel
 import Testing
 
-@testable import Planning
 @testable import Answers
 @testable import PatchFolders
+@testable import Planning
 
 /// Some fixes of a model as `--patch` writes them, whether or not a plan would choose them.
 struct WrittenFixes {

@@ -1,6 +1,6 @@
-import RedisCluster
 import ModelFile
 import RedisClient
+import RedisCluster
 import SavedText
 import SystemModel
 import Testing

@@ -1,7 +1,7 @@
-import RedisCluster
-import ScratchModels
 import ModelFile
 import RedisClient
+import RedisCluster
+import ScratchModels
 import SystemModel
 import Testing
 

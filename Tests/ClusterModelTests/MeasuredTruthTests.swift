@@ -1,9 +1,9 @@
-import Scenarios
 import ClusterModel
 import Experiments
 import Foundation
 import ModelFile
 import Quantities
+import Scenarios
 import Statistics
 import SystemModel
 import Testing

@@ -1,6 +1,6 @@
-import Scenarios
 import ModelFile
 import Quantities
+import Scenarios
 import SystemModel
 import Testing
 

@@ -1,6 +1,6 @@
-import Scenarios
 import Foundation
 import ModelFile
+import Scenarios
 import SystemModel
 
 @testable import ClusterModel

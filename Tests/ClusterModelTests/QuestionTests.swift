@@ -1,7 +1,7 @@
-import Scenarios
 import Foundation
 import ModelFile
 import RedisCluster
+import Scenarios
 import SystemModel
 import Testing
 

@@ -1,5 +1,5 @@
-import Scenarios
 import ModelFile
+import Scenarios
 import SystemModel
 import Testing
 

@@ -1,7 +1,7 @@
-import Scenarios
 import Foundation
 import ModelFile
 import Quantities
+import Scenarios
 import SystemModel
 import Testing
 

@@ -1,4 +1,3 @@
-import Scenarios
 import DiscreteEvent
 import Experiments
 import Foundation
@@ -6,6 +5,7 @@ import ModelFile
 import Quantities
 import Randomness
 import RedisCluster
+import Scenarios
 import Statistics
 import SystemModel
 import Testing

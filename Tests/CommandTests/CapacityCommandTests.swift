@@ -1,7 +1,8 @@
+import Answers
 import Foundation
 import Reports
-import Answers
 import Testing
+
 @testable import Results
 
 @Suite("rehearse capacity")

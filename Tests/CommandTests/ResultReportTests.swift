@@ -3,6 +3,7 @@ import Foundation
 import Reports
 import Testing
 import Wording
+
 @testable import Results
 
 /// Runs the real commands, and checks that the content of their JSON appears in the reports made from it.

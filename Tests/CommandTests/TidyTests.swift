@@ -41,10 +41,26 @@ struct TidyTests {
     ]
 
     /// Targets that read or write files, or run threads, while they compute such results.
-    static let studyTargets: Set = ["Capacity", "Experiments", "Advice", "Replay"]
+    static let studyTargets: Set = ["Capacity", "Experiments", "Studies", "Planning", "Replay"]
 
     @Test("The source files are found")
     func found() { #expect(TidyTests.files.count > 100) }
+
+    @Test("A layer imports only itself and earlier layers")
+    func layers() throws {
+        let order = ["Foundations", "Domain", "Input", "Simulation", "Analysis", "Output", "Live", "CLI", "Tools"]
+        let sources = Self.files.filter(\.isSource)
+        var ranks: [String: Int] = [:]
+        for file in sources {
+            ranks[file.module] = try #require(order.firstIndex { file.path.hasPrefix("Sources/\($0)/") })
+        }
+        for file in sources {
+            for line in file.lines.prefix(40) where line.contains("import ") && !line.contains("//") {
+                let imported = String(line.split(separator: " ").last ?? "")
+                #expect(ranks[imported, default: 0] <= ranks[file.module, default: 0], "\(file.path): \(line)")
+            }
+        }
+    }
 
     @Test("No file is longer than 400 lines")
     func fileLength() {

@@ -1,8 +1,8 @@
 import Experiments
 import Foundation
 import Quantities
-import SystemModel
 import Synchronization
+import SystemModel
 import Testing
 
 @Suite("An interrupted sweep resumes")

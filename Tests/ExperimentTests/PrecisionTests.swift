@@ -1,8 +1,8 @@
-import Scenarios
 import Experiments
 import Foundation
 import ModelFile
 import Quantities
+import Scenarios
 import SystemModel
 import Testing
 

@@ -65,17 +65,6 @@ struct StatisticTests {
         #expect(Verdict(expectation(.mean(.figure(.elections)), .atMost, 2), []).answer == .undecided)
     }
 
-    @Test("When verdicts are combined, missed takes precedence, then undecided")
-    func joint() {
-        let yes = (0..<1000).map { $0 < 950 ? 1.0 : 0.0 }
-        let share = Statistic.probability(RunEvent(.recovered, .holds(true)))
-        let all = [0.9, 0.95, 0.99].map { Verdict(expectation(share, .atLeast, $0), yes) }
-        #expect(Verdict.joint([]) == nil)
-        #expect(Verdict.joint([all[0]]) == .met)
-        #expect(Verdict.joint([all[0], all[1]]) == .undecided)
-        #expect(Verdict.joint(all) == .missed)
-    }
-
     @Test("Statistics have names such as p50 and p99.9", arguments: [0.5, 0.99, 0.999, 0.9995, 1])
     func names(p: Double) {
         let texts: [Double: String] = [0.5: "p50", 0.99: "p99", 0.999: "p99.9", 0.9995: "p99.95", 1: "p100"]

@@ -1,8 +1,8 @@
-import Scenarios
 import ClusterModel
 import Experiments
 import Foundation
 import ModelFile
+import Scenarios
 import SystemModel
 import Testing
 

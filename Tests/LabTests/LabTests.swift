@@ -1,9 +1,9 @@
-import Scenarios
 import Foundation
 import ModelFile
 import Quantities
 import Recording
 import RedisCluster
+import Scenarios
 import SystemModel
 import Testing
 

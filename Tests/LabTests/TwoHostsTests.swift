@@ -1,8 +1,8 @@
-import Scenarios
 import Foundation
 import ModelFile
 import Quantities
 import Recording
+import Scenarios
 import Testing
 
 @testable import Lab

@@ -1,6 +1,6 @@
-import RedisCluster
 import Foundation
 import RedisClient
+import RedisCluster
 import Testing
 
 @testable import LiveCluster

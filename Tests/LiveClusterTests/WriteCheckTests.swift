@@ -1,6 +1,6 @@
-import RedisCluster
 import Recording
 import RedisClient
+import RedisCluster
 import Testing
 
 @testable import LiveCluster

@@ -1,6 +1,6 @@
-import Patching
 import Foundation
 import ModelFile
+import Patching
 import RedisCluster
 import SavedText
 import ScratchModels

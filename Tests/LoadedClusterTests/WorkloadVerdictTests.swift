@@ -1,11 +1,11 @@
-import ClusterModel
-import SavedText
-import Planning
 import Assessment
 import Availability
 import Capacity
+import ClusterModel
 import ModelFile
+import Planning
 import Randomness
+import SavedText
 import ScratchModels
 import Statistics
 import Survival

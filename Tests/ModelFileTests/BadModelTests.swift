@@ -1,5 +1,5 @@
-import Scenarios
 import Foundation
+import Scenarios
 import ScratchModels
 import SystemModel
 import Testing

@@ -1,8 +1,8 @@
-import Scenarios
 import Foundation
 import Kubernetes
-import SystemModel
+import Scenarios
 import ScratchModels
+import SystemModel
 import Testing
 
 @testable import ModelFile

@@ -1,8 +1,8 @@
-import Patching
-import SavedText
 import Kubernetes
 import ModelFile
+import Patching
 import RedisCluster
+import SavedText
 import ScratchModels
 import SystemModel
 import Testing

@@ -1,7 +1,7 @@
-import Foundation
-import SystemModel
-import ScratchModels
 import Findings
+import Foundation
+import ScratchModels
+import SystemModel
 import Testing
 
 @testable import ModelFile

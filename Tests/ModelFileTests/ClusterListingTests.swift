@@ -1,11 +1,12 @@
 import Foundation
 import Kubernetes
-@testable import ModelFile
 import RedisCluster
 import SavedText
 import ScratchModels
 import SystemModel
 import Testing
+
+@testable import ModelFile
 
 /// Clusters that are described by the output of CLUSTER NODES.
 struct ClusterListingTests {

@@ -1,7 +1,7 @@
-import Scenarios
 import Findings
 import RedisCluster
 import SavedText
+import Scenarios
 import ScratchModels
 import Survival
 import SystemModel

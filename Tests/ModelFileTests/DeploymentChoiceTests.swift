@@ -1,8 +1,8 @@
+import Findings
 import Foundation
 import Kubernetes
-import SystemModel
 import ScratchModels
-import Findings
+import SystemModel
 import Testing
 
 @testable import ModelFile

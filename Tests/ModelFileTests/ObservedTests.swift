@@ -1,6 +1,6 @@
-import Scenarios
 import Quantities
 import SavedText
+import Scenarios
 import ScratchModels
 import SystemModel
 import Testing

@@ -1,9 +1,9 @@
-import Scenarios
 import DiscreteEvent
 import Foundation
 import Kubernetes
 import RedisCluster
 import SavedText
+import Scenarios
 import ScratchModels
 import SystemModel
 import Testing

@@ -77,7 +77,8 @@ struct PackagedServerTests {
         let loaded = try model.read()
         #expect(loaded.model.conf.appendOnly && !loaded.model.conf.savePoints && loaded.model.conf.port == 7000)
         #expect(loaded.model.shape.masters == 2 && loaded.model.shape.replicasPerMaster == 2)
-        #expect(loaded.assumed.contains { $0.text.contains("according to REDIS_CLUSTER_REPLICAS") && $0.location != nil })
+        #expect(
+            loaded.assumed.contains { $0.text.contains("according to REDIS_CLUSTER_REPLICAS") && $0.location != nil })
         #expect(loaded.understood.contains { $0.text == "variable REDIS_AOF_ENABLED=yes: appendonly yes" })
         let findings = loaded.findings.map(\.sentence)
         #expect(findings.contains { $0.hasPrefix("REDIS_NODES lists 3 nodes, and the set has 6 pods") })

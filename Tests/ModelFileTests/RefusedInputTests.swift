@@ -1,7 +1,7 @@
 import Foundation
 import Kubernetes
-import SystemModel
 import ScratchModels
+import SystemModel
 import Testing
 
 @testable import ModelFile

@@ -1,6 +1,6 @@
-import Patching
 import Kubernetes
 import ModelFile
+import Patching
 import RedisCluster
 import Runbook
 import ScratchModels

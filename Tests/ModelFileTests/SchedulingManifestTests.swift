@@ -1,8 +1,8 @@
 import Foundation
 import Kubernetes
 import SavedText
-import SystemModel
 import ScratchModels
+import SystemModel
 import Testing
 
 @testable import ModelFile

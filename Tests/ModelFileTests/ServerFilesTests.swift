@@ -1,7 +1,7 @@
-import Kubernetes
-import SystemModel
-import ScratchModels
 import Findings
+import Kubernetes
+import ScratchModels
+import SystemModel
 import Testing
 
 @testable import ModelFile

@@ -1,8 +1,8 @@
-import Scenarios
 import Foundation
 import Kubernetes
 import RedisCluster
 import SavedText
+import Scenarios
 import ScratchModels
 import SystemModel
 import Testing

@@ -1,6 +1,6 @@
-import Scenarios
 import Findings
 import SavedText
+import Scenarios
 import ScratchModels
 import SystemModel
 import Testing

@@ -1,12 +1,12 @@
-import Planning
 import Assessment
 import Foundation
+import Planning
 import Survival
 import Testing
 
 @testable import Answers
-@testable import Results
 @testable import Requests
+@testable import Results
 
 @Suite("A plan weighs costs and benefits")
 struct JudgementOfPlansTests {

@@ -2,10 +2,10 @@ import Assessment
 import Foundation
 import Testing
 
-@testable import Planning
 @testable import Answers
-@testable import Results
+@testable import Planning
 @testable import Requests
+@testable import Results
 
 /// Plans for drawn clusters, and judges each written patch as a user would: with the overview and `diff`.
 /// `PLAN_SEEDS=30` draws more clusters.

@@ -10,10 +10,10 @@ import Survival
 import SystemModel
 import Testing
 
-@testable import Planning
 @testable import Answers
-@testable import SafeChanges
+@testable import Planning
 @testable import Requests
+@testable import SafeChanges
 
 /// Runs the code of `rehearse apply` in the simulator, on drawn clusters and plans, with each fault at each action.
 /// `ROLLOUT_SEEDS=1-50` draws others.

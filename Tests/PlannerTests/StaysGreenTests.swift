@@ -6,8 +6,8 @@ import Survival
 import SystemModel
 import Testing
 
-@testable import Planning
 @testable import Answers
+@testable import Planning
 @testable import Requests
 @testable import Studies
 

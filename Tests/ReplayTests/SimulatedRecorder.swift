@@ -1,9 +1,9 @@
-import Scenarios
 import ClusterModel
 import Foundation
 import ModelFile
 import Recording
 import RedisCluster
+import Scenarios
 import SystemModel
 
 /// Records a simulated cluster as a recorder records a real one: it polls each node at an interval, with its own phase,

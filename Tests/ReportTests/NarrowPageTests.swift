@@ -20,7 +20,8 @@ struct NarrowPageTests {
     @Test("The table of node timeouts fits without wrapping")
     func tradeoff() throws {
         let report = try Samples.pinned("tradeoff", as: TradeoffResult.self).report(in: .narrow)
-        guard case .figure(let figure) = report.sections[0].blocks[0], case .table(let table) = figure.textFallback[0] else {
+        guard case .figure(let figure) = report.sections[0].blocks[0], case .table(let table) = figure.textFallback[0]
+        else {
             Issue.record("the first section has no table")
             return
         }

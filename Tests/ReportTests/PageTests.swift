@@ -1,8 +1,8 @@
 import Foundation
 import Testing
 
-@testable import Results
 @testable import Reports
+@testable import Results
 
 @Suite("Reports of results")
 struct PageTests {

@@ -1,7 +1,7 @@
 import Testing
 
-@testable import Results
 @testable import Reports
+@testable import Results
 
 @Suite("Pictures of a placement")
 struct PlacedClusterTests {

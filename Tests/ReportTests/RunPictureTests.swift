@@ -1,8 +1,8 @@
 import JSON
 import Testing
 
-@testable import Results
 @testable import Reports
+@testable import Results
 
 /// Two shards on two workers. The fault hits the master of the first.
 @Suite("Pictures of a forecast")

@@ -1,7 +1,7 @@
-import Scenarios
 package import Foundation
 package import ModelFile
 package import SavedText
+import Scenarios
 
 /// A model in its own directory that a test may break. It is a copy from Tests/FixedModels, or starts empty.
 ///

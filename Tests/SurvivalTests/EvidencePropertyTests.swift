@@ -1,7 +1,7 @@
-import Planning
 import Assessment
 import Findings
 import ModelFile
+import Planning
 import Randomness
 import SavedText
 import ScratchModels
@@ -11,8 +11,8 @@ import SystemModel
 import Testing
 
 @testable import Answers
-@testable import Studies
 @testable import Results
+@testable import Studies
 
 /// Draws a true cluster, prints its files, drops some of them, and reads the rest with the real readers.
 @Suite("With less evidence, a cluster that truly fails never passes")

@@ -1,7 +1,7 @@
-import Scenarios
 import ClusterModel
 import Findings
 import ModelFile
+import Scenarios
 import ScratchModels
 import Survival
 import SystemModel

@@ -133,7 +133,8 @@ package final class Assessment: Sendable {
         var found = try faultRuns(of: faults, count: max(least, min(most, 2 * size.pilotRuns)))
         if isSettledFailure(faults, found) { return found }
         found = try faultRuns(of: faults, count: max(least, min(most, size.minRuns)))
-        return isPreciseEnough(found, faults.members[0].kind) ? found : try faultRuns(of: faults, count: max(least, most))
+        return isPreciseEnough(found, faults.members[0].kind)
+            ? found : try faultRuns(of: faults, count: max(least, most))
     }
 
     /// The rules say that writes stop, whatever the random numbers are, and the runs agree.

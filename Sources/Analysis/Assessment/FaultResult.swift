@@ -1,8 +1,8 @@
-import Quantities
-package import SystemModel
 package import ClusterModel
+import Quantities
 package import Statistics
 package import Survival
+package import SystemModel
 
 /// The verdict and the simulated durations of faults that have the same result.
 package struct FaultResult: Sendable {
@@ -17,7 +17,7 @@ package struct FaultResult: Sendable {
     /// The worst run with as much data as fits, if the size is unknown and such a run changes the verdict.
     package internal(set) var failureIfFull: FaultRun?
 
-    /// Nil without trials.
+    /// Nil without runs.
     init?(_ faults: [Fault], _ verdict: Verdict, _ runs: [FaultRun]) {
         guard let downtime = Durations(runs.map(\.downtime)),
             let aftermath = Aftermath(

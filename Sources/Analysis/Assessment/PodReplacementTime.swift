@@ -1,6 +1,6 @@
-import RedisCluster
 import DiscreteEvent
 import Kubernetes
+import RedisCluster
 package import SystemModel
 
 /// Estimates the time per pod in a rolling restart or drain: termination, restart, loading, and the wait until the next

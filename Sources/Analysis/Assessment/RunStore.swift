@@ -1,8 +1,8 @@
-import Parallelism
-import RedisCluster
-import Quantities
-import DiscreteEvent
 import ClusterModel
+import DiscreteEvent
+import Parallelism
+import Quantities
+import RedisCluster
 package import Survival
 package import SystemModel
 

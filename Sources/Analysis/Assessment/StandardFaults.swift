@@ -1,5 +1,4 @@
 import Kubernetes
-import RedisCluster
 package import SystemModel
 
 /// Built-in scenarios that every model has without a scenario file.

@@ -1,6 +1,5 @@
 package import Capacity
 import Parallelism
-import SystemModel
 
 /// The first hard limit that a growing workload reaches. No breaking point lies beyond it.
 struct WorkloadCeiling: Sendable {

@@ -1,5 +1,5 @@
-import Capacity
 package import Assessment
+import Capacity
 import DiscreteEvent
 import Parallelism
 import Statistics
@@ -187,7 +187,7 @@ extension ClusterState {
     ///
     /// Each place must hold fewer than half of the shards. With one replica, that takes six places for three shards,
     /// and never fewer than five.
-    package var layoutSafeUnderAllRoles: (places: Int, serversEach: Int)? {
+    package var layoutSafeUnderAllRoles: (domains: Int, serversEach: Int)? {
         let shards = situations.likeliest.shards
         let (tolerated, count) = (Quorum(of: shards.count).tolerated, shards.reduce(0) { $0 + $1.count })
         guard tolerated > 0, shards.allSatisfy({ $0.count > 1 }) else { return nil }

@@ -1,5 +1,4 @@
 import Assessment
-import DiscreteEvent
 import Kubernetes
 import RedisCluster
 import Survival

@@ -71,7 +71,8 @@ package final class SimulatedCosts: EventCosts {
             let losses = assessment.state.domains.isEmpty ? [] : failovers(try faultRuns(of: .loseZone))
             return EventCost(losses.isEmpty ? try survivedLosses() : losses)
         case .upgrade: return EventCost(try faultRuns(of: .upgradeWorkers))
-        case .masterCrash where assessment.state.kubernetes == nil: return EventCost(survivable(try faultRuns(of: .crash)))
+        case .masterCrash where assessment.state.kubernetes == nil:
+            return EventCost(survivable(try faultRuns(of: .crash)))
         case .masterCrash: return EventCost(try faultRuns(of: .crash))
         case .podDeletion: return EventCost(try faultRuns(of: .deletePod))
         case .rollingRestart where assessment.state.kubernetes == nil: return try restartOfProcesses()

@@ -1,7 +1,5 @@
 import Assessment
-import Kubernetes
 import Randomness
-import Survival
 import SystemModel
 
 /// Maintenance that is due, and the upgrade that is under way.

@@ -1,8 +1,6 @@
 import Assessment
 import DiscreteEvent
-import Kubernetes
 import Randomness
-import Survival
 import SystemModel
 
 /// Simulates a year of one cluster, from today's placement and roles.

@@ -1,5 +1,4 @@
 import Capacity
-import RedisCluster
 package import SystemModel
 import Wording
 

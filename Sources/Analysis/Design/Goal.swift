@@ -43,15 +43,15 @@ package struct Goal: Sendable {
     func rejectionWithoutFailback(of design: ClusterDesign) -> Rejection? {
         losses(of: design).first { $0.safety == .withFailback }.map { loss in
             Rejection(
-                "without the failback job", "failovers can leave half of the masters or more in one \(loss.place)",
+                "without the failback job", "failovers can leave half of the masters or more in one \(loss.domain)",
                 condition: loss.kind.rawValue)
         }
     }
 
     private func losses(
         of design: ClusterDesign
-    ) -> [(kind: FaultKind, place: RoleRules.DomainKind, safety: RoleRules.Safety)] {
-        let all: [(kind: FaultKind, place: RoleRules.DomainKind, safety: RoleRules.Safety)] = [
+    ) -> [(kind: FaultKind, domain: RoleRules.DomainKind, safety: RoleRules.Safety)] {
+        let all: [(kind: FaultKind, domain: RoleRules.DomainKind, safety: RoleRules.Safety)] = [
             (.loseZone, .zone, design.zoneSafety), (.loseWorker, .worker, design.workerSafety),
         ]
         return all.filter { loss in events.contains { $0.kind == loss.kind } }

@@ -1,5 +1,5 @@
-package import Planning
 import ModelFile
+package import Planning
 package import Rollouts
 package import SystemModel
 

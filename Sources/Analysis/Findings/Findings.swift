@@ -1,6 +1,6 @@
-import Scenarios
 import Kubernetes
 package import ModelFile
+import Scenarios
 import Survival
 import SystemModel
 

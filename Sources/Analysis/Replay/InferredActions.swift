@@ -1,4 +1,3 @@
-import DiscreteEvent
 import Recording
 import RedisCluster
 import SystemModel

@@ -1,4 +1,3 @@
-import DiscreteEvent
 import Recording
 import RedisCluster
 import SystemModel
@@ -109,6 +108,7 @@ struct NotedActions {
     private static func mode(_ note: Note) -> FailoverMode {
         if let mode = note.mode.flatMap(FailoverMode.init) { return mode }
         let phrase = note.text.lowercased()
-        return phrase.contains("takeover") ? .takeover : phrase.contains("force") ? .force : .plain
+        if phrase.contains("takeover") { return .takeover }
+        return phrase.contains("force") ? .force : .plain
     }
 }

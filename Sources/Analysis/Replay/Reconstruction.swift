@@ -20,8 +20,6 @@ package struct Reconstruction: Sendable {
     package let begins: Int64
     /// Describes what the recording shows but the simulation can't represent.
     package let caveats: [String]
-    /// The directives that came from the recording, with their values.
-    package let directives: [ObservedServer.Setting]
     package let nodeTimeoutSource: NodeTimeoutSource
     /// Wall clock, µs since the epoch.
     private let startedAt: Int64
@@ -51,7 +49,6 @@ package struct Reconstruction: Sendable {
         nodeTimeoutSource = configuration.nodeTimeoutSource
         model.conf = configuration.conf
         model.engine = configuration.engine
-        directives = configuration.applied
         self.model = model
         startedAt = recording.header.startedAt
         pongTimes = first.pongTimes(names, startedAt: recording.header.startedAt)

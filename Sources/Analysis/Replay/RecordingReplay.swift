@@ -1,4 +1,3 @@
-import ClusterModel
 import Randomness
 package import Recording
 import RedisCluster
@@ -41,8 +40,6 @@ package struct RecordingReplay: Sendable {
     package struct ComparedViewChange: Sendable {
         package let seen: Seen
         package let prediction: Prediction
-        /// Nil if fewer than 20 runs had it.
-        package let ranks: RankRange?
         /// A random number within `place`; nil if that is nil.
         package let rank: Double?
         /// How much later than the predicted median, ns; nil if `place` is. For an interval, the point with this rank
@@ -226,7 +223,6 @@ extension RecordingReplay.ComparedViewChange {
         let isEnough = prediction.times.count >= OutlierTest.enough
         let ranks = prediction.rank(after: seen.after, before: seen.before)
         let rank = ranks.low + (ranks.high - ranks.low) * rng.uniform()
-        self.ranks = isEnough ? ranks : nil
         self.rank = isEnough ? rank : nil
         error = isEnough ? prediction.error(after: seen.after, before: seen.before, rank: rank) : nil
     }

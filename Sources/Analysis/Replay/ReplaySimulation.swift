@@ -1,5 +1,4 @@
 package import ClusterModel
-import Experiments
 import Parallelism
 import Randomness
 package import RedisCluster

@@ -1,5 +1,4 @@
 import ClusterModel
-import Experiments
 import Parallelism
 package import Recording
 package import RedisCluster

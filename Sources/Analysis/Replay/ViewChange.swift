@@ -125,9 +125,6 @@ struct ViewChangeCollector {
 
     func number(of name: NodeName) -> Int? { numbers[name] }
 
-    /// The line that an observer showed last of a subject.
-    func line(_ observer: Int, of subject: Int) -> ClusterView.Node? { last[observer * count + subject] }
-
     /// Takes a line. `time` says when a change in the given respect happened, `shown` when an answer showed it.
     mutating func take(
         _ line: ClusterView.Node, by observer: Int, at time: (Aspect) -> ViewChangeTime,

@@ -1,4 +1,3 @@
-import Assessment
 import Statistics
 package import SystemModel
 

@@ -1,8 +1,8 @@
-package import Statistics
 package import Assessment
 package import Clients
 import ClusterModel
 import RedisCluster
+package import Statistics
 package import SystemModel
 
 /// The application's recovery time: from a fault until a client's writes succeed on every slot. Different clients are
@@ -80,9 +80,6 @@ package struct ClientStudy: Sendable {
         remains = EndState(results.map(\.remains))
         isComplete = true
     }
-
-    /// The first of the default faults, which are used if no scenario is named.
-    package static func defaultScenario(_ model: SystemModel) -> Scenario { ClientFaults(model).master }
 }
 
 extension ClientStudy {

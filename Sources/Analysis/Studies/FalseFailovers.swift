@@ -1,7 +1,6 @@
 package import Assessment
 import ClusterModel
 package import DiscreteEvent
-import Quantities
 import RedisCluster
 package import Statistics
 package import SystemModel

@@ -1,7 +1,6 @@
 package import Assessment
 import ClusterModel
 import Kubernetes
-import RedisCluster
 import Runbook
 package import Statistics
 package import SystemModel

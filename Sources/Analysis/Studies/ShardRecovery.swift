@@ -1,4 +1,3 @@
-import Assessment
 import ClusterModel
 package import Experiments
 package import Statistics

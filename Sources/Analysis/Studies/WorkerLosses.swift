@@ -36,9 +36,6 @@ package struct WorkerLosses: Sendable {
         domains = state.domains.map { loss(.loseDomain($0)) }
     }
 
-    /// The files say where every server is.
-    package var isPlaced: Bool { state.situations.isKnown }
-
     /// The probability that all slots accept writes again, whichever worker is lost.
     package var anySurvived: Double { survival(of: losses) }
 

@@ -17,7 +17,6 @@ package struct RecordingError: Error, Equatable, CustomStringConvertible {
 /// was appended to, each part has its own header, and the times of later parts are aligned with the first by the wall
 /// clock.
 package struct RecordingReader {
-    private let file: String
     private var header: Recording.Header?
     private var entries: [Recording.Entry] = []
     /// Added to all times of the current part.
@@ -28,8 +27,6 @@ package struct RecordingReader {
     private var lastKnown: [NodeName: Int64] = [:]
     private var seenInPart: Set<NodeName> = []
 
-    private init(file: String) { self.file = file }
-
     /// Reads a file. Throws RecordingError.
     package static func read(path: String) throws(RecordingError) -> Recording {
         try read(contents(of: path), file: path)
@@ -37,7 +34,7 @@ package struct RecordingReader {
 
     /// Reads a file's bytes; `file` is its name in errors.
     package static func read(_ bytes: [UInt8], file: String) throws(RecordingError) -> Recording {
-        var reader = RecordingReader(file: file)
+        var reader = RecordingReader()
         var number = 0
         var start = bytes.startIndex
         while start < bytes.endIndex {

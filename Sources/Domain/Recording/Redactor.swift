@@ -66,7 +66,8 @@ package struct Redactor {
             guard let equals = field.firstIndex(of: "=") else { return pseudonym(field, .name) }
             let value = String(field[field.index(after: equals)...])
             // Only ports and shard ids are known fields; any other value may be a name.
-            let hidden = Int(value) != nil || value.isEmpty ? value : isID(value) ? redactDigits(value) : hide(value)
+            var hidden = value
+            if Int(value) == nil, !value.isEmpty { hidden = isID(value) ? redactDigits(value) : hide(value) }
             return field[...equals] + hidden
         }
         return redacted

@@ -72,14 +72,6 @@ public struct FlatArray<Element: BitwiseCopyable>: ~Copyable, @unchecked Sendabl
     @inlinable @inline(__always)
     public mutating func removeAll() { length = 0 }
 
-    /// Removes the first `amount` elements, at most `count`; the others move up.
-    @inlinable
-    public mutating func removeFirst(_ amount: Int) {
-        precondition(amount >= 0 && amount <= length, "more elements removed than there are")
-        length &-= amount
-        base.update(from: base + amount, count: length)
-    }
-
     /// Replaces the contents with `amount` copies of `element`.
     @inlinable
     public mutating func reset(to element: Element, count amount: Int) {

@@ -31,7 +31,8 @@ extension ClusterNode {
         _ effects: inout Effects
     ) {
         let senderIsMaster = table.peers[Int(sender)].isMaster
-        let source = senderIsMaster ? sender : rules.onlyMastersUpdateSlots ? noPeer : table.peers[Int(sender)].master
+        var source = sender
+        if !senderIsMaster { source = rules.onlyMastersUpdateSlots ? noPeer : table.peers[Int(sender)].master }
         let isNewMaster = rules.onlyMastersUpdateSlots && formerMaster != noPeer
         if source != noPeer, isNewMaster || table.peers[Int(source)].slots != message.slots {
             slotsDiffer(message, sender, formerMaster, &bus, &effects)

@@ -12,7 +12,8 @@ package enum MigrationMethod: String, Sendable, Codable {
 
     package init(_ version: ServerVersion) {
         let imports = version.isAtLeast(ServerVersion(.redis, 8, 4))
-        self = imports ? .atomicImport : version.isAtLeast(ServerVersion(.valkey, 9, 0)) ? .atomicExport : .keyByKey
+        let withoutImport: Self = version.isAtLeast(ServerVersion(.valkey, 9, 0)) ? .atomicExport : .keyByKey
+        self = imports ? .atomicImport : withoutImport
     }
 
     package var phrase: String { self == .keyByKey ? "key by key" : "with atomic slot migration" }

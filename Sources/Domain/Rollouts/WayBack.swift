@@ -1,5 +1,3 @@
-import RedisCluster
-
 extension RolloutPlan {
     /// The steps of `--undo`. They depend only on facts that undoing does not change, so it can be resumed too.
     func wayBack(after progress: RolloutProgress) -> [Section] {

@@ -126,7 +126,4 @@ extension Action {
         case .networkFault, .order, .preparation, .creation: nil
         }
     }
-
-    /// Whether it refers to the targets of an earlier step.
-    package var refersToSteps: Bool { (targets + [partner].compactMap(\.self)).contains(where: \.refersToSteps) }
 }

@@ -45,12 +45,6 @@ package struct ObservedFact: Sendable, Equatable, CustomStringConvertible {
         }
     }
 
-    package var trials: Int {
-        switch finding {
-        case .measured(_, _, _, _, let trials), .counted(_, _, let trials): trials
-        }
-    }
-
     /// The quantity or the event as it is written in a scenario.
     package var description: String {
         switch finding {

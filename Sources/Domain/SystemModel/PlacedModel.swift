@@ -57,7 +57,9 @@ extension Situation {
     package func serversByPosition(in shape: ClusterShape) -> [Int?] {
         var serversByPosition = [Int?](repeating: nil, count: shape.nodes)
         for (index, shard) in shards.enumerated() where index < shape.masters {
-            for (position, server) in zip([index] + shape.replicas(of: index), shard) { serversByPosition[position] = server }
+            for (position, server) in zip([index] + shape.replicas(of: index), shard) {
+                serversByPosition[position] = server
+            }
         }
         return serversByPosition
     }

@@ -1,5 +1,3 @@
-import RedisCluster
-
 /// A timeline of faults, with its parameters already substituted. Times are ns after the first step, which is the time
 /// of the fault.
 package struct Scenario: Sendable {

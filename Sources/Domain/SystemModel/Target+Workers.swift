@@ -7,14 +7,4 @@ extension Target {
         case .process, .pod, .masters, .replicas, .shard, .replicasOf, .sameAs, .successorOf, .workerOf, .all: []
         }
     }
-
-    /// Whether it refers to the targets of an earlier step.
-    var refersToSteps: Bool {
-        switch self {
-        case .sameAs, .successorOf: true
-        case .replicasOf(let target), .workerOf(let target): target.refersToSteps
-        case .union(let targets): targets.contains(where: \.refersToSteps)
-        case .process, .pod, .masters, .replicas, .shard, .node, .all: false
-        }
-    }
 }

@@ -2,16 +2,16 @@ public import CProcessor
 
 /// The future events of one simulation, ordered by time and then by order of scheduling.
 ///
-/// Times are integer nanoseconds. Each pending event has a place (a slot in the list) with a 128-bit key:
+/// Times are integer nanoseconds. Each pending event has a slot in the list with a 128-bit key:
 ///
-///     time (62 bits) | sequence (40 bits) | place (24 bits)
+///     time (62 bits) | sequence (40 bits) | slot (24 bits)
 ///
 /// so that one comparison settles time and tie together and the order is total: the same schedule calls give the same
 /// order of events, always. The earliest event is found by a tournament tree (`EventTournament.swift`), by comparisons
 /// that are arithmetic rather than branches, because the branches would be unpredictable.
 ///
 /// Taking an event leaves its key in place for now. Nearly every handler schedules something, and that first new event
-/// reuses the place, with one walk through the tournament instead of two.
+/// reuses the slot, with one walk through the tournament instead of two.
 ///
 /// Bounds: times in 0 ..< 2^62 ns (146 years), 2^24 events pending, 2^40 - 2 (10^12) schedules between two
 /// `removeAll()`; beyond them it traps. Memory grows with the largest number pending and is reused; steady state
@@ -19,16 +19,16 @@ public import CProcessor
 @frozen
 public struct EventList<Payload: BitwiseCopyable>: ~Copyable {
     @usableFromInline var tournament: EventTournament
-    /// By place.
+    /// By slot.
     @usableFromInline var payloads: UnsafeMutablePointer<Payload>
-    /// A stack of free places.
+    /// A stack of free slots.
     @usableFromInline var freeSlots: UnsafeMutablePointer<UInt32>
     @usableFromInline var freeCount = 0
     /// Places from here on were never used.
     @usableFromInline var usedSlots = 0
-    /// The next sequence number, shifted above the place bits; 0 is never used.
+    /// The next sequence number, shifted above the slot bits; 0 is never used.
     @usableFromInline var sequence = Self.firstSequence
-    /// True while the first event is taken and its place is not reused yet.
+    /// True while the first event is taken and its slot is not reused yet.
     @usableFromInline var isFirstTaken = false
     @usableFromInline var clock: Int64 = 0
 
@@ -149,7 +149,7 @@ extension EventList {
         return payloads[slotOfFirst]
     }
 
-    /// Up to this many places the list stays in the processor's nearer caches.
+    /// Up to this many slots the list stays in the processor's nearer caches.
     @inlinable @inline(__always) static var cachedWidth: Int { 4096 }
 
     /// Prefetches the likely next event's data while this one is handled.
@@ -160,7 +160,7 @@ extension EventList {
         tournament.prefetchPath(from: slot)
     }
 
-    /// Gives up the place of the event taken last, if no schedule reused it.
+    /// Gives up the slot of the event taken last, if no schedule reused it.
     @inlinable
     mutating func releaseFirst() {
         isFirstTaken = false

@@ -1,5 +1,4 @@
 import Glibc
-import Randomness
 
 /// Importance sampling: distributions with oversampled tails, and the likelihood ratio of their draws.
 ///

@@ -21,7 +21,4 @@ package struct Durations: Sendable, Equatable {
         p99 = summary.unboundedQuantileEstimate(0.99)
         mean = Summary(lengths.filter(\.isFinite))?.meanEstimate(atLeast: 0)
     }
-
-    /// The quantiles with their names, in order.
-    package var quantiles: [(name: String, estimate: Estimate)] { [("p50", p50), ("p90", p90), ("p99", p99)] }
 }

@@ -159,7 +159,8 @@ enum ShellPrograms {
         else { return nil }
         return rows.map { row in
             let parts = row.split(separator: separator, omittingEmptySubsequences: false)
-            return parts.count == 1 ? row : parts.indices.contains(column - 1) ? String(parts[column - 1]) : ""
+            if parts.count == 1 { return row }
+            return parts.indices.contains(column - 1) ? String(parts[column - 1]) : ""
         }
     }
 

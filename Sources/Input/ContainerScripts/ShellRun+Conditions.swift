@@ -1,5 +1,4 @@
 import Glibc
-import Kubernetes
 
 /// Runs `if`, `case` and loops, as far as their conditions can be evaluated.
 extension ShellRun {

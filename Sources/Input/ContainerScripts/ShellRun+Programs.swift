@@ -273,7 +273,8 @@ extension ShellRun {
                 Array(call.words))
         case "redis-cli", "valkey-cli", "redis-trib.rb":
             return ClientCall(call.words, input: nil).changesCluster ? .done : .question
-        default: return ShellPrograms.does(name) ? .done : ShellPrograms.asks(name) ? .question : .other
+        case _ where ShellPrograms.does(name): return .done
+        default: return ShellPrograms.asks(name) ? .question : .other
         }
     }
 

@@ -1,5 +1,3 @@
-import Kubernetes
-
 /// Traces what a container runs: the commands that its scripts reach, in order, with their words as far as they are
 /// known. Comments, strings and printed text are not commands; functions run where they are called.
 ///

@@ -13,7 +13,8 @@ struct ShellTest {
         guard words.count < 100, !words.contains("("), !words.contains(")") else { return .question }
         let any = words.split(whereSeparator: { $0 == "-o" || $0 == "||" }).map { part -> Bool? in
             let all = part.split(whereSeparator: { $0 == "-a" || $0 == "&&" }).map { holds($0, isExtended) }
-            return all.contains(false) ? false : all.contains(nil) ? nil : true
+            if all.contains(false) { return false }
+            return all.contains(nil) ? nil : true
         }
         guard any.contains(true) || !any.contains(nil) else { return .question }
         return any.contains(true) ? .success : .failure

@@ -207,7 +207,9 @@ package struct LookalikeCharacters {
             let positions = line.codePoints.indices.filter { round.contains(line.codePoints[$0]) }
             // An apostrophe is alone, or has no opening quote.
             let opening = positions.count { line.codePoints[$0] != "\u{2019}" }
-            guard !positions.isEmpty, positions.count % 2 == 0, plain == "\"" || opening * 2 == positions.count else { continue }
+            guard !positions.isEmpty, positions.count % 2 == 0, plain == "\"" || opening * 2 == positions.count else {
+                continue
+            }
             for index in positions { line.replace(index..<index + 1, by: String(plain)) }
             first = min(first ?? positions[0], positions[0])
         }

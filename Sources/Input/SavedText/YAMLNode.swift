@@ -104,7 +104,8 @@ extension YAMLNode {
             content = .mapping(
                 entries.map { entry in
                     Entry(
-                        key: entry.key, keyLocation: file.location(line: entry.position.line, column: entry.position.column),
+                        key: entry.key,
+                        keyLocation: file.location(line: entry.position.line, column: entry.position.column),
                         value: YAMLNode(entry.value, in: file))
                 })
         }

@@ -74,7 +74,8 @@ package enum YAMLReader {
         let key = "the key \"\(YAMLNode.shortened(ignored.key))\""
         if ignored.losesToMerge {
             return Diagnostic(
-                at: location, "\(key) is overridden by a later <<", "kubectl uses the merged value, and so does Rehearse",
+                at: location, "\(key) is overridden by a later <<",
+                "kubectl uses the merged value, and so does Rehearse",
                 instead: "move << above the key if this value is meant")
         }
         let isOfObjects = ["apiVersion", "kind", "metadata"].contains(ignored.key)

@@ -84,7 +84,9 @@ struct KubernetesClient: Sendable {
     // MARK: Reading
 
     /// The objects that a command prints.
-    func objects(_ arguments: [String], in namespace: String? = nil, input: String = "") throws(CallFailure) -> [Fragment] {
+    func objects(_ arguments: [String], in namespace: String? = nil, input: String = "") throws(CallFailure)
+        -> [Fragment]
+    {
         let text = try run(arguments + ["-o", "json"], in: namespace, input: input)
         guard !text.isEmpty else { return [] }
         let found = try Fragment(json: text)
@@ -127,8 +129,10 @@ struct KubernetesClient: Sendable {
         throws(CallFailure) -> Fragment?
     {
         let arguments = ["patch", name.resource, "--type", type, "--patch-file", "/dev/stdin"]
-        return try objects(arguments + ["--field-manager", Self.fieldManager] + options, in: name.namespace, input: patch)
-            .first
+        return try objects(
+            arguments + ["--field-manager", Self.fieldManager] + options, in: name.namespace, input: patch
+        )
+        .first
     }
 
     /// Gives up the ownership of fields, or Helm 4 and server-side apply would refuse to change them later.

@@ -2,7 +2,6 @@ import Foundation
 import RedisClient
 import RedisCluster
 import Rollouts
-import SystemModel
 
 /// Runs a plan on a real cluster.
 final class LiveDriver: RolloutDriver {

@@ -1,5 +1,5 @@
-import RedisCluster
 import RedisClient
+import RedisCluster
 import Rollouts
 
 /// A way to send commands to the servers of a plan.

@@ -1,5 +1,5 @@
-import RedisCluster
 import RedisClient
+import RedisCluster
 import Rollouts
 
 /// The commands that make two masters move slots.

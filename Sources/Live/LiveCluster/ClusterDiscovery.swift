@@ -1,6 +1,6 @@
-import RedisCluster
 import RESP
 import RedisClient
+import RedisCluster
 
 /// Collects the membership views of a live cluster: first from the seeds, then from the nodes that they know.
 struct ClusterDiscovery {

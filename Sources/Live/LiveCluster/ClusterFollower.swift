@@ -154,7 +154,9 @@ struct ClusterFollower {
 
     /// Records that node `id` responds at `place`. Returns false if it is already polled at another of its addresses.
     private mutating func settle(_ id: NodeName, at addressID: AddressID, _ output: inout Output) -> Bool {
-        if let other = nodes[id]?.addressID, other != addressID, let there = addresses[other], there.answers, there.id == id {
+        if let other = nodes[id]?.addressID, other != addressID, let there = addresses[other], there.answers,
+            there.id == id
+        {
             if there.identity?.runID == addresses[addressID]?.identity?.runID {
                 stop(addressID, &output)
                 return false
@@ -162,7 +164,9 @@ struct ClusterFollower {
             // A new process with the same id answered before the old one's death was detected.
             stop(other, &output)
         }
-        if let before = addresses[addressID]?.id, before != id, nodes[before]?.addressID == addressID { nodes[before]?.addressID = nil }
+        if let before = addresses[addressID]?.id, before != id, nodes[before]?.addressID == addressID {
+            nodes[before]?.addressID = nil
+        }
         addresses[addressID]?.id = id
         addresses[addressID]?.answers = true
         nodes[id, default: FollowedNode()].addressID = addressID
@@ -304,7 +308,9 @@ struct ClusterFollower {
         var wanted: Set<ServerAddress> = []
         var known: Set<NodeName> = []
         for id in nodes.keys.sorted() {
-            guard let node = nodes[id], let addressID = node.addressID, addresses[addressID]?.answers == true else { continue }
+            guard let node = nodes[id], let addressID = node.addressID, addresses[addressID]?.answers == true else {
+                continue
+            }
             for line in node.view?.nodes ?? [] where !line.flags.has([.handshake, .noAddress]) {
                 known.insert(line.id)
                 guard line.id != id, !isAnswering(line.id), let address = ServerAddress(of: line) else { continue }
@@ -318,7 +324,8 @@ struct ClusterFollower {
             let isLast = found.id.map { known.contains($0) && nodes[$0]?.addressID == addressID } ?? found.isSeed
             if !isLast { stop(addressID, &output) }
         }
-        for id in nodes.keys.sorted() where !known.contains(id) && nodes[id]?.addressID.flatMap({ addresses[$0] }) == nil {
+        for id in nodes.keys.sorted()
+        where !known.contains(id) && nodes[id]?.addressID.flatMap({ addresses[$0] }) == nil {
             nodes[id] = nil
         }
     }

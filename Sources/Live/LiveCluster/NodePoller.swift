@@ -1,7 +1,7 @@
-import RedisCluster
 import RESP
 import Recording
 import RedisClient
+import RedisCluster
 
 /// Polls one address on its own connection, at fixed instants that do not drift, independently of other pollers. Use
 /// only on its queue.

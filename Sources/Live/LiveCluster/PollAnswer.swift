@@ -1,6 +1,5 @@
-package import RedisCluster
 import Recording
-import RedisClient
+package import RedisCluster
 
 /// One server's reply, as the follower needs it.
 enum PollAnswer {

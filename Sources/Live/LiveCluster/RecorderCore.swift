@@ -178,7 +178,8 @@ final class RecorderCore {
     /// Reports that a node's view is not recorded because it never answered.
     private func reportMissing(_ addressID: ClusterFollower.AddressID) {
         guard reportedMissing.insert(addressID).inserted else { return }
-        guard follower.isMissing(addressID), let error = missing[addressID]?.error, let address = address(of: addressID) else {
+        guard follower.isMissing(addressID), let error = missing[addressID]?.error, let address = address(of: addressID)
+        else {
             reportedMissing.remove(addressID)
             missing[addressID] = nil
             return

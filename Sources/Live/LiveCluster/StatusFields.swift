@@ -1,6 +1,5 @@
-package import RedisCluster
 import Recording
-import RedisClient
+package import RedisCluster
 
 /// The fields that are polled besides CLUSTER NODES, and recorded when they change.
 enum StatusFields {

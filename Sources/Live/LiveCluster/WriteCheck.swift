@@ -1,6 +1,6 @@
-import RedisCluster
 import Recording
 import RedisClient
+import RedisCluster
 
 /// Works out from INFO and CONFIG GET whether a server refuses writes, without sending it one.
 ///

@@ -45,7 +45,9 @@ package struct KubernetesObjects: @unchecked Sendable {
             return items
         }
         let servers: [JSONObject]
-        do { servers = try list(["pods"], namespaceOption + ["--selector", selector]) } catch { throw .noAnswer(["\(error)"]) }
+        do { servers = try list(["pods"], namespaceOption + ["--selector", selector]) } catch {
+            throw .noAnswer(["\(error)"])
+        }
         guard !servers.isEmpty else { throw .noAnswer(["kubectl lists no pods for the selector \(selector)"]) }
         var items: [JSONObject] = []
         var problems: [String] = []

@@ -1,6 +1,5 @@
 import LiveCapacity
 import ModelFile
-import RedisClient
 import RedisCluster
 import SystemModel
 

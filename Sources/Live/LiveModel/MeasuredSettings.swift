@@ -2,7 +2,6 @@ import DiscreteEvent
 import Foundation
 import LiveCapacity
 import ModelFile
-import RedisClient
 import RedisCluster
 import SystemModel
 

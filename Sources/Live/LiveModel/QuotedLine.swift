@@ -60,7 +60,7 @@ struct QuotedLine {
     /// The position of the quote or the bracket that closes the one at `start`.
     func closing(of start: Int) -> Int? {
         let opening = self[start]
-        let closing: Unicode.Scalar = opening == "(" ? ")" : opening == "{" ? "}" : opening
+        let closing: Unicode.Scalar = ["(": ")", "{": "}"][opening] ?? opening
         var (depth, position) = (0, start + 1)
         while position < count {
             if scalars[position] == "\\", opening != "'" {

@@ -152,7 +152,8 @@ struct ServerTexts {
     private static func isConfiguration(_ name: String, _ text: String) -> Bool {
         let lines = text.split(whereSeparator: \.isNewline).compactMap { line -> [Substring]? in
             let phrase = line.drop(while: \.isWhitespace)
-            return phrase.isEmpty || phrase.first == "#" ? nil : phrase.split(maxSplits: 1, whereSeparator: \.isWhitespace)
+            return phrase.isEmpty || phrase.first == "#"
+                ? nil : phrase.split(maxSplits: 1, whereSeparator: \.isWhitespace)
         }
         guard !lines.isEmpty else { return name.hasSuffix(".conf") }
         let directives = lines.count { $0.count > 1 && RedisDirective.named($0[0].lowercased()) != nil }

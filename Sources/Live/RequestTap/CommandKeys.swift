@@ -13,7 +13,7 @@ package struct CommandKeys: Sendable {
     private var keyPositions: [String: KeyPosition] = [:]
 
     /// Commands for which COMMAND does not give the key position.
-    private static let others: [(names: String, place: KeyPosition)] = [
+    private static let others: [(names: String, position: KeyPosition)] = [
         ("eval evalsha eval_ro evalsha_ro fcall fcall_ro blmpop bzmpop", .counted(3)),
         ("lmpop zmpop sintercard zunion zinter zdiff zintercard", .counted(2)),
         ("xread xreadgroup", .afterStreams),

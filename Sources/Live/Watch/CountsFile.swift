@@ -1,6 +1,6 @@
+import Answers
 import FlightRecorder
 import Foundation
-import Answers
 import Results
 
 /// The file in which `watch` adds up its counts of events, across its own restarts.

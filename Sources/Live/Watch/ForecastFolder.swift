@@ -1,7 +1,6 @@
 import FlightRecorder
 import Foundation
 import JSON
-import Answers
 import Results
 
 /// The folder in which `watch` keeps its latest overview.

@@ -1,7 +1,6 @@
 import Foundation
 import LiveCluster
 import RedisClient
-import RedisCluster
 import Synchronization
 
 /// The active recorder. It is replaced if no server answers for a long time: all servers may have moved, and names may

@@ -1,5 +1,4 @@
 import Foundation
-import ModelFile
 import Recording
 import SavedText
 

@@ -1,4 +1,3 @@
-import Answers
 import FlightRecorder
 import Foundation
 import LiveCluster

@@ -21,7 +21,7 @@ final class WatchState: Sendable {
         var zones: [String: String] = [:]
         /// In µs.
         var podsListedAt: Int64?
-        /// The inputs of `facts.survival`.
+        /// The inputs of `status.survival`.
         var judged: (revision: Int, placement: LiveSurvival.Placement)?
         /// The newest first.
         var incidents: [SimulationRunner.Verdict] = []
@@ -54,7 +54,8 @@ final class WatchState: Sendable {
         pages = IncidentPageServer(folder: store.folder)
         var limits = FlightRecorder.Limits()
         limits.quietPeriod = options.quietAfter.nanoseconds / 1000
-        state = Mutex(State(flight: FlightRecorder(limits: limits), status: status, lastTick: origin, lastEntry: origin))
+        state = Mutex(
+            State(flight: FlightRecorder(limits: limits), status: status, lastTick: origin, lastEntry: origin))
     }
 
     private var now: Int64 { (Instant.now - origin).nanoseconds / 1000 }

@@ -1,5 +1,4 @@
 import Foundation
-import ModelFile
 import StatusServer
 import YAML
 
@@ -21,7 +20,8 @@ package struct WebConfiguration {
         do {
             documents = try YAMLParser.documents(of: text, YAMLLimits(depth: 8, values: 10_000, documents: 1))
         } catch {
-            throw Failure(description: "\(path):\(error.position.line):\(error.position.column): this is not valid YAML")
+            throw Failure(
+                description: "\(path):\(error.position.line):\(error.position.column): this is not valid YAML")
         }
         guard let root = documents.first, !isEmpty(root) else {
             throw Failure(
@@ -93,7 +93,8 @@ package struct WebConfiguration {
         switch value.content {
         case .mapping(let entries): return entries
         case .scalar("", .plain): return []
-        default: throw Failure(description: "\(path):\(value.position.line):\(value.position.column): expected a mapping")
+        default:
+            throw Failure(description: "\(path):\(value.position.line):\(value.position.column): expected a mapping")
         }
     }
 

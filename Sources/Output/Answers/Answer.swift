@@ -9,8 +9,6 @@ package struct Answer<Result: CommandResult> {
     package var isComplete = true
 }
 
-
-
 extension OverviewResult.Gate {
     init(_ conditions: [OverviewResult.Condition]) {
         self.init(passed: conditions.allSatisfy { $0.verdict == .passed }, conditions: conditions)

@@ -1,11 +1,10 @@
+package import Design
+import Foundation
 package import HelmCharts
+package import ModelFile
 package import PatchFolders
 import Patching
 import Planning
-import Dataset
-package import Design
-import Foundation
-package import ModelFile
 package import Requests
 import Rollouts
 import SavedText

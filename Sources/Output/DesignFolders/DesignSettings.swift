@@ -1,6 +1,6 @@
-package import Patching
 package import Design
 import ModelFile
+package import Patching
 import RedisCluster
 package import Requests
 import SavedText

@@ -1,11 +1,10 @@
-package import PatchFolders
-import Patching
-import Planning
 import Capacity
-import Dataset
 package import Design
 import Kubernetes
 package import ModelFile
+package import PatchFolders
+import Patching
+import Planning
 import RedisCluster
 package import Requests
 import Rollouts
@@ -13,7 +12,6 @@ import Runbook
 import SavedText
 import Survival
 import SystemModel
-import Wording
 
 /// The form in which a design is deployed: plain manifests, or values for a chart.
 package protocol DesignForm {

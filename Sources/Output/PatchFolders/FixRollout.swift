@@ -1,7 +1,7 @@
-package import Planning
 import Indirection
 package import Kubernetes
 package import ModelFile
+package import Planning
 import RedisCluster
 package import Rollouts
 import Runbook

@@ -1,9 +1,9 @@
-package import Patching
-import SavedText
-import Rollouts
-import Runbook
 import Foundation
 package import ModelFile
+package import Patching
+import Rollouts
+import Runbook
+import SavedText
 import SystemModel
 
 /// The files of a patch folder, except the plan, its launcher and its README.

@@ -1,10 +1,10 @@
-package import Planning
 import Foundation
 package import HelmCharts
 import Indirection
 import Kubernetes
 package import ModelFile
 package import Patching
+package import Planning
 package import Rollouts
 import Runbook
 import SavedText

@@ -1,6 +1,6 @@
-import Planning
 import Kubernetes
 import ModelFile
+import Planning
 package import Rollouts
 import Runbook
 import SavedText

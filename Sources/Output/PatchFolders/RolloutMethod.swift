@@ -1,9 +1,8 @@
-import Planning
 import Kubernetes
 import ModelFile
+import Planning
 import Rollouts
 import SavedText
-import Survival
 import SystemModel
 import Wording
 

@@ -1,5 +1,4 @@
 import Foundation
-import ModelFile
 package import SavedText
 import Survival
 

@@ -1,8 +1,8 @@
-package import HelmCharts
-import Scenarios
 import Dataset
+package import HelmCharts
 package import ModelFile
 package import SavedText
+import Scenarios
 package import SystemModel
 
 /// A cluster as the user names it: files, a chart and `--set` options.

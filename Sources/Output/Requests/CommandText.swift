@@ -1,5 +1,5 @@
 import HelmCharts
-@testable import Results
+import Results
 import Wording
 
 /// Command lines of Rehearse, for the user to copy.

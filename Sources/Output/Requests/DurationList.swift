@@ -1,5 +1,5 @@
-import Wording
 import SavedText
+import Wording
 
 /// A list of durations such as `1s,2s,5s`, sorted in ascending order and without duplicates.
 package struct DurationList: Sendable {

@@ -1,10 +1,8 @@
-package import SystemModel
-import Planning
 package import Assessment
 import Foundation
-import ModelFile
 package import SavedText
 package import Survival
+package import SystemModel
 
 /// The faults that must be survived, and their downtime limits: `--fail-on` and policy files.
 package struct Gate: Sendable {
@@ -105,11 +103,14 @@ package struct Gate: Sendable {
         let parts = text.split(separator: ":", maxSplits: 1).map { $0.trimmingCharacters(in: .whitespaces) }
             .filter { !$0.isEmpty }
         texts.append(parts.joined(separator: ":"))
-        guard parts.first == AvailabilityTarget.id else { return conditions.append(try Gate.condition(parts, location)) }
+        guard parts.first == AvailabilityTarget.id else {
+            return conditions.append(try Gate.condition(parts, location))
+        }
         guard parts.count > 1, let target = AvailabilityTarget.fraction(parts[1]) else {
             throw ModelError([
                 Diagnostic(
-                    at: location, "\(parts.count > 1 ? PrintableText.line(of: parts[1]) : "nothing") as the availability",
+                    at: location,
+                    "\(parts.count > 1 ? PrintableText.line(of: parts[1]) : "nothing") as the availability",
                     AvailabilityTarget.expectation, instead: "write availability:99.95%")
             ])
         }
@@ -117,7 +118,8 @@ package struct Gate: Sendable {
     }
 
     /// - Parameter others: further names that are valid in this place.
-    package static func kind(named name: String, _ location: InputLocation, among others: [String]) throws -> FaultKind {
+    package static func kind(named name: String, _ location: InputLocation, among others: [String]) throws -> FaultKind
+    {
         if let kind = FaultKind(rawValue: ["lose-host": "lose-worker", "rollout": "rolling-restart"][name] ?? name) {
             return kind
         }

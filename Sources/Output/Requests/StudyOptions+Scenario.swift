@@ -1,6 +1,5 @@
-import Scenarios
-import Planning
 package import ModelFile
+import Scenarios
 import Studies
 package import SystemModel
 

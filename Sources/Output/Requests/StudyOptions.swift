@@ -1,6 +1,5 @@
 package import Assessment
 package import Indirection
-import ModelFile
 package import SystemModel
 
 /// A cluster, and the effort to spend on simulating it.
@@ -52,5 +51,4 @@ package struct StudyOptions: Sendable {
                 shouldStop: shouldStop, onProgress: { [host] in host.show(.finishedRuns($0)) }))
     }
 
-    
 }

@@ -1,8 +1,7 @@
-package import SavedText
 import Capacity
-import SystemModel
 import Findings
 package import ModelFile
+package import SavedText
 import Survival
 
 /// Reads models, and reports their warnings: each one once, however many alternatives share it.

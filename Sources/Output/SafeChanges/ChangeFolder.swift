@@ -1,4 +1,3 @@
-import Assessment
 import Foundation
 package import HelmCharts
 import Kubernetes
@@ -6,7 +5,7 @@ package import ModelFile
 import PatchFolders
 import Patching
 package import Requests
-@testable package import Results
+package import Results
 package import Rollouts
 import SavedText
 import SystemModel

@@ -1,7 +1,8 @@
 import Capacity
-@testable import Results
 import SystemModel
 import Wording
+
+@testable import Results
 
 /// Whether today's keys fit into the servers after a change.
 struct DataFit {

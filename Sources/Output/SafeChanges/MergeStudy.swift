@@ -3,8 +3,7 @@ import ClusterModel
 package import Indirection
 import Kubernetes
 package import ModelFile
-import RedisCluster
-@testable package import Results
+package import Results
 import RolloutSimulation
 import Rollouts
 import Survival
@@ -185,7 +184,8 @@ package struct MergeStudy {
         let model = change.model.underLoad
         let patience = model.kubernetes.map { Double(PodReplacementTime(model, $0).longest) / 1e9 } ?? 0
         let forecast = MergeForecast(change, resizes: mover == nil, patience: patience)
-        let count = SampleSize(model).isHuge ? 1 : SampleSize(model).isLarge ? 4 : 16
+        let size = SampleSize(model)
+        let count = if size.isHuge { 1 } else if size.isLarge { 4 } else { 16 }
         var runs = effort.map(model, RemoteControl.scenario, count: count, forecast.effects) ?? []
         // Now and then any restart leaves a replica at its master's old address, which costs no write.
         let strays = runs.indices.filter {

@@ -1,7 +1,8 @@
-@testable import Results
 import RolloutSimulation
 package import Rollouts
 import Wording
+
+@testable import Results
 
 extension RolloutResult {
     init(_ effects: RolloutEffects, restartedPods: Int, shards: Int) {
@@ -29,8 +30,6 @@ extension RolloutResult {
     }
 
     mutating func add(_ id: Damage.Name, _ phrase: String) { harms.append(Damage(id: id, words: phrase)) }
-
-    
 
     /// - Parameters:
     ///   - actions: predicates for what it does, such as "restarts 6 pods".

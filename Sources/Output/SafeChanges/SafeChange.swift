@@ -1,15 +1,14 @@
-import Planning
 package import Assessment
 import ClusterModel
 import Dataset
 import Kubernetes
 package import ModelFile
-@testable package import Results
+import Planning
+package import Results
 package import RolloutSimulation
 package import Rollouts
 import Survival
 import SystemModel
-import Wording
 
 /// The reason why no plan is written for a change, as a clause.
 package struct NoSafeWay: Error {
@@ -26,7 +25,9 @@ package struct SafeChange {
     package let end: LoadedModel?
 
     /// Simulates a plan.
-    package init(_ plan: RolloutPlan, for study: MergeStudy, _ effort: Effort, warnings: [String] = []) throws(Interrupted) {
+    package init(_ plan: RolloutPlan, for study: MergeStudy, _ effort: Effort, warnings: [String] = [])
+        throws(Interrupted)
+    {
         let (change, after) = (study.change, study.after.model)
         guard let effects = RolloutForecast(plan, on: change.model.underLoad).effects(effort) else {
             throw Interrupted()

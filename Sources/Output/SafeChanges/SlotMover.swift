@@ -1,6 +1,6 @@
 package import ModelFile
 import RedisCluster
-@testable import Results
+import Results
 import RolloutSimulation
 import Rollouts
 import SavedText

@@ -1,7 +1,7 @@
 import Recording
 import RedisCluster
 import Replay
-@testable import Results
+import Results
 import SystemModel
 
 /// Tracks which slots of a recorded cluster accepted writes: those whose master responded and reported cluster_state
@@ -59,7 +59,8 @@ struct RecordedService {
             case .refused: "connection refused"
             case .timeout: "no answer"
             case .loading: "LOADING"
-            case .answers: isOk[owner] ? views.isMaster[owner] ? "OK" : "MOVED" : "CLUSTERDOWN"
+            case .answers where !isOk[owner]: "CLUSTERDOWN"
+            case .answers: views.isMaster[owner] ? "OK" : "MOVED"
             }
         return Reply(shard: part.shard, slots: part.slots, master: text == "OK" ? owner : nil, text: text)
     }

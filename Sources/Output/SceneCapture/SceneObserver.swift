@@ -148,7 +148,8 @@ struct SceneObserver: WorldObserver {
     var heard: [(time: Int64, part: Int, reply: Reply)] {
         var heard = answers
         for positions in Dictionary(grouping: answers.indices, by: { answers[$0].part }).values {
-            for (before, (now, next)) in zip([nil] + positions.map(Optional.some), zip(positions, positions.dropFirst()))
+            for (before, (now, next)) in zip(
+                [nil] + positions.map(Optional.some), zip(positions, positions.dropFirst()))
             where answers[now].reply.text == SceneObserver.silence {
                 guard answers[next].time - answers[now].time < SceneObserver.replyTimeout else { continue }
                 if answers[next].reply.master < 0 {

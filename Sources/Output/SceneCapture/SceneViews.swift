@@ -1,6 +1,6 @@
 import ClusterModel
 import RedisCluster
-@testable import Results
+import Results
 import SystemModel
 
 /// The servers' views of themselves and of each other, from a story's CLUSTER NODES lines.
@@ -66,7 +66,8 @@ struct SceneViews {
     mutating func learn(_ node: ClusterView.Node, by observer: Int) -> Change? {
         if node.flags.has(.myself) { return learnRole(node, of: observer) }
         guard let subject = servers[node.id] else { return nil }
-        let opinion: Opinion = node.flags.has(.fail) ? .failed : node.flags.has(.pfail) ? .suspected : .well
+        var opinion: Opinion = node.flags.has(.pfail) ? .suspected : .well
+        if node.flags.has(.fail) { opinion = .failed }
         guard opinions[observer][subject] != opinion else { return nil }
         opinions[observer][subject] = opinion
         return .opinion(server: subject, by: observer, opinion)

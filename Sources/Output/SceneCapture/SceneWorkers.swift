@@ -1,5 +1,5 @@
 import Kubernetes
-@testable import Results
+import Results
 import SystemModel
 
 /// The servers' workers or hosts: their names and zones, and when the scenario takes one down.
@@ -26,7 +26,8 @@ struct SceneWorkers {
         // Use only the first kind of domain: racks and others follow zones, and divide the same workers.
         let faultDomains = domains.filter { $0.key == domains.first?.key }
         zones = Dictionary(
-            faultDomains.flatMap { domain in domain.workers.map { ($0, domain) } }, uniquingKeysWith: { first, _ in first })
+            faultDomains.flatMap { domain in domain.workers.map { ($0, domain) } },
+            uniquingKeysWith: { first, _ in first })
     }
 
     func name(_ worker: Int) -> String? { names.indices.contains(worker) ? names[worker] : nil }

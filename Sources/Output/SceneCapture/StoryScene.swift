@@ -1,7 +1,8 @@
 package import ClusterModel
 import RedisCluster
-@testable package import Results
 import SystemModel
+
+@testable package import Results
 
 /// The data for a story's picture: the initial placement, and each change with its time.
 ///

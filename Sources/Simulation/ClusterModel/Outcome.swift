@@ -1,5 +1,5 @@
-package import SystemModel
 package import Quantities
+package import SystemModel
 
 /// The result of one run. Times are ns after the fault; -1 if it never happened.
 package struct Outcome: Sendable, Equatable {

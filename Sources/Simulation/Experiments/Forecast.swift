@@ -67,8 +67,6 @@ package struct Forecast: Sendable {
         return met.map { (obstacle: $0.obstacle, share: $0.share) }
     }
 
-    package subscript(_ milestone: Milestone) -> Stage { stages[milestone.rawValue] }
-
     /// Over all runs; durations are ns.
     package subscript(_ figure: Figure) -> Spread { figures[figure.rawValue] }
 
@@ -82,7 +80,6 @@ package struct Forecast: Sendable {
         package let p90: Estimate
         package let p95: Estimate
         package let p99: Estimate
-        package let maximum: Double
 
         init(_ summary: Summary) {
             mean = summary.meanEstimate(atLeast: 0)
@@ -90,7 +87,6 @@ package struct Forecast: Sendable {
             p90 = summary.quantileEstimate(0.90)
             p95 = summary.quantileEstimate(0.95)
             p99 = summary.quantileEstimate(0.99)
-            maximum = summary.maximum
         }
 
         /// The quantiles with their names, in order.

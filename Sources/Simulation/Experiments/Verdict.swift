@@ -36,10 +36,4 @@ package struct Verdict: Sendable {
 }
 
 extension Verdict {
-    /// The combined answer: missed if any is missed, else undecided if any is undecided. Nil for no verdicts.
-    package static func joint(_ verdicts: [Verdict]) -> Answer? {
-        if verdicts.isEmpty { return nil }
-        if verdicts.contains(where: { $0.answer == .missed }) { return .missed }
-        return verdicts.contains { $0.answer == .undecided } ? .undecided : .met
-    }
 }

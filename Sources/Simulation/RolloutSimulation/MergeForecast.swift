@@ -1,7 +1,6 @@
 package import ClusterModel
 import DiscreteEvent
 import Kubernetes
-import RedisCluster
 package import SystemModel
 
 /// A change as Kubernetes or an operator rolls it out. Pods that the change does not restart by itself get a rolling

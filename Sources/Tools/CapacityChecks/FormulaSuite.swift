@@ -1,6 +1,4 @@
 package import Capacity
-import RedisClient
-import RedisCluster
 import SystemModel
 
 /// All measurements that determine the formulas' errors. They take about five minutes on an idle machine, plus one for

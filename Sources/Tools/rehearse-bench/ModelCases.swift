@@ -1,6 +1,6 @@
-import Scenarios
 import ClusterModel
 import ModelFile
+import Scenarios
 import SystemModel
 
 /// The models whose speed is reported: the shipped six processes, failing and idle, and a hundred nodes.

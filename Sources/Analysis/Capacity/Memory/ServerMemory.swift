@@ -1,6 +1,6 @@
+import Glibc
 import Statistics
 import SystemModel
-import Glibc
 
 /// The activities that have their own memory peak.
 package enum MemoryState: String, Sendable, CaseIterable {

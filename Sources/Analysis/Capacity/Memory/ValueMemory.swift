@@ -128,7 +128,7 @@ package struct ValueMemory: Sendable {
 
     /// Bytes of a listpack entry: the encoding, the data, and the length field for backward traversal.
     static func listpackEntry(_ length: Double) -> Double {
-        let encoding: Double = length < 64 ? 1 : length < 4096 ? 2 : 5
+        let encoding: Double = if length < 64 { 1 } else if length < 4096 { 2 } else { 5 }
         let body = encoding + length
         let back = Double(1 + [127, 16_383, 2_097_151].count { body > $0 })
         return body + back

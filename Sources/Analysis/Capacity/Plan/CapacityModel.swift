@@ -1,5 +1,5 @@
-import Statistics
 import RedisCluster
+import Statistics
 package import SystemModel
 
 /// The resources that a cluster needs for a workload, computed by formulas. `LoadStudy` covers what needs simulation.

@@ -23,9 +23,6 @@ package struct CapacityPlan: Sendable {
 
     package enum Unknown: String, Sendable { case memory, cores, disk }
 
-    /// False if the run was stopped: then only the formula results are complete.
-    package let isComplete: Bool
-
     /// Runs the simulations and searches, which takes a few seconds for a large load.
     package init(
         _ model: CapacityModel, seed: UInt64, runCount: Int, shouldStop: @escaping () -> Bool = { false }
@@ -49,7 +46,6 @@ package struct CapacityPlan: Sendable {
                 found.append(LimitForecast(Self.expectation(demand, result), factor: factor, of: demand))
             }
         }
-        isComplete = !shouldStop()
         self.answers = answers
         limits = found.enumerated().sorted { ($0.element.factor, $0.offset) < ($1.element.factor, $1.offset) }
             .map(\.element)

@@ -66,11 +66,11 @@ extension CapacityModel {
     /// them. Unschedulable pods stay Pending and use no memory.
     private func arriving(_ homeless: [ServerUse], at worker: Int, without lost: Set<Int>) -> ArraySlice<ServerUse> {
         let movable = homeless.filter { $0.server.fallbackWorkers.contains(worker) }
-        let places = max(
+        let workerCount = max(
             1,
             movable.map { $0.server.fallbackWorkers.count - lost.count(where: $0.server.fallbackWorkers.contains) }
                 .min() ?? 1)
-        let fair = (movable.count + places - 1) / places
+        let fair = (movable.count + workerCount - 1) / workerCount
         let share = movable.contains(where: \.server.isApart) ? min(1, fair) : fair
         return movable.prefix(share)
     }

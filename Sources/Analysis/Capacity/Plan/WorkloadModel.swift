@@ -1,5 +1,4 @@
 import DiscreteEvent
-import RedisCluster
 package import SystemModel
 
 /// Turns a workload into the times and sizes that the simulation uses, with the same formulas as the sizing.

@@ -28,5 +28,8 @@ package enum SnapshotBytes {
     package static func text(_ bytes: Double) -> Double { length(bytes) + bytes }
 
     /// A length is encoded in 1 byte below 64, in 2 bytes below 16384, and in 5 bytes otherwise.
-    private static func length(_ value: Double) -> Double { value < 64 ? 1 : value < 16_384 ? 2 : 5 }
+    private static func length(_ value: Double) -> Double {
+        if value < 64 { return 1 }
+        return value < 16_384 ? 2 : 5
+    }
 }

@@ -1,5 +1,4 @@
 import ModelFile
-import RedisCluster
 import SystemModel
 
 /// The time that requests take on the masters' threads, from INFO commandstats. Slow commands are kept apart, because a

@@ -1,6 +1,6 @@
-import RedisCluster
-import DiscreteEvent
 import Capacity
+import DiscreteEvent
+import RedisCluster
 import SystemModel
 
 /// Describes a sample of keys as the values of a workload.

@@ -1,6 +1,5 @@
 import Capacity
 import RedisCluster
-import SystemModel
 
 /// The bytes of one server's data. They come from its `used_memory`, and a sample of keys only refines the snapshot.
 struct ShardSize {

@@ -1,5 +1,4 @@
 import ModelFile
-import RedisCluster
 import SystemModel
 
 enum FileFormats {

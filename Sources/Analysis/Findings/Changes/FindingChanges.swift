@@ -1,4 +1,3 @@
-import Kubernetes
 package import ModelFile
 package import SystemModel
 

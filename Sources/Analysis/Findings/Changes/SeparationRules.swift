@@ -53,7 +53,8 @@ enum SeparationRules {
     private static let hostname = "kubernetes.io/hostname"
 
     private static func weakerSeparation(of set: StatefulSet, key: String, _ strength: Strength) -> Finding {
-        let domainNoun = key == hostname ? "worker" : key.hasSuffix("/zone") ? "zone" : "value of \(key)"
+        let labelNoun = key.hasSuffix("/zone") ? "zone" : "value of \(key)"
+        let domainNoun = key == hostname ? "worker" : labelNoun
         let rule =
             switch strength {
             case .none: "no anti-affinity or topology spread constraint keeps"

@@ -9,7 +9,8 @@ extension ServerSet {
         let when: String
         switch data.files.identity {
         case .container: when = "in the container's own file system: it is gone after every crash of the server"
-        case .memory: when = "in an emptyDir in memory\(volumeSuffix): it is lost with the pod, and when its worker reboots"
+        case .memory:
+            when = "in an emptyDir in memory\(volumeSuffix): it is lost with the pod, and when its worker reboots"
         case .pod: when = "on a volume that is deleted with the pod\(volumeSuffix)"
         case .worker, .volume:
             when = "in a directory on the worker\(volumeSuffix): a pod that moves to another worker does not find it"

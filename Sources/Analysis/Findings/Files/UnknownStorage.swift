@@ -1,6 +1,5 @@
 import Kubernetes
 import ModelFile
-import SystemModel
 
 extension ServerSet {
     var unknownStorage: [Finding] {

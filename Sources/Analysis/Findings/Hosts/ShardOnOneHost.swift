@@ -12,7 +12,8 @@ extension ClusterState {
         return situation.shards.compactMap { shard in
             let copies = shard.compactMap { situation.workers[$0] }
             // A master without a replica that can take over has its own finding.
-            guard copies.count > 1, let domain = faultDomains.first(where: { copies.allSatisfy($0.hosts.contains) }) else {
+            guard copies.count > 1, let domain = faultDomains.first(where: { copies.allSatisfy($0.hosts.contains) })
+            else {
                 return nil
             }
             let which = copies.count == shard.count ? "" : " that can take over"

@@ -1,6 +1,5 @@
 import Kubernetes
 import ModelFile
-import SystemModel
 
 extension ServerSet {
     /// A liveness probe must not check a condition that a restart can't fix.

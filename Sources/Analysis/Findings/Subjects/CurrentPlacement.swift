@@ -1,6 +1,4 @@
 import Kubernetes
-import ModelFile
-import RedisCluster
 import SavedText
 import SystemModel
 

@@ -1,6 +1,5 @@
 import Kubernetes
 import ModelFile
-import RedisCluster
 import SystemModel
 
 /// The pods of one StatefulSet or Deployment: where their files are, and how they are run, stopped and reached.

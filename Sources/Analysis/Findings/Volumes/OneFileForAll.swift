@@ -1,4 +1,3 @@
-import Kubernetes
 import ModelFile
 import SystemModel
 

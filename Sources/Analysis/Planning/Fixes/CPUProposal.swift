@@ -1,7 +1,4 @@
-import ClusterModel
-import DiscreteEvent
 import Kubernetes
-import Quantities
 import Runbook
 package import SystemModel
 

@@ -1,5 +1,4 @@
 import Assessment
-import Kubernetes
 import Runbook
 import Survival
 import SystemModel

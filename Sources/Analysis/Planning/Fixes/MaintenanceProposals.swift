@@ -2,7 +2,6 @@ import Assessment
 import Kubernetes
 import RedisCluster
 import Runbook
-import Studies
 import SystemModel
 
 /// Changes that reduce the downtime of a rolling restart, a drain or a pod deletion.

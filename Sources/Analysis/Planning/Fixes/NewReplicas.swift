@@ -27,26 +27,28 @@ struct NewReplicas {
             let placement = old.placement,
             case .kubernetes(let deployment) = grown.deployment
         else { return nil }
-        let (places, cordons) = NewReplicas.steered(grown, deployment, beside: before, on: placement)
+        let (placements, cordons) = NewReplicas.steered(grown, deployment, beside: before, on: placement)
         self.cordons = cordons
         let zones = deployment.objects.nodes.reduce(into: [String: Set<String>]()) { zones, node in
             zones[node.name] = Set(domains.filter { $0.workers.contains(node.name) }.map(\.name))
         }
-        func meet(_ new: Int, _ master: Int, _ places: [Placement]) -> (worker: Bool, zone: Bool) {
-            guard let one = places[masters + new].node, let other = places[master].node else { return (false, false) }
+        func meet(_ new: Int, _ master: Int, _ placements: [Placement]) -> (worker: Bool, zone: Bool) {
+            guard let one = placements[masters + new].node, let other = placements[master].node else {
+                return (false, false)
+            }
             return (one == other, !(zones[one] ?? []).isDisjoint(with: zones[other] ?? []))
         }
         // A shared zone costs less than a shared worker, whatever the probabilities.
-        func sharingCost(_ new: Int, _ master: Int, _ places: [Placement]) -> Int {
-            let shared = meet(new, master, places)
+        func sharingCost(_ new: Int, _ master: Int, _ placements: [Placement]) -> Int {
+            let shared = meet(new, master, placements)
             let workerCost = shared.worker ? 20 : 0
             let zoneCost = shared.zone ? 1 : 0
             return workerCost + zoneCost
         }
         let costs = (0..<masters).map { new in
             (0..<masters).map { master in
-                places.reduce(0) { sum, draw in
-                    sum + draw.weight * sharingCost(new, master, draw.places)
+                placements.reduce(0) { sum, draw in
+                    sum + draw.weight * sharingCost(new, master, draw.placements)
                 }
             }
         }
@@ -54,17 +56,17 @@ struct NewReplicas {
         let step = deployment.roster.sets.count == masters ? 0 : 1
         let inTurn = (0..<masters).map { ($0 + step) % masters }
         let pairs = cordons.isEmpty ? NewReplicas.cheapest(costs, from: inTurn) : inTurn
-        func totalCost(_ places: [Placement]) -> Int {
+        func totalCost(_ placements: [Placement]) -> Int {
             pairs.enumerated().reduce(0) { sum, pair in
-                sum + sharingCost(pair.offset, pair.element, places)
+                sum + sharingCost(pair.offset, pair.element, placements)
             }
         }
         // The advice reports the likeliest placement, not a lucky one.
-        guard let likeliest = places.first?.places else { return nil }
+        guard let likeliest = placements.first?.placements else { return nil }
         let isApart = totalCost(likeliest) == 0
-        mayShareWithMasters = places.contains { draw in
+        mayShareWithMasters = placements.contains { draw in
             pairs.enumerated().contains {
-                let met = meet($0.offset, $0.element, draw.places)
+                let met = meet($0.offset, $0.element, draw.placements)
                 return met.worker || met.zone && isApart
             }
         }
@@ -80,13 +82,14 @@ struct NewReplicas {
     /// disk can tie a pod to its place permanently.
     private static func steered(
         _ grown: SystemModel, _ deployment: KubernetesDeployment, beside before: SystemModel, on homes: [String?]
-    ) -> (places: [(places: [Placement], weight: Int)], cordons: [Cordon]) {
+    ) -> (placements: [(placements: [Placement], weight: Int)], cordons: [Cordon]) {
         let (masters, roster) = (homes.indices, deployment.roster)
-        let free = places(of: grown, beside: before, cordons: [])
+        let free = placements(of: grown, beside: before, cordons: [])
         let isSetPerShard =
             roster.sets.count == masters.count
             && masters.allSatisfy { roster.seats[$0].set == roster.seats[masters.count + $0].set }
-        let mayMeet = free.contains { draw in masters.contains { draw.places[masters.count + $0].node == homes[$0] } }
+        let mayMeet = free.contains { draw in masters.contains { draw.placements[masters.count + $0].node == homes[$0] }
+        }
         guard isSetPerShard, mayMeet else { return (free, []) }
         let (occupied, usable) = (Set(homes.compactMap(\.self)).sorted(), deployment.usableWorkers)
         let residents = occupied.map { worker in masters.filter { homes[$0] == worker } }
@@ -98,17 +101,17 @@ struct NewReplicas {
             Cordon(workers: usable.filter { $0 != occupied[(index + 1) % occupied.count] }, masters: residents[index])
         }
         for cordons in [ofOwn] + (occupied.count > 1 ? [inTurn] : []) {
-            let steered = places(of: grown, beside: before, cordons: cordons)
-            if steered.allSatisfy({ $0.places.allSatisfy { $0.node != nil } }) { return (steered, cordons) }
+            let steered = placements(of: grown, beside: before, cordons: cordons)
+            if steered.allSatisfy({ $0.placements.allSatisfy { $0.node != nil } }) { return (steered, cordons) }
         }
         return (free, [])
     }
 
     /// Where the scheduler may put the new pods: first each on the emptiest worker that its affinity prefers, as if
     /// zones did not count, then with random tie-breaks.
-    private static func places(
+    private static func placements(
         of grown: SystemModel, beside before: SystemModel, cordons: [Cordon]
-    ) -> [(places: [Placement], weight: Int)] {
+    ) -> [(placements: [Placement], weight: Int)] {
         let old = before.shape.nodes
         let draws = max(4, min(24, 400 / max(1, grown.shape.nodes - old)))
         var rng = RandomStream(seed: 1, runNumber: 0, purpose: .scheduler, entity: 0)
@@ -116,8 +119,8 @@ struct NewReplicas {
         let closed = Dictionary(
             uniqueKeysWithValues: cordons.flatMap { cordon in cordon.masters.map { (old + $0, cordon.workers) } })
         func isOpen(_ worker: String, to pod: Int) -> Bool { closed[pod]?.contains(worker) != true }
-        func emptiest(_ pod: Int, _ decision: Decision, _ places: [Placement]) -> String? {
-            let taken = places.compactMap(\.node).reduce(into: [:]) { $0[$1, default: 0] += 1 }
+        func emptiest(_ pod: Int, _ decision: Decision, _ placements: [Placement]) -> String? {
+            let taken = placements.compactMap(\.node).reduce(into: [:]) { $0[$1, default: 0] += 1 }
             func rank(_ verdict: NodeVerdict) -> (Int, Int, String) {
                 (-(verdict.score("InterPodAffinity") ?? 0), taken[verdict.node] ?? 0, verdict.node)
             }
@@ -125,11 +128,12 @@ struct NewReplicas {
                 rank($0) < rank($1)
             }?.node
         }
-        return [(grown.places(beside: before, in: order, emptiest), draws / 2)]
+        return [(grown.placements(beside: before, in: order, emptiest), draws / 2)]
             + (0..<draws).map { _ in
-                let drawn = grown.places(beside: before, in: order) { pod, decision, places in
+                let drawn = grown.placements(beside: before, in: order) { pod, decision, placements in
                     let tied = decision.tied.filter { isOpen($0, to: pod) }
-                    return tied.isEmpty ? emptiest(pod, decision, places) : tied[Int(rng.next() % UInt64(tied.count))]
+                    return tied.isEmpty
+                        ? emptiest(pod, decision, placements) : tied[Int(rng.next() % UInt64(tied.count))]
                 }
                 return (drawn, 1)
             }
@@ -159,41 +163,42 @@ extension SystemModel {
     /// Adds pods to a running cluster. The old pods stay where they are, and the scheduler places the new ones.
     func scheduledAlongside(_ before: SystemModel) -> SystemModel {
         guard case .kubernetes(let old) = before.deployment, let placement = old.placement else { return self }
-        return settled(at: places(beside: before) { _, decision, _ in decision.tied.first }, beside: placement.count)
+        return settled(
+            at: placements(beside: before) { _, decision, _ in decision.tied.first }, beside: placement.count)
     }
 
     /// New pods for which the scheduler finds no node.
     func podsWithoutNode(beside before: SystemModel) -> Int {
-        places(beside: before) { _, decision, _ in decision.tied.first }.dropFirst(before.shape.nodes)
+        placements(beside: before) { _, decision, _ in decision.tied.first }.dropFirst(before.shape.nodes)
             .count { $0.node == nil }
     }
 
     /// - Parameters:
     ///   - order: the new pods in creation order; nil orders them by number.
     ///   - choose: picks one of the nodes that the scheduler's decision allows a pod, given the other pods' places.
-    fileprivate func places(
+    fileprivate func placements(
         beside before: SystemModel, in order: [Int]? = nil, _ choose: (Int, Decision, [Placement]) -> String?
     ) -> [Placement] {
         guard case .kubernetes(let old) = before.deployment, case .kubernetes(let deployment) = deployment,
             let placement = old.placement
         else { return [] }
         let study = deployment.placementStudy
-        var places = deployment.roster.seats.indices.map { pod in
+        var placements = deployment.roster.seats.indices.map { pod in
             placement.indices.contains(pod) ? placement[pod].map { Placement.node($0) } ?? .notCreated : .notCreated
         }
-        for pod in order ?? Array(places.indices.dropFirst(placement.count)) {
-            let decision = study.recreate(pod: pod, given: places)
-            places[pod] =
-                choose(pod, decision, places).map { .node($0) }
+        for pod in order ?? Array(placements.indices.dropFirst(placement.count)) {
+            let decision = study.recreate(pod: pod, given: placements)
+            placements[pod] =
+                choose(pod, decision, placements).map { .node($0) }
                 ?? .pending(reason: decision.unschedulableReason ?? "")
         }
-        return places
+        return placements
     }
 
-    fileprivate func settled(at places: [Placement], beside count: Int) -> SystemModel {
+    fileprivate func settled(at placements: [Placement], beside count: Int) -> SystemModel {
         guard case .kubernetes(var kubernetes) = deployment else { return self }
-        kubernetes.placement = places.map(\.node)
-        kubernetes.pinVolumes(of: count..<places.count, to: places.map(\.node))
+        kubernetes.placement = placements.map(\.node)
+        kubernetes.pinVolumes(of: count..<placements.count, to: placements.map(\.node))
         return configured { $0.deployment = .kubernetes(kubernetes) }
     }
 }

@@ -1,5 +1,4 @@
 import Kubernetes
-import RedisCluster
 import Runbook
 import SystemModel
 

@@ -1,4 +1,3 @@
-import Assessment
 package import Indirection
 package import Runbook
 package import SystemModel

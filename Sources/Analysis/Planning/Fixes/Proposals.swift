@@ -1,6 +1,5 @@
 import Assessment
 import Kubernetes
-import RedisCluster
 import Runbook
 import Survival
 import SystemModel

@@ -2,9 +2,7 @@ import Assessment
 import Kubernetes
 import RedisCluster
 import Runbook
-import Survival
 import SystemModel
-import Wording
 
 /// More replicas.
 extension Proposals {

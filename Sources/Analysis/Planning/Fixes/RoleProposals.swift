@@ -1,7 +1,7 @@
+import Assessment
+import Kubernetes
 import Runbook
 import Survival
-import Kubernetes
-import Assessment
 import SystemModel
 
 /// Proposals that change roles without moving servers.
@@ -13,7 +13,8 @@ extension Proposals {
         }
         return Proposal(
             kind: .replicasElsewhere,
-            title: "Reassign \(displayName(apart.moves.map(\.replica))) to masters \(domainNoun(now)) (CLUSTER REPLICATE)",
+            title:
+                "Reassign \(displayName(apart.moves.map(\.replica))) to masters \(domainNoun(now)) (CLUSTER REPLICATE)",
             layout: model.placed(apart.result), steps: shell.replicate(moves: apart.moves),
             names: names(in: apart.result))
     }

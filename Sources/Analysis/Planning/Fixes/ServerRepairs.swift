@@ -1,6 +1,4 @@
 import Assessment
-import Kubernetes
-import RedisCluster
 import Runbook
 import Studies
 import SystemModel

@@ -162,7 +162,8 @@ extension Proposals {
         return Proposal(
             kind: .spareWorker, title: "Add a spare worker like \(worker)\(zoneSuffix)", layout: changed,
             steps: [
-                .manual("add a worker like \(worker)\(zoneSuffix), so that the pods and their volumes have somewhere to go")
+                .manual(
+                    "add a worker like \(worker)\(zoneSuffix), so that the pods and their volumes have somewhere to go")
             ])
     }
 }

@@ -1,6 +1,6 @@
-import Survival
 import Assessment
 import Kubernetes
+import Survival
 import SystemModel
 
 /// Proposals that spread pods over zones.

@@ -2,7 +2,6 @@ package import Assessment
 import Statistics
 package import Studies
 import Survival
-import SystemModel
 
 /// A fix with its figures before and after, for `advise`. The figures explain a plan, but don't decide it.
 package struct JudgedProposal {

@@ -1,6 +1,4 @@
-import Assessment
 package import Studies
-import Survival
 
 extension OverviewStudy {
     /// Adds each event's result after a plan.

@@ -1,7 +1,5 @@
 import Assessment
-import Availability
 import Parallelism
-import Statistics
 import Studies
 import Survival
 import Synchronization

@@ -21,8 +21,6 @@ struct Grade {
     /// A small regression that is acceptable, because the candidate ends a DOWN.
     var tradeOff: Deficit?
 
-    var deficit: Deficit? { miss ?? regression }
-
     func isWorse(than other: Grade) -> Bool { missesMore(than: other) || regression != nil && other.regression == nil }
 
     /// If a limit can't be met, a plan still keeps the steps that bring the downtime much closer to it.

@@ -1,6 +1,5 @@
 import Assessment
 import Studies
-import Survival
 
 /// Finds out why a plan leaves a condition unmet.
 struct LeftoverCauses {

@@ -1,7 +1,6 @@
 import Assessment
 import Availability
 import Statistics
-import Survival
 
 /// Weighs the results of searches with different numbers of workers, and with or without the user's own steps.
 extension Planner {

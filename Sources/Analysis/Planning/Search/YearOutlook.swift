@@ -3,7 +3,6 @@ package import Availability
 import Parallelism
 import Statistics
 import Survival
-import SystemModel
 
 /// A quick forecast of a cluster's year: precise enough for one line of the overview, and to compare plans.
 package final class YearOutlook: Sendable {

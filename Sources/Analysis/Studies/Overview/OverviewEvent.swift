@@ -1,8 +1,6 @@
 package import Assessment
-import ClusterModel
 import Statistics
 package import Survival
-import SystemModel
 
 /// One line of the overview: faults of one kind that have a similar result.
 package struct OverviewEvent: Sendable {

@@ -1,8 +1,6 @@
 package import Assessment
-import ClusterModel
 import Statistics
 package import Survival
-import SystemModel
 
 /// An overview of a cluster: the result of every event, the recommended changes, and the results with those changes.
 package struct OverviewStudy: Sendable {
@@ -110,5 +108,4 @@ package struct OverviewStudy: Sendable {
             .find(insteadOf: recoveryRate, most: SampleSize(faults.model).comparisons, assessment.effort)
     }
 
-    
 }

@@ -69,7 +69,9 @@ struct ApplyCommand: ParsableCommand {
         }
         var access = connection
         if let text = request.variables["CLI_OPTIONS"] {
-            let arguments = text.split(whereSeparator: \.isWhitespace).map(String.init).filter { $0 != "--no-auth-warning" }
+            let arguments = text.split(whereSeparator: \.isWhitespace).map(String.init).filter {
+                $0 != "--no-auth-warning"
+            }
             // The parser's own message could repeat a password.
             guard let parsed = try? ConnectionArguments.parse(arguments + connection.arguments) else {
                 throw ValidationError(

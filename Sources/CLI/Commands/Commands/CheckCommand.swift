@@ -1,6 +1,6 @@
-import Kubernetes
 import Answers
 import ArgumentParser
+import Kubernetes
 import ModelFile
 import Reports
 import Requests

@@ -1,7 +1,3 @@
-import Requests
-import SceneCapture
-import SystemModel
-import Wording
 import Answers
 import ArgumentParser
 import Foundation
@@ -10,6 +6,10 @@ import ModelFile
 import Recording
 import RedisClient
 import Replay
+import Requests
+import SceneCapture
+import SystemModel
+import Wording
 
 /// Compares a live cluster with a forecast in real time.
 struct CompareCommand: ParsableCommand {

@@ -1,8 +1,7 @@
-import Requests
-import Scenarios
 import Answers
 import ArgumentParser
-import ModelFile
+import Requests
+import Scenarios
 
 /// Compares two models.
 struct CompareModelsCommand: ParsableCommand {

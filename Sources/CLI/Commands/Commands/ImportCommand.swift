@@ -1,13 +1,12 @@
-import Requests
-import SystemModel
-import ModelFile
-import SavedText
-import Answers
 import ArgumentParser
 import Foundation
 import LiveCluster
 import LiveModel
+import ModelFile
 import RedisClient
+import Requests
+import SavedText
+import SystemModel
 import Wording
 
 /// Creates a model from a running cluster.

@@ -1,11 +1,10 @@
-import Requests
-import Scenarios
-import Quantities
-import ModelFile
-import Answers
 import ArgumentParser
 import Foundation
 import Lab
+import ModelFile
+import Quantities
+import Requests
+import Scenarios
 import Synchronization
 import SystemModel
 import Wording
@@ -141,7 +140,7 @@ struct LabCommand: ParsableCommand {
         let lab = try Lab(binary, loaded.model, scenario, options)
         Console.error(
             "\(scenario.name) on \(binary.displayName), \(Phrase.count(trials, "trial")), results in \(output)/")
-        let report = LabReport(total: trials)
+        let report = LabReport()
         let held = try AsynchronousWork.run { try await lab.run { report.show($0) } }
         if Interruption.isRequested {
             Console.error("interrupted after \(Phrase.count(report.held, "trial")) of \(trials)")
@@ -160,10 +159,7 @@ struct LabCommand: ParsableCommand {
 
 /// Prints a line for each trial as it ends.
 private final class LabReport: Sendable {
-    private let total: Int
     private let lines = Mutex((count: 0, stream: ResultStream(endsWithReader: true)))
-
-    init(total: Int) { self.total = total }
 
     /// The number of trials reported so far.
     var held: Int { lines.withLock { $0.count } }

@@ -1,7 +1,6 @@
 import ArgumentParser
 import Experiments
 import Foundation
-import ModelFile
 import SavedText
 
 /// Merges the parts that several machines computed into one result.

@@ -1,4 +1,3 @@
-import Reports
 import Wording
 
 /// A job file that makes a batch queue run all parts of a sweep.

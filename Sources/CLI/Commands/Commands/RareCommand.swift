@@ -1,11 +1,11 @@
-import Requests
-import Results
-import Scenarios
+import Answers
 import ArgumentParser
 import Experiments
 import Foundation
 import ModelFile
-import Answers
+import Requests
+import Results
+import Scenarios
 import SystemModel
 
 /// Estimates the probability of a rare event.

@@ -1,7 +1,5 @@
 import ArgumentParser
 import Foundation
-import LiveCluster
-import ModelFile
 import Recording
 import RedisClient
 

@@ -1,11 +1,11 @@
-import JSON
-import Requests
-import Results
-import SystemModel
 import Answers
 import ArgumentParser
 import Foundation
+import JSON
 import Reports
+import Requests
+import Results
+import SystemModel
 
 /// Runs a scenario many times and prints the forecast.
 struct RunCommand: ParsableCommand {

@@ -1,12 +1,11 @@
-import Requests
-import Scenarios
 import Answers
 import ArgumentParser
 import Experiments
 import Foundation
-import ModelFile
 import Reports
+import Requests
 import SavedText
+import Scenarios
 
 /// Compares alternatives.
 struct SweepCommand: ParsableCommand {

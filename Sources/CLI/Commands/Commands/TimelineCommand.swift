@@ -1,8 +1,8 @@
+import Answers
+import ArgumentParser
 import Requests
 import Results
 import SystemModel
-import Answers
-import ArgumentParser
 
 /// Shows the timeline of one run.
 struct TimelineCommand: ParsableCommand {

@@ -1,6 +1,5 @@
 import Experiments
 import Lab
-import RedisCluster
 import Statistics
 import SystemModel
 import Wording

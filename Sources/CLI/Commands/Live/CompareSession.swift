@@ -2,7 +2,6 @@ import Foundation
 import LiveCluster
 import Recording
 import RedisClient
-import RedisCluster
 import Replay
 import Reports
 import Synchronization

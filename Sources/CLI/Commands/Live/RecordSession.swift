@@ -1,7 +1,6 @@
-import Recording
 import Foundation
 import LiveCluster
-import ModelFile
+import Recording
 import RedisClient
 import Wording
 

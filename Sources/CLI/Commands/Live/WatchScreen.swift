@@ -1,6 +1,5 @@
 import Foundation
 import LiveCluster
-import ModelFile
 import Recording
 import SavedText
 import Synchronization

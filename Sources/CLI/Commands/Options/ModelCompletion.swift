@@ -1,11 +1,9 @@
-import Requests
-import Scenarios
-import Answers
 import ArgumentParser
-import Dataset
 import Foundation
 import ModelFile
 import RedisCluster
+import Requests
+import Scenarios
 import SystemModel
 
 /// Shell completions that depend on a model. Each gets all words typed so far.

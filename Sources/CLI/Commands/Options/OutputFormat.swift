@@ -1,6 +1,5 @@
-import JSON
-import Answers
 import ArgumentParser
+import JSON
 import Reports
 import Results
 

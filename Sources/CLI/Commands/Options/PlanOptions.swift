@@ -1,6 +1,5 @@
-import Planning
-import Answers
 import ArgumentParser
+import Planning
 import Requests
 import SavedText
 import Survival

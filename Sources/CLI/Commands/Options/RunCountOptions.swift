@@ -1,7 +1,6 @@
-import Scenarios
 import ArgumentParser
 import Experiments
-import ModelFile
+import Scenarios
 
 /// Options for the number of runs, and how they are executed.
 struct RunCountOptions: ParsableArguments {

@@ -1,5 +1,4 @@
 import Foundation
-import ModelFile
 import Reports
 import SavedText
 

@@ -1,8 +1,7 @@
-import Results
-import Wording
-import Answers
 import ArgumentParser
 import Reports
+import Results
+import Wording
 
 /// The exit statuses for expectations.
 enum ExpectationStatus {

@@ -1,4 +1,3 @@
-import Answers
 import Requests
 import Wording
 

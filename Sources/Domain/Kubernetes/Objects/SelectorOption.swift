@@ -34,7 +34,8 @@ extension LabelRequirement {
         } else if arguments.count == 2, arguments[0] == "!" {
             self.init(key: arguments[1], operator: .doesNotExist)
         } else if arguments.count >= 2, let relation = relations[arguments[1]] {
-            self.init(key: arguments[0], operator: relation, values: arguments.count == 2 ? [""] : Array(arguments[2...]))
+            self.init(
+                key: arguments[0], operator: relation, values: arguments.count == 2 ? [""] : Array(arguments[2...]))
         } else {
             return nil
         }

@@ -96,8 +96,9 @@ private struct DecisionCache {
     mutating func verdict(
         _ path: [Placement], _ claims: [PersistentVolumeClaim?], _ evaluate: () -> Decision
     ) -> Verdict {
-        let bound = claims.map { claim in
-            claim?.phase == .bound ? (distinguishesVolumes ? claim?.volumeName : "") : nil
+        let bound = claims.map { claim -> String? in
+            guard let claim, claim.phase == .bound else { return nil }
+            return distinguishesVolumes ? claim.volumeName : ""
         }
         let key = Key(path: path, claims: bound)
         if isCacheable, let known = verdicts[key] { return known }

@@ -25,7 +25,9 @@ struct DirectiveSetting: Sendable {
     static func flag(
         _ setting: any WritableKeyPath<RedisConf, Bool> & Sendable, isHostSpecific: Bool = false
     ) -> DirectiveSetting {
-        DirectiveSetting(setting, isHostSpecific: isHostSpecific, text: { $0 ? "yes" : "no" }) { ["yes": true, "no": false][$0] }
+        DirectiveSetting(setting, isHostSpecific: isHostSpecific, text: { $0 ? "yes" : "no" }) {
+            ["yes": true, "no": false][$0]
+        }
     }
 
     static func number<Value: FixedWidthInteger & Sendable>(

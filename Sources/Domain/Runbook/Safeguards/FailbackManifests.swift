@@ -72,7 +72,8 @@ package struct FailbackManifests {
     private func object(_ version: String, _ kind: String, _ entries: [Fragment.Entry]) -> Fragment {
         let namespaceEntry: [Fragment.Entry] = kind.hasPrefix("Cluster") ? [] : [.init("namespace", .string(namespace))]
         let labels: Fragment = ["app.kubernetes.io/component": .string(FailbackJob.component)]
-        let metadata = Fragment.map([.init("name", .string(objectName(kind)))] + namespaceEntry + [.init("labels", labels)])
+        let metadata = Fragment.map(
+            [.init("name", .string(objectName(kind)))] + namespaceEntry + [.init("labels", labels)])
         return .map(
             [.init("apiVersion", .string(version)), .init("kind", .string(kind)), .init("metadata", metadata)] + entries
         )

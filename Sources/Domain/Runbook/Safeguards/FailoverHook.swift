@@ -1,5 +1,4 @@
 import Kubernetes
-import RedisCluster
 package import SystemModel
 
 /// A preStop hook that implements "CLUSTER FAILOVER first": a master fails over to a replica in sync before it gets

@@ -1,5 +1,4 @@
 import ContainerScripts
-import Kubernetes
 import SavedText
 
 /// A login by a probe of the server's container. It shows that the servers have a password, even if no file does.

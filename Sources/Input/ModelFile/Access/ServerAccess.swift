@@ -1,7 +1,7 @@
-import SystemModel
 import ContainerScripts
 import RedisCluster
 import SavedText
+import SystemModel
 
 /// Whether a connection, a login or a command works. The reasons are clauses, and never have a secret.
 enum AccessResult: Equatable {

@@ -1,6 +1,5 @@
 import ContainerScripts
 import Kubernetes
-import SavedText
 
 extension PodConfigurationReader {
     /// A password that is written as a variable, in a place where nothing expands it.

@@ -1,6 +1,6 @@
-import SavedText
 import Kubernetes
 import RedisCluster
+import SavedText
 import SystemModel
 
 extension KubernetesModelReader {
@@ -58,7 +58,8 @@ extension KubernetesModelReader {
         else { return }
         notes.doubt(
             "upgrade/spot", "AKS upgrades a spot pool without a drain, and does not document how its pods end",
-            of: "node/\(worker.name)", at: manifests.source("Node", "default", worker.name)?.node.location ?? file.location,
+            of: "node/\(worker.name)",
+            at: manifests.source("Node", "default", worker.name)?.node.location ?? file.location,
             affecting: .upgrades)
     }
 

@@ -1,4 +1,3 @@
-import RedisCluster
 import ContainerScripts
 import Kubernetes
 import Runbook
@@ -120,7 +119,8 @@ struct PodAccount {
             )
         guard let action else { return }
         notes.doubt(
-            "hook/postStart", "its postStart hook \(action.clause), which is not modelled", of: object, at: hook.location,
+            "hook/postStart", "its postStart hook \(action.clause), which is not modelled", of: object,
+            at: hook.location,
             affecting: action.scope)
     }
 

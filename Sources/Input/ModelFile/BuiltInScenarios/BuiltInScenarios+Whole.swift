@@ -1,5 +1,3 @@
-import SystemModel
-
 /// Faults that hit all servers, or one server permanently.
 extension BuiltInScenarios {
     var clusterWideScenarios: [ScenarioFile] {

@@ -1,5 +1,4 @@
 import Kubernetes
-import SavedText
 package import SystemModel
 
 /// The names in a model that a scenario may use: pods, workers or hosts, and server numbers.

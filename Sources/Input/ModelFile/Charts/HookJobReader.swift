@@ -68,7 +68,8 @@ package struct HookJobReader {
             let hook = KnownChart.rendering(object.node)?.hookJob
         else { return nil }
         let labels = set.selector.matchLabels.merging(["app.kubernetes.io/component": hook.component])
-        return Job(pod: Self.pod(ofJob: set.name + hook.suffix, PodTemplate(labels: labels)), location: object.node.location)
+        return Job(
+            pod: Self.pod(ofJob: set.name + hook.suffix, PodTemplate(labels: labels)), location: object.node.location)
     }
 
     private mutating func examine(_ job: Job) {
@@ -111,7 +112,8 @@ package struct HookJobReader {
                 "\(clause): helm \(isNew ? "install" : "upgrade") fails, with the Job or a server Pending",
                 advice: Self.remedy, isFundamental: true))
         if isNew {
-            notes.doubt(job.reference, "\(clause), and may never create the cluster", of: job.reference, at: job.location)
+            notes.doubt(
+                job.reference, "\(clause), and may never create the cluster", of: job.reference, at: job.location)
         }
     }
 

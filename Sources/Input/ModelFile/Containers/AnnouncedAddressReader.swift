@@ -1,6 +1,5 @@
 import ContainerScripts
 import Kubernetes
-import RedisCluster
 import SavedText
 import SystemModel
 

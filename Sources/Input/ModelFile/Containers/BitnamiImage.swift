@@ -1,7 +1,5 @@
 import ContainerScripts
 import Kubernetes
-import RedisCluster
-import SavedText
 
 /// A container whose server is started by the scripts of Bitnami's redis-cluster or valkey-cluster image. The rules
 /// were read from those scripts for Redis 7.4 to 8.8 and Valkey 8.0 to 9.0.

@@ -1,7 +1,5 @@
 import ContainerScripts
 import Kubernetes
-import RedisCluster
-import SavedText
 import SystemModel
 
 /// How a script in the server's container connects and logs in.

@@ -1,5 +1,4 @@
 import ContainerScripts
-import Kubernetes
 import SavedText
 
 /// The commands in the manifests that join the servers into a cluster.

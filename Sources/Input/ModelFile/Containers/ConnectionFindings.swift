@@ -1,7 +1,6 @@
 import ContainerScripts
 import Kubernetes
 import RedisCluster
-import SavedText
 import SystemModel
 
 /// Configuration mistakes that keep servers in different pods from talking to each other.

@@ -1,6 +1,6 @@
-import RedisCluster
 import ContainerScripts
 import Kubernetes
+import RedisCluster
 import Runbook
 import SavedText
 import SystemModel
@@ -47,7 +47,8 @@ struct ContainerStopReader {
                         + "(\(denied.why))",
                     advice: "run it with sh, or give its volume defaultMode: 0755"))
         }
-        let location = pods.choice.node(of: pods.container, in: set)?["lifecycle"]?["preStop"]?.location ?? pods.location
+        let location =
+            pods.choice.node(of: pods.container, in: set)?["lifecycle"]?["preStop"]?.location ?? pods.location
         let clauses = [
             hook.unmodelled.map { "does something that is not modelled (\($0))" },
             hook.loginDoubt.map { "may be refused: \($0)" },

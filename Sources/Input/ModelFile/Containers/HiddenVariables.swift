@@ -1,5 +1,4 @@
 import ContainerScripts
-import Kubernetes
 import SavedText
 
 /// Container variables whose values come from Secrets in the manifests, for options that use them. Text built from them

@@ -159,7 +159,8 @@ struct PodConfigurationReader {
             admit("what \(unseen) does", "the lines that the start script writes")
         }
         let known = written.lines.filter(\.isKnown).map(\.text)
-        read(RedisConfText(lines: known, at: commandLocation, origin: Self.scriptOrigin), at: start.file ?? "", from: "")
+        read(
+            RedisConfText(lines: known, at: commandLocation, origin: Self.scriptOrigin), at: start.file ?? "", from: "")
         for line in written.lines where !line.isKnown { leaveOut(line.text.trimmed) }
         return isConfigKnown
     }
@@ -285,7 +286,8 @@ struct PodConfigurationReader {
         options: [String], hasFile: Bool, at location: InputLocation, origin: String, isHidden: Bool = false
     ) {
         let lines = ServerCommandLine.lines(of: options, hasFile: hasFile, for: release ?? engine.version)
-        var text = RedisConfText(lines: lines.filter { isHidden || ShellText.isKnown($0) }, at: location, origin: origin)
+        var text = RedisConfText(
+            lines: lines.filter { isHidden || ShellText.isKnown($0) }, at: location, origin: origin)
         for index in text.lines.indices { text.lines[index].isHidden = isHidden }
         read(text, at: origin, from: "")
         for line in lines where !isHidden && !ShellText.isKnown(line) {
@@ -319,7 +321,8 @@ struct PodConfigurationReader {
         conf.forget(name)
         if ShellText.isKnown(name), RedisDirectives.find(name, engine) == nil {
             let isLiteral = setting.hasPrefix("--") && !start.hasShell && !setting.contains("$(")
-            conf.settings.add(name, words.dropFirst().map { isLiteral ? ShellText.literal($0) : $0 }, at: commandLocation)
+            conf.settings.add(
+                name, words.dropFirst().map { isLiteral ? ShellText.literal($0) : $0 }, at: commandLocation)
         }
         if name == "include" || !ShellText.isKnown(name) {
             conf.markUnread(

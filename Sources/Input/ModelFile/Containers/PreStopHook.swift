@@ -1,6 +1,6 @@
-import RedisCluster
 import ContainerScripts
 import Kubernetes
+import RedisCluster
 import SavedText
 import SystemModel
 
@@ -103,8 +103,8 @@ struct PreStopHook {
             refusal = refusal ?? why
             return
         }
-        let mode: FailoverMode =
-            failover.contains("takeover") ? .takeover : failover.contains("force") ? .force : .plain
+        var mode: FailoverMode = failover.contains("force") ? .force : .plain
+        if failover.contains("takeover") { mode = .takeover }
         let action: ContainerStop.HookStep =
             isSentToItself(call, command) ? .failoverOfItself(mode) : .failover(mode)
         // A loop only retries the same request.

@@ -1,6 +1,6 @@
-import SavedText
 import ContainerScripts
 import Kubernetes
+import SavedText
 
 /// The check that a probe's command performs on the server.
 struct ProbeCommand {

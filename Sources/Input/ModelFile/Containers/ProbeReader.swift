@@ -1,6 +1,5 @@
 import Kubernetes
 import SavedText
-import SystemModel
 
 /// Reads a container's probes, and reports the parts that the manifests don't show.
 struct ProbeReader {

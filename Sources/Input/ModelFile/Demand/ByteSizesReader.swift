@@ -92,7 +92,8 @@ struct ByteSizesReader {
         if let bytes = node.text.flatMap(UnitText.bytes), bytes <= Self.largest { return bytes }
         if let (thousands, decimals) = node.text.flatMap(UnitText.thousandsOrDecimals) {
             log.error(
-                at: node.location, "\(node.displayName) as \(noun)", "the point may be a thousands or a decimal separator",
+                at: node.location, "\(node.displayName) as \(noun)",
+                "the point may be a thousands or a decimal separator",
                 instead: "write \(thousands) or \(decimals)")
             return nil
         }

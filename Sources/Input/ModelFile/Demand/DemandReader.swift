@@ -53,11 +53,14 @@ package enum DemandReader {
         let location = InputLocation.start(of: "--set")
         func mapping(_ entries: [(String, YAMLNode)]) -> YAMLNode {
             YAMLNode(
-                content: .mapping(entries.map { YAMLNode.Entry(key: $0, keyLocation: location, value: $1) }), location: location)
+                content: .mapping(entries.map { YAMLNode.Entry(key: $0, keyLocation: location, value: $1) }),
+                location: location)
         }
         // An amount that is measured later needs an entry now, to receive its growth.
         let unset = mapping(
-            [("value", "0"), ("source", "default")].map { ($0, YAMLNode(content: .scalar($1, .plain), location: location)) })
+            [("value", "0"), ("source", "default")].map {
+                ($0, YAMLNode(content: .scalar($1, .plain), location: location))
+            })
         var root = mapping([("spec", mapping(growingAmounts.map { ($0, unset) }))])
         for text in growthLast(overrides) { root = apply(text, to: root, log) }
         var demand = Demand()
@@ -80,7 +83,8 @@ package enum DemandReader {
             guard let amount = root[alike: "spec"]?[alike: name] else { return root }
             let value = amount["value"] ?? amount
             let location = growth.location
-            let source = amount["source"].map { [YAMLNode.Entry(key: "source", keyLocation: location, value: $0)] } ?? []
+            let source =
+                amount["source"].map { [YAMLNode.Entry(key: "source", keyLocation: location, value: $0)] } ?? []
             let grown = YAMLNode(
                 content: .mapping(
                     [
@@ -213,7 +217,8 @@ package enum DemandReader {
         let sum = demand.values.reduce(0) { $0 + $1.share }
         if (sum - 1).magnitude > 0.001 {
             log.error(
-                at: node.location, "shares that sum to \(Int((sum * 100).rounded()))%", "the entries must cover all keys",
+                at: node.location, "shares that sum to \(Int((sum * 100).rounded()))%",
+                "the entries must cover all keys",
                 instead: "write shares that sum to 100%")
         }
     }

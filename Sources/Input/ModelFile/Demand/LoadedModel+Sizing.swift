@@ -1,5 +1,4 @@
 import Kubernetes
-import RedisCluster
 package import SavedText
 package import SystemModel
 

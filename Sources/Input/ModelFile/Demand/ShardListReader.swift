@@ -1,6 +1,5 @@
 import SavedText
 import SystemModel
-import YAML
 
 /// Reads `shards` of a workload: the size and the traffic of each shard, relative to the others.
 enum ShardListReader {

@@ -1,5 +1,5 @@
-import Foundation
 import DiscreteEvent
+import Foundation
 package import SystemModel
 
 /// Writes a demand.yaml from measured numbers rather than targets.

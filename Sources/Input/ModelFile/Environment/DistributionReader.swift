@@ -73,9 +73,10 @@ struct DistributionReader {
             let words = part.split { $0.isWhitespace || $0 == "=" || $0 == ":" }.map(String.init)
             // An argument name begins with a letter, so `4 ms` is unnamed.
             let isNamed = words.count > 1 && words[0].first?.isLetter == true
-            let name = isNamed ? words[0].lowercased() : (index < names.count ? names[index] : "")
+            let name = isNamed ? words[0].lowercased() : names.dropFirst(index).first ?? ""
             let value = YAMLNode(
-                content: .scalar(words.dropFirst(isNamed ? 1 : 0).joined(separator: " "), .plain), location: node.location)
+                content: .scalar(words.dropFirst(isNamed ? 1 : 0).joined(separator: " "), .plain),
+                location: node.location)
             return Argument(name: name, value: value)
         }
         return distribution(kind, arguments, at: node)

@@ -1,5 +1,4 @@
 import RedisCluster
-import SavedText
 import SystemModel
 
 /// Values in environment.yaml and `--set` that merely repeat CLUSTER NODES must not hide the current state that it

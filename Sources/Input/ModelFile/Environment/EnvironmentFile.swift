@@ -39,11 +39,11 @@ struct EnvironmentFile {
     var name: String?
     var engine = Engine.redis70
     var engineIsGiven = false
-    var kubernetesVersion: (value: KubernetesVersion, place: InputLocation)?
+    var kubernetesVersion: (value: KubernetesVersion, location: InputLocation)?
     /// The release that the file gives as the version. It uses the rules of the nearest supported version.
     private(set) var kubernetesRelease: KubernetesRelease?
     /// The StatefulSets that run Redis, as NAME or NAMESPACE/NAME, with the places where the file names them.
-    var statefulSets: [(name: String, place: InputLocation)] = []
+    var statefulSets: [(name: String, location: InputLocation)] = []
     /// The pods' workers at the start of a run, if the file pins them.
     var placement: [Pin] = []
     var masters: Count?
@@ -52,14 +52,14 @@ struct EnvironmentFile {
     var zones: Count?
     var racksPerZone: Count?
     /// The master of each replica, by number; checked against the shape once that is known.
-    var follows: (masters: [Int], place: InputLocation)?
+    var follows: (masters: [Int], location: InputLocation)?
     /// The section `cluster.created`, which is checked against the shape once that is known.
     var created: InitialClusterStateReader?
-    var addresses: (value: AddressKind, place: InputLocation)?
+    var addresses: (value: AddressKind, location: InputLocation)?
     var hosts: [Host] = []
     /// The hosts' servers were matched with CLUSTER NODES by node ID.
     var hostsFollowNodeIDs = false
-    var storage: (value: ProcessDeployment.Storage, place: InputLocation)?
+    var storage: (value: ProcessDeployment.Storage, location: InputLocation)?
     var directives: [Directive] = []
     var environment = Environment()
     /// The start of the file, or of the directory if there is no file.
@@ -138,7 +138,7 @@ struct EnvironmentFile {
         let pins = kubernetes.texts(
             "placement", "a mapping from pods to nodes is needed",
             instead: "write redis-app-0: node1 under it, or delete it to let the scheduler place the pods")
-        placement = pins.map { Pin(pod: $0.key, node: $0.text, location: $0.place) }
+        placement = pins.map { Pin(pod: $0.key, node: $0.text, location: $0.location) }
     }
 
     private func count(_ fields: Fields, _ key: String, in range: ClosedRange<Int>) -> Count? {
@@ -198,7 +198,7 @@ struct EnvironmentFile {
         let given = spec.texts(
             "redisConf", "a mapping from directives to values is needed",
             instead: "write cluster-node-timeout: 5000 under it")
-        directives = given.map { Directive(name: Self.directive($0.key), value: $0.text, location: $0.place) }
+        directives = given.map { Directive(name: Self.directive($0.key), value: $0.text, location: $0.location) }
     }
 
     /// The name of a directive as redis.conf spells it, with hyphens between words.

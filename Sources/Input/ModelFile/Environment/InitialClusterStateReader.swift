@@ -15,7 +15,7 @@ struct InitialClusterStateReader {
     private var configEpochs: List?
     private var slots: List?
     private var lastAddresses: [YAMLNode.Entry] = []
-    private var currentEpoch: (value: UInt64, place: InputLocation)?
+    private var currentEpoch: (value: UInt64, location: InputLocation)?
 
     /// `nodeIds` as written, not yet validated.
     var writtenIDs: [String]? { nodeIDs?.elements.map { $0.text ?? "" } }
@@ -67,7 +67,7 @@ struct InitialClusterStateReader {
             let largest = initialState.configEpochs?.max() ?? UInt64(shape.masters)
             if currentEpoch.value < largest {
                 log.error(
-                    at: currentEpoch.place, "a currentEpoch of \(currentEpoch.value)",
+                    at: currentEpoch.location, "a currentEpoch of \(currentEpoch.value)",
                     "a config epoch is \(largest), and no config epoch can exceed currentEpoch",
                     instead: "write \(largest) or more")
             }
@@ -187,7 +187,8 @@ struct InitialClusterStateReader {
         for range in ranges.sorted(by: { $0.lowerBound < $1.lowerBound }) {
             guard range.lowerBound == next else {
                 log.error(
-                    at: location, "slot \(min(range.lowerBound, next)) \(range.lowerBound < next ? "twice" : "missing")",
+                    at: location,
+                    "slot \(min(range.lowerBound, next)) \(range.lowerBound < next ? "twice" : "missing")",
                     "each of the 16384 slots must have exactly one master",
                     instead: "start each range right after the previous one")
                 return

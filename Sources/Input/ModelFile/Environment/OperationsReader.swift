@@ -58,7 +58,8 @@ struct OperationsReader {
         }
         guard time <= limit else {
             log.error(
-                at: node.location, "\(node.displayName) as operations.\(key)", "the longest that can be simulated is 2h",
+                at: node.location, "\(node.displayName) as operations.\(key)",
+                "the longest that can be simulated is 2h",
                 instead: "write 2h or less")
             return nil
         }

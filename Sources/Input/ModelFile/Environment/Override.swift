@@ -25,7 +25,9 @@ package struct Override {
     package var location: InputLocation { .option(text) }
 
     /// The value as a YAML node.
-    package var node: YAMLNode { YAMLNode(content: .scalar(value, value.isEmpty ? .quoted : .plain), location: location) }
+    package var node: YAMLNode {
+        YAMLNode(content: .scalar(value, value.isEmpty ? .quoted : .plain), location: location)
+    }
 
     private static let shortcuts: [(key: String, path: [String])] = [
         ("engine", ["engine"]), ("kubernetes", ["kubernetes", "version"]), ("cluster.masters", ["cluster", "masters"]),

@@ -91,7 +91,8 @@ package final class Fields {
             let key = YAMLNode.shortened(entry.key)
             if let twin = found[Spelling.plain(entry.key)] {
                 log.error(
-                    at: entry.keyLocation, "the key \"\(key)\" together with \"\(YAMLNode.shortened(twin))\" in \(noun)",
+                    at: entry.keyLocation,
+                    "the key \"\(key)\" together with \"\(YAMLNode.shortened(twin))\" in \(noun)",
                     "both are spellings of the same key", instead: "delete one")
                 continue
             }
@@ -129,14 +130,14 @@ extension Fields {
     /// A choice with its source location, for values that may later conflict with the rest of the model.
     func choiceWithLocation<Value: RawRepresentable & CaseIterable>(
         _ key: String, _ type: Value.Type
-    ) -> (value: Value, place: InputLocation)? where Value.RawValue == String {
+    ) -> (value: Value, location: InputLocation)? where Value.RawValue == String {
         guard let node = take(key), let value = Scalars.choice(node, key, type, log) else { return nil }
         return (value, node.location)
     }
 
     /// A mapping of names to scalars, in order; empty, with an error logged, if the value is something else.
     package func texts(_ key: String, _ why: String, instead: String) -> [(
-        key: String, text: String, place: InputLocation
+        key: String, text: String, location: InputLocation
     )] {
         guard let node = take(key) else { return [] }
         guard let entries = node.entries else {

@@ -44,7 +44,8 @@ struct ClusterListing {
         let roles = ListedRoles(view, isInventory: isInventory)
         guard !roles.owners.isEmpty else {
             log.error(
-                at: location, "no master owns slots", "a simulation starts from a cluster that has already been created",
+                at: location, "no master owns slots",
+                "a simulation starts from a cluster that has already been created",
                 instead: "paste the output of CLUSTER NODES after redis-cli --cluster create has finished")
             return nil
         }
@@ -121,7 +122,8 @@ struct ClusterListing {
         if masters == 2 {
             warnings.append(
                 Diagnostic(
-                    at: location, "two masters", "when one fails the other is not a majority, and no replica is promoted",
+                    at: location, "two masters",
+                    "when one fails the other is not a majority, and no replica is promoted",
                     instead: "use at least three masters"))
         }
         return warnings

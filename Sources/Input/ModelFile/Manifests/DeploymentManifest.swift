@@ -44,7 +44,8 @@ struct DeploymentStrategy {
             return (replicas * share + roundingUp) / 100
         }
         let away = amount("maxUnavailable", roundingUp: 0)
-        unavailable = isRecreate ? replicas : away == 0 && amount("maxSurge", roundingUp: 99) == 0 ? 1 : away
+        lazy var whileRolling = away == 0 && amount("maxSurge", roundingUp: 99) == 0 ? 1 : away
+        unavailable = isRecreate ? replicas : whileRolling
     }
 }
 

@@ -19,7 +19,9 @@ final class ManifestNotes {
 
     func warn(_ warning: Diagnostic) { all.warnings.append(warning) }
 
-    func assume(_ subject: String, _ text: String, at location: InputLocation) { all.assume(subject, text, at: location) }
+    func assume(_ subject: String, _ text: String, at location: InputLocation) {
+        all.assume(subject, text, at: location)
+    }
 
     /// Adds the assumptions and warnings that are new.
     func add(_ others: Notes) {

@@ -1,5 +1,5 @@
-package import SystemModel
 package import SavedText
+package import SystemModel
 
 /// The source of the servers' workloads, which determines the file that the user edits.
 package enum ManifestOwner: Sendable {

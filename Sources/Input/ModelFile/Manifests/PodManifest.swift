@@ -137,13 +137,14 @@ enum PodManifest {
     }
 
     private static func livenessProbe(_ fields: ManifestFields) -> LivenessProbe {
-        let probe = LivenessProbe(
+        var probe = LivenessProbe(
             initialDelaySeconds: fields.integer("initialDelaySeconds") ?? 0,
             periodSeconds: fields.integer("periodSeconds") ?? 0,
             timeoutSeconds: fields.integer("timeoutSeconds") ?? 0,
             failureThreshold: fields.integer("failureThreshold") ?? 0,
             terminationGraceSeconds: fields.integer("terminationGracePeriodSeconds"),
-            requirement: fields.has("exec") ? .answer : fields.has("tcpSocket") ? .connection : .nothing)
+            requirement: .answer)
+        if !fields.has("exec") { probe.requirement = fields.has("tcpSocket") ? .connection : .nothing }
         fields.skip("httpGet", "grpc", "successThreshold")
         fields.finish()
         return probe

@@ -48,7 +48,8 @@ struct ComposeCluster {
         let topology = OtherTopology(suggestedBy: services.flatMap(\.texts))
         guard let first = servers.first else {
             return Diagnostic(
-                at: root.location, "a docker-compose file without a cluster", "none of its services runs Redis or Valkey",
+                at: root.location, "a docker-compose file without a cluster",
+                "none of its services runs Redis or Valkey",
                 instead:
                     "pass the file that defines the cluster's services, or pipe in the output of redis-cli "
                     + "cluster nodes"
@@ -91,7 +92,8 @@ struct ComposeCluster {
 
     private func mapping(_ entries: [(String, YAMLNode)]) -> YAMLNode {
         YAMLNode(
-            content: .mapping(entries.map { .init(key: $0.0, keyLocation: root.location, value: $0.1) }), location: root.location)
+            content: .mapping(entries.map { .init(key: $0.0, keyLocation: root.location, value: $0.1) }),
+            location: root.location)
     }
 
     /// The cluster as an environment.yaml document.

@@ -1,5 +1,4 @@
 import Kubernetes
-import RedisCluster
 import SavedText
 import SystemModel
 

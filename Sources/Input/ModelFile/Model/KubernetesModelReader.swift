@@ -1,8 +1,6 @@
 import ContainerScripts
-import DiscreteEvent
 import Indirection
 import Kubernetes
-import RedisCluster
 import SavedText
 import SystemModel
 
@@ -298,7 +296,7 @@ struct KubernetesModelReader {
         guard let family = choice.family(of: sets[0]), !family.sets.allSatisfy(sets.contains) else { return }
         let names = family.sets.map(\.name).joined(separator: ", ")
         notes.warn(
-            at: file.statefulSets[0].place, "only some of the \(family.sets.displayName)",
+            at: file.statefulSets[0].location, "only some of the \(family.sets.displayName)",
             "they look like one cluster: \(family.tie)",
             instead: "write statefulSet: [\(names)], or leave it out")
     }
@@ -324,11 +322,12 @@ struct KubernetesModelReader {
                 instead: "label the Nodes in kubernetes/ with topology.kubernetes.io/zone, or leave it out")
         }
         if let addresses = file.addresses {
-            log.error(at: addresses.place, "cluster.addresses in a model with manifests", why, instead: "leave it out")
+            log.error(
+                at: addresses.location, "cluster.addresses in a model with manifests", why, instead: "leave it out")
         }
         if let storage = file.storage {
             log.error(
-                at: storage.place, "storage in a model with manifests", "the manifests define the volumes",
+                at: storage.location, "storage in a model with manifests", "the manifests define the volumes",
                 instead: "delete the line")
         }
         if let directive = file.directives.first {

@@ -1,5 +1,4 @@
 package import SavedText
-import SystemModel
 
 /// The files of a model, for writing a patch.
 extension LoadedModel {

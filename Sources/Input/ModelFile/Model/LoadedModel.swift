@@ -40,7 +40,7 @@ package struct LoadedModel: Sendable {
     package let modelFiles: [SourceFile]
     let generatedTexts: [GeneratedText]
     /// Directives that are not simulated, plus `save`, of which only on or off is simulated.
-    let otherDirectives: [(name: String, arguments: [String], place: InputLocation)]
+    let otherDirectives: [(name: String, arguments: [String], location: InputLocation)]
 
     /// Why an environment.yaml written for this model would conflict with its manifests.
     let sizeConflicts: [Diagnostic]
@@ -85,7 +85,7 @@ package struct LoadedModel: Sendable {
         (directoryPath, location) = (directory.path, directory.location)
         isDirectory = directory.isFolder
         let savePoints = conf.given.filter { $0.name == "save" }.map {
-            (name: $0.name, arguments: [$0.value], place: $0.location)
+            (name: $0.name, arguments: [$0.value], location: $0.location)
         }
         otherDirectives = conf.others + savePoints
         readersFindings = all.findings

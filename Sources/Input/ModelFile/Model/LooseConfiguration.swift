@@ -9,7 +9,8 @@ enum LooseConfiguration {
         var own = RedisConfReader(engine: engine, log: DiagnosticLog())
         own.read(loose.text)
         for given in own.given {
-            guard let directive = RedisConf.directives.first(where: { $0.name == given.name && !$0.isHostSpecific }) else {
+            guard let directive = RedisConf.directives.first(where: { $0.name == given.name && !$0.isHostSpecific })
+            else {
                 continue
             }
             // This file may be the effective one, and --set overrides any file.

@@ -1,4 +1,3 @@
-import DiscreteEvent
 import Kubernetes
 import RedisCluster
 import SystemModel

@@ -66,7 +66,8 @@ package enum ModelReader {
         if let report = directory.reports.first(where: { $0.version != nil }), let version = report.version,
             root["spec"]?["engine"] == nil
         {
-            let engine = YAMLNode(content: .scalar(Engine.nearest(to: version).rawValue, .quoted), location: report.location)
+            let engine = YAMLNode(
+                content: .scalar(Engine.nearest(to: version).rawValue, .quoted), location: report.location)
             root = root.replacing(["spec", "engine"], by: engine) ?? root
         }
         for override in overrides {
@@ -170,7 +171,7 @@ package enum ModelReader {
     private static func name(of deployment: KubernetesDeployment, _ directory: ModelDirectory, _ file: EnvironmentFile)
         -> String
     {
-        let isPicked = file.statefulSets.contains { if case .option = $0.place { true } else { false } }
+        let isPicked = file.statefulSets.contains { if case .option = $0.location { true } else { false } }
         if deployment.roster.sets.count > 3, directory.environment != nil, !isPicked, let name = file.name {
             return name
         }

@@ -176,7 +176,9 @@ extension ModelDirectory {
         let location = InputLocation.start(of: file.path)
         func text(_ text: String) -> YAMLNode { YAMLNode(content: .scalar(text, .quoted), location: location) }
         func mapping(_ entries: [(String, YAMLNode)]) -> YAMLNode {
-            YAMLNode(content: .mapping(entries.map { .init(key: $0.0, keyLocation: location, value: $0.1) }), location: location)
+            YAMLNode(
+                content: .mapping(entries.map { .init(key: $0.0, keyLocation: location, value: $0.1) }),
+                location: location)
         }
         // Treat it as a ConfigMap script that is run by hand.
         let name = Self.name(of: file.path)

@@ -185,17 +185,18 @@ struct ProcessModelReader {
     private func refuseKubernetesSettings() {
         if let set = file.statefulSets.first {
             log.error(
-                at: set.place, "a StatefulSet in a model without manifests", "there is no kubernetes/ to find it in",
+                at: set.location, "a StatefulSet in a model without manifests", "there is no kubernetes/ to find it in",
                 instead: "add the manifests, or delete the redis section")
         }
         if let version = file.kubernetesVersion {
             log.error(
-                at: version.place, "a Kubernetes version in a model without manifests",
+                at: version.location, "a Kubernetes version in a model without manifests",
                 "its servers run directly on hosts", instead: "leave it out, or add kubernetes/ with the manifests")
         }
         if let pin = file.placement.first {
             log.error(
-                at: pin.location, "a placement of pods in a model without manifests", "its servers run directly on hosts",
+                at: pin.location, "a placement of pods in a model without manifests",
+                "its servers run directly on hosts",
                 instead: "list processes under hosts, or add kubernetes/ with the manifests")
         }
     }
@@ -227,7 +228,8 @@ struct ProcessModelReader {
         for override in overrides { conf.apply(override) }
         if !conf.conf.clusterEnabled {
             log.error(
-                at: conf.given.first { $0.name == "cluster-enabled" }?.location ?? file.location, "cluster-enabled is no",
+                at: conf.given.first { $0.name == "cluster-enabled" }?.location ?? file.location,
+                "cluster-enabled is no",
                 "without it there is no Redis Cluster", instead: "write cluster-enabled yes, or leave it out")
         }
     }
@@ -261,7 +263,8 @@ struct ProcessModelReader {
         } else if splitsAddress || pairs.count != Set(placement).count && !file.hostsFollowNodeIDs {
             if splitsAddress, listed.hosts != [ListedAddresses.loopback] { evidence.placement = .unknown }
             notes.warn(
-                at: file.hosts[0].location, "hosts groups the servers differently from their addresses in CLUSTER NODES",
+                at: file.hosts[0].location,
+                "hosts groups the servers differently from their addresses in CLUSTER NODES",
                 "the results are for these hosts, and the process numbers change with each failover",
                 instead:
                     "to simulate the cluster as it is, name the hosts \(Self.few(listed.hosts)), without processes")

@@ -1,5 +1,5 @@
-import SystemModel
 import SavedText
+import SystemModel
 
 /// A custom resource from which an operator creates a Redis Cluster.
 struct OperatorResource {

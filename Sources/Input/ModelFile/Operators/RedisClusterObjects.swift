@@ -1,5 +1,5 @@
-import SystemModel
 import SavedText
+import SystemModel
 
 /// The objects that OT-Container-Kit's redis-operator creates for a RedisCluster. Files and functions are those of
 /// internal/k8sutils in version 0.26.
@@ -102,7 +102,8 @@ struct RedisClusterObjects {
         guard resource.annotation(Self.webhookAnnotation) == "true" else { return }
         spec.notes.warn(
             Diagnostic(
-                at: resource.node["metadata"]?["annotations"]?[Self.webhookAnnotation]?.location ?? resource.node.location,
+                at: resource.node["metadata"]?["annotations"]?[Self.webhookAnnotation]?.location
+                    ?? resource.node.location,
                 "the annotation role-anti-affinity",
                 "it needs the operator's webhook, which is off by default, so the pods are scheduled without it",
                 instead: "write podAntiAffinity under affinity of redisLeader and redisFollower"))

@@ -1,6 +1,6 @@
-import SystemModel
 import Kubernetes
 import SavedText
+import SystemModel
 
 /// The pods of a RedisCluster. Functions are those of internal/k8sutils/statefulset.go in redis-operator 0.26.
 struct RedisClusterPod {

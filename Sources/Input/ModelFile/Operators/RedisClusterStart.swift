@@ -1,5 +1,5 @@
-import SystemModel
 import SavedText
+import SystemModel
 
 /// Makes the configuration of a RedisCluster's servers visible. No object shows it: a script in the pod writes
 /// redis.conf from variables, and the operator sets dynamicConfig at run time. This gives the StatefulSet an
@@ -188,7 +188,8 @@ struct RedisClusterStart {
         }
         if let external, lacksExternalFile {
             notes.warn(
-                at: external.location, "ConfigMap \(YAMLNode.shortened(external.text ?? "")) has no \(Self.externalKey)",
+                at: external.location,
+                "ConfigMap \(YAMLNode.shortened(external.text ?? "")) has no \(Self.externalKey)",
                 "the servers read only that key", instead: "rename its key to \(Self.externalKey)")
         }
         if !usesAgent, let variable = Self.variable("REDIS_MAX_MEMORY", of: server) {

@@ -1,5 +1,5 @@
-import SystemModel
 import SavedText
+import SystemModel
 
 /// The objects that valkey-operator creates for a ValkeyCluster. Files and functions are those of internal/controller
 /// in version 0.5.

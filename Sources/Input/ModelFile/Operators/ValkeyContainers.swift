@@ -1,5 +1,5 @@
-import SystemModel
 import SavedText
+import SystemModel
 
 /// The containers of a ValkeyCluster's pods. Functions are those of internal/controller/valkeynode_resources.go.
 struct ValkeyContainers {

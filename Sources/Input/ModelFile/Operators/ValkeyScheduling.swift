@@ -1,5 +1,5 @@
-import SystemModel
 import SavedText
+import SystemModel
 
 /// `spec.scheduling` of a ValkeyCluster. Functions are those of internal/controller/scheduling.go in valkey-operator.
 struct ValkeyScheduling {
@@ -89,7 +89,8 @@ struct ValkeyScheduling {
         for spread in spreads where !spread.isAntiAffinity {
             if taken.contains([spread.topologyKey, spread.whenUnsatisfiable]) {
                 fields.notes.log.error(
-                    at: spread.field.location, "a second spread over \(spread.topologyKey) (\(spread.whenUnsatisfiable))",
+                    at: spread.field.location,
+                    "a second spread over \(spread.topologyKey) (\(spread.whenUnsatisfiable))",
                     "the API server rejects two constraints with the same topologyKey and whenUnsatisfiable",
                     instead: "set one of the two to another mode, or delete it")
             }

@@ -38,7 +38,8 @@ enum YAMLDraft {
         case .text(let text):
             return YAMLNode(content: .scalar(text, .quoted), location: location)
         case .list(let elements):
-            return YAMLNode(content: .sequence(elements.filter(\.isPresent).map { $0.node(at: location) }), location: location)
+            return YAMLNode(
+                content: .sequence(elements.filter(\.isPresent).map { $0.node(at: location) }), location: location)
         case .mapping(let pairs):
             let entries = pairs.filter(\.value.isPresent).map { key, draft in
                 let value = draft.node(at: location)

@@ -74,7 +74,8 @@ package struct PatchIndex {
     static func list(_ key: String, in fields: Fields, _ log: DiagnosticLog) -> [YAMLNode] {
         guard let node = fields.take(key) else { return [] }
         if node.elements == nil {
-            log.error(at: node.location, "\(node.displayName) as \(key)", "a list is needed", instead: "make a new patch")
+            log.error(
+                at: node.location, "\(node.displayName) as \(key)", "a list is needed", instead: "make a new patch")
         }
         return node.elements ?? []
     }

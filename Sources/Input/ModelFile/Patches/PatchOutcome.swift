@@ -1,5 +1,5 @@
-import Runbook
 import Kubernetes
+import Runbook
 import SavedText
 package import SystemModel
 

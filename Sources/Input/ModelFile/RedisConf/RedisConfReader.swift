@@ -22,7 +22,7 @@ struct RedisConfReader {
     private(set) var ignored: [IgnoredField] = []
     /// Directives that are not simulated, with their arguments; sizing uses some of them. If one is given twice, the
     /// last wins.
-    private(set) var others: [(name: String, arguments: [String], place: InputLocation)] = []
+    private(set) var others: [(name: String, arguments: [String], location: InputLocation)] = []
     /// Their values in the files, even if a server's answer or `--set` overrides them.
     private(set) var writtenOthers: [String: String] = [:]
     var settings = ServerSettings()
@@ -33,7 +33,7 @@ struct RedisConfReader {
     /// Warnings about skipped input that may matter.
     private var remarks: [Diagnostic] = []
     /// Directives that Rehearse doesn't know but the servers may.
-    private var unknownDirectives: [(name: String, place: InputLocation)] = []
+    private var unknownDirectives: [(name: String, location: InputLocation)] = []
     let engine: Engine
     /// The version whose directives are valid; nil if unknown, which allows those of any version.
     private let release: ServerVersion?
@@ -111,7 +111,8 @@ struct RedisConfReader {
         plain.text = lookalikes.plain(line.text)
         for replacement in lookalikes.replacements[known...] {
             remark(
-                at: line.location(column: replacement.column - 1), replacement.what, LookalikeCharacters.Replacement.why,
+                at: line.location(column: replacement.column - 1), replacement.what,
+                LookalikeCharacters.Replacement.why,
                 instead: replacement.instead)
         }
         return plain
@@ -369,7 +370,8 @@ struct RedisConfReader {
             let written = pairs.map { "\($0.loser.name) \(YAMLNode.shortened($0.loser.value))" }
             let values = pairs.map { YAMLNode.shortened($0.winner.value) }.joined(separator: ", ")
             return Diagnostic(
-                at: first.loser.location, "\(written.joined(separator: ", ")) \(pairs.count == 1 ? "is" : "are") ignored",
+                at: first.loser.location,
+                "\(written.joined(separator: ", ")) \(pairs.count == 1 ? "is" : "are") ignored",
                 source == .server ? "the running servers have \(values)" : "\(first.winner.origin) has \(values)",
                 instead: "--set \(first.loser.name)=VALUE tries another value")
         }
@@ -386,7 +388,7 @@ struct RedisConfReader {
         let meant = isOne ? Suggestion.nearest(to: first.name, among: known) : nil
         return remarks + [
             Diagnostic(
-                at: first.place, "unknown directive\(isOne ? "" : "s") \(names.joined(separator: ", "))",
+                at: first.location, "unknown directive\(isOne ? "" : "s") \(names.joined(separator: ", "))",
                 "\(server) may support \(isOne ? "it" : "them"), but the simulation ignores \(isOne ? "it" : "them")",
                 instead: meant.map { "did you mean \"\($0)\"?" } ?? "look for a typo if the server does not start")
         ]

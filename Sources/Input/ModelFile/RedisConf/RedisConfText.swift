@@ -41,7 +41,8 @@ struct RedisConfText {
     /// A value of a ConfigMap. The lines of a literal block are those of the file, indented.
     init(value: YAMLNode, in file: SourceFile?, origin: String) {
         let contents = SourceFile.lines(of: value.text ?? "").map(String.init)
-        guard case .scalar(_, .block) = value.content, case .file(let path, let first, _) = value.location, let file else {
+        guard case .scalar(_, .block) = value.content, case .file(let path, let first, _) = value.location, let file
+        else {
             lines = RedisConfText(lines: contents, at: value.location, origin: origin).lines
             return
         }

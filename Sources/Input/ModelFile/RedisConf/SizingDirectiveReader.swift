@@ -8,7 +8,7 @@ enum SizingDirectiveReader {
     static func follows(_ name: String) -> Bool { name == "save" || RedisDirective.named(name)?.use == .sizing }
 
     static func read(
-        _ others: [(name: String, arguments: [String], place: InputLocation)], _ log: DiagnosticLog
+        _ others: [(name: String, arguments: [String], location: InputLocation)], _ log: DiagnosticLog
     ) -> SizingDirectives {
         var directives = SizingDirectives()
         for (name, arguments, location) in others where follows(name) {

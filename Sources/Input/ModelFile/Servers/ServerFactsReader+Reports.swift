@@ -180,7 +180,7 @@ extension ServerFactsReader {
         let common = written.flatMap {
             RedisDirective.named(name)?.accepted($0.arguments.joined(separator: " "), by: model.engine)
         }
-        if case .option? = written?.place { return common }
+        if case .option? = written?.location { return common }
         let reported = report.directivesOfInfo[name]
         return report.config?[name] ?? (report.listsDifferences ? common ?? reported : reported ?? common)
     }

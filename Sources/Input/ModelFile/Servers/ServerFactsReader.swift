@@ -73,7 +73,8 @@ struct ServerFactsReader {
         model.servers[server].configuration = own.origin
         unread[server] = own.unreadClauses
         guard own.conf != conf.conf else { return }
-        for directive in RedisConf.directives where !directive.isHostSpecific && directive.differs(own.conf, conf.conf) {
+        for directive in RedisConf.directives where !directive.isHostSpecific && directive.differs(own.conf, conf.conf)
+        {
             model.servers[server].set(directive.name, to: Fact(directive.text(own.conf), .manifest))
         }
     }

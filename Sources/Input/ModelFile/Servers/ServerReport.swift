@@ -1,6 +1,5 @@
 package import RedisCluster
 import SavedText
-import SystemModel
 import YAML
 
 /// One server's answers to INFO, CONFIG GET and CLUSTER NODES, as far as the model uses them. Pasted output of INFO or
@@ -59,7 +58,9 @@ package struct ServerReport: Sendable {
     }
 
     /// The directives that a report may hold: those that simulation or sizing uses. None is a secret.
-    package static let directives = RedisDirective.all.filter { $0.use != .nothing && !$0.isHostSpecific && !$0.isSecret }
+    package static let directives = RedisDirective.all.filter {
+        $0.use != .nothing && !$0.isHostSpecific && !$0.isSecret
+    }
 
     /// The names to ask for. Some servers know a directive only by its older name.
     package static let directiveNames = directives.flatMap { [$0.name] + [$0.alias].compactMap(\.self) }

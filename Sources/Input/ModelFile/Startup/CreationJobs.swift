@@ -16,7 +16,7 @@ struct CreationJobs {
         // CLUSTER NODES shows that the cluster has been created.
         guard directory.listing == nil, !directory.context.ignoresServers else { return notes }
         let jobs = scripts.filter(isForThisCluster).compactMap { script in
-            script.owner.map { (owner: $0, place: script.location, result: result(of: script, $0)) }
+            script.owner.map { (owner: $0, location: script.location, result: result(of: script, $0)) }
         }
         // Somebody may have joined running pods by hand.
         let isRunning = deployment.objects.pods.contains(where: deployment.roster.owns)
@@ -26,7 +26,7 @@ struct CreationJobs {
             switch isCertain ? job.result : job.result.doubted {
             case .works: break
             case .unknown(let reason):
-                notes.doubt(name, "\(name) may be unable to create the cluster: \(reason)", of: name, at: job.place)
+                notes.doubt(name, "\(name) may be unable to create the cluster: \(reason)", of: name, at: job.location)
             case .fails(let reason, let advice):
                 notes.findings.append(
                     Finding(

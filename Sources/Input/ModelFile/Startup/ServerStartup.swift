@@ -174,6 +174,8 @@ struct ServerStartup {
                 mount.volume),
             Self.diskDrivers.contains(where: storage.provisioner.replacing("openebs", with: "").contains)
         else { return }
-        add(.unknown("a new disk belongs to root, and the pod has runAsUser without fsGroup"), at: container.node.location)
+        add(
+            .unknown("a new disk belongs to root, and the pod has runAsUser without fsGroup"),
+            at: container.node.location)
     }
 }

@@ -1,5 +1,5 @@
-import ModelFile
 import Foundation
+import ModelFile
 import RedisCluster
 import SystemModel
 

@@ -1,5 +1,4 @@
 import ModelFile
-import SavedText
 import SystemModel
 
 /// The keys through which a chart or an operator lets a user change its objects.
@@ -181,7 +180,7 @@ extension KeyTable.Setting {
         case .directive: self = .directives
         case .object(let object):
             let kind = object["kind"]?.text
-            self = kind == "PodDisruptionBudget" ? .budget : kind == "PersistentVolumeClaim" ? .claims : .objects
+            self = ["PodDisruptionBudget": .budget, "PersistentVolumeClaim": .claims][kind] ?? .objects
         case .workload(let entries), .pod(let entries), .container(let entries):
             self = Self.allCases.first { $0.field?.last == entries.first?.key } ?? .claims
         case .podItem(let key, _): self = key == Self.spread.field?.last ? .spread : .claims

@@ -1,5 +1,5 @@
-import ModelFile
 import Foundation
+import ModelFile
 import SavedText
 import SystemModel
 
@@ -106,7 +106,9 @@ struct ManifestEditor {
         return true
     }
 
-    private func isFlow(_ node: YAMLNode) -> Bool { node.location.textPosition.map { patch.sign(at: $0) == "{" } ?? false }
+    private func isFlow(_ node: YAMLNode) -> Bool {
+        node.location.textPosition.map { patch.sign(at: $0) == "{" } ?? false
+    }
 
     private func beginsLine(_ position: TextPatch.Position) -> Bool {
         patch.lines[position.line - 1].prefix(position.column - 1).allSatisfy { $0 == " " }

@@ -1,6 +1,6 @@
-import ModelFile
 import Foundation
 import Kubernetes
+import ModelFile
 import SavedText
 import SystemModel
 

@@ -1,5 +1,5 @@
-package import ModelFile
 import Kubernetes
+package import ModelFile
 import RedisCluster
 import SavedText
 package import SystemModel

@@ -6,9 +6,9 @@ package import SystemModel
 package struct PlannedInputs {
     package let demand: Demand
     /// The options that set directives of redis.conf, in order.
-    package private(set) var directives: [(name: String, value: String, place: InputLocation)] = []
+    package private(set) var directives: [(name: String, value: String, location: InputLocation)] = []
     /// The options that set values of environment.yaml, by their paths below `spec`.
-    package private(set) var environment: [(path: [String], value: String, place: InputLocation)] = []
+    package private(set) var environment: [(path: [String], value: String, location: InputLocation)] = []
     /// The demand file that was read, if there is one.
     package private(set) var files: [InputFile] = []
     private let demandRoot: YAMLNode
@@ -21,7 +21,8 @@ package struct PlannedInputs {
             case .directive(let name): directives.append((name, override.value, override.location))
             case .environment(let path): environment.append((path, override.value, override.location))
             case .parameter, .demand, .workers:
-                log.error(at: override.location, "a scenario's parameter", "a goal has no scenario", instead: "remove it")
+                log.error(
+                    at: override.location, "a scenario's parameter", "a goal has no scenario", instead: "remove it")
             }
         }
         try log.throwIfFailed()

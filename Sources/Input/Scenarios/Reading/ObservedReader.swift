@@ -80,7 +80,8 @@ struct ObservedReader {
         }
         guard ends.low <= value, value <= ends.high else {
             log.error(
-                at: range.location, "\(range.displayName) as range", "\(seen.text ?? "the observed value") is not in it",
+                at: range.location, "\(range.displayName) as range",
+                "\(seen.text ?? "the observed value") is not in it",
                 instead: "write a range that contains the observed value")
             return nil
         }

@@ -1,6 +1,5 @@
 import ModelFile
 import SavedText
-import SystemModel
 
 /// The declared parameters of a scenario, their effective values, and their use in its steps.
 struct ScenarioParameters {
@@ -44,7 +43,8 @@ struct ScenarioParameters {
     private mutating func declare(_ node: YAMLNode) {
         guard let entries = node.entries else {
             log.error(
-                at: node.location, "\(node.displayName) as parameters", "a mapping from names to declarations is needed",
+                at: node.location, "\(node.displayName) as parameters",
+                "a mapping from names to declarations is needed",
                 instead: "write for: {type: duration, default: 10s, description: ...}")
             return
         }
@@ -71,7 +71,8 @@ struct ScenarioParameters {
                     "it must be usable in --set scenario.NAME", instead: "use letters, digits and dashes")
             }
             parameters.append(
-                Parameter(name: entry.key, kind: kind, description: description, value: value, location: entry.keyLocation))
+                Parameter(
+                    name: entry.key, kind: kind, description: description, value: value, location: entry.keyLocation))
         }
     }
 
@@ -166,7 +167,8 @@ struct ScenarioParameters {
     func refuseUnused() {
         for parameter in parameters where !used.contains(parameter.name) {
             log.error(
-                at: parameter.location, "the parameter \(parameter.name) is never used", "setting it would change nothing",
+                at: parameter.location, "the parameter \(parameter.name) is never used",
+                "setting it would change nothing",
                 instead: "write $\(parameter.name) where it belongs, or delete it")
         }
     }

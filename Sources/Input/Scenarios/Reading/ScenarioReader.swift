@@ -1,6 +1,5 @@
-import ModelFile
 import DiscreteEvent
-import RedisCluster
+import ModelFile
 import SavedText
 import SystemModel
 

@@ -193,7 +193,8 @@ struct StepReader {
     private func restartServers(_ fields: Fields, _ location: InputLocation) -> Action? {
         guard !names.isKubernetes else {
             log.error(
-                at: location, "rollingRestart in a model with manifests", "the StatefulSet controller replaces the pods",
+                at: location, "rollingRestart in a model with manifests",
+                "the StatefulSet controller replaces the pods",
                 instead: "write rollout: restart")
             return nil
         }
@@ -230,7 +231,8 @@ struct StepReader {
         requireKubernetes(verb.keyLocation, "preStop", "only pods have hooks")
         if verb.value.text == "failover" { return .handOverBeforeStop }
         log.error(
-            at: verb.value.location, "\(verb.value.displayName) as preStop", "a hook can only hand the master's role over",
+            at: verb.value.location, "\(verb.value.displayName) as preStop",
+            "a hook can only hand the master's role over",
             instead: "write preStop: failover")
         return nil
     }
@@ -270,7 +272,8 @@ struct StepReader {
         guard let node = fields.take("restartAfter") else { return nil }
         if names.isKubernetes {
             log.error(
-                at: node.location, "restartAfter in a model with manifests", "the kubelet restarts containers that exit",
+                at: node.location, "restartAfter in a model with manifests",
+                "the kubelet restarts containers that exit",
                 instead: "leave it out")
         }
         return Scalars.duration(node, "restartAfter", log)

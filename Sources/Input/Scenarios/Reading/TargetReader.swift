@@ -101,7 +101,8 @@ struct TargetReader {
             let targets = elements.compactMap { alone($0) }
             if targets.isEmpty {
                 log.error(
-                    at: node.location, "an empty list of targets", "it needs at least one target", instead: Self.example)
+                    at: node.location, "an empty list of targets", "it needs at least one target", instead: Self.example
+                )
                 return nil
             }
             return targets.count == elements.count ? .union(targets) : nil
@@ -124,7 +125,8 @@ struct TargetReader {
         default: break
         }
         if let slash = text.firstIndex(of: "/") {
-            let name = YAMLNode(content: .scalar(String(text[text.index(after: slash)...]), .plain), location: node.location)
+            let name = YAMLNode(
+                content: .scalar(String(text[text.index(after: slash)...]), .plain), location: node.location)
             switch text[..<slash] {
             case "pod": return names.checkPod(name, log).map { .pod($0) }
             case "node": return names.checkNode(name, log).map { .node($0) }
@@ -181,7 +183,8 @@ struct TargetReader {
         guard let target = alone(node) else { return nil }
         guard !selectsReplicas(target, isFirst: earlier.isEmpty) else {
             log.error(
-                at: node.location, "replicasOf a replica", "a replica has no replicas, so the step would affect no server",
+                at: node.location, "replicasOf a replica",
+                "a replica has no replicas, so the step would affect no server",
                 instead: "name a master")
             return nil
         }

@@ -80,6 +80,4 @@ extension LabCluster {
     }
 
     func name(_ index: Int) -> NodeName? { servers[index].name }
-
-    func index(of name: NodeName) -> Int? { servers.firstIndex { $0.name == name } }
 }

@@ -26,7 +26,8 @@ struct ChildProcess: Sendable {
         defer { for variable in variables { free(variable) } }
         var pid: pid_t = 0
         let failure = rehearse_launch(
-            &pid, program, &commandLine, &variables, setting.directory, setting.input ?? -1, setting.output ?? "/dev/null")
+            &pid, program, &commandLine, &variables, setting.directory, setting.input ?? -1,
+            setting.output ?? "/dev/null")
         guard failure == 0 else { throw .system("\(program) can't be started", failure) }
         self.pid = pid
     }

@@ -1,5 +1,4 @@
 import Glibc
-import RedisCluster
 import SystemModel
 
 /// Fault injection. Each function returns the time taken right before its system call.

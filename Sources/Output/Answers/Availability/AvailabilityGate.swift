@@ -1,15 +1,15 @@
-import Capacity
 import Availability
+import Capacity
 import Requests
-@testable import Results
 import Statistics
 import Survival
 import SystemModel
 import Wording
 
+@testable import Results
+
 /// The gate condition for a target such as `availability:99.95%`.
 struct AvailabilityGate {
-    
 
     let state: ClusterState
     /// Nil if the cluster has no meaningful year.

@@ -1,13 +1,12 @@
-import Planning
 import Assessment
 import Availability
 import ModelFile
 import Requests
-@testable import Results
 import Statistics
 import Survival
 import SystemModel
-import Wording
+
+@testable import Results
 
 /// Builds the result of `availability`.
 struct AvailabilityReport {
@@ -51,7 +50,7 @@ struct AvailabilityReport {
             downtimeMinutes: study.range(decimals: 4) { $0.downtime.inMinutes }, availability: study.availabilityRange,
             causes: causes, slo: objective(evidence), rates: rates, settings: text.settings,
             missing: evidence.joined(study.missingEvidence),
-            safeLayout: state.layoutSafeUnderAllRoles.map { .init(places: $0.places, serversEach: $0.serversEach) },
+            safeLayout: state.layoutSafeUnderAllRoles.map { .init(places: $0.domains, serversEach: $0.serversEach) },
             fixes: plan?.fixes ?? [], withFixes: improvement, typicalYear: timeline,
             gate: gate.isEmpty ? nil : .init(conditions),
             provenance: envelope.provenance)

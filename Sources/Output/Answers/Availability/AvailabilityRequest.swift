@@ -1,11 +1,11 @@
-package import Requests
-@testable package import Results
-import SystemModel
-import ModelFile
-import Planning
 import Assessment
 import Availability
+import ModelFile
+import Planning
+package import Requests
+package import Results
 import Survival
+import SystemModel
 
 /// Forecasts a year of failures and maintenance.
 package struct AvailabilityRequest: Sendable {

@@ -1,10 +1,11 @@
 import Availability
 import DiscreteEvent
-@testable import Results
 import Statistics
 import Survival
 import SystemModel
 import Wording
+
+@testable import Results
 
 /// The sentences of `availability`.
 struct AvailabilityText {

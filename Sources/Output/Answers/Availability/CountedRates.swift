@@ -1,7 +1,6 @@
 import Availability
 import Foundation
-import ModelFile
-@testable import Results
+import Results
 package import SavedText
 import SystemModel
 import Wording

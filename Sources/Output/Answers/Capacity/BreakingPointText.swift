@@ -1,10 +1,11 @@
 import Assessment
 import Capacity
 import ClusterModel
-@testable import Results
 import Survival
 import SystemModel
 import Wording
+
+@testable import Results
 
 extension BreakingPoint.Cause {
     /// The limits whose ID as a cause differs from their name.

@@ -1,6 +1,6 @@
-import Dataset
 import Capacity
-@testable import Results
+import Dataset
+import Results
 import SystemModel
 import Wording
 

@@ -1,13 +1,14 @@
-import Dataset
-@testable import Results
-import Studies
-import Wording
 import Assessment
-import Planning
 import Capacity
+import Dataset
 import ModelFile
+import Planning
 import Statistics
+import Studies
 import SystemModel
+import Wording
+
+@testable import Results
 
 /// The result of `capacity`, before formatting.
 struct CapacityReport {

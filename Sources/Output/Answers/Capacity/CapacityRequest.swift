@@ -1,11 +1,10 @@
-import Planning
 import Assessment
 import Capacity
 import Dataset
 import Findings
 import ModelFile
 package import Requests
-@testable package import Results
+package import Results
 import SavedText
 import Studies
 import Survival

@@ -1,7 +1,8 @@
 import Capacity
-@testable import Results
 import Statistics
 import SystemModel
+
+@testable import Results
 
 /// Converts the sizing to a result.
 extension CapacityReport {

@@ -1,19 +1,18 @@
-import Planning
 import Capacity
-@testable import Results
+import Planning
+import Results
 import Runbook
 import SystemModel
 import Wording
 
 /// The change that raises each resource that is too small to its size in the table. It lowers none.
 struct Resizing {
-    private let sizing: Sizing
     private let model: CapacityModel
     private var rows: [ResourceSize]
 
     /// Nil if nothing has to change.
     init?(_ sizing: Sizing, of model: CapacityModel) {
-        (self.sizing, self.model) = (sizing, model)
+        self.model = model
         // A pod without a request is evicted first. An unset limit or maxmemory stays unset, because the workload is
         // only a forecast.
         rows = SizeRows(sizing: sizing, model: model).rows.filter {

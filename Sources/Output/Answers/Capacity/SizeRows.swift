@@ -1,6 +1,6 @@
 import Capacity
 import RedisCluster
-@testable import Results
+import Results
 import SystemModel
 import Wording
 

@@ -1,12 +1,13 @@
-package import Requests
-@testable package import Results
-import Scenarios
-package import JSON
-import SystemModel
 import Findings
+package import JSON
 package import ModelFile
+package import Requests
 package import SavedText
+import Scenarios
 import Survival
+import SystemModel
+
+@testable package import Results
 
 /// The findings of a model, and how it was read.
 package struct CheckAnswer {

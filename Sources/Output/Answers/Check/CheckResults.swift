@@ -1,6 +1,7 @@
 import ModelFile
-@testable import Results
 import SavedText
+
+@testable import Results
 
 extension CheckResult {
     init(_ report: CheckReport, roles: RoleNotice, command: String) {

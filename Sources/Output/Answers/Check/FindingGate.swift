@@ -1,5 +1,5 @@
 import ModelFile
-@testable import Results
+import Results
 import Survival
 import SystemModel
 
@@ -42,5 +42,3 @@ package enum FindingGate: String, CaseIterable, Sendable {
         return MissingEvidence.allCases.filter(needs.contains)
     }
 }
-
-

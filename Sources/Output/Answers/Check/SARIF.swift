@@ -1,8 +1,9 @@
 import JSON
 import ModelFile
-@testable import Results
 import SavedText
 import Wording
+
+@testable import Results
 
 /// Writes findings as SARIF 2.1.0, for tools that annotate source lines, such as GitHub and GitLab.
 enum SARIF {

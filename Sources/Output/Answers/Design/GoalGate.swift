@@ -2,7 +2,7 @@ import Assessment
 import Availability
 import Design
 import Requests
-@testable import Results
+import Results
 import Statistics
 import Survival
 import SystemModel

@@ -1,16 +1,12 @@
-import Planning
-import Assessment
 import Design
 import Foundation
-import HelmCharts
 import PatchFolders
 import Requests
-@testable package import Results
 import Wording
 
+@testable package import Results
 
-
-    extension GoalRequest {
+extension GoalRequest {
     package func answer() throws -> GoalOutput {
         let gate = GoalGate(try Gate(text, file: nil, option: "--goal").accepting(accepted), options)
         input.host.willSimulate(context: "It happened in capacity --goal \(text) with --seed \(options.seed).")
@@ -46,15 +42,9 @@ package struct GoalOutput {
     }
 }
 
-
-
 extension DesignResult.Rejection {
     init(_ rejection: Rejection) {
         let others = rejection.similar > 0 ? ", nor \(Phrase.count(rejection.similar, "similar layout"))" : ""
         self.init(subject: rejection.subject + others, reason: rejection.reason, condition: rejection.condition)
     }
 }
-
-
-
-

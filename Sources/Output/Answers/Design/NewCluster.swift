@@ -1,17 +1,18 @@
-import DesignFolders
-import HelmCharts
-import PatchFolders
-import Patching
 import Assessment
 import Capacity
 import Design
+import DesignFolders
+import HelmCharts
 import ModelFile
+import PatchFolders
+import Patching
 import Requests
-@testable import Results
 import Runbook
 import Survival
 import SystemModel
 import Wording
+
+@testable import Results
 
 /// `capacity --goal` without a cluster.
 struct NewCluster {
@@ -111,7 +112,8 @@ struct NewCluster {
         guard let folder = request.patchFolder else {
             return answer.result.notes.append("--patch FOLDER writes the files, and a plan that creates the cluster.")
         }
-        let check = writer.form.arguments(reading: folder) + ["--policy", "\(folder)/\(Gate.policyName)", "--no-advice"]
+        let check =
+            writer.form.arguments(reading: folder) + ["--policy", "\(folder)/\(Gate.policyName)", "--no-advice"]
         answer.files = best.written.files
         answer.instructions = [
             "\(folder): \(answer.files.map(\.path).joined(separator: ", "))",

@@ -1,16 +1,16 @@
-import DesignFolders
-import Planning
 import Assessment
-import Dataset
 import Design
+import DesignFolders
 import HelmCharts
 import ModelFile
 import PatchFolders
+import Planning
 import Requests
-@testable import Results
 import Survival
 import SystemModel
 import Wording
+
+@testable import Results
 
 /// `capacity --goal` with a cluster: the plan for that goal, proven by the gate with a new seed.
 struct SmallestChange {

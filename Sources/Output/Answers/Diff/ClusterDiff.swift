@@ -4,10 +4,11 @@ import Capacity
 import Findings
 import ModelFile
 import Requests
-@testable import Results
 import SafeChanges
 import Survival
 import SystemModel
+
+@testable import Results
 
 /// One version of one cluster.
 struct DiffSide {

@@ -1,5 +1,5 @@
 import Requests
-@testable import Results
+import Results
 import SavedText
 import Survival
 import Wording
@@ -54,7 +54,8 @@ package struct DiffGate {
     /// not hide a harm that is new.
     func accepting(_ rollout: RolloutResult) -> RolloutResult {
         var rollout = rollout
-        for (index, damage) in rollout.harms.enumerated() where damage.id == .lostKeys || damage.evictedFraction != nil {
+        for (index, damage) in rollout.harms.enumerated() where damage.id == .lostKeys || damage.evictedFraction != nil
+        {
             rollout.harms[index].accepted = damage.accepted ?? reason(forAccepting: AcceptedRisk.lostKeys)
         }
         for (index, damage) in rollout.harms.enumerated() where [.lostKeys, .emptiedReplicas].contains(damage.id) {

@@ -1,7 +1,8 @@
-@testable package import Results
-import Survival
 import Assessment
+import Survival
 import Wording
+
+@testable package import Results
 
 /// The events that differ between two overviews of a cluster.
 package struct OverviewDifference {
@@ -96,7 +97,8 @@ package struct OverviewDifference {
     private static func change(from old: Event, to new: Event) -> Change? {
         guard let isWorse = isWorse(new, than: old) else { return nil }
         var change = Change(
-            id: new.id, words: subject(new), verdict: isWorse ? .worse : .better, before: phrase(old), after: phrase(new),
+            id: new.id, words: subject(new), verdict: isWorse ? .worse : .better, before: phrase(old),
+            after: phrase(new),
             undecided: new.isUndecided)
         let isAsQuick =
             new.ends == old.ends && !isSlower(new, than: old)
@@ -116,7 +118,8 @@ package struct OverviewDifference {
         let after = SampledFigure(drift.lasting.value ?? 0, low: drift.lasting.interval?.low)
         guard after.isWorse(than: before, as: .fraction) else { return nil }
         return Change(
-            id: new.id, words: subject(new), verdict: .worse, before: phrase(old), after: "\(phrase(new)); \(drift.words)"
+            id: new.id, words: subject(new), verdict: .worse, before: phrase(old),
+            after: "\(phrase(new)); \(drift.words)"
         )
     }
 

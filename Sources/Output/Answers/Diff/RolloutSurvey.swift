@@ -1,15 +1,15 @@
-import Assessment
 import Dataset
 import Findings
 import Kubernetes
 import ModelFile
 import Requests
-@testable import Results
 import Rollouts
 import SafeChanges
 import Survival
 import SystemModel
 import Wording
+
+@testable import Results
 
 /// `diff` for manifests that are applied on top of a dump.
 ///
@@ -50,7 +50,10 @@ struct RolloutSurvey {
                     throw UsageError(
                         "--patch: several clusters change; choose one with --set environment.redis.statefulSet=NAME")
                 }
-                do { comparison.folder = try ChangeFolder(study, change, chart: survey.chart, sides: survey.sides, shards: survey.shards, survey.options) } catch let refusal as NoSafeWay {
+                do {
+                    comparison.folder = try ChangeFolder(
+                        study, change, chart: survey.chart, sides: survey.sides, shards: survey.shards, survey.options)
+                } catch let refusal as NoSafeWay {
                     cluster.noPlan = refusal.reason
                 }
                 cluster.plan = comparison.folder?.cost

@@ -1,7 +1,8 @@
 import Assessment
 import Availability
-@testable import Results
 import Statistics
+
+@testable import Results
 
 /// Compares the forecasts of a year.
 struct YearChange {

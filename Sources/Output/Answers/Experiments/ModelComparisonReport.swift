@@ -1,11 +1,8 @@
-import Patching
 import Experiments
-import ModelFile
-import Quantities
-@testable import Results
-import Statistics
+import Patching
 import SystemModel
-import Wording
+
+@testable import Results
 
 /// One scenario under two models.
 struct ModelComparison {

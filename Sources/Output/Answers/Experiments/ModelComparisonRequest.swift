@@ -1,11 +1,11 @@
-import Patching
-package import Requests
-@testable package import Results
-import Scenarios
-import Wording
 package import Experiments
 import ModelFile
+import Patching
+package import Requests
+package import Results
+import Scenarios
 package import SystemModel
+import Wording
 
 /// Runs two models with the same random numbers.
 package struct ModelComparisonRequest {

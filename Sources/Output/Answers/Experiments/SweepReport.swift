@@ -1,12 +1,11 @@
-@testable package import Results
-import Scenarios
-import JSON
 import Experiments
-import ModelFile
+import JSON
 import Quantities
+import Scenarios
 import Statistics
 import SystemModel
-import Wording
+
+@testable package import Results
 
 /// A sweep with everything needed to reproduce it.
 package struct SweepReport {

@@ -1,11 +1,10 @@
-package import Requests
-@testable import Results
-package import Scenarios
-import Planning
 import Assessment
 package import Experiments
 import ModelFile
 import Quantities
+package import Requests
+import Results
+package import Scenarios
 import Studies
 package import SystemModel
 

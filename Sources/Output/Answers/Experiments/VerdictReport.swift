@@ -1,8 +1,7 @@
 import Experiments
-import Quantities
-@testable import Results
-import Statistics
 import SystemModel
+
+@testable import Results
 
 /// Expectations with their verdicts.
 enum VerdictReport {

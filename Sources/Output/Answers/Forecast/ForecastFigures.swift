@@ -2,10 +2,10 @@ import Experiments
 import Kubernetes
 import Quantities
 import Requests
-@testable import Results
 import Statistics
 import SystemModel
-import Wording
+
+@testable import Results
 
 /// The data of a forecast's charts: the distribution of downtime, example runs and a placement.
 extension ForecastReport {

@@ -1,9 +1,8 @@
-import Planning
 import Assessment
 import ClusterModel
 import Experiments
 import RedisCluster
-@testable package import Results
+package import Results
 import SceneCapture
 import Studies
 package import SystemModel
@@ -58,7 +57,9 @@ package struct ForecastReport {
     /// same servers, or of another run if the typical one is among the few that the change does not help.
     var change: AdvisedChange? {
         var change = BestChangeReport(best: bestChange, modelPath: modelPath, overrides: modelOverrides).change
-        guard picture != nil, let run = exampleRuns.typical?.replication, let example = bestChange?.example else { return change }
+        guard picture != nil, let run = exampleRuns.typical?.replication, let example = bestChange?.example else {
+            return change
+        }
         let simulation = ClusterSimulation(model: example.model, scenario: example.scenario, seed: UInt64(seed))
         let isHelped = simulation.replicate(run).recovered
         let scene = StoryScene(
@@ -68,5 +69,3 @@ package struct ForecastReport {
         return change
     }
 }
-
-

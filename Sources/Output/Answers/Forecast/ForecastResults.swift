@@ -1,13 +1,14 @@
 import Assessment
-import Planning
 import ClusterModel
 import Experiments
+import Planning
 import Quantities
 import RedisCluster
-@testable package import Results
 import Statistics
 import Studies
 import SystemModel
+
+@testable package import Results
 
 /// The forecast as JSON and YAML, described in docs/schemas. Names and units are a stable interface.
 extension ForecastReport {

@@ -1,9 +1,9 @@
 import Experiments
 import Quantities
-@testable import Results
 import Statistics
 import SystemModel
-import Wording
+
+@testable import Results
 
 /// Compares the observations of a real incident with the forecast.
 struct ObservedReport {

@@ -1,18 +1,17 @@
-package import Requests
-import Results
-import Scenarios
-import SceneCapture
-import Studies
-import Wording
-import Survival
-import Statistics
-import Quantities
-package import Planning
 import Assessment
 import ClusterModel
 package import Experiments
 import ModelFile
+package import Planning
+package import Requests
+import Results
+import Scenarios
+import SceneCapture
+import Statistics
+import Studies
+import Survival
 import SystemModel
+import Wording
 
 /// Runs a scenario many times, and forecasts its outcome.
 package struct RunRequest {

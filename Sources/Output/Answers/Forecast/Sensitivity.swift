@@ -1,10 +1,9 @@
 import Experiments
 import ModelFile
 import Requests
-@testable import Results
 import Statistics
-import SystemModel
-import Wording
+
+@testable import Results
 
 /// Finds the estimate that affects a forecast most, by halving and doubling each one in turn.
 struct Sensitivity {

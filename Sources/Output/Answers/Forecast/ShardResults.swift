@@ -1,7 +1,6 @@
-import Planning
-@testable import Results
-import Statistics
 import Studies
+
+@testable import Results
 
 extension ShardRecovery {
     /// - Parameters:

@@ -1,10 +1,11 @@
-import Quantities
 import ClusterModel
 package import ModelFile
+import Quantities
 package import Requests
-@testable package import Results
 import SceneCapture
 package import SystemModel
+
+@testable package import Results
 
 /// The timeline of one run, line by line.
 struct TimelineReport {

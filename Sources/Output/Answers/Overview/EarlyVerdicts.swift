@@ -1,10 +1,6 @@
-import Planning
 import Results
-import SavedText
 import Studies
 import Survival
-import SystemModel
-import Wording
 
 /// The survival verdicts, which need no simulation, shown while the durations are simulated.
 enum EarlyVerdicts {

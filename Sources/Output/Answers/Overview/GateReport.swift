@@ -1,13 +1,13 @@
-import Planning
 import Assessment
 import Availability
 import ClusterModel
-@testable import Results
 import Statistics
 import Studies
 import Survival
 import SystemModel
 import Wording
+
+@testable import Results
 
 /// The conditions of a gate, as results list them.
 struct GateReport {

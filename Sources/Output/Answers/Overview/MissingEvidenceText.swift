@@ -1,12 +1,10 @@
 import Capacity
-import Assessment
-import Planning
 import Kubernetes
-import ModelFile
-@testable import Results
 import Survival
 import SystemModel
 import Wording
+
+@testable import Results
 
 /// Describes the facts that the input does not show, and the commands that add them.
 struct MissingEvidenceText {

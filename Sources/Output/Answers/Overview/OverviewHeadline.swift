@@ -1,7 +1,7 @@
-import Planning
 import Assessment
 import Capacity
 import ClusterModel
+import Planning
 import RedisCluster
 import Statistics
 import Studies

@@ -1,9 +1,10 @@
 import Assessment
 import ClusterModel
-@testable import Results
 import SceneCapture
 import Survival
 import SystemModel
+
+@testable import Results
 
 extension ClusterOverview.Topology {
     init(_ state: ClusterState) {

@@ -1,19 +1,17 @@
-import Dataset
-import Planning
 import Assessment
 import Availability
 import Capacity
-import Clients
+import Dataset
 import Indirection
-import Kubernetes
 import ModelFile
 import Requests
-@testable import Results
 import Statistics
 import Studies
 import Survival
 import SystemModel
 import Wording
+
+@testable import Results
 
 /// One cluster as `rehearse CLUSTER` shows it.
 struct OverviewReport {

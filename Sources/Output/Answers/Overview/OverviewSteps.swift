@@ -1,15 +1,16 @@
-import Planning
 import Assessment
 import Availability
 import Clients
 import Findings
 import ModelFile
+import Planning
 import Requests
-@testable import Results
 import Studies
 import Survival
 import Synchronization
 import SystemModel
+
+@testable import Results
 
 /// The simulations of an overview. Those that the table of events needs come first, and the others run side by side.
 extension OverviewSurvey {

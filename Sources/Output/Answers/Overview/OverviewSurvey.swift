@@ -1,12 +1,12 @@
-import Planning
 import Assessment
-import Capacity
 import ModelFile
+import Planning
 package import Requests
-@testable package import Results
 import Studies
 import Survival
 import SystemModel
+
+@testable package import Results
 
 /// Reads and assesses the clusters of an input, for `rehearse CLUSTER` and `diff`.
 package struct OverviewSurvey: Sendable {

@@ -1,7 +1,7 @@
-import Kubernetes
-@testable import Results
 import SystemModel
 import Wording
+
+@testable import Results
 
 /// The settings of the cloud and of DNS that a forecast assumes, because the input does not show them.
 struct PlatformAssumptions {

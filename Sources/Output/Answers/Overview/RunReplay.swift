@@ -1,12 +1,10 @@
-import Planning
 import Assessment
 import ModelFile
 package import Requests
-@testable package import Results
+package import Results
 import SavedText
 import Studies
 import Survival
-import SystemModel
 import Wording
 
 /// The commands that show single runs of a gate or an overview step by step.

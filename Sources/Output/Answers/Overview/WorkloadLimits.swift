@@ -1,8 +1,7 @@
-import Results
-import SavedText
-import RedisCluster
 import Capacity
 import ModelFile
+import RedisCluster
+import Results
 import SystemModel
 
 extension LoadedModel {
@@ -34,7 +33,6 @@ extension LoadedModel {
         }.map { "the \($0.subject) is too small (see rehearse capacity)" }
     }
 
-    
 }
 
 extension LimitUse {

@@ -1,8 +1,7 @@
-import Planning
 import Requests
-@testable import Results
-import Statistics
 import Studies
+
+@testable import Results
 
 /// The end of a result: the most helpful change, its figure before and after, and where to find more.
 struct BestChangeReport {

@@ -1,9 +1,10 @@
 import Assessment
-@testable import Results
 import Statistics
 import Survival
 import SystemModel
 import Wording
+
+@testable import Results
 
 extension RoleDrift {
     init(_ drift: Drift, _ model: SystemModel) {

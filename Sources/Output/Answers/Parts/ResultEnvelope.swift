@@ -1,11 +1,8 @@
-import HelmCharts
 import ModelFile
-import RedisCluster
 import Requests
-@testable import Results
-import SavedText
 import SystemModel
-import Wording
+
+@testable import Results
 
 /// The metadata that lets a report be built from a result alone: how to reproduce it, its assumptions, its limitations
 /// and its validation.
@@ -43,8 +40,6 @@ struct ResultEnvelope {
         self.notModelled = notModelled
         self.evidence = evidence
     }
-
-    
 
     /// The envelope for simulations of one model.
     ///

@@ -1,14 +1,10 @@
-import Planning
 import Assessment
-@testable import Results
 import Statistics
 import Studies
 
+@testable import Results
+
 // Conversions from the simulation's numbers to those of results, which are rounded and have times in ms.
-
-
-
-
 
 extension Bounds {
     init(_ interval: Interval, scale: Double = 1, decimals: Int = 6) {

@@ -1,11 +1,12 @@
 import Assessment
 import ModelFile
 import Requests
-@testable import Results
 import Runbook
 import Survival
 import SystemModel
 import Wording
+
+@testable import Results
 
 /// The roles and their source, shown before every answer that depends on them.
 struct RoleNotice {

@@ -1,9 +1,8 @@
 import JSON
 import Quantities
-@testable import Results
 import Statistics
-import SystemModel
-import Wording
+
+@testable import Results
 
 extension Estimate {
     /// The interval, clamped to the possible values of an amount, a time or a fraction. Student's interval goes below 0

@@ -1,4 +1,5 @@
 import Kubernetes
+
 @testable import Results
 
 /// Which scheduler was used, and why.

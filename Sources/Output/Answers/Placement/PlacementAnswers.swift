@@ -1,10 +1,10 @@
-package import Requests
-@testable package import Results
-import SystemModel
 package import Kubernetes
 import ModelFile
 import Randomness
+package import Requests
+package import Results
 import SavedText
+import SystemModel
 
 extension PlaceResult {
     /// - Parameter trials: the number of placements to sample; nil to enumerate them if that is possible.

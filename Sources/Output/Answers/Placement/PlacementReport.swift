@@ -1,11 +1,11 @@
 import Kubernetes
 import ModelFile
-import Quantities
-@testable import Results
 import Statistics
 import Survival
 import SystemModel
 import Wording
+
+@testable import Results
 
 /// Where the pods can be scheduled, and the consequences for masters and replicas.
 struct PlacementReport {

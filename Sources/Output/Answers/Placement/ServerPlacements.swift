@@ -1,6 +1,6 @@
-import ClusterModel
-@testable import Results
 import SystemModel
+
+@testable import Results
 
 extension ServerPlacement {
     /// - Parameters:

@@ -1,9 +1,8 @@
 import Planning
 import Requests
-@testable import Results
+import Results
 import Studies
 import Survival
-import SystemModel
 import Wording
 
 /// Describes the ways in which a cluster misses a goal, as clauses.

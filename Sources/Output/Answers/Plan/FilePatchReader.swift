@@ -1,19 +1,19 @@
-import SafeChanges
-import HelmCharts
-import Parallelism
-import PatchFolders
-import Patching
-import Planning
 import Assessment
 import Capacity
 import Dataset
 import Findings
+import HelmCharts
 import ModelFile
+import Parallelism
+import PatchFolders
+import Patching
+import Planning
 import Requests
-@testable import Results
+import Results
 import RolloutSimulation
 import Rollouts
 import Runbook
+import SafeChanges
 import SystemModel
 
 /// Applies fixes as the owner of the files would, and reads the cluster back.

@@ -1,18 +1,18 @@
-import Planning
 import Assessment
 import Availability
 import Capacity
-import ModelFile
 import PatchFolders
+import Planning
 import RedisCluster
 import Requests
-@testable import Results
 import Rollouts
 import Statistics
 import Studies
 import Survival
 import SystemModel
 import Wording
+
+@testable import Results
 
 /// A plan as results list it.
 struct PlanReport {

@@ -1,11 +1,11 @@
-import PatchFolders
-import Requests
-import SavedText
-import Patching
-import SystemModel
-import Planning
 import ModelFile
+import PatchFolders
+import Patching
+import Planning
+import Requests
 import Rollouts
+import SavedText
+import SystemModel
 import Wording
 
 /// The fixes of a plan, ready to be written as a folder.

@@ -1,6 +1,6 @@
-import RedisCluster
 package import ModelFile
 package import Recording
+import RedisCluster
 package import SystemModel
 
 /// The files that a replay's arguments name.

@@ -1,10 +1,8 @@
-import Recording
-import RedisCluster
 package import Replay
-@testable package import Results
 package import SceneCapture
 import Statistics
-import SystemModel
+
+@testable package import Results
 
 /// Recordings compared with their simulation, as JSON and YAML. Described in docs/schemas; names and units are a
 /// stable interface.

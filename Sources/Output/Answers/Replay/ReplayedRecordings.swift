@@ -1,8 +1,9 @@
 import Recording
 import RedisCluster
 import Replay
-@testable import Results
 import SystemModel
+
+@testable import Results
 
 extension ReplayedRecording {
     init(path: String, _ replay: RecordingReplay) {

@@ -1,15 +1,14 @@
-package import Requests
-@testable package import Results
-import Scenarios
-import Planning
-import Assessment
 import Clients
 import ModelFile
+package import Requests
 import SavedText
+import Scenarios
 import Statistics
 import Studies
 import SystemModel
 import Wording
+
+@testable package import Results
 
 /// The result of `clients`.
 struct ClientsReport {
@@ -87,10 +86,12 @@ struct ClientsReport {
         let validation = row.client.measured.map { measurement in
             ClientsResult.Validation(
                 version: measurement.version, trials: measurement.trials,
-                p50: .init(measured: measurement.measured.inMilliseconds, forecast: measurement.forecast.inMilliseconds))
+                p50: .init(measured: measurement.measured.inMilliseconds, forecast: measurement.forecast.inMilliseconds)
+            )
         }
         return ClientsResult.Client(
-            client: row.client.name, access: row.access.inResults, words: row.access.phrase, summary: row.client.summary,
+            client: row.client.name, access: row.access.inResults, words: row.access.phrase,
+            summary: row.client.summary,
             source: row.client.source, measured: Nullable(validation), back: DurationSummary(row.back),
             cure: answers[0].study.cure(for: row).map(ClientCure.init))
     }

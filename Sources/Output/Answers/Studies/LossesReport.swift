@@ -1,11 +1,11 @@
+import ModelFile
 package import Requests
-@testable package import Results
+import Statistics
 import Studies
 import SystemModel
-import Planning
-import ModelFile
-import Statistics
 import Wording
+
+@testable package import Results
 
 /// The result of `losses`.
 struct LossesReport {

@@ -1,12 +1,13 @@
-import Planning
 import Assessment
 import ClusterModel
 import Experiments
-@testable import Results
+import Planning
 import Statistics
 import Studies
 import Survival
 import SystemModel
+
+@testable import Results
 
 extension MaintenanceResult.Operation {
     /// Nil for a fault that is not maintenance.

@@ -1,9 +1,8 @@
-package import Planning
 import Assessment
 import Kubernetes
 import ModelFile
+package import Planning
 package import Requests
-@testable package import Results
 import Runbook
 import SavedText
 import Statistics
@@ -11,6 +10,8 @@ import Studies
 import Survival
 import SystemModel
 import Wording
+
+@testable package import Results
 
 /// The result of `maintenance`: the overview's maintenance events for each worker, with and without the plan's steps
 /// `hook` and `pdb`.

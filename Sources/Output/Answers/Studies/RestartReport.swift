@@ -1,15 +1,16 @@
-package import Requests
-@testable package import Results
-import Survival
-import Planning
 import Assessment
 import ClusterModel
 import ModelFile
+import Planning
 import RedisCluster
+package import Requests
 import Statistics
 import Studies
+import Survival
 import SystemModel
 import Wording
+
+@testable package import Results
 
 /// The result of `restart`.
 struct RestartReport {

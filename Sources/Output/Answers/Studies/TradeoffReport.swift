@@ -1,13 +1,13 @@
-import Planning
 import Assessment
 import ModelFile
 import RedisCluster
 package import Requests
-@testable package import Results
 import Statistics
 import Studies
 import SystemModel
 import Wording
+
+@testable package import Results
 
 /// The result of `tradeoff`.
 struct TradeoffReport {

@@ -194,7 +194,8 @@ package struct Chart: Sendable, Equatable {
         init?(_ value: Double?, within ends: Bounds?, scale: Double, at position: Double = 0) {
             guard let value else { return nil }
             self.init(
-                at: position, value: value * scale, low: (ends?.low ?? value) * scale, high: (ends?.high ?? value) * scale)
+                at: position, value: value * scale, low: (ends?.low ?? value) * scale,
+                high: (ends?.high ?? value) * scale)
         }
     }
 }

@@ -1,6 +1,5 @@
-import Results
 import Quantities
-import Wording
+import Results
 
 /// A typical run on a time axis, with lanes for the failover's stages, for each server and for the clients.
 struct RunLanes {

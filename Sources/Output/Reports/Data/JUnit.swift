@@ -1,5 +1,5 @@
-import Wording
 package import Results
+import Wording
 
 /// Writes expectations and gates as JUnit XML, for test report viewers. Durations are 0, so that the output is
 /// reproducible.

@@ -1,5 +1,4 @@
 import Results
-import Wording
 
 /// The charts of a sizing.
 struct CapacityFigures {

@@ -1,5 +1,4 @@
 import Results
-import Wording
 
 /// A chart of each client's recovery time after a fault, beside the servers': the median and the 90th percentile.
 struct ClientsFigure {

@@ -1,5 +1,4 @@
 import Results
-import Wording
 
 /// The recovery times of applications after a fault (`rehearse.clients/v1`) as a report.
 struct ClientsPage {
@@ -137,7 +136,8 @@ struct ClientsPage {
     }
 
     private func validation(_ client: ClientsResult.Client) -> String {
-        guard let validation = client.measured?.value, let measured = validation.p50.measured, let forecast = validation.p50.forecast
+        guard let validation = client.measured?.value, let measured = validation.p50.measured,
+            let forecast = validation.p50.forecast
         else { return "not run" }
         return "\(validation.version): \(Amounts.duration(measured)) (forecast \(Amounts.duration(forecast)))"
     }

@@ -1,5 +1,4 @@
 import Results
-import Wording
 
 /// The scheduler's decision for one pod (`rehearse.place-one/v1`) as a report, with each worker's filters and scores if
 /// there is room.
@@ -30,11 +29,9 @@ struct DecisionPage {
             return "\(pod) stays Pending \(rules): \(result.unschedulable ?? "")"
         }
         let tied = result.tied
-        let why =
-            tied.count > 1
-            ? "chosen at random among \(tied.joined(separator: ", "))"
-            : nodes.count(where: \.feasible) > 1
-                ? "the node with the highest score" : "the only node that passes the filters"
+        var why = "the only node that passes the filters"
+        if nodes.count(where: \.feasible) > 1 { why = "the node with the highest score" }
+        if tied.count > 1 { why = "chosen at random among \(tied.joined(separator: ", "))" }
         return "\(pod) goes to \(chosen), \(why) \(rules)"
     }
 

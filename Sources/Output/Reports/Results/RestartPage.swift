@@ -1,5 +1,4 @@
 import Results
-import Wording
 
 /// The race between a restart and a failover (`rehearse.restart/v1`) as a report.
 struct RestartPage {

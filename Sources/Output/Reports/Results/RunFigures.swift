@@ -1,4 +1,3 @@
-import Quantities
 import Results
 import Wording
 

@@ -24,7 +24,7 @@ struct StatisticText {
 
     /// The phrase for a nonzero value.
     func some(_ value: String) -> String {
-        let cases = measure == "p50" ? "in half of the runs" : measure == "mean" ? "on average" : "(\(measure))"
+        let cases = ["p50": "in half of the runs", "mean": "on average"][measure] ?? "(\(measure))"
         return quantity?.sentence(value, cases) ?? "\(name) is \(value)"
     }
 

@@ -1,5 +1,3 @@
-import Wording
-
 /// Alternatives as curves over one factor whose values are numbers or durations.
 struct SweepCurves {
     private var axis: (name: String, ticks: [Chart.Tick])

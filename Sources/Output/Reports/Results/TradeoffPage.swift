@@ -60,7 +60,9 @@ struct TradeoffPage {
             Chart.Axis(
                 "false failovers per month", low: (y.min() ?? 1) / 2, high: (y.max() ?? 1) * 2, isLogarithmic: true)
         )
-        var marks: [Chart.Mark] = [.line(positions, .first, dashed: false, name: nil), .points(positions, .first, name: nil)]
+        var marks: [Chart.Mark] = [
+            .line(positions, .first, dashed: false, name: nil), .points(positions, .first, name: nil),
+        ]
         marks += CurveLabels(positions, x: axes.0, y: axes.1).marks(
             points.map { point in
                 let text = Amounts.setting(point.timeout * 1e3)

@@ -32,7 +32,7 @@ enum StoryLines {
     /// All lines, with identical observations of several servers merged into the first.
     static func merged(_ story: [StoryEvent]) -> [Line] {
         var lines: [Line] = []
-        var known: [String: (place: Int, latest: Double, speakers: Set<String>)] = [:]
+        var known: [String: (index: Int, latest: Double, speakers: Set<String>)] = [:]
         /// The index of each server's last line.
         var positions: [String: Int] = [:]
         for value in story {
@@ -54,8 +54,8 @@ enum StoryLines {
             }
             known[news]?.latest = line.time
             if known[news]?.speakers.insert(who).inserted == true {
-                lines[former.place].others += 1
-                lines[former.place].until = line.time
+                lines[former.index].others += 1
+                lines[former.index].until = line.time
             }
             // A server's last line at a moment gets the changes of all its lines at that moment.
             if let index = positions[who], lines[index].time == line.time { lines[index].changes += line.changes }

@@ -50,8 +50,6 @@ package final class RemoteControl {
         simulation.run(until: time)
     }
 
-    package var model: SystemModel { simulation.model }
-
     // MARK: Time
 
     package var elapsedSeconds: Double { Double(time - simulation.faultTime) / 1e9 }

@@ -1,4 +1,3 @@
-import DiscreteEvent
 import Randomness
 import RedisCluster
 import SystemModel

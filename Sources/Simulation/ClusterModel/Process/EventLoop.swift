@@ -1,7 +1,5 @@
 import DiscreteEvent
-import Randomness
 import RedisCluster
-import SystemModel
 
 /// redis-server's event loop: aeProcessEvents, serverCron and beforeSleep on one thread.
 ///

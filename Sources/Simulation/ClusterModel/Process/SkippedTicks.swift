@@ -1,4 +1,3 @@
-import DiscreteEvent
 import RedisCluster
 
 /// While the bus sleeps, a server has only the ticks that run replicationCron.

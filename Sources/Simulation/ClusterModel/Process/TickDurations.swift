@@ -21,14 +21,12 @@ struct TickDurations: ~Copyable {
     /// By process: which of its stored ticks comes next.
     private let positions: UnsafeMutablePointer<Int>
     private let streams: UnsafeMutablePointer<RandomStream>
-    private let count: Int
     private let cost: Distribution
     private let wakeUp: Distribution
     private let period: Int64
 
     /// - Parameter period: the time from the end of a tick to the timeout for the next, ns.
     init(processes: Int, cost: Distribution, wakeUp: Distribution, period: Int64) {
-        count = processes
         (self.cost, self.wakeUp, self.period) = (cost, wakeUp, period)
         ticks = .allocate(capacity: processes * Self.room)
         ticks.initialize(repeating: Tick(), count: processes * Self.room)

@@ -1,7 +1,5 @@
 import DiscreteEvent
-import Randomness
 import RedisCluster
-import SystemModel
 
 /// The schedule of serverCron. It runs `hz` times a second, with a period in whole milliseconds, and tasks with their
 /// own period run in every n-th tick (run_with_period).

@@ -1,7 +1,6 @@
 import DiscreteEvent
 import Quantities
 import RedisCluster
-import SystemModel
 
 /// Processes that wait for storage, or whose writes pause, and the visible effects.
 extension ClusterSimulation {

@@ -1,5 +1,4 @@
 import RedisCluster
-import SystemModel
 
 /// min-replicas-to-write: a master refuses writes while too few of its replicas have acknowledged recently.
 extension ClusterSimulation {

@@ -1,6 +1,5 @@
 import DiscreteEvent
 import RedisCluster
-import SystemModel
 
 /// A server's replication IDs and offsets, from which a source determines what a replica lacks.
 struct History: BitwiseCopyable {

@@ -1,4 +1,3 @@
-import DiscreteEvent
 import RedisCluster
 import SystemModel
 

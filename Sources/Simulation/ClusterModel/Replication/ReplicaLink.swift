@@ -1,5 +1,3 @@
-import RedisCluster
-
 /// A process's replication: its history as a source and its link as a replica (replication.c).
 struct ReplicaLink: BitwiseCopyable {
     var state = State.off

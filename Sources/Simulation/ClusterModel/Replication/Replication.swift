@@ -1,6 +1,5 @@
 import DiscreteEvent
 import Quantities
-import Randomness
 import RedisCluster
 import SystemModel
 

@@ -1,6 +1,3 @@
-import RedisCluster
-import SystemModel
-
 /// A process's files, wherever they are kept.
 struct Volume {
     fileprivate var lock = NodesConfLock()

@@ -1,4 +1,3 @@
-import DiscreteEvent
 import Quantities
 import RedisCluster
 import SystemModel

@@ -1,5 +1,4 @@
 import Kubernetes
-import RedisCluster
 package import SystemModel
 
 /// The placement and roles before and after a run, to show how far they have drifted.

@@ -1,5 +1,4 @@
 import DiscreteEvent
-import Randomness
 import RedisCluster
 import SystemModel
 
@@ -32,7 +31,8 @@ extension ClusterSimulation {
         if master >= 0, isStuckImporting(master) { return .stuckImport }
         if master >= 0, faults.hasFullDisk(master, at: events.now) { return .diskFull }
         guard master < 0 else {
-            return isCutPermanently ? .cutOff : hasGoodReplicas(master) ? .notYet : .tooFewReplicas
+            if isCutPermanently { return .cutOff }
+            return hasGoodReplicas(master) ? .notYet : .tooFewReplicas
         }
         let candidates = runningReplicas(ofOwnerOf: part)
         if candidates.isEmpty { return whyNoReplica(of: part) }

@@ -1,6 +1,5 @@
 import DiscreteEvent
 import Quantities
-import Randomness
 package import RedisCluster
 import SystemModel
 

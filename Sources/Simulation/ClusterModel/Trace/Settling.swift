@@ -28,9 +28,6 @@ extension ClusterSimulation {
     /// Some slot has no master that accepts writes.
     package var refusesWrites: Bool { availability.any.isDown }
 
-    /// The length of the run that has just ended, from the fault on, ns.
-    package var timeSinceFault: Int64 { horizon - faultTime }
-
     /// The time since the fault in which some slot had no master that accepts writes, ns.
     package var downtimeSoFar: Int64 { availability.any.total(at: now) }
 

@@ -50,13 +50,13 @@ extension ClusterSimulation {
         case .restartServers(let atOnce, _, let handsOver):
             "all servers are restarted in turn, \(atOnce) at a time, replicas first"
                 + (handsOver ? "; masters fail over first" : "")
-        case .drain(let target): "kubectl drain \(place(target)), with \(whom) on it"
+        case .drain(let target): "kubectl drain \(phrase(target)), with \(whom) on it"
         case .upgradeWorkers(let target, let strategy):
-            "\(place(target)) are drained one at a time, and "
+            "\(phrase(target)) are drained one at a time, and "
                 + ((strategy ?? model.upgradeStrategy) == .surge ? "replaced by new workers" : "upgraded in place")
-        case .uncordon(let target): "kubectl uncordon \(place(target))"
-        case .shutDownNode(let target): "\(place(target)) begins to shut down, with \(whom) on it"
-        case .outOfService(let target): "kubectl taint nodes \(place(target)) out-of-service"
+        case .uncordon(let target): "kubectl uncordon \(phrase(target))"
+        case .shutDownNode(let target): "\(phrase(target)) begins to shut down, with \(whom) on it"
+        case .outOfService(let target): "kubectl taint nodes \(phrase(target)) out-of-service"
         case .handOverBeforeStop: "from now on, masters fail over before their pods stop"
         case .create: "redis-cli --cluster create"
         }
@@ -88,14 +88,14 @@ extension ClusterSimulation {
     private func location(_ target: Target) -> String {
         let workers = Set(target.workers)
         guard workers.count > 1, let domain = model.faultDomains.first(where: { Set($0.workers) == workers })
-        else { return place(target) }
+        else { return phrase(target) }
         return domain.displayName
     }
 
-    private func place(_ target: Target) -> String {
+    private func phrase(_ target: Target) -> String {
         switch target {
         case .node(let name): name
-        case .union(let targets): targets.map(place).joined(separator: ", ")
+        case .union(let targets): targets.map(phrase).joined(separator: ", ")
         default: "a worker"
         }
     }

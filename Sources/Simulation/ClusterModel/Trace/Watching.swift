@@ -1,4 +1,3 @@
-import DiscreteEvent
 package import RedisCluster
 import SystemModel
 

@@ -1,4 +1,3 @@
-import DiscreteEvent
 import Glibc
 package import Statistics
 

@@ -1,7 +1,6 @@
 package import DiscreteEvent
 import Glibc
 import Parallelism
-import Statistics
 
 /// One thread's context for tilted runs: a simulation whose delays come from the meter, and a scoring function. A
 /// higher score is closer to the event.

@@ -161,6 +161,4 @@ package struct SweepResult: Sendable {
             Difference(estimate: $0, isIdentical: one == other)
         }
     }
-
-    package var verdicts: [Verdict] { findings.flatMap(\.verdicts) }
 }

@@ -1,6 +1,5 @@
 import Kubernetes
 import SavedText
-import SystemModel
 
 /// StorageClasses that claims use but the manifests lack. Listings of pods and volumes omit them, yet the pods run.
 struct ImpliedClasses {

@@ -1,5 +1,4 @@
 import Kubernetes
-import SavedText
 import SystemModel
 
 /// Adjusts the pods of a dump if the manifests change the number of replicas.

@@ -93,16 +93,16 @@ package struct DataVolume {
     package static func shared(
         by all: [(set: StatefulSet, data: DataVolume)]
     ) -> [(claim: String, sets: [StatefulSet], pods: Int)] {
-        var volumes: [(place: (claim: String, path: String), sets: [StatefulSet])] = []
+        var volumes: [(location: (claim: String, path: String), sets: [StatefulSet])] = []
         for (set, data) in all {
             guard let location = data.shared else { continue }
-            if let index = volumes.firstIndex(where: { $0.place == location }) {
+            if let index = volumes.firstIndex(where: { $0.location == location }) {
                 volumes[index].sets.append(set)
             } else {
                 volumes.append((location, [set]))
             }
         }
-        return volumes.map { ($0.place.claim, $0.sets, $0.sets.reduce(0) { $0 + $1.replicas }) }
+        return volumes.map { ($0.location.claim, $0.sets, $0.sets.reduce(0) { $0 + $1.replicas }) }
             .filter { $0.pods > 1 }
     }
 }

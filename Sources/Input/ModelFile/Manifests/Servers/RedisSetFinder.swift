@@ -17,8 +17,8 @@ struct RedisSetFinder {
 
     /// The StatefulSets named in environment.yaml, or those that look most like Redis: one, or several that are one
     /// cluster. None, with an error logged, if that can't be determined.
-    func statefulSets(named names: [(name: String, place: InputLocation)]) -> [StatefulSet] {
-        if let first = names.first { return statefulSets(listed: names, at: first.place) }
+    func statefulSets(named names: [(name: String, location: InputLocation)]) -> [StatefulSet] {
+        if let first = names.first { return statefulSets(listed: names, at: first.location) }
         let all = manifests.objects.statefulSets
         // The list includes Deployments only if they run the servers.
         var sets = all.contains { $0.controller == .deployment } ? all.filter { $0.controller == .deployment } : all
@@ -62,19 +62,19 @@ struct RedisSetFinder {
             of: set, among: manifests.objects.statefulSets.filter { matchScore($0) > 0 })
     }
 
-    private func statefulSets(listed names: [(name: String, place: InputLocation)], at location: InputLocation)
+    private func statefulSets(listed names: [(name: String, location: InputLocation)], at location: InputLocation)
         -> [StatefulSet]
     {
-        let sets = names.compactMap { statefulSet(named: $0.name, at: $0.place) }
+        let sets = names.compactMap { statefulSet(named: $0.name, at: $0.location) }
         guard sets.count == names.count else { return [] }
         for (index, set) in sets.enumerated().dropFirst() {
             if sets[..<index].contains(set) {
                 log.error(
-                    at: names[index].place, "\([set].displayName) twice", "its pods can be counted only once",
+                    at: names[index].location, "\([set].displayName) twice", "its pods can be counted only once",
                     instead: "list it once")
             } else if set.namespace != sets[0].namespace {
                 log.error(
-                    at: names[index].place, "\([set].displayName) in namespace \(set.namespace)",
+                    at: names[index].location, "\([set].displayName) in namespace \(set.namespace)",
                     "\(sets[0].name) is in \(sets[0].namespace), and a cluster must be in a single namespace",
                     instead: "list StatefulSets from one namespace")
             }

@@ -105,7 +105,7 @@ extension PodConfigurationReader {
             order.arguments.joined(separator: " ").lowercased() != "no one"
         else { return }
         choice.log.error(
-            at: order.place, order.name, "with cluster-enabled yes redis-server would not start",
+            at: order.location, order.name, "with cluster-enabled yes redis-server would not start",
             instead: "delete the line: CLUSTER REPLICATE sets a server's master")
     }
 }

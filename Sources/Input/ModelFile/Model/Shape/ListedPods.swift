@@ -1,6 +1,5 @@
 import Kubernetes
 import RedisCluster
-import SavedText
 import SystemModel
 
 /// CLUSTER NODES matched with the pods: which member runs in which pod, and what the others are.
@@ -93,7 +92,8 @@ struct ListedPods {
             return ClusterCreation.Step.add(server: names[index], existing: master, isReplica: true, master: master)
         }
         return ClusterCreation(
-            observed: [.create(hosts: masters, replicas: 0)] + replicas, location: listing.location, source: "CLUSTER NODES")
+            observed: [.create(hosts: masters, replicas: 0)] + replicas, location: listing.location,
+            source: "CLUSTER NODES")
     }
 
     /// IDs, epochs and slots by pod. Nil if the pods' masters differ from those in the listing.

@@ -65,7 +65,7 @@ extension EnvironmentFile {
             follows.masters.allSatisfy({ (0..<shape.masters).contains($0) })
         else {
             log.error(
-                at: follows.place, "follows lists \(follows.masters.count) masters",
+                at: follows.location, "follows lists \(follows.masters.count) masters",
                 "each of the \(shape.nodes - shape.masters) replicas needs one of the masters 0 to "
                     + "\(shape.masters - 1)",
                 instead: "write \(shape.pairing)")

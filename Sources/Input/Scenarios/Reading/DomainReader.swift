@@ -1,5 +1,5 @@
-import ModelFile
 import Kubernetes
+import ModelFile
 import SavedText
 import SystemModel
 

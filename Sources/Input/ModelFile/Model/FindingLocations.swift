@@ -4,7 +4,7 @@ package import SavedText
 package struct FindingLocations: Sendable {
     /// Keyed by the name that findings use: `statefulset/redis-app`.
     private let objects: [String: InputLocation]
-    private let directives: [(name: String, place: InputLocation)]
+    private let directives: [(name: String, location: InputLocation)]
     private let redisConf: InputLocation?
     /// The model's first file.
     package let model: InputLocation
@@ -28,7 +28,7 @@ package struct FindingLocations: Sendable {
         let object = finding.object.split(separator: ",").first.map(String.init) ?? finding.object
         if let location = objects[object] { return location }
         let words = finding.sentence.split { !($0.isLetter || $0.isNumber || $0 == "-") }.map { $0.lowercased() }
-        if let directive = directives.last(where: { words.contains($0.name) }) { return directive.place }
+        if let directive = directives.last(where: { words.contains($0.name) }) { return directive.location }
         return object == "redis.conf" ? redisConf ?? model : model
     }
 }

@@ -1,4 +1,3 @@
-import SavedText
 import SystemModel
 
 /// Scenarios for large clusters: losing a rack, half a zone or a zone, and a rolling restart of the servers.
