@@ -79,7 +79,9 @@ extension ClusterSimulation {
 
     /// Whether writes reach its AOF: it is a master that accepts writes, or a replica in sync with one.
     func writesReach(_ p: Int) -> Bool {
-        availability.acceptsWrites(links[p].state == .connected && links[p].source >= 0 ? Int(links[p].source) : p)
+        // A branch within the call's argument would make the compiler copy `availability`, on every tick.
+        let master = links[p].state == .connected && links[p].source >= 0 ? Int(links[p].source) : p
+        return availability.acceptsWrites(master)
     }
 
     /// A write that a master executes just before it stalls reaches no replica until the master resumes.
