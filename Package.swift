@@ -16,12 +16,12 @@ let layers: [String: [String]] = [
     "Analysis": [
         "Assessment", "Availability", "Studies", "Planning", "Findings", "Capacity", "Dataset", "Design", "Replay",
     ],
+    "Output": [
+        "Results", "Requests", "SceneCapture", "PatchFolders", "DesignFolders", "SafeChanges", "Answers", "Reports",
+    ],
     "Live": [
         "RESP", "RedisClient", "LiveCluster", "LiveModel", "LiveCapacity", "FlightRecorder",
         "StatusServer", "RequestTap", "Lab", "Watch", "Apply",
-    ],
-    "Output": [
-        "Results", "Requests", "SceneCapture", "PatchFolders", "DesignFolders", "SafeChanges", "Answers", "Reports",
     ],
     "CLI": ["Commands", "rehearse"],
     "Tools": ["rehearse-bench", "measure-capacity", "CapacityChecks"],

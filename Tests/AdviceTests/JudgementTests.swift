@@ -222,8 +222,9 @@ struct JudgementTests {
     func vital() {
         func measure(affectsSurvival: Bool, _ before: Double, _ after: Double) -> Measure {
             Measure(
-                name: "x", unit: affectsSurvival ? .share : .amount, isBetterWhenSmaller: false,
-                before: Estimate(exactly: before), after: Estimate(exactly: after))
+                name: "x", unit: .share, isBetterWhenSmaller: !affectsSurvival,
+                before: Estimate(exactly: affectsSurvival ? before : 1 - before),
+                after: Estimate(exactly: affectsSurvival ? after : 1 - after))
         }
         typealias Verdict = JudgedProposal.Verdict
         let better = measure(affectsSurvival: false, 0, 1)

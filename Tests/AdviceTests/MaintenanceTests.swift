@@ -160,6 +160,7 @@ import Testing
     @Test func underOnDeleteNobodyIsReplaced() throws {
         let model = try changed { $0.changeRoster { $0.changeSets { $0.updateStrategy = .onDelete } } }
         #expect(try end(.rollingRestart, model) == .nothingReplaced)
+        #expect(try model.operation(.rollingRestart).aftermath.recovered.value == 0)
         #expect(try end(.drain("node1"), model) == .done)
     }
 
@@ -170,6 +171,8 @@ import Testing
             deployment.objects.podDisruptionBudgets = [strict]
         }
         #expect(try end(.drain("node1"), model) == .hangs)
+        let measures = try Models.load("two-nodes-six-pods").measures(of: [.drain], afterChangeTo: model)
+        #expect(measures.contains { $0.name == "a drain of node1 is ever done" && $0.effect == .worse })
         #expect(!model.proposals().contains { $0.kind == .disruptionBudget })
     }
 

@@ -52,7 +52,8 @@ struct TidyTests {
         let sources = Self.files.filter(\.isSource)
         var ranks: [String: Int] = [:]
         for file in sources {
-            ranks[file.module] = try #require(order.firstIndex { file.path.hasPrefix("Sources/\($0)/") })
+            let rank = try #require(order.firstIndex { file.path.hasPrefix("Sources/\($0)/") })
+            ranks[file.module] = rank
         }
         for file in sources {
             for line in file.lines.prefix(40) where line.contains("import ") && !line.contains("//") {

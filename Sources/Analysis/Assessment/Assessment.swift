@@ -188,7 +188,7 @@ package final class Assessment: Sendable {
     /// One result for a class, or several if its members turn out to differ, such as workers whose pods fit nowhere
     /// else and workers whose pods do.
     func separate(_ faults: FaultClass, _ runs: [FaultRun]) -> [FaultResult] {
-        var groups: [(traits: [Bool], members: [Fault], trials: [FaultRun])] = []
+        var groups: [(traits: [Bool], members: [Fault], runs: [FaultRun])] = []
         if faults.simulated.count == faults.members.count, runs.count >= faults.members.count {
             let byFault = Dictionary(grouping: runs, by: \.fault)
             for (member, simulated) in zip(faults.members, faults.simulated) {
@@ -199,13 +199,13 @@ package final class Assessment: Sendable {
                 let index = groups.firstIndex { $0.traits == traits } ?? groups.count
                 if index == groups.count { groups.append((traits, [], [])) }
                 groups[index].members.append(member)
-                groups[index].trials += own
+                groups[index].runs += own
             }
         }
         if groups.count < 2 { groups = [([], faults.members, runs)] }
         return groups.compactMap { group in
-            let simulated = group.trials.harm.map(SimulatedResult.failed) ?? .passed
-            return FaultResult(group.members, verdict(of: group.members, simulated), group.trials)
+            let simulated = group.runs.harm.map(SimulatedResult.failed) ?? .passed
+            return FaultResult(group.members, verdict(of: group.members, simulated), group.runs)
         }
     }
 }

@@ -11,6 +11,8 @@ package struct SampledFigure: Sendable {
         /// Of the year, or of the runs.
         case fraction
         case count
+        /// In seconds. A saving of less than 1 s counts, because that is the whole limit of maintenance.
+        case timeSaved
     }
 
     private let value: Double
@@ -38,6 +40,7 @@ package struct SampledFigure: Sendable {
         case .yearlyDowntime: minimum = 30
         case .fraction: minimum = 0.005
         case .count: minimum = 0
+        case .timeSaved: minimum = 0.1
         }
         return low > old.high && value - old.value > max(0.1 * old.value, minimum)
     }

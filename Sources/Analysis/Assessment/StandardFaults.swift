@@ -33,8 +33,6 @@ package struct StandardFaults: Sendable {
 
     package var isKubernetes: Bool { model.kubernetes != nil }
 
-    package var hasNFS: Bool { model.isOnNFS }
-
     package func name(of process: Int) -> String { model.name(ofProcess: process) }
 
     // MARK: Scenarios

@@ -40,9 +40,9 @@ package struct RecordingReplay: Sendable {
     package struct ComparedViewChange: Sendable {
         package let seen: Seen
         package let prediction: Prediction
-        /// A random number within `place`; nil if that is nil.
+        /// Its rank among the runs, with ties broken at random; nil if fewer than 20 runs had it.
         package let rank: Double?
-        /// How much later than the predicted median, ns; nil if `place` is. For an interval, the point with this rank
+        /// How much later than the predicted median, ns; nil if `rank` is. For an interval, the point with this rank
         /// is used.
         package let error: Int64?
     }

@@ -33,10 +33,10 @@ package struct EndState: Sendable, Equatable {
     }
 
     /// Repeats the first runs of a result that end with a problem.
-    package init?(of result: FaultResult, in assessment: Assessment) {
-        let runs = result.runs.filter { !$0.isRecovered || !$0.outcome.missing.isEmpty }.prefix(Self.inspectedRuns)
+    package init?(of result: FaultResult, in assessment: Assessment) throws(Interrupted) {
+        let runs = result.runs.filter { !$0.isRecovered || !$0.outcome.missing.isEmpty }
         self.init(
-            runs.map { run in
+            try assessment.effort.concurrently(Array(runs.prefix(SampleSize(assessment.model).pilotRuns))) { run in
                 let scenario = StandardFaults(assessment.model).scenario(of: run.fault, horizon: run.length)
                 let simulation = assessment.simulation(repeating: run)
                 let outcome = simulation.replicate(run.outcome.runNumber)

@@ -41,7 +41,7 @@ package enum Disturbance: String, Sendable, CaseIterable {
         switch self {
         case .fork: return rates.forkPausesPerMonth * Double(model.shape.masters)
         case .copyOnWrite: return rates.copyOnWritePausesPerMonth * Double(model.shape.masters)
-        case .storage: return faults.hasNFS ? rates.storageStallsPerMonth : 0
+        case .storage: return faults.model.isOnNFS ? rates.storageStallsPerMonth : 0
         case .network:
             let workers = faults.workers.count
             return workers > 1 ? rates.networkLossesPerMonth * Double(workers) : 0

@@ -104,7 +104,7 @@ package struct InterventionSearch {
         guard let force, let takeover else { return all }
         return all + [
             Candidate(
-                title: "\(force.title), and \(takeover.title.prefix(1).lowercased())\(takeover.title.dropFirst())",
+                title: "\(force.title), and \(takeover.title.lowercasedFirst)",
                 actions: force.actions + takeover.actions, commands: force.commands + takeover.commands,
                 risk: [force.risk, takeover.risk].compactMap(\.self).joined(separator: " "))
         ]

@@ -17,6 +17,7 @@ package struct Measure: Sendable {
     /// Its ID in JSON.
     package let name: String
     package let unit: Unit
+    /// False for a rate of survival or of success.
     package let isBetterWhenSmaller: Bool
     /// The section of environment.yaml on which the value depends, apart from the simulation; nil if none.
     package let dependsOn: String?
@@ -39,7 +40,7 @@ package struct Measure: Sendable {
             case .amount: .count
             }
         if cost(after).isWorse(than: cost(before), as: kind) { return .worse }
-        return cost(before).isWorse(than: cost(after), as: kind) ? .better : .none
+        return cost(before).isWorse(than: cost(after), as: unit == .duration ? .timeSaved : kind) ? .better : .none
     }
 
     /// A rate of success is compared as the rate of failure.

@@ -111,7 +111,7 @@ package struct WriteLossStudy: Sendable {
             if case .crashNode(_, duration: nil) = step.action { true } else { false }
         }
         let shards = (0..<model.shape.masters).map { [$0] + model.shape.replicas(of: $0) }
-        let canBeLost = isGone && !StandardFaults(model).hasNFS
+        let canBeLost = isGone && !model.isOnNFS
         func losesShard(_ outcome: Outcome) -> Bool {
             if outcome.missing.contains(.keys) { return true }
             return canBeLost && shards.contains { $0.allSatisfy(outcome.victims.contains) }

@@ -152,7 +152,7 @@ struct ClusterFollower {
         follow(&output)
     }
 
-    /// Records that node `id` responds at `place`. Returns false if it is already polled at another of its addresses.
+    /// Records that node `id` responds there. Returns false if it is already polled at another of its addresses.
     private mutating func settle(_ id: NodeName, at addressID: AddressID, _ output: inout Output) -> Bool {
         if let other = nodes[id]?.addressID, other != addressID, let there = addresses[other], there.answers,
             there.id == id

@@ -75,8 +75,9 @@ package struct SafeChange {
         if let kept = safe.end.map({ today.filter(Self.survivedLosses(of: $0.model).contains) }), kept != today {
             let domainNoun = kept.contains(.loseWorker) ? "zone" : "worker"
             let warning =
-                "WARNING: the cluster survives the loss of a \(domainNoun) today, and does not afterwards. No \(domainNoun) may "
-                + "have a whole shard or half of the masters: change the number of \(domainNoun)s, shards or replicas."
+                "WARNING: the cluster survives the loss of a \(domainNoun) today, and does not afterwards. "
+                + "No \(domainNoun) may have a whole shard or half of the masters: change the number of "
+                + "\(domainNoun)s, shards or replicas."
             safe = try simulated(surviving: kept, warnings: [warning])
         }
         if let damage = safe.cost.harms.first { throw NoSafeWay("even with handovers, the change \(damage.words)") }

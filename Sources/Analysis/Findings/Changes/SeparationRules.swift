@@ -64,7 +64,8 @@ enum SeparationRules {
             }
         return Finding(
             .warning, set.reference,
-            "\(rule) its pods apart by \(key): a master and its replica may share a \(domainNoun) after their next restart",
+            "\(rule) its pods apart by \(key): a master and its replica may share a \(domainNoun) after their "
+                + "next restart",
             advice: "keep the stricter rule")
     }
 }

@@ -27,7 +27,7 @@ struct NewReplicas {
             let placement = old.placement,
             case .kubernetes(let deployment) = grown.deployment
         else { return nil }
-        let (placements, cordons) = NewReplicas.steered(grown, deployment, beside: before, on: placement)
+        let (draws, cordons) = NewReplicas.steered(grown, deployment, beside: before, on: placement)
         self.cordons = cordons
         let zones = deployment.objects.nodes.reduce(into: [String: Set<String>]()) { zones, node in
             zones[node.name] = Set(domains.filter { $0.workers.contains(node.name) }.map(\.name))
@@ -47,7 +47,7 @@ struct NewReplicas {
         }
         let costs = (0..<masters).map { new in
             (0..<masters).map { master in
-                placements.reduce(0) { sum, draw in
+                draws.reduce(0) { sum, draw in
                     sum + draw.weight * sharingCost(new, master, draw.placements)
                 }
             }
@@ -62,9 +62,9 @@ struct NewReplicas {
             }
         }
         // The advice reports the likeliest placement, not a lucky one.
-        guard let likeliest = placements.first?.placements else { return nil }
+        guard let likeliest = draws.first?.placements else { return nil }
         let isApart = totalCost(likeliest) == 0
-        mayShareWithMasters = placements.contains { draw in
+        mayShareWithMasters = draws.contains { draw in
             pairs.enumerated().contains {
                 let met = meet($0.offset, $0.element, draw.placements)
                 return met.worker || met.zone && isApart
@@ -82,7 +82,7 @@ struct NewReplicas {
     /// disk can tie a pod to its place permanently.
     private static func steered(
         _ grown: SystemModel, _ deployment: KubernetesDeployment, beside before: SystemModel, on homes: [String?]
-    ) -> (placements: [(placements: [Placement], weight: Int)], cordons: [Cordon]) {
+    ) -> (draws: [(placements: [Placement], weight: Int)], cordons: [Cordon]) {
         let (masters, roster) = (homes.indices, deployment.roster)
         let free = placements(of: grown, beside: before, cordons: [])
         let isSetPerShard =

@@ -20,13 +20,18 @@ struct Comparison {
                 let (old, new) = (before.state.survival(of: kind), after.state.survival(of: kind))
                 measures.append(rate("any one \(noun) may be lost", old, new))
             }
+            // Replicas that are never promoted count as having no worker, which would mislead here.
+            if kind == .loseWorker, before.state.kubernetes != nil, before.model.impairedReplicas.isEmpty {
+                measures.append(rate("every pod has a node", before.state.scheduledRate, after.state.scheduledRate))
+            }
             let (old, new) = (try before.results(of: kind, runs: runs), try after.results(of: kind, runs: runs))
             guard let oldWorst = old.worst, let newWorst = new.worst else { continue }
             // A change may make some workers safe to lose, and leave the worst one as it is.
             let (oldCounted, newCounted) = names.lost == nil ? ([oldWorst], [newWorst]) : (old, new)
             measures.append(rate(names.recovery, oldCounted.recovery, newCounted.recovery))
+            if kind == .drain { measures += drainMeasures(old, new) }
             // Work that hangs has caused no downtime yet, so there is nothing to compare.
-            guard oldWorst.hangs == newWorst.hangs else { continue }
+            guard !oldWorst.hangs, !newWorst.hangs else { continue }
             for (name, quantile) in [("p50", \Durations.p50), ("p99", \.p99)] {
                 measures.append(
                     Measure(
@@ -35,6 +40,22 @@ struct Comparison {
             }
         }
         return measures
+    }
+
+    /// Drains that hang or leave a pod Pending, which the worst drain alone may not show.
+    private func drainMeasures(_ old: [FaultResult], _ new: [FaultResult]) -> [Measure] {
+        func finishes(_ drain: Fault, _ results: [FaultResult]) -> Estimate {
+            Estimate(exactly: results.contains { $0.hangs && $0.faults.contains(drain) } ? 0 : 1)
+        }
+        func pending(_ results: [FaultResult]) -> Estimate {
+            results.map(\.aftermath.withoutPod.estimate).max { $0.value < $1.value } ?? Estimate(exactly: 0)
+        }
+        let blocked = new.flatMap(\.faults).map { drain in
+            rate("a drain of \(drain.domainName) is ever done", finishes(drain, old), finishes(drain, new))
+        }
+        let name = "some pod has no node after the worst drain"
+        return blocked.filter { $0.before.value < 1 || $0.after.value < 1 }
+            + [Measure(name: name, unit: .share, before: pending(old), after: pending(new))]
     }
 
     /// The parts of the measures' IDs in JSON; nil for an event without measures.
@@ -121,15 +142,24 @@ extension [FaultResult] {
             result.faults.compactMap { _ in Share(result.runs.count { $0.harm == nil }, of: result.runs.count) }
         }
         func mean(_ value: (Share) -> Double) -> Double { rates.map(value).reduce(0, +) / Double(rates.count) }
+        // The placement decides whether a loss is survived, so runs that agree leave no doubt.
+        if self[0].kind.isLasting, rates.allSatisfy({ $0.value == 0 || $0.value == 1 }) {
+            return Estimate(exactly: mean(\.value))
+        }
         return Estimate(
             value: mean(\.value), interval: Interval(low: mean(\.interval.low), high: mean(\.interval.high)))
     }
 }
 
 extension ClusterState {
-    /// The probability over the scheduler's placements, with an interval if these were sampled.
+    fileprivate var scheduledRate: Estimate { estimate(situations.probability { !$0.workers.contains(nil) }) }
+
     fileprivate func survival(of kind: FaultKind) -> Estimate {
-        let probability = survivalProbability(of: kind == .loseZone ? domains.map(Fault.loseDomain) : faults(of: kind))
+        estimate(survivalProbability(of: kind == .loseZone ? domains.map(Fault.loseDomain) : faults(of: kind)))
+    }
+
+    /// A probability over the scheduler's placements, with an interval if these were sampled.
+    private func estimate(_ probability: Double) -> Estimate {
         let sampled = situations.trials.flatMap { Share(Int((probability * Double($0)).rounded()), of: $0) }
         return sampled?.estimate ?? Estimate(exactly: probability)
     }

@@ -31,7 +31,7 @@ package struct JudgedProposal {
 extension JudgedProposal.Verdict {
     /// No gain makes up for surviving fewer faults.
     init(_ measures: [Measure]) {
-        let (effects, survival) = (measures.map(\.effect), measures.filter { $0.unit == .share }.map(\.effect))
+        let (effects, survival) = (measures.map(\.effect), measures.filter { !$0.isBetterWhenSmaller }.map(\.effect))
         switch (effects.contains(.better), effects.contains(.worse)) {
         case (true, true): self = survival.contains(.worse) && !survival.contains(.better) ? .harms : .costs
         case (true, false): self = .helps

@@ -1,5 +1,6 @@
 import ArgumentParser
 import Foundation
+import Wording
 
 /// The `--help` of a command as a manual page.
 struct CommandPage {
@@ -87,7 +88,7 @@ struct CommandPage {
         var summary = command.abstract ?? ""
         if summary.hasSuffix(".") { summary.removeLast() }
         return Roff(
-            name: name, section: 1, summary: summary.prefix(1).lowercased() + summary.dropFirst(), date: edition.date,
+            name: name, section: 1, summary: summary.lowercasedFirst, date: edition.date,
             source: edition.source)
     }
 

@@ -115,9 +115,9 @@ enum DirectiveValues: Sendable {
         return product.partialValue
     }
 
-    private func phrase(_ phrase: [String], of known: String) throws(InvalidValue) -> String {
+    private func phrase(_ words: [String], of known: String) throws(InvalidValue) -> String {
         let choices = known.split(separator: " ").map(String.init)
-        let written = phrase.map { $0.lowercased() }
+        let written = words.map { $0.lowercased() }
         guard !written.isEmpty, written.allSatisfy(choices.contains) else {
             throw InvalidValue(
                 why: "the server takes \(choices.joined(separator: ", "))", instead: "write one or more of them")

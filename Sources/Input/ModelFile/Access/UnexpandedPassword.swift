@@ -16,8 +16,8 @@ extension PodConfigurationReader {
         let location = line?.name.replacing("primary", with: "master") ?? "the ACL file"
         return Finding(
             .problem, self.set.reference,
-            "the password in \(location) is the literal name of a variable: the server expands no variables, so clients "
-                + "with the real password can't log in, and anybody can guess this one",
+            "the password in \(location) is the literal name of a variable: the server expands no variables, so "
+                + "clients with the real password can't log in, and anybody can guess this one",
             advice: "define the variable under env and pass it in args, as in --requirepass $(NAME) --masterauth "
                 + "$(NAME), or let a start script write the line")
     }

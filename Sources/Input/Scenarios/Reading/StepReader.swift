@@ -337,7 +337,7 @@ struct StepReader {
     }
 
     private func nfs(_ fields: Fields, _ location: InputLocation) -> Action? {
-        guard hasNFS else {
+        guard model.isOnNFS else {
             log.error(
                 at: location, "nfs in a model without NFS", "its data is on local disks",
                 instead: "write storage: nfs in environment.yaml, or use volumes with nfs")
@@ -366,13 +366,6 @@ struct StepReader {
                 return nil
             }
             return Scalars.duration(delay, "by", log).map { .nfs(.slow($0), target, duration: duration) }
-        }
-    }
-
-    private var hasNFS: Bool {
-        switch model.deployment {
-        case .processes(let deployment): deployment.storage == .nfs
-        case .kubernetes(let deployment): deployment.dataOnNFS
         }
     }
 

@@ -81,6 +81,7 @@ struct GateReport {
         let downtime =
             "downtime p99 \(tail.isFinite ? Phrase.duration(tail) : "is unbounded") in "
             + Phrase.count(result.runs.count, "run")
+        let shortLimit = min(requirement.limit, result.kind.defaultLimit(in: state.model))
         let names = result.faults.compactMap(state.subject)
         let subject =
             names.isEmpty
@@ -89,7 +90,7 @@ struct GateReport {
         case .survives where result.aftermath.withoutKeys.value > 0:
             return "\(downtime); \(result.lostKeysClause(in: state.model)), as accepted"
         case .survives: return downtime
-        case .fails(.tooSlow) where result.runs.allSatisfy { $0.avoidableDowntime <= requirement.limit }:
+        case .fails(.tooSlow) where result.runs.allSatisfy { $0.avoidableDowntime <= shortLimit }:
             return "\(downtime); \(result.kind.unavoidableDelay), so consider \(result.generousCondition)"
         case .fails(.tooSlow): return downtime + subject
         case .fails(let harm):

@@ -23,8 +23,8 @@ struct DeficitText {
             "a year has \(YearFormat.time(minutes: new / 60)) of downtime "
                 + "instead of \(YearFormat.time(minutes: old / 60))"
         case .moreExposure(let kind, let old, let new):
-            "some \(domainNoun(kind)) is a single point of failure for \(YearFormat.percent(new)) of the year instead of "
-                + YearFormat.percent(old)
+            "some \(domainNoun(kind)) is a single point of failure for \(YearFormat.percent(new)) of the year "
+                + "instead of \(YearFormat.percent(old))"
         case .finding(let text): text
         }
     }

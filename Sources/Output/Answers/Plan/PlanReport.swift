@@ -239,6 +239,7 @@ extension BestChange {
     init?(_ plan: Plan, downtimeOf events: [(result: FaultResult, name: String)], _ reader: FilePatchReader) {
         let measures = events.compactMap { today, name -> Measure? in
             guard let after = plan.events.first(where: { $0.kind == today.kind })?.result else { return nil }
+            guard !today.hangs, !after.hangs else { return nil }
             // The order of evictions decides a drain's downtime, so its median may show nothing.
             let (label, quantile) = today.kind.evictsPods ? ("p90", \Durations.p90) : ("p50", \Durations.p50)
             return Measure(

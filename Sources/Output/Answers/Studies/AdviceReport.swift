@@ -55,12 +55,16 @@ struct AdviceReport {
         }
     }
 
+    /// The events that an interruption has left unsimulated.
+    private var pending: [FaultKind] {
+        FaultKind.allCases.filter { study.hasEvents(of: $0) && study.results[$0] == nil }
+    }
+
     private func answer(accepting accepted: Set<FaultKind>) -> String {
-        let pending = FaultKind.allCases.filter { study.hasEvents(of: $0) && study.results[$0] == nil }
         let headline = OverviewHeadline(
             study: study, pending: pending, accepted: accepted, ignoresZones: state.hasNoZones)
         let first = onlyIf.map { "If \($0), first" } ?? "First"
-        let advice = plan?.plan.fixes.first.map { " \(first): \(lowered($0.title))." } ?? ""
+        let advice = plan?.plan.fixes.first.map { " \(first): \($0.title.lowercasedFirst)." } ?? ""
         return "\(headline.text.capitalizedFirst).\(advice)"
     }
 
@@ -69,11 +73,6 @@ struct AdviceReport {
         let needs = MissingEvidence.allCases.filter(study.events.flatMap(\.verdict.needs).contains)
         return MissingEvidenceText(state: state, rolesCommand: nil).joined(needs).map { "* Unknown: \($0.text)." }
     }
-
-    private func lowered(_ title: String) -> String {
-        let isName = title.contains("-") && title.first?.isLowercase == true
-        return isName ? title : title.lowercasedFirst
-    }
 }
 
 /// The result's fields are described in docs/schemas.
@@ -81,7 +80,9 @@ extension AdviceReport {
     func result(_ options: StudyOptions, _ request: PlanRequest, arguments: [String]) -> AdviseResult {
         let envelope = options.envelope("advise", loaded, arguments: arguments)
         let (losses, answer) = (study.losses, answer(accepting: Set(request.accepted.keys)))
-        let all = losses.losses + losses.domains
+        // The rules alone may miss a failure that the simulation finds.
+        let isSimulated = !pending.contains(.loseWorker) && !pending.contains(.loseZone)
+        let all = isSimulated ? losses.losses + losses.domains : []
         let lostWorkers = all.compactMap { loss in loss.result.map { AdviseResult.Fault("lose \(loss.name)", $0) } }
         let others = study.events.filter { ![.loseWorker, .loseZone, .deletePod].contains($0.kind) }
         var result = AdviseResult(
@@ -91,10 +92,11 @@ extension AdviceReport {
             dangerousZones: losses.fatalDomains.map(\.name),
             survivesAnyZone: losses.anyDomainSurvived?.finite(decimals: 6), placement: placement,
             machines: table.workers.map { safety($0, all) }, zones: table.domains.compactMap { zone($0, all) },
-            servers: table.servers.map { safety($0, []) },
+            servers: table.servers.map { safety($0, all) },
             faults: lostWorkers + lostServers + others.map { .init($0.phrase, $0.result) }, proposals: proposals,
             proposed: proposed, rescue: rescue, provenance: envelope.provenance)
 
+        if !isSimulated { (result.survivesAnyMachine, result.survivesAnyZone) = (nil, nil) }
         result.plan = plan?.summary
         return result
     }
@@ -188,13 +190,15 @@ extension AdviceReport {
         let losses = judged.losses
         let fatal = (losses.fatal + losses.fatalDomains).map(\.name)
         let risk = 1 - min(losses.anySurvived, losses.anyDomainSurvived ?? 1)
-        var text = "No single point of failure is left afterwards."
+        let nouns = [state.kubernetes == nil ? "host" : "worker", losses.state.domainKindsText]
+        let noun = nouns.filter { !$0.isEmpty }.joined(separator: " or ")
+        var text = "No \(noun) is a single point of failure afterwards."
         if !fatal.isEmpty {
             text = "Single points of failure afterwards: \(fatal.joined(separator: ", "))."
         } else if risk > 1e-9 {
-            text = "Afterwards, the probability of a single point of failure is \(Phrase.percent(risk))."
+            text = "Afterwards, a \(noun) is a single point of failure with a probability of \(Phrase.percent(risk))."
         }
-        return RoleCondition(state).sentence == nil ? text : "With the assumed roles: \(lowered(text))"
+        return RoleCondition(state).sentence == nil ? text : "With the assumed roles: \(text.lowercasedFirst)"
     }
 
     private func verdict(_ judged: JudgedProposal) -> String {
@@ -212,7 +216,7 @@ extension AdviceReport {
         }
         guard let decisive, let section = decisive.dependsOn else { return nil }
         return
-            "The verdict on \(lowered(judged.proposal.title)) depends on the \(decisive.name). This figure is "
+            "The verdict on \(judged.proposal.title.lowercasedFirst) depends on the \(decisive.name). This figure is "
             + "based on estimates (environment.\(section)), and its interval covers only simulation noise."
     }
 

@@ -17,10 +17,14 @@ extension MaintenanceResult.Operation {
         guard let work = fault.maintenance, let deployment = cluster.model.kubernetes else { return nil }
         let (result, model) = (try cluster.result(of: fault), cluster.model)
         let runs = result.runs
-        guard let worstSlot = Durations(runs.map(\.outcome.worstSlotOutage)) else { return nil }
+
         var end = MaintenanceResult.End.done
         if result.hangs { end = runs.compactMap(\.work).allSatisfy(\.hasEnded) ? .hangs : .stillRunning }
         if MaintenanceGoal(work: work, deployment: deployment).replacesNoPod { end = .nothingReplaced }
+        let hasRecovered = runs.map { $0.isRecovered && end != .nothingReplaced }
+        guard let worstSlot = Durations(runs.map(\.outcome.worstSlotOutage)),
+            let aftermath = Aftermath(runs.map(\.outcome), hasRecovered: hasRecovered)
+        else { return nil }
         let (hasPDB, hasHook) = (fixes.contains(.disruptionBudget), fixes.contains(.handOver))
         let safeguards = (hasPDB ? ["a PodDisruptionBudget"] : []) + (hasHook ? ["CLUSTER FAILOVER first"] : [])
         let name = fault.kind == .drain ? "draining \(fault.domainName)" : work.name
@@ -29,7 +33,7 @@ extension MaintenanceResult.Operation {
             work: work.name, name: fixes.isEmpty ? name : "\(name) with \(safeguards.joined(separator: " and "))",
             failoverFirst: hasHook, budget: hasPDB, end: end, anySlot: DurationSummary(result.downtime),
             worstSlot: DurationSummary(worstSlot), takes: duration.map { DurationSummary($0) },
-            remains: EndState(of: result, in: cluster)?.sentence, aftermath: AftermathShares(result.aftermath),
+            remains: try EndState(of: result, in: cluster)?.sentence, aftermath: AftermathShares(aftermath),
             pods: Self.pods(runs, of: model),
             drift: Drift(runs.map(\.situations), in: cluster.state).map { RoleDrift($0, model) })
     }

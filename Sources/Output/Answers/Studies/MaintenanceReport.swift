@@ -24,16 +24,19 @@ struct MaintenanceReport {
     static let notes: [String] = [
         "Downtime is summed over all pods of an operation. A rolling restart ends when the last pod is Ready, and a "
             + "drain when the worker is empty.",
-        "CLUSTER FAILOVER first and the PodDisruptionBudget are the plan's steps hook and pdb. A step has no rows if "
-            + "the cluster has it already, or can't take it. Rolling restarts ignore a PodDisruptionBudget.",
+        "CLUSTER FAILOVER first is the plan's step hook: a preStop hook that promotes a replica. The "
+            + "PodDisruptionBudget is its step pdb, which lets a drain evict one pod at a time. A step has no rows if "
+            + "the cluster has it already, or can't take it.",
     ]
+
+    private var drains: [Fault] { StandardFaults(loaded.model).occupied.map(Fault.drain) }
 
     /// After an interruption, only the operations that were finished.
     var operations: [MaintenanceResult.Operation] {
         let state = planner.today.state
         var faults: [Fault] = [.rollingRestart]
         if let sets = state.kubernetes?.roster.sets, sets.count > 1 { faults.append(.restartInTurn) }
-        faults += StandardFaults(state.model).occupied.map(Fault.drain)
+        faults += drains
         if !SampleSize(state.model).isLarge { faults += state.faults(of: .upgradeWorkers) }
         let cases = faults.flatMap { fault in
             var choices: [Set<Proposal.Kind>] = [[], [.handOver]]
@@ -48,8 +51,17 @@ struct MaintenanceReport {
     /// The overview's verdict on each event.
     func answer(_ study: OverviewStudy) -> String {
         let (headline, state) = (OverviewHeadline(study: study, pending: []), study.assessment.state)
+        // The overview's runs take similar workers in turn, so a worker's own runs may show more.
+        let drained = try? drains.map(study.assessment.result(of:))
+        let all = (study.events + EventGrouping(assessment: study.assessment).events(drained ?? [])).worstFirst
         let sentences = Self.events.compactMap { kind -> String? in
-            guard let event = study.events.first(where: { $0.kind == kind }) else { return nil }
+            let events = study.results[kind] == nil ? [] : all.filter { $0.kind == kind }
+            guard
+                let event = events.first(where: { $0.problem() != nil })
+                    ?? study.events.first(where: { $0.kind == kind })
+            else {
+                return kind.isExpected(in: state.model) ? "UNKNOWN \(kind.rawValue): not simulated." : nil
+            }
             let gaps = MissingEvidenceText(state: state, rolesCommand: nil).joined(event.verdict.needs).map(\.text)
             var reason = "writes stop for \(Phrase.duration(event.result.downtime.p50.value))"
             if !gaps.isEmpty { reason = "the input does not show \(Phrase.list(gaps, "or"))" }
@@ -57,7 +69,7 @@ struct MaintenanceReport {
             let consequence = headline.consequence(of: event).map { " (\($0))" } ?? ""
             return "\(event.status.rawValue.uppercased()) \(kind.rawValue): \(reason)\(consequence)."
         }
-        return sentences.isEmpty ? "No results yet." : sentences.joined(separator: " ")
+        return sentences.joined(separator: " ")
     }
 
     /// The hook, unless an operator would undo it. For a chart, this also says where the hook goes.
@@ -100,7 +112,8 @@ extension MaintenanceResult {
             let plan = try? planner.plan(for: Set(MaintenanceReport.events))
             let events = MaintenanceReport.events.compactMap { kind -> (FaultResult, String)? in
                 guard let worst = study.results[kind]?.worst, let work = worst.faults[0].maintenance else { return nil }
-                return (worst, " during \(kind == .rollingRestart ? "a" : "the") \(work.name)")
+                let name = kind == .drain ? "worst drain" : work.name
+                return (worst, " during \(kind == .rollingRestart ? "a" : "the") \(name)")
             }
             let best = plan.flatMap { BestChange($0, downtimeOf: events, reader) }
             let summary = options.summary(

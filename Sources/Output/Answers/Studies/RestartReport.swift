@@ -133,7 +133,8 @@ extension RestartResult {
         let reader = options.input.patchReader(of: loaded)
         return options.study(total: nil) { effort in
             let race = RestartRace(loaded.model, times: asked, effort)
-            let today = Assessment(ClusterState(loaded.model), effort)
+            let runs = options.withDefaultRuns(to: loaded.model).runCount
+            let today = Assessment(ClusterState(loaded.model), effort.with(runCount: runs))
             let (deleted, crashed) = (try? today.results(of: .deletePod).worst, try? today.results(of: .crash).worst)
             var best: BestChange?
             if let event = deleted ?? crashed, let plan = try? Planner(today, reader: reader).plan(for: [event.kind]) {

@@ -34,7 +34,7 @@ struct TradeoffReport {
             "A false failover replaces a master that was only slow.",
             "Set the rates and durations of pauses in environment.disturbances; rehearse check --verbose lists them.",
         ]
-        if loaded.model.environment.load == 0, StandardFaults(loaded.model).hasNFS {
+        if loaded.model.environment.load == 0, loaded.model.isOnNFS {
             notes.append(
                 "Idle servers are not affected by storage stalls: --set environment.load=60 gives each master 60 "
                     + "writes a second."

@@ -75,8 +75,9 @@ package struct OverviewScreen {
             if !found.contains(where: { $0.id == event.id }) { found.append(event) }
         }
         let drifting = worst.filter { $0.onlyDrifts == true && $0.accepted == nil }
-        let location = drifting.contains { $0.drift?.loss == "lose-worker" } ? cluster.workerNoun : "zone"
-        let drift = "\(drifting.map(\.id).joined(separator: ", ")): afterwards, the loss of a \(location) can be fatal"
+        let domainNoun = drifting.contains { $0.drift?.loss == "lose-worker" } ? cluster.workerNoun : "zone"
+        let drift =
+            "\(drifting.map(\.id).joined(separator: ", ")): afterwards, the loss of a \(domainNoun) can be fatal"
         var notes: [ClusterOverview.Note] = drifting.isEmpty ? [] : [.init(status: .warn, text: drift)]
         for event in worst {
             guard let reason = event.accepted else { continue }

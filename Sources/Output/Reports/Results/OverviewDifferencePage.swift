@@ -55,7 +55,8 @@ extension DiffResult: Reportable {
 
     package func report(in room: Report.Room) -> Report {
         var report = Report(
-            title: "\(old) and \(new)", question: "What does the change do to the cluster?", answer: [answer])
+            title: "\(Phrase.list(clusters.map(\.name) + gone)): \(old) and \(new)",
+            question: "What does the change do to the cluster?", answer: [answer])
         Envelope(
             version: version, roles: roles, command: command, seed: seed, replications: replications,
             provenance: basis.provenance(command: command)

@@ -62,7 +62,3 @@ struct StoryHeadline {
                 + " no writes any more"
     }
 }
-
-extension String {
-    var lowercasedFirst: String { prefix(1).lowercased() + dropFirst() }
-}

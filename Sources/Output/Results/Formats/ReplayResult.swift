@@ -96,12 +96,6 @@ package struct ReplayResult: CommandResult {
         /// to host`, or `no answer` for a second or more.
         package var clients: String
 
-        package init(shard: Int, slots: String, master: String?, clients: String) {
-            self.shard = shard
-            self.slots = slots
-            self.master = master
-            self.clients = clients
-        }
     }
 
     /// A recording as a timeline, with the field names of `rehearse.timeline/v1`.

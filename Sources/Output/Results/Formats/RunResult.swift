@@ -73,12 +73,6 @@ package struct RunResult: CommandResult {
         /// The number of runs with any problem; omitted if all have one.
         @OmittedIfNil package var wrong: Int?
 
-        package init(sentence: String, count: Int, of: Int, wrong: Int? = nil) {
-            self.sentence = sentence
-            self.count = count
-            self.of = of
-            self.wrong = wrong
-        }
     }
 
     /// A rolling restart or a drain.

@@ -28,16 +28,6 @@ package struct TradeoffResult: CommandResult {
         /// The false failovers by cause.
         package var causes: [Cause]
 
-        package init(
-            timeout: Int, outage: DurationSummary, promoted: ShareValue, falseFailoversPerMonth: EstimateValue,
-            causes: [Cause]
-        ) {
-            self.timeout = timeout
-            self.outage = outage
-            self.promoted = promoted
-            self.falseFailoversPerMonth = falseFailoversPerMonth
-            self.causes = causes
-        }
     }
 
     @Inline package var header: ResultHeader

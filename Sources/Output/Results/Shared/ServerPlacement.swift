@@ -7,11 +7,6 @@ package struct ServerPlacement: Codable, Sendable {
         package var shard: Int
         package var role: ServerRole
 
-        package init(name: String, shard: Int, role: ServerRole) {
-            self.name = name
-            self.shard = shard
-            self.role = role
-        }
     }
 
     package struct Worker: Codable, Sendable {

@@ -10,12 +10,6 @@ package struct AssumedPlacement: Codable, Sendable {
         /// The shard's number, from 0.
         package var shard: Int
 
-        package init(server: String? = nil, machine: String?, master: Bool, shard: Int) {
-            self.server = server
-            self.machine = machine
-            self.master = master
-            self.shard = shard
-        }
     }
 
     package struct SlotRange: Codable, Sendable {
@@ -24,10 +18,6 @@ package struct AssumedPlacement: Codable, Sendable {
         /// The range of slots.
         package var slots: String
 
-        package init(shard: Int, slots: String) {
-            self.shard = shard
-            self.slots = slots
-        }
     }
 
     /// False if the placement is unknown, and this is the likeliest one.

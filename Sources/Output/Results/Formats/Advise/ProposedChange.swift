@@ -15,7 +15,8 @@ package struct ChangeTrial: Codable, Sendable {
         package var name: String
         /// The unit of `before` and `after`. A `share` is a fraction, which is exact if its interval has equal ends.
         package var unit: AdvisedChange.Unit
-        /// `better` or `worse` if the intervals don't overlap and the difference is over 10 %, and 1 s for durations.
+        /// `better` or `worse` if the intervals don't overlap and the difference is over 10 %. A duration must also
+        /// fall by 100 ms, or rise by 1 s.
         package var effect: Effect
         /// The value without the change.
         package var before: EstimateValue

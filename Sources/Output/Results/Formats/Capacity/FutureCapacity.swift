@@ -12,14 +12,6 @@ package struct FutureCapacity: Codable, Sendable {
         /// The number of CPU cores.
         package var cores: Double?
 
-        package init(memoryRequest: Double?, memoryLimit: Double?, maxmemory: Double?, volume: Double?, cores: Double?)
-        {
-            self.memoryRequest = memoryRequest
-            self.memoryLimit = memoryLimit
-            self.maxmemory = maxmemory
-            self.volume = volume
-            self.cores = cores
-        }
     }
 
     package struct Worker: Codable, Sendable {

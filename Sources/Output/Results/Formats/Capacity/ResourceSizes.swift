@@ -67,11 +67,6 @@ package struct LoadAfterLoss: Codable, Sendable {
         /// Its memory in bytes, less the requests of other pods; nil if it is not known.
         package var room: Double?
 
-        package init(name: String, pods: Int, largest: Double, podsWithAll: Int, largestWithAll: Double, room: Double?)
-        {
-            (self.name, self.pods, self.largest) = (name, pods, largest)
-            (self.podsWithAll, self.largestWithAll, self.room) = (podsWithAll, largestWithAll, room)
-        }
     }
 
     /// `worker` or `zone`.

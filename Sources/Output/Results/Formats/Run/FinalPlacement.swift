@@ -10,12 +10,6 @@ package struct FinalPlacement: Codable, Sendable {
         /// The runs in which this worker is a single point of failure.
         package var fatal: ShareValue
 
-        package init(name: String, masters: Double, replicas: Double, fatal: ShareValue) {
-            self.name = name
-            self.masters = masters
-            self.replicas = replicas
-            self.fatal = fatal
-        }
     }
 
     /// The most frequent master of a slot range.
