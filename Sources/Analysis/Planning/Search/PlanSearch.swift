@@ -229,6 +229,8 @@ struct PlanSearch {
         }) {
             // No other step helps with this event, so it would stay as it is today.
             let today = try examiner.grade(.event(event), of: baseline)
+            // The failback job cures no event in particular, but it repairs the roles after any of them.
+            if today.severity == .drifts { continue }
             if today.missesMore(than: try examiner.grade(.event(event), of: candidate)) { return today.miss }
         }
         // A step that is needed usually shows that in the first event that it cures.
