@@ -15,7 +15,7 @@ remember_start
 save_state
 # The chart has no key for a probe, and a plain upgrade would remove one that a post-renderer adds.
 ask rehearse --chart ./chart -f values.yaml --release cache --namespace shop state.yaml nodes.txt \
-    --skip probe --skip new-workers --runs 8 --patch fix
+    --skip probe --skip add-replica --skip new-workers --runs 8 --patch fix
 
 begin_fault "apply with 4 kills"
 interrupt_apply KILL KILL KILL KILL

@@ -4,7 +4,7 @@
 add_workers node1:a node2:b node3:c node4:a
 prepare_namespace
 # The lab's volumes are folders, to which fsGroup does not apply.
-install -d -m 777 /run/lab/volumes/volume-{0..8}
+install -d -m 777 /run/lab/volumes/volume-{0..9}
 step "rehearse capacity --goal"
 rehearse capacity --set demand.keys=100k --set demand.writes=1k --goal lose-zone:15s --release cache -n shop \
     --patch fix -o json >answer.json
