@@ -46,6 +46,30 @@ import Testing
         #expect(steps.count > 1 && steps.allSatisfy { $0.benefit != nil && !$0.measures.isEmpty })
     }
 
+    @Test("restart says that a quick return loses the keys of a cache")
+    func emptyReturn() throws {
+        let restart = try RestartResult.answer(StudyOptions(model: "session-cache", runs: 2), times: nil).result
+        #expect(restart.study.answer.hasPrefix("A master can come back empty, and then keys are lost"))
+    }
+
+    @Test("A plan that meets a goal still names the fatal layout that maintenance leaves")
+    func driftBesideGoal() throws {
+        let options = try StudyOptions(model: "../Tests/FixedModels/session-cache", runs: 8)
+        var survey = OverviewSurvey(options: options, scope: .everything)
+        survey.request.replaceGoal(by: try Gate("drain", file: nil))
+        let plan = try #require(try survey.answer().result.clusters[0].plan)
+        #expect(plan.cautions?.contains { $0.hasPrefix("Still WARN: some worker") } == true)
+    }
+
+    @Test("Another replica is not credited with the roles that the failback job repairs")
+    func reasonForReplica() throws {
+        var goal = PlanGoal()
+        (goal.skipped, goal.maxNewWorkers) = ([.dataBeforeNext], 0)
+        let plan = try Planner(at: "\(Models.directory)/../Tests/FixedModels/session-cache", goal: goal).plan()
+        try #require(plan.recipe.kinds.contains(.failback))
+        #expect(!plan.steps.contains { $0.fix.kind == .anotherReplica && $0.reason?.kind == .freeze })
+    }
+
     @Test func handingOverFirstLeavesHardlyAnOutage() throws {
         let plain = try median("rolling restart")
         #expect(try plain > 10e3 && median("rolling restart with CLUSTER FAILOVER first") < plain / 5)

@@ -198,7 +198,7 @@ struct ResultReportTests {
             }
         }
         #expect(reported.page.contains("| operation | redis-app-0 | redis-app-1 |"))
-        #expect(try reported.list("works").allSatisfy { reported.page.contains("| \($0["name"] as? String ?? "?") |") })
+        #expect(try reported.list("works").allSatisfy { reported.page.contains("| \($0["work"] as? String ?? "?") |") })
         try checkRepetition(reported)
     }
 
@@ -207,7 +207,7 @@ struct ResultReportTests {
         let settings = ["--set", "cluster.replicas-per-master=2", "--replications", "2"]
         let reported = try report(["maintenance", Tool.twoNodes] + settings)
         #expect(reported.page.contains("WARN rolling-restart: kubectl hangs"))
-        #expect(reported.page.contains("| draining node1 with a PodDisruptionBudget | hangs | - | - |"))
+        #expect(reported.page.contains("| drain of node1 + pdb | hangs | - | - |"))
         #expect(!reported.page.contains("Add a PodDisruptionBudget"))
     }
 

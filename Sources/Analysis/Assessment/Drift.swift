@@ -5,7 +5,7 @@ package import SystemModel
 
 /// A worker or zone that a cluster could lose before an event, but not afterwards, because roles or pods have moved.
 package struct Drift: Sendable {
-    /// Why the loss of a place is fatal.
+    /// Why the loss of a worker or zone is fatal.
     package enum Reason: Sendable, Hashable {
         case masters(Int, of: Int)
         /// It has every server of a shard.
@@ -19,7 +19,7 @@ package struct Drift: Sendable {
     package let domain: String?
     /// The most frequent reason.
     package let reason: Reason
-    /// The runs that end with a fatal place and did not begin with one.
+    /// The runs that end with a fatal worker or zone and did not begin with one.
     package let share: Share
     /// The runs that still end that way after the failback job has run, or `share` if there is no such job.
     package let lasting: Share

@@ -13,7 +13,7 @@ struct MaintenanceCommand: ParsableCommand {
 
             Shows the overview's maintenance events in detail: the downtime in total, for the worst shard and per pod.
             Each is repeated with the plan's steps hook (a preStop hook that fails over first) and pdb (a
-            PodDisruptionBudget with maxUnavailable 1), if the cluster lacks them and can take them.
+            PodDisruptionBudget for drains), if the cluster lacks them and can take them.
 
             Like kubectl, a drain evicts all pods of a worker at once, and retries blocked evictions every 5 s.
             """.reflowed)

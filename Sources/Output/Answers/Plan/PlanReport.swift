@@ -53,9 +53,9 @@ struct PlanReport {
             let isListedLate = plan.fixes.firstIndex { $0.title == step.fix.title } ?? index < index
             let order = isListedLate && !step.fix.steps.isEmpty ? "Run its commands before any pod restarts." : nil
             let conditions = [step.fix.names == nil ? nil : roles, step.fix.condition, order].compactMap(\.self)
-            let harm = index == lastForced ? plan.tradeOff.map(text.clause) : nil
+            let regression = index == lastForced ? plan.tradeOff.map(text.clause) : nil
             var fix = ClusterOverview.Fix(
-                id: index + 1, title: step.fix.title, price: harm ?? tradeOff(of: step.fix),
+                id: index + 1, title: step.fix.title, price: regression ?? tradeOff(of: step.fix),
                 condition: conditions.isEmpty ? nil : conditions.joined(separator: " "),
                 apply: reader.instructions(for: step.fix))
             (fix.key, fix.benefit) = (step.fix.kind.traits.id, benefit(of: step))
@@ -94,6 +94,12 @@ struct PlanReport {
             cautions.append("That depends on step \(roles + 1), which only rehearse apply carries out.")
         }
         cautions += plan.fixes.filter { $0.layout != nil && $0.kind != .safeRoles }.compactMap(\.condition)
+        // A goal asks only about writes and keys, as a gate does.
+        let drifting = plan.events.filter { plan.goal.gated.contains($0.kind) && plan.goal.problem(of: $0) == nil }
+        if let event = drifting.first(where: { $0.drift?.isLasting == true }), let drift = event.drift {
+            let clause = text.clause(.event(event.kind, .drifts(drift.kind)))
+            cautions.append("Still WARN: \(clause). To plan for that too, leave out --goal.")
+        }
         summary.cautions = cautions.isEmpty ? nil : cautions
         if state.model.defect != nil {
             summary.notes.append("Run Rehearse again after that, for the rest of the plan.")
@@ -119,7 +125,8 @@ struct PlanReport {
         func ids(_ kinds: [Proposal.Kind]) -> String { kinds.map(\.traits.id).joined(separator: ",") }
         let reason =
             switch left.cause {
-            case .harmful(let kinds, let harm): "--with \(ids(kinds)) would help, but then \(text.clause(harm))."
+            case .harmful(let kinds, let regression):
+                "--with \(ids(kinds)) would help, but then \(text.clause(regression))."
             case .skipped(let kinds): "You have skipped \(ids(kinds))."
             case .needsWorkers: "You have skipped \(PlanRequest.newWorkers)."
             case .unwritable(let why): "\(why.capitalizedFirst)."

@@ -55,7 +55,7 @@ struct ClientsReport {
         let isOneClient = best.client.name == worst.client.name
         func called(_ row: ClientStudy.Row) -> String {
             row.access == .service || isOneClient && best.access != worst.access
-                ? "\(row.client.name), \(row.access.phrase)" : row.client.name
+                ? "\(row.client.name) (\(row.access.phrase))" : row.client.name
         }
         let isSame = back(best) == back(worst) && isOneClient
         let others = isSame ? "" : " and after \(back(worst)) with \(called(worst))"

@@ -24,9 +24,8 @@ struct MaintenanceReport {
     static let notes: [String] = [
         "Downtime is summed over all pods of an operation. A rolling restart ends when the last pod is Ready, and a "
             + "drain when the worker is empty.",
-        "CLUSTER FAILOVER first is the plan's step hook: a preStop hook that promotes a replica. The "
-            + "PodDisruptionBudget is its step pdb, which lets a drain evict one pod at a time. A step has no rows if "
-            + "the cluster has it already, or can't take it.",
+        "The hook is a preStop hook that runs CLUSTER FAILOVER first. The pdb is a PodDisruptionBudget that lets a "
+            + "drain evict one pod at a time. Neither has rows if the cluster has it already, or can't take it.",
     ]
 
     private var drains: [Fault] { StandardFaults(loaded.model).occupied.map(Fault.drain) }
@@ -40,7 +39,7 @@ struct MaintenanceReport {
         if !SampleSize(state.model).isLarge { faults += state.faults(of: .upgradeWorkers) }
         let cases = faults.flatMap { fault in
             var choices: [Set<Proposal.Kind>] = [[], [.handOver]]
-            if fault.kind == .drain { choices += choices.map { $0.union([.disruptionBudget]) } }
+            if fault.kind.evictsPods { choices += choices.map { $0.union([.disruptionBudget]) } }
             return choices.compactMap { fixes in planner.assessment(with: fixes).map { (fault, fixes, $0) } }
         }
         return planner.today.effort.finishedResults(of: cases) { fault, fixes, cluster in
@@ -66,8 +65,12 @@ struct MaintenanceReport {
             var reason = "writes stop for \(Phrase.duration(event.result.downtime.p50.value))"
             if !gaps.isEmpty { reason = "the input does not show \(Phrase.list(gaps, "or"))" }
             if let problem = event.problem() { reason = DeficitText(state: state).clause(.event(kind, problem)) }
-            let consequence = headline.consequence(of: event).map { " (\($0))" } ?? ""
-            return "\(event.status.rawValue.uppercased()) \(kind.rawValue): \(reason)\(consequence)."
+            if let consequence = headline.consequence(of: event) {
+                // The consequence of these problems names them again, with their extent.
+                let isRepeated = event.problem() == .losesKeys || event.problem() == .doesNotFit
+                reason = isRepeated ? consequence : "\(reason) (\(consequence))"
+            }
+            return "\(event.status.rawValue.uppercased()) \(kind.rawValue): \(reason)."
         }
         return sentences.joined(separator: " ")
     }

@@ -41,6 +41,14 @@ struct RestartReport {
     }
 
     private var answer: String {
+        if let outage = CurrentDowntime(ClusterState(loaded.model)) { return outage.sentence }
+        guard let emptied = [crashed, deleted].compactMap(\.self).first(where: { $0.emptiedShards > 0 }) else {
+            return raceSummary
+        }
+        return "A master can come back empty, and then \(emptied.lostKeysClause(in: loaded.model)). \(raceSummary)"
+    }
+
+    private var raceSummary: String {
         guard loaded.model.shape.isReplicated else { return answerWithoutReplicas }
         // A single point, as after Ctrl-C, does not describe a curve.
         let curves = race.curves.filter { $0.points.count > 1 }
@@ -91,10 +99,10 @@ struct RestartReport {
             : "A server that restarts on the same host keeps its address; on another host it gets a new one."
         return [
             returns,
-            "Without a failover, the downtime is 2 s longer than the time away: a master refuses writes for "
-                + "2 s after its start (CLUSTER_WRITABLE_DELAY in cluster.c).",
-            "\"Away\" is the time from a server's exit to its next start, excluding loading. \"Keeps\" and "
-                + "\"loses\" mean in at least 95 % of runs.",
+            "Without a failover, the downtime also includes the loading of the data, and 2 s in which a restarted "
+                + "master refuses writes (CLUSTER_WRITABLE_DELAY in cluster.c).",
+            "A master is \"down\" from its exit to its next start. \"Keeps\" and \"loses\" mean in at least "
+                + "95 % of runs.",
         ]
     }
 
@@ -137,7 +145,9 @@ extension RestartResult {
             let today = Assessment(ClusterState(loaded.model), effort.with(runCount: runs))
             let (deleted, crashed) = (try? today.results(of: .deletePod).worst, try? today.results(of: .crash).worst)
             var best: BestChange?
-            if let event = deleted ?? crashed, let plan = try? Planner(today, reader: reader).plan(for: [event.kind]) {
+            if effort.runCount >= ScenarioEffect.leastRuns, let event = deleted ?? crashed,
+                let plan = try? Planner(today, reader: reader).plan(for: [event.kind])
+            {
                 best = BestChange(plan, downtimeOf: [(event, "")], reader)
             }
             let report = RestartReport(

@@ -84,9 +84,11 @@ package struct OverviewScreen {
             let text = "\(event.id) \(event.downtimeText); \(ClusterOverview.acceptance(reason))"
             notes.append(.init(status: event.status, text: text, isAccepted: true))
         }
-        let fine = worst.filter { $0.status == .ok }.map { event in
+        var fine = worst.filter { $0.status == .ok }.map { event in
             "\(event.id) \(event.downtimeText)" + (event.downtime.p50 ?? 0 > event.limit ? " (unavoidable)" : "")
         }
+        let unnamed = cluster.events.count { $0.status == .ok } - fine.count
+        if unnamed > 0 { fine.append(Phrase.count(unnamed, "milder case")) }
         return notes + (fine.isEmpty ? [] : [.init(status: .ok, text: fine.joined(separator: ", "))])
     }
 

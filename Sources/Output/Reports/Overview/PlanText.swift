@@ -7,7 +7,7 @@ extension PlanSummary {
     func outcome(yearBefore: YearSummary?, hasSteps: Bool) -> String? {
         guard hasSteps else { return nil }
         let aim = goal.isEmpty ? "no event is DOWN or WARN" : "the goal is met (\(goal.joined(separator: ", ")))"
-        let result = meetsGoal ? aim : "\(Phrase.count(left.count, "point")) \(left.count == 1 ? "is" : "are") left"
+        let result = meetsGoal ? aim : "\(Phrase.count(left.count, "risk")) \(left.count == 1 ? "is" : "are") left"
         guard let before = yearBefore, let year else { return "After this plan, \(result)." }
         return "After this plan, \(result). Downtime a year: \(YearFormat.time(minutes: before.downtimeMinutes)) "
             + "before, \(YearFormat.time(minutes: year.downtimeMinutes)) after."

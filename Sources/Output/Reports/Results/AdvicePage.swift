@@ -152,17 +152,15 @@ struct AdvicePage {
 
     private var faults: Report.Section {
         let rows = result.faults.map { fault in
-            [
-                fault.fault, Amounts.share(fault.aftermath.recovered), Amounts.estimate(fault.outage.estimate(.p50)),
-                Amounts.estimate(fault.outage.estimate(.p99)), fault.why ?? "", Amounts.stillMissing(fault.aftermath),
-            ]
+            [fault.fault, Amounts.share(fault.aftermath.recovered)]
+                + [fault.outage.p50, fault.outage.p99].map(Amounts.downtime)
         }
-        let table = Report.Table(
-            header: [
-                "fault", "recovered", "write downtime, p50", "p99", "usual cause if not", "still missing",
-            ], rows: rows, left: [0, 4, 5]
-        ).withoutEmptyLastColumn
-        return Report.Section("Simulated faults", [.table(table)])
+        let problems = result.faults.compactMap { fault -> Report.Block? in
+            let parts = [fault.why ?? "", Amounts.stillMissing(fault.aftermath)].filter { !$0.isEmpty }
+            return parts.isEmpty ? nil : .paragraph("\(fault.fault) (\(parts.joined(separator: "; ")))")
+        }
+        return Report.Section(
+            "Simulated faults", [.table(["fault", "recovered", "write downtime, p50", "p99"], rows)] + problems)
     }
 
     private var rescue: Report.Section {

@@ -7,6 +7,9 @@ enum Amounts {
     /// Milliseconds with a unit that fits.
     static func duration(_ milliseconds: Double) -> String { Phrase.duration(milliseconds * 1e6) }
 
+    /// Nil is a downtime that does not end.
+    static func downtime(_ milliseconds: Double?) -> String { duration(milliseconds ?? .infinity) }
+
     /// A configured duration in milliseconds, without trailing zeros.
     static func setting(_ milliseconds: Double) -> String { Phrase.setting(milliseconds * 1e6) }
 
@@ -30,7 +33,7 @@ enum Amounts {
 
     /// A duration with its 95 % interval, if it has one: "24.60 s (24.20 to 25.10 s)".
     static func estimate(_ estimate: EstimateValue) -> String {
-        let value = estimate.value.map(duration) ?? Phrase.duration(.infinity)
+        let value = downtime(estimate.value)
         guard let ends = estimate.interval, ends.low != ends.high else { return value }
         return "\(value) (\(durations(ends)))"
     }

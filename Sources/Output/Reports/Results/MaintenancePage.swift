@@ -18,44 +18,41 @@ struct MaintenancePage {
                 + "it?", subject: "Maintenance of", sections: [totals, remains, pods] + hook)
     }
 
+    /// "drain of node1 + pdb + hook"
+    private func name(_ work: Operation) -> String {
+        work.work + (work.budget ? " + pdb" : "") + (work.failoverFirst ? " + hook" : "")
+    }
+
     private var totals: Report.Section {
         let rows = works.map { work -> [String] in
-            // The downtime of an unfinished operation is meaningless, and it has no after-effects to show.
+            // The downtime of an unfinished operation is meaningless.
             guard work.end == .done else {
-                return [work.name, work.end == .hangs ? "hangs" : work.end.rawValue, "-", "-", "-", "-", "-", ""]
+                return [name(work), work.end == .hangs ? "hangs" : work.end.rawValue, "-", "-", "-", "-"]
             }
-            let figures = [work.anySlot, work.worstSlot].flatMap { downtime in
-                [.p50, .p99].map { Amounts.estimate(downtime.estimate($0)) }
-            }
+            let figures = [work.anySlot.p50, work.anySlot.p99, work.worstSlot.p50].map(Amounts.downtime)
             let length = work.takes.map { Phrase.workingTime(($0.p50 ?? .infinity) * 1e6) } ?? "-"
-            let ending = [length, Amounts.share(work.aftermath.recovered), Amounts.stillMissing(work.aftermath)]
-            return [work.name] + figures + ending
+            let losesKeys = work.aftermath.withoutKeys?.value ?? 0 > 0
+            let recovery = losesKeys ? "loses keys" : Phrase.percent(work.aftermath.recovered.value ?? 0)
+            return [name(work)] + figures + [length, recovery]
         }
-        let table = Report.Table(
-            header: [
-                "operation", "any slot, p50", "p99", "worst shard, p50", "p99", "duration, p50",
-                "done, all "
-                    + "slots served",
-                "remaining issue",
-            ], rows: rows, left: [0, 7]
-        ).withoutEmptyLastColumn
-        return Report.Section("Write downtime", [.table(table)])
+        return Report.Section(
+            "Write downtime", [.table(["operation", "p50", "p99", "worst shard, p50", "takes", "recovers"], rows)])
     }
 
     private var remains: Report.Section {
-        let rows = works.compactMap { work -> [String]? in
-            let sentences = [work.remains, work.drift.map { "\($0.words.capitalizedFirst)." }].compactMap(\.self)
-            return sentences.isEmpty ? nil : [work.name, sentences.joined(separator: " ")]
+        let problems = works.compactMap { work -> Report.Block? in
+            let parts = [Amounts.stillMissing(work.aftermath), work.drift?.words ?? ""].filter { !$0.isEmpty }
+            let sentences = parts.map { "\($0.capitalizedFirst)." } + [work.remains].compactMap(\.self)
+            return sentences.isEmpty ? nil : .paragraph("\(name(work)): \(sentences.joined(separator: " "))")
         }
-        return Report.Section(
-            "Remaining problems", [.table(["operation", "most often"], rows, left: [0, 1])])
+        return Report.Section("Remaining problems", problems)
     }
 
     private var pods: Report.Section {
         let names = works.first?.pods.map(\.pod) ?? []
         let rows = finishedOperations.compactMap { work -> [String]? in
             let means = work.pods.compactMap(\.caused.value)
-            return means.isEmpty ? nil : [work.name] + means.map(Amounts.duration)
+            return means.isEmpty ? nil : [name(work)] + means.map(Amounts.duration)
         }
         return Report.Section(
             "Mean write downtime caused by each pod",

@@ -31,7 +31,7 @@ struct RestartPage {
         let faults = [("a master's pod is deleted", result.asModelled), ("only its process crashes", result.crashed)]
         let rows = faults.compactMap { fault, outcome in outcome.map { [fault] + RestartPage.cells($0) } }
         return Report.Section(
-            "Results with the start and stop times from environment.yaml",
+            "Results with this cluster's own start and stop times",
             [.table(["fault", "promoted", "write downtime, p50", "p99"], rows)])
     }
 
