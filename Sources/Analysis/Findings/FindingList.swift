@@ -37,7 +37,7 @@ enum FindingList {
 
     /// Findings about pods whose placement the files give.
     static func ofPresentPlacement(_ placement: CurrentPlacement) -> [[Finding]] {
-        [placement.shardInOneDomain, placement.majorityInOneDomain]
+        [placement.shardInOnePlace, placement.majorityInOnePlace]
     }
 
     /// Findings about where the scheduler may put pods. If the pods are already placed, only the first is reported.

@@ -3,7 +3,7 @@ import ModelFile
 import SystemModel
 
 extension CurrentPlacement {
-    var majorityInOneDomain: [Finding] {
+    var majorityInOnePlace: [Finding] {
         let fatalDomains = domainsByKind.lazy.map { $0.filter(holdsMasterMajority) }.first { !$0.isEmpty } ?? []
         let down = model.placedPods?.losing { _ in false }.mastersLost.count ?? 0
         return fatalDomains.map { domain in

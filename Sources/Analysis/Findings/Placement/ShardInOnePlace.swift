@@ -5,7 +5,7 @@ import SystemModel
 
 extension CurrentPlacement {
     /// Reports each shard with the smallest failure domain that holds all of it.
-    var shardInOneDomain: [Finding] {
+    var shardInOnePlace: [Finding] {
         guard shape.isReplicated else { return [] }
         var told: Set<Int> = []
         var findings: [Finding] = []
