@@ -17,7 +17,6 @@ struct AdvicePage {
         let others = result.proposals.map(\.alone).filter { !$0.isAdvised }
         var report = StudyFrame(result.header, result.study, nil, result.provenance).report(
             "advice", question: "Which single failure is fatal, and what should be changed?", subject: "Advice for",
-            details: anyMachine,
             sections: [
                 Report.Section("Server placement", [map].compact, isInDrawing: true), machines, zones, servers,
                 faults, rescue,
@@ -84,7 +83,9 @@ struct AdvicePage {
                 + "\(Phrase.percent(placement.probability)) likely"
                 + (placement.trials.map { " (of \($0) sampled)" } ?? "") + ":"
         return Report.Section(
-            "Permanent loss of a \(worker)", [.paragraph(text), .table(lossTable(result.machines, "\(worker) lost"))])
+            "Permanent loss of a \(worker)",
+            [.paragraph(text), .table(lossTable(result.machines, "\(worker) lost"))]
+                + anyMachine.map(Report.Block.paragraph))
     }
 
     /// One of many equally likely placements is not informative.
