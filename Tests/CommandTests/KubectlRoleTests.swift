@@ -147,7 +147,7 @@ struct KubectlRoleTests {
     func asked() throws {
         let result = try ask("advise -n prod --replications 2 --quiet", answer: Self.nodes)
         #expect(result.status == 0, "\(result.errors)")
-        #expect(result.output.contains("w1 dies, you lose the quorum"), "\(result.output.prefix(600))")
+        #expect(result.output.contains("redis-0, redis-3  1 left, 2 needed: no"), "\(result.output.prefix(600))")
         #expect(!result.output.contains("Roles are assumed"))
     }
 
