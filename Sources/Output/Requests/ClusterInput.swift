@@ -94,6 +94,8 @@ package struct ClusterInput: Sendable {
 
     /// The scenario of that name, or the default one.
     package func scenario(_ name: String?, of loaded: LoadedModel) throws -> Scenario {
-        try loaded.scenario(named: name ?? loaded.firstScenario, overrides: overrides)
+        let scenario = try loaded.scenario(named: name ?? loaded.firstScenario, overrides: overrides)
+        if let warning = scenario.horizonWarning { host.report("warning: \(warning)") }
+        return scenario
     }
 }

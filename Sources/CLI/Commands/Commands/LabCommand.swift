@@ -116,14 +116,15 @@ struct LabCommand: ParsableCommand {
         let words = PositionalArguments(
             [model, named, last].compactMap(\.self), ifNone: scenario == nil ? LabCommand.standardModel : nil)
         try words.refuseSecondScenario()
-        let loaded = try reporter.readForSimulation(ClusterInput(words.paths, overrides: overrides))
+        let input = try ClusterInput(words.paths, overrides: overrides, host: Terminal())
+        let loaded = try reporter.readForSimulation(input)
         // The lab kills real servers, so it never picks a default scenario.
         guard let name = try words.scenario(or: scenario) ?? (loaded.isScenarioGiven ? loaded.firstScenario : nil)
         else {
             let names = loaded.scenarioNames.joined(separator: ", ")
             throw ValidationError("no scenario given: run rehearse lab MODEL NAME with one of \(names)")
         }
-        let scenario = try loaded.scenario(named: name, overrides: overrides)
+        let scenario = try input.scenario(name, of: loaded)
         var options = LabOptions(output: output)
         options.trials = trials
         options.jobs = jobs

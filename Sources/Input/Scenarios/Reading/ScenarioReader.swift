@@ -1,4 +1,3 @@
-import DiscreteEvent
 import ModelFile
 import SavedText
 import SystemModel
@@ -51,9 +50,10 @@ struct ScenarioReader {
     private func read(_ spec: Fields, name: String, _ overrides: [Override]) -> Reading? {
         let names = SystemNames(model)
         let question = spec.take("question").flatMap { Scalars.text($0, "question", log) } ?? "What does \(name) do?"
-        var parameters = ScenarioParameters(spec.take("parameters"), overrides, names: names, log: log)
-        let timeline = spec.require("timeline", "nothing would happen", instead: "add timeline: with at least one step")
-            .map { parameters.substitute(in: $0) }
+        let declared = spec.take("parameters")
+        var parameters = ScenarioParameters(declared, overrides, names: names, log: log)
+        let template = spec.require("timeline", "nothing would happen", instead: "add timeline: with at least one step")
+        let timeline = template.map { parameters.substitute(in: $0) }
         let until = spec.take("until").map { parameters.substitute(in: $0) }
         let expectations = ExpressionList.expectations(spec.take("expect"), log)
         let observed = ObservedReader(log: log).read(spec.take("observed"))
@@ -61,7 +61,14 @@ struct ScenarioReader {
         if log.errors.isEmpty { parameters.refuseUnused() }
         guard log.errors.isEmpty else { return nil }
         let steps = timeline.map(withoutNever).flatMap { self.steps($0, names) }
-        guard let steps, log.errors.isEmpty, let horizon = horizon(until, steps) else { return nil }
+        guard let template, let steps, log.errors.isEmpty else { return nil }
+        let horizons = HorizonReader(model: model, log: log)
+        var horizon = horizons.defaultHorizon(of: steps)
+        if let until {
+            let written = overrides.isEmpty ? nil : defaultSteps(of: template, parameters: declared, names)
+            guard let stated = horizons.read(until, steps: steps, written: written ?? steps) else { return nil }
+            horizon = stated
+        }
         let plain = question.split(whereSeparator: \.isWhitespace).joined(separator: " ")
         var scenario = Scenario(
             name: name, question: plain, parameters: parameters.parameters.map { ($0.name, $0.value.text ?? "") },
@@ -129,62 +136,11 @@ struct ScenarioReader {
         return steps.map { Scenario.Step(at: $0.at - start, action: $0.action) }
     }
 
-    /// In ns. The horizon is not extended for faults that last longer.
-    private static let longestWait: Int64 = 3_600_000_000_000
-
-    /// When observation ends, in ns after the first step.
-    private func horizon(_ until: YAMLNode?, _ steps: [Scenario.Step]) -> Int64? {
-        var horizon = defaultHorizon
-        let span = (steps.last?.at ?? 0) - (steps.first?.at ?? 0)
-        if let until {
-            guard let fields = Fields(until, "until", log) else { return nil }
-            let node = fields.require("atMost", "a run needs a time limit", instead: "add atMost: 60s")
-            fields.finish()
-            guard let node, let limit = Scalars.duration(node, "atMost", log) else { return nil }
-            guard limit > span else {
-                log.error(
-                    at: node.location, "\(node.displayName) as atMost",
-                    "the run would end before the last step has happened",
-                    instead: "write more than \(DurationText.text(ofNanoseconds: Double(span)))")
-                return nil
-            }
-            if let late = steps.last?.at, late >= limit {
-                log.error(
-                    at: node.location, "\(node.displayName) as atMost",
-                    "the last step is at \(DurationText.text(ofNanoseconds: Double(late)))",
-                    instead: "write a longer time, or put the first step at 0s")
-                return nil
-            }
-            horizon = limit
-        } else if span >= horizon {
-            horizon += span
-        }
-        guard until == nil else { return horizon }
-        // Allow time for recovery after a fault ends, unless the fault lasts very long.
-        let start = steps.first?.at ?? 0
-        let last =
-            steps.map { step -> Int64 in
-                let duration = step.action.duration ?? 0
-                return step.at - start + (duration <= Self.longestWait ? duration : 0) + longestRestart(step.action)
-            }.max() ?? 0
-        return max(horizon, last + defaultHorizon / 2)
+    /// The steps with the default of each parameter; nil if they are invalid, which `--set` may have corrected.
+    private func defaultSteps(of timeline: YAMLNode, parameters: YAMLNode?, _ names: SystemNames) -> [Scenario.Step]? {
+        let reader = ScenarioReader(model: model, log: DiagnosticLog())
+        var defaults = ScenarioParameters(parameters, [], names: names, log: reader.log)
+        let substituted = defaults.substitute(in: timeline)
+        return reader.log.errors.isEmpty ? reader.steps(withoutNever(substituted), names) : nil
     }
-
-    /// The longest time that a rolling restart of bare processes or an upgrade of workers may take, in ns.
-    private func longestRestart(_ action: Action) -> Int64 {
-        if case .upgradeWorkers(let workers, _) = action {
-            return Int64(min(workers.workers.count, model.shape.nodes)) * UpgradeProcedure(model).timeBetweenDrains
-        }
-        guard case .restartServers(let atOnce, let downtime, _) = action else { return 0 }
-        let process = model.environment.process
-        let loading = [process.startUp, process.loading, process.fullCopy].reduce(0) { $0 + $1.quantile(0.99) }
-        let rounds = Int64((model.shape.nodes + atOnce - 1) / atOnce + 1)
-        // Whole seconds, because results print this time.
-        let seconds = (downtime + Int64(loading)) / 1_000_000_000 + 30
-        let (time, isEndless) = (seconds * 1_000_000_000).multipliedReportingOverflow(by: rounds)
-        let day = 24 * Self.longestWait
-        return isEndless ? day : min(time, day)
-    }
-
-    private var defaultHorizon: Int64 { model.standardHorizon }
 }

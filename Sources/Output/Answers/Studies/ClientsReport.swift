@@ -128,7 +128,7 @@ extension ClientsResult {
     package static func answer(_ options: StudyOptions, scenario: String?, clients: [String]) throws -> Answer<Self> {
         let loaded = try options.input.loadForSimulation(scenario: scenario)
         let faults =
-            try scenario.map { [try loaded.scenario(named: $0, overrides: options.input.overrides)] }
+            try scenario.map { [try options.input.scenario($0, of: loaded)] }
             ?? ClientFaults(loaded.model).all
         let chosen = clients.isEmpty ? ClientBehaviour.presets : clients.compactMap(ClientBehaviour.preset(named:))
         let answers = options.study(total: faults.count * options.runCount) { effort in

@@ -1,0 +1,81 @@
+import DiscreteEvent
+import ModelFile
+import SavedText
+import SystemModel
+
+/// Decides how long a scenario is simulated. All times are in ns after its first step.
+struct HorizonReader {
+    private static let day: Int64 = 86_400_000_000_000
+
+    let model: SystemModel
+    let log: DiagnosticLog
+
+    /// The horizon of a scenario that states none. At least half of the standard one is left for the recovery.
+    func defaultHorizon(of steps: [Scenario.Step]) -> Int64 {
+        let recovery = model.standardHorizon / 2
+        let lastStep = span(of: steps)
+        let usual = model.standardHorizon + (lastStep > recovery ? lastStep : 0)
+        return max(usual, end(of: steps) + recovery)
+    }
+
+    /// The horizon of `until`; nil, with errors logged, if it is invalid.
+    ///
+    /// - Parameter written: the steps with the default parameters, for which the file's horizon was chosen.
+    func read(_ until: YAMLNode, steps: [Scenario.Step], written: [Scenario.Step]) -> Int64? {
+        guard let fields = Fields(until, "until", log) else { return nil }
+        let node = fields.require("atMost", "a run needs a time limit", instead: "add atMost: 60s")
+        fields.finish()
+        guard let node, let stated = Scalars.duration(node, "atMost", log) else { return nil }
+        let isFromFile = node.location.file != nil
+        let limit = isFromFile ? extended(stated, from: written, to: steps) : stated
+        guard limit > span(of: steps) else {
+            log.error(
+                at: node.location, "\(node.displayName) as atMost",
+                "the run would end before the last step has happened",
+                instead: "write more than \(DurationText.text(ofNanoseconds: Double(span(of: steps))))")
+            return nil
+        }
+        if let late = steps.last?.at, late >= limit {
+            log.error(
+                at: node.location, "\(node.displayName) as atMost",
+                "the last step is at \(DurationText.text(ofNanoseconds: Double(late)))",
+                instead: "write a longer time, or put the first step at 0s")
+            return nil
+        }
+        return limit
+    }
+
+    /// Moves the horizon with the end of the faults, if parameters take more than half of the time for the recovery. A
+    /// horizon that leaves no such time in the file itself is kept.
+    private func extended(_ horizon: Int64, from written: [Scenario.Step], to steps: [Scenario.Step]) -> Int64 {
+        let recovery = horizon - end(of: written)
+        let delay = end(of: steps) - end(of: written)
+        return recovery > 0 && delay > recovery / 2 ? horizon + delay : horizon
+    }
+
+    private func span(of steps: [Scenario.Step]) -> Int64 { (steps.last?.at ?? 0) - (steps.first?.at ?? 0) }
+
+    /// The end of the last fault. A permanent one counts with its beginning.
+    private func end(of steps: [Scenario.Step]) -> Int64 {
+        let start = steps.first?.at ?? 0
+        return steps.map { step -> Int64 in
+            let duration = step.action.duration ?? 0
+            return step.at - start + duration + longestRestart(step.action)
+        }.max() ?? 0
+    }
+
+    /// The longest time that a rolling restart of bare processes or an upgrade of workers may take, in ns.
+    private func longestRestart(_ action: Action) -> Int64 {
+        if case .upgradeWorkers(let workers, _) = action {
+            return Int64(min(workers.workers.count, model.shape.nodes)) * UpgradeProcedure(model).timeBetweenDrains
+        }
+        guard case .restartServers(let atOnce, let downtime, _) = action else { return 0 }
+        let process = model.environment.process
+        let loading = [process.startUp, process.loading, process.fullCopy].reduce(0) { $0 + $1.quantile(0.99) }
+        let rounds = Int64((model.shape.nodes + atOnce - 1) / atOnce + 1)
+        // Whole seconds, because results print this time.
+        let seconds = (downtime + Int64(loading)) / 1_000_000_000 + 30
+        let (time, isEndless) = (seconds * 1_000_000_000).multipliedReportingOverflow(by: rounds)
+        return isEndless ? Self.day : min(time, Self.day)
+    }
+}

@@ -1,0 +1,14 @@
+import ModelFile
+import SavedText
+package import SystemModel
+
+extension Scenario {
+    /// A warning if the horizon comes before the end of a fault, which only a stated horizon can.
+    package var horizonWarning: String? {
+        let ends: [Int64] = timeline.compactMap { step in step.action.duration.map { step.at + $0 } }
+        guard let end = ends.max(), end >= horizon else { return nil }
+        return "\(name) is simulated for \(DurationText.text(ofNanoseconds: Double(horizon))), but its fault lasts "
+            + "until \(DurationText.text(ofNanoseconds: Double(end))); to see the recovery, raise or remove "
+            + "until.atMost in its file"
+    }
+}
