@@ -15,6 +15,7 @@ let layers: [String: [String]] = [
     "Simulation": ["ClusterModel", "Clients", "Experiments", "RolloutSimulation"],
     "Analysis": [
         "Assessment", "Availability", "Studies", "Planning", "Findings", "Capacity", "Dataset", "Design", "Replay",
+        "Alternatives",
     ],
     "Output": [
         "Results", "Requests", "SceneCapture", "PatchFolders", "DesignFolders", "SafeChanges", "Answers", "Reports",
@@ -172,6 +173,13 @@ let package = Package(
             ]),
         // Measures a workload from the servers' replies, and derives the times to load and copy its dataset.
         seldom("Dataset", ["Capacity", "DiscreteEvent", "ModelFile", "RedisCluster", "SystemModel"]),
+        // Turns words such as `workers=3` into edits of the input, for `what-if` and `--set`.
+        seldom(
+            "Alternatives",
+            [
+                "Capacity", "Dataset", "DiscreteEvent", "Kubernetes", "ModelFile", "Patching", "RedisCluster",
+                "Runbook", "SavedText", "SystemModel", "Wording",
+            ]),
         // The simulation of processes, network, storage and control plane.
         hot(
             "ClusterModel",
@@ -283,7 +291,8 @@ let package = Package(
         seldom(
             "Requests",
             [
-                "Assessment", "Capacity", "Dataset", "Findings", "HelmCharts", "Indirection", "ModelFile", "Planning",
+                "Alternatives", "Parallelism", "Assessment", "Capacity", "Dataset", "Findings", "HelmCharts",
+                "Indirection", "ModelFile", "Planning",
                 "Results", "SavedText", "Scenarios", "Studies", "Survival", "SystemModel", "Wording",
             ]),
         // Follows a run or a recording, and keeps the changes that a page draws.
@@ -294,7 +303,8 @@ let package = Package(
         seldom(
             "DesignFolders",
             [
-                "Capacity", "Design", "HelmCharts", "Kubernetes", "ModelFile", "PatchFolders", "Patching", "Planning",
+                "Alternatives", "Capacity", "Design", "HelmCharts", "Kubernetes", "ModelFile", "PatchFolders",
+                "Patching", "Planning",
                 "RedisCluster", "Requests", "Rollouts", "Runbook", "SavedText", "Survival", "SystemModel", "Wording",
             ]),
         // Simulates the rollout of a user's change, and writes the plan that makes it safely.
@@ -309,7 +319,8 @@ let package = Package(
         seldom(
             "Answers",
             [
-                "Assessment", "Availability", "Capacity", "Clients", "ClusterModel", "Dataset", "Design",
+                "Alternatives", "Assessment", "Availability", "Capacity", "Clients", "ClusterModel", "Dataset",
+                "Design",
                 "DesignFolders", "DiscreteEvent", "Experiments", "Findings", "HelmCharts", "Indirection", "JSON",
                 "Kubernetes", "ModelFile", "Parallelism", "PatchFolders", "Patching", "Planning", "Quantities",
                 "Randomness", "Recording", "RedisCluster", "Replay", "Requests", "Results", "RolloutSimulation",
@@ -317,7 +328,7 @@ let package = Package(
                 "Survival", "SystemModel", "Wording",
             ]),
         // Renders results as pages, terminal text and data. It imports no simulation module.
-        seldom("Reports", ["CCrypto", "JSON", "Quantities", "Results", "SystemModel", "Wording"]),
+        seldom("Reports", ["CCrypto", "JSON", "Quantities", "RedisCluster", "Results", "SystemModel", "Wording"]),
         // Monitors a cluster: its incidents, forecasts, metrics and status page.
         seldom(
             "Watch",
@@ -339,7 +350,8 @@ let package = Package(
         seldom(
             "Commands",
             [
-                "Answers", "Apply", "Assessment", "Clients", "Experiments", "FlightRecorder", "HelmCharts", "JSON",
+                "Alternatives", "Answers", "Apply", "Assessment", "Clients", "Experiments", "FlightRecorder",
+                "HelmCharts", "JSON",
                 "Kubernetes", "Lab", "LiveCapacity", "LiveCluster", "LiveModel", "ModelFile", "PatchFolders",
                 "Planning", "Quantities", "Recording", "RedisClient", "RedisCluster", "Replay", "Reports", "Requests",
                 "Results", "Runbook", "SafeChanges", "SavedText", "Scenarios", "SceneCapture", "Statistics",

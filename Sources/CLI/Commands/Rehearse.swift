@@ -42,7 +42,7 @@ struct Rehearse: ParsableCommand {
         groupedSubcommands: [
             CommandGroup(
                 name: "Check a cluster",
-                subcommands: [OverviewCommand.self, CheckCommand.self, AvailabilityCommand.self]),
+                subcommands: [OverviewCommand.self, WhatIfCommand.self, CheckCommand.self, AvailabilityCommand.self]),
             CommandGroup(name: "Change a cluster", subcommands: [DiffCommand.self, ApplyCommand.self]),
             CommandGroup(
                 name: "Choose sizes, settings and clients",

@@ -6,7 +6,7 @@ extension LoadedModel {
     /// Reads and validates one scenario against the model, with the `scenario.NAME=VALUE` among the overrides applied.
     package func scenario(named name: String, overrides texts: [String] = []) throws(ModelError) -> Scenario {
         let log = DiagnosticLog()
-        let overrides = texts.compactMap { Override($0, log: log) }
+        let overrides = texts.filter { $0.trimmed.hasPrefix("scenario.") }.compactMap { Override($0, log: log) }
         guard let file = scenarioFiles.first(where: { $0.name == name }) else {
             throw ModelError([
                 unsuitableReason(name)

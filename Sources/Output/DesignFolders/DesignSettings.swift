@@ -1,3 +1,4 @@
+import Alternatives
 package import Design
 import ModelFile
 package import Patching
@@ -30,7 +31,7 @@ package struct DesignSettings {
         name = try Self.label(request.release ?? "redis", option: "--release")
         namespace = try Self.label(request.namespace ?? "redis", option: "--namespace")
         var (fixed, others) = (DesignSpace.Fixed(), [String]())
-        for text in request.input.overrides {
+        for text in try AlternativeReader.keys(for: request.input.overrides) {
             guard let choice = Self.choices.first(where: { text.hasPrefix("\($0.key)=") }) else {
                 others.append(text)
                 continue

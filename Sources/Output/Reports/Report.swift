@@ -14,6 +14,8 @@ package struct Report: Sendable, Equatable {
     package var answer: [String]
     /// Shown before the answer, because the whole answer depends on it.
     package var notice: [Block] = []
+    /// Names the `--set` options on a terminal. Files list them with the command.
+    var settingsLine: String?
     /// Explains the figures.
     package var caption: String?
     /// The opening for a terminal, if it differs from the answer and the caption.

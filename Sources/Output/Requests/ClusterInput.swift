@@ -1,6 +1,8 @@
+package import Alternatives
 import Dataset
 package import HelmCharts
 package import ModelFile
+import Parallelism
 package import SavedText
 import Scenarios
 package import SystemModel
@@ -17,6 +19,8 @@ package struct ClusterInput: Sendable {
     /// The chart as it is rendered, with the release and the namespace of the dump.
     package private(set) var chart: ChartSource?
     private let traces = TraceCache()
+    /// The edits that the words among the overrides make, by the paths and the overrides.
+    private let drafts = Memo<[[String]], InputDraft?>()
 
     /// Runs Helm if there is a chart, and throws if that fails. The model itself is read later.
     package init(
@@ -71,7 +75,13 @@ package struct ClusterInput: Sendable {
     package func read(with texts: [String: String] = [:], patch: ModelPatch? = nil) throws(ModelError) -> LoadedModel {
         var input = forReader
         (input.files.edited, input.patch) = (texts, patch)
-        return try ModelReader.read(input).withDataset
+        return try AlternativeReader.read(input, with: draft()).withDataset
+    }
+
+    /// The edits that words such as `workers=3` make; nil if the overrides have none.
+    package func draft() throws(ModelError) -> InputDraft? {
+        try drafts.value(for: [paths, overrides]) { () throws(ModelError) in try AlternativeReader.draft(for: forReader)
+        }
     }
 
     /// Reads the model, and reports its warnings.

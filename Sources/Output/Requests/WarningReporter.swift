@@ -1,3 +1,4 @@
+import Alternatives
 import Capacity
 import Findings
 package import ModelFile
@@ -16,7 +17,18 @@ package struct WarningReporter {
         let replaced = "note: the manifests replace \(loaded.replacedObjects.joined(separator: ", ")) of the dump"
         if !loaded.replacedObjects.isEmpty, reported.insert(replaced).inserted { host.report(replaced) }
         warn(loaded.warnings)
+        if let draft = try input.draft() { explain(draft, giving: loaded) }
         return loaded
+    }
+
+    /// Reports the choices behind the words of `--set`, and the pods that they leave without a worker.
+    private mutating func explain(_ draft: InputDraft, giving loaded: LoadedModel) {
+        var lines =
+            draft.assumptions.isEmpty ? [] : ["note: --set assumes: \(draft.assumptions.joined(separator: "; "))"]
+        if draft.changesObjects, let pending = PendingPods(in: loaded.model, comparedWith: draft.today.model) {
+            lines.append("warning: with --set, \(pending.reason)")
+        }
+        for line in lines where reported.insert(line).inserted { host.report(line) }
     }
 
     /// Reads a model for a command that simulates it, and also warns about pods that never start.

@@ -14,7 +14,7 @@ import SystemModel
 package struct NoSafeWay: Error {
     package let reason: String
 
-    init(_ reason: String) { self.reason = reason }
+    package init(_ reason: String) { self.reason = reason }
 }
 
 /// A plan for a user's own change, and its simulated cost.

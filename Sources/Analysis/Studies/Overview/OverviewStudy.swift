@@ -49,6 +49,11 @@ package struct OverviewStudy: Sendable {
         if finished.contains(where: { $0 == nil }) { throw Interrupted() }
     }
 
+    /// Adds lines for the results of one kind of fault, even if the overview does not show that kind.
+    package mutating func addEvents(of results: [FaultResult]) {
+        events = (events + EventGrouping(assessment: assessment).events(results)).worstFirst
+    }
+
     /// Makes each event that is too slow for a gate WARN, so that the table agrees with the gate.
     package mutating func apply(_ requirements: [RequirementResult]) {
         for missed in requirements where missed.verdict == .fails(.tooSlow) {

@@ -13,8 +13,9 @@ struct DiffCommand: ParsableCommand {
         abstract: "Compare two versions of a cluster's files and show what gets worse or better.",
         usage: "rehearse diff <old> <new> [--on <file> ...] [<options>]",
         discussion: """
-            Shows what merging costs, and then the findings, events, sizes and the year that change, as Markdown for a
-            pull request. With --on, both versions of the manifests are applied to a dump of the running cluster, and
+            Shows what merging costs, and then the findings, events, sizes and the year that change, as a table in a
+            terminal, and otherwise as Markdown for a pull request.
+            With --on, both versions of the manifests are applied to a dump of the running cluster, and
             --patch writes a plan that makes the change safely. With --chart, OLD and NEW are values files.
 
               rehearse diff main.yaml pr.yaml --on dump.yaml --on nodes.txt --fail-on worse
@@ -75,7 +76,8 @@ struct DiffCommand: ParsableCommand {
         let comparesWithDump = arguments.count == 1 && !on.isEmpty
         guard arguments.count == 2 || comparesWithDump else {
             throw ValidationError(
-                "expected two clusters: rehearse diff OLD NEW. Pass the files of a dump with --on FILE")
+                "expected two clusters: rehearse diff OLD NEW. Pass the files of a dump with --on FILE. "
+                    + "To try a setting on one cluster, use what-if")
         }
         guard (arguments + on + options.system.values + options.system.demand.arguments).count(where: { $0 == "-" }) < 2
         else {
@@ -104,15 +106,15 @@ struct DiffCommand: ParsableCommand {
 
     func run() throws {
         let (result, folder) = try answer()
-        if options.output.output.format.isText {
+        // Scripts post the output as a comment, so it is Markdown unless a person reads it.
+        let format = options.output.output.format
+        if format == .markdown || format.isText && !StandardStream.output.isTerminal {
             let stream = ResultStream()
             for line in result.markdown { stream.line(line) }
             stream.flush()
             try options.output.reporting.writer()?.write(result)
         } else {
-            try options.output.emit(result) { _, stream in
-                stream.write(JUnit.text(of: result.gate?.conditions ?? result.conditions))
-            }
+            try options.output.emit(comparison: result)
         }
         let refusal = result.clusters.compactMap(\.noPlan).first
         if let path = patch.folder {

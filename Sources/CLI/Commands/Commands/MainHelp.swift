@@ -33,6 +33,7 @@ enum MainHelp {
         \(dump)
 
         Common commands:
+          what-if        Try a change or an event: timeout=2s, workers=3, drain
           apply          Carry out the plan that --patch has written, or undo it
           availability   Forecast a year of downtime, and compare it with an SLO
           capacity       Size memory, CPU, volumes and workers

@@ -104,7 +104,7 @@ struct OverviewCommand: ParsableCommand {
         let screen = ScreenInParts()
         var answer = try survey.answer { cluster in
             guard options.output.output.format == .table else { return }
-            screen.append(OverviewScreen(cluster, width: Console.width).eventLines.map(Console.render))
+            screen.append((settingLines + OverviewScreen(cluster, width: Console.width).eventLines).map(Console.render))
         }
         answer.result.patch = patch.folder
         try show(answer.result, on: screen)
@@ -116,6 +116,8 @@ struct OverviewCommand: ParsableCommand {
         }
         try ExpectationStatus.check(answer.result.gate?.conditions ?? [])
     }
+
+    private var settingLines: [StyledLine] { SettingsLine.lines(of: options.system.overrides, width: Console.width) }
 
     private var arguments: [String] {
         let runs = options.requestedRuns.map(String.init)
@@ -133,7 +135,7 @@ struct OverviewCommand: ParsableCommand {
             }
         }
         let text = OverviewText(result, width: Console.width)
-        screen.append((screen.isEmpty ? text.lines : text.linesAfterEvents).map(Console.render))
+        screen.append((screen.isEmpty ? settingLines + text.lines : text.linesAfterEvents).map(Console.render))
         try options.output.reporting.writer()?.write(result)
     }
 }

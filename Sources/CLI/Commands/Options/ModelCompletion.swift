@@ -1,7 +1,7 @@
+import Alternatives
 import ArgumentParser
 import Foundation
 import ModelFile
-import RedisCluster
 import Requests
 import Scenarios
 import SystemModel
@@ -11,7 +11,13 @@ enum ModelCompletion {
     /// Completes files and, after a model, its scenarios.
     static let words = CompletionKind.custom { typed, _, prefix in
         let found = files(prefix) + ShippedModels.names
-        return found + (model(in: typed)?.scenarioNames ?? [])
+        return found + (model(in: typed)?.scenarioNames ?? []) + (typed.contains("what-if") ? whatIfWords : [])
+    }
+
+    private static var whatIfWords: [String] {
+        let choices = Word.all.flatMap { word in word.choices.map { "\(word.name)=\($0)" } }
+        let names = Word.all.filter(\.choices.isEmpty).map(\.name) + ["for", "after", "node", "zone", "pod", "count"]
+        return names.map { "\($0)=" } + choices + WhatIfQuestion.bareWords
     }
 
     static let scenarios = CompletionKind.custom { typed, _, _ in model(in: typed)?.scenarioNames ?? [] }
@@ -19,7 +25,7 @@ enum ModelCompletion {
     /// Keys of `--set`, up to the equals sign.
     static let settings = CompletionKind.custom { typed, _, _ in
         let keys =
-            SettingGroup.keys + RedisDirective.all.map(\.name)
+            SettingName.known
             + parameters(typed, model(in: typed)).map { "scenario.\($0)" }
         return keys.map { "\($0)=" }
     }

@@ -11,8 +11,8 @@ struct ModelOptions: ParsableArguments {
             + "model directory. Add a scenario name if the command takes one.",
         valueName: "model")
     static let overridesHelp = ArgumentHelp(
-        "Override a setting: a redis.conf directive, cluster.masters, cluster.replicas-per-master, "
-            + "cluster.zones, cluster.racks-per-zone, engine, kubernetes, demand.keys, demand.writes, "
+        "Override a setting: a word of what-if such as workers=3 or traffic=10x, a redis.conf directive, "
+            + "cluster.NAME, engine, kubernetes, demand.keys, demand.writes, "
             + "environment.PATH or scenario.NAME. rehearse man settings lists the keys. Repeatable.",
         valueName: "key=value")
 

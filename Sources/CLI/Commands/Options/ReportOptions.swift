@@ -1,6 +1,7 @@
 import ArgumentParser
 import Foundation
 import Reports
+import Results
 
 /// The output options of a command: the format to print, and an optional report file.
 struct OutputOptions<Formats: OutputFormats>: ParsableArguments {
@@ -132,5 +133,19 @@ struct ReportWriter {
     private static func unwritable(_ path: String, _ code: Int32 = errno) -> ExitCode {
         Console.error("\(path): the report can't be written: \(String(cString: strerror(code)).lowercased())")
         return ExitCode(ResultStream.writeFailure)
+    }
+}
+
+extension OutputOptions {
+    /// Writes the result of `what-if` or `diff`.
+    func emit(comparison result: DiffResult) throws {
+        guard output.format == .table || output.format == .wide else {
+            return try emit(result) { _, stream in
+                stream.write(JUnit.text(of: result.gate?.conditions ?? result.conditions))
+            }
+        }
+        let screen = ComparisonScreen(result, width: Console.width, isWide: output.format == .wide)
+        ResultStream.print(screen.lines.map { Console.render($0) + "\n" }.joined())
+        try reporting.writer()?.write(result)
     }
 }

@@ -1,4 +1,5 @@
 import Kubernetes
+package import RedisCluster
 package import SavedText
 package import SystemModel
 
@@ -31,6 +32,13 @@ extension LoadedModel {
             }
             return max(template.requestBytes, capacities.map(\.capacityBytes).min() ?? 0)
         }.min()
+    }
+
+    /// The value of a directive that the servers run with; nil if it is neither simulated nor set.
+    package func value(of directive: RedisDirective) -> String? {
+        if directive.isSimulated { return directive.text(model.conf) }
+        let given = otherDirectives.last { RedisDirective.named($0.name)?.name == directive.name }
+        return given?.arguments.joined(separator: " ")
     }
 
     /// The same files with another workload. Call it before the times are derived.

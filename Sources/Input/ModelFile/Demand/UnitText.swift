@@ -11,7 +11,7 @@ package enum UnitText {
     static func number(_ text: String) -> Double? { number(text.trimmed, units: thousands, in: 0...1e12) }
 
     /// Parses a count: `200000`, `200,000`, `200k`.
-    static func count(_ text: String) -> Double? {
+    package static func count(_ text: String) -> Double? {
         guard thousandsOrDecimals(text) == nil else { return nil }
         return number(text.trimmed, units: thousands, in: 0...1e12, isCounted: true)
     }
@@ -31,7 +31,7 @@ package enum UnitText {
     }
 
     /// A rate per second: `500/s`, `6000/min`, `100 rps`, `5k requests per second`, or a number without a unit.
-    static func rate(_ text: String) -> Double? {
+    package static func rate(_ text: String) -> Double? {
         let text = text.trimmed.lowercased()
         for (names, seconds) in periods {
             guard let name = names.first(where: text.hasSuffix) else { continue }
@@ -55,7 +55,7 @@ package enum UnitText {
     ]
 
     /// `100`, `100B`, `4KiB`, `200M`: bytes.
-    static func bytes(_ text: String) -> Double? {
+    package static func bytes(_ text: String) -> Double? {
         guard thousandsOrDecimals(text) == nil else { return nil }
         return number(text.trimmed, units: byteUnits, in: 0...1e15, isCounted: true)
     }

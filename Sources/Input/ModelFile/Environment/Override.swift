@@ -53,8 +53,8 @@ package struct Override {
             let known = Self.keys + Engine.allCases.flatMap(RedisDirectives.allNames)
             log.error(
                 at: .option(text), "unknown key \"\(YAMLNode.shortened(key))\"",
-                "a key is \(Self.keys.joined(separator: ", ")), environment.PATH, scenario.NAME "
-                    + "or a directive of redis.conf",
+                "a key is a word of rehearse help what-if, a directive of redis.conf, demand.NAME, "
+                    + "environment.PATH, scenario.NAME or one of \(Self.keys.joined(separator: ", "))",
                 instead: Self.advice(on: key, among: known))
             return nil
         }
@@ -63,9 +63,7 @@ package struct Override {
 
     private static func advice(on key: String, among known: [String]) -> String {
         if let meant = meant(by: key, among: known) { return "did you mean \"\(meant)\"?" }
-        let parameter =
-            key.contains(".") ? "" : ", such as scenario.\(YAMLNode.shortened(key)) for a scenario's parameter"
-        return "write one of these\(parameter)"
+        return "rehearse man settings lists them, and rehearse scenarios lists the parameters"
     }
 
     /// Suggests a known key. Prefix matches win: `replicas` suggests `cluster.replicas-per-master`, not `replicaof`.

@@ -28,6 +28,7 @@ struct OverrideWarnings {
         case .workers: return model.kubernetes == nil ? "the input has no Kubernetes objects" : nil
         case .directive(let name):
             if SizingDirectiveReader.follows(name) { return nil }
+            if name == "timeout" { return "without a unit it is the timeout of idle clients, and not the node timeout" }
             guard RedisDirectives.find(name, model.engine) != nil else {
                 return "\(name) is a directive that Rehearse doesn't simulate"
             }

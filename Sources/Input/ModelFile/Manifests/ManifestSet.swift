@@ -108,10 +108,12 @@ struct ManifestSet {
     }
 
     /// Adds a model's documents, with operators' custom resources expanded into their objects.
-    mutating func add(all documents: [YAMLNode]) {
+    mutating func add(all documents: [YAMLNode], edits: InputEdits = InputEdits()) {
         let expansion = OperatorExpansion(documents, notes)
         operatorResources = expansion.resources
-        for document in expansion.documents { add(document) }
+        // The workloads of an operator exist only now, so they have yet to get the edits.
+        let expanded = expansion.resources.isEmpty ? expansion.documents : edits.applied(to: expansion.documents)
+        for document in expanded { add(document) }
     }
 
     /// Adds a document: an object, or a list of objects as kubectl prints it.

@@ -41,7 +41,7 @@ struct KubernetesModelReader {
 
     /// Nil, with errors logged, if the files don't describe a Redis Cluster.
     mutating func read() -> (deployment: KubernetesDeployment, shape: ClusterShape)? {
-        manifests.add(all: directory.manifests)
+        manifests.add(all: directory.manifests, edits: directory.edits)
         refuseProcessSettings()
         // An unreadable field now has its default, which would cause misleading errors.
         guard log.errors.isEmpty else { return nil }
@@ -319,7 +319,7 @@ struct KubernetesModelReader {
             log.error(
                 at: count.location, "zones or racks for a model with manifests",
                 "the scheduler places the pods, and their zones and racks are those of the nodes",
-                instead: "label the Nodes in kubernetes/ with topology.kubernetes.io/zone, or leave it out")
+                instead: "label the Nodes in kubernetes/ with topology.kubernetes.io/zone, or write --set zones=3")
         }
         if let addresses = file.addresses {
             log.error(
@@ -328,7 +328,7 @@ struct KubernetesModelReader {
         if let storage = file.storage {
             log.error(
                 at: storage.location, "storage in a model with manifests", "the manifests define the volumes",
-                instead: "delete the line")
+                instead: "to try other volumes, write --set storage=\(storage.value.rawValue) in its place")
         }
         if let directive = file.directives.first {
             log.error(

@@ -70,6 +70,9 @@ package struct ModelDirectory {
     /// The names of the changes that these folders leave to a person.
     var unwrittenChanges: [YAMLNode] = []
     var outcomes: [PatchOutcome] = []
+    var edits = InputEdits()
+    /// The number of `outcomes` that come before the edits.
+    var outcomesBeforeEdits: Int = 0
 
     /// The first of the files that were named one by one; nil for a directory.
     private let firstFile: String?

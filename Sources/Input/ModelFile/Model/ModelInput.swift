@@ -12,6 +12,7 @@ package struct ModelInput: Sendable {
     package var demand: String?
     /// A patch under evaluation. It is applied after the patch folders among the paths.
     package var patch: ModelPatch?
+    package var edits = InputEdits()
     /// Further overrides from a live cluster. The user's overrides win, and only those cause warnings.
     package var observed: [String] = []
     /// Sizing uses more directives than the simulation.

@@ -153,7 +153,7 @@ package enum ModelReader {
         }
         if readsRevisions { outdated.describe(in: &model, read: read) }
         notes += WorkerCount(overrides, log)?.apply(to: &model) ?? Notes()
-        for outcome in directory.outcomes { outcome.apply(to: &model, in: editable.namespace, log) }
+        directory.arrange(&model, in: editable.namespace, log)
         if model.evidence.hasStaleAddresses, let stale = reader.staleAddresses { notes += stale.notes(RedisCLI(model)) }
         notes +=
             UnhealthyServers(
@@ -205,7 +205,7 @@ package enum ModelReader {
         model = facts.model
         notes += reader.account(isReplicated: shape.isReplicated)
         InputAccount(model, directory).close(&model, &notes)
-        for outcome in directory.outcomes { outcome.apply(to: &model, in: nil, log) }
+        directory.arrange(&model, in: nil, log)
         notes += UnhealthyServers(of: model, at: reader.listing?.location ?? file.location, isExplained: false).notes
         return LoadedModel(model: model, directory: directory, conf: reader.conf, notes: notes)
     }

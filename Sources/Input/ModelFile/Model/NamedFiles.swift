@@ -28,6 +28,7 @@ extension ModelDirectory {
         (model.context, model.traces) = (input.context, input.traces)
         model.resolve(log)
         for folder in patches where log.errors.isEmpty { model.applyPatchFolder(folder, log) }
+        model.apply(input.edits)
         if let patch = input.patch, log.errors.isEmpty { model.applyPatch(patch, log) }
         return model
     }

@@ -75,6 +75,15 @@ package struct PatchOutcome: Sendable {
         if isSame, !servers.contains(where: \.isRepaired) { servers = [] }
     }
 
+    /// Only the workers and the settings.
+    var withoutServers: PatchOutcome {
+        var outcome = self
+        outcome.original.servers = []
+        outcome.servers = []
+        outcome.growth = ClusterGrowth()
+        return outcome
+    }
+
     var finishesRollout: Bool { !updatedPods.isEmpty }
 
     var repairedServers: [String] { servers.filter(\.isRepaired).map(\.name) }

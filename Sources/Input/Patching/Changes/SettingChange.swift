@@ -203,7 +203,7 @@ struct SettingChange {
 }
 
 extension Fragment {
-    fileprivate var withoutNulls: Fragment {
+    var withoutNulls: Fragment {
         entries.map { .map($0.filter { $0.value != .null }.map { Entry($0.key, $0.value.withoutNulls) }) } ?? self
     }
 }

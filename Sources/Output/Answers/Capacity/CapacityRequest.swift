@@ -1,3 +1,4 @@
+import Alternatives
 import Assessment
 import Capacity
 import Dataset
@@ -79,12 +80,12 @@ package struct CapacityRequest {
         var forSizing = input.forReader
         forSizing.isForSizing = true
         // Read the model first, so that typos are reported before a live cluster is queried.
-        let loaded = try ModelReader.read(forSizing).withDataset
+        let loaded = try AlternativeReader.read(forSizing).withDataset
         reportWarnings(of: loaded)
         guard let measure else { return loaded }
         let live = try measure(loaded.demand ?? DemandReader.read(overrides: []))
         forSizing.observed = live.directives
-        return try ModelReader.read(forSizing).replacingDemand(by: live.demand).withDataset
+        return try AlternativeReader.read(forSizing).replacingDemand(by: live.demand).withDataset
     }
 
     private func reportWarnings(of loaded: LoadedModel) {

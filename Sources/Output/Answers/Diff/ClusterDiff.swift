@@ -12,7 +12,7 @@ import SystemModel
 
 /// One version of one cluster.
 struct DiffSide {
-    let overview: ClusterOverview
+    var overview: ClusterOverview
     /// Both are nil for a saved overview.
     var loaded: LoadedModel?
     var year: YearForecast?
@@ -39,6 +39,7 @@ struct ClusterDiff {
     private var sizes: [DiffResult.Size]
     private let name: String
     private let events: OverviewDifference
+    private var figures: DiffFigures
     private var findings: FindingChanges?
     private var year: [DiffResult.YearFigure]
 
@@ -47,6 +48,7 @@ struct ClusterDiff {
         name = new.overview.name
         events = OverviewDifference(from: old.overview, to: new.overview)
         changes = events.changes
+        figures = DiffFigures(old: old.overview, new: new.overview)
         year = YearChange.figures(from: old, to: new)
         guard let before = old.loaded, let after = new.loaded else {
             unknown.append("A saved overview has no findings, so they are not compared: pass the cluster's files.")
@@ -99,6 +101,13 @@ struct ClusterDiff {
 
     private var isDown: Bool { rollout?.harms.contains { $0.id == .unownedSlots } == true }
 
+    /// Leaves an event undecided that was simulated on one side only.
+    mutating func leaveOut(_ id: String, because reason: String) {
+        changes.removeAll { $0.id == id }
+        figures.incomparable.insert(id)
+        unknown.append(reason)
+    }
+
     func isWorse(_ id: String) -> Bool { changes.contains { $0.id == id && $0.verdict == .worse } }
 
     var result: DiffResult.Cluster {
@@ -114,6 +123,7 @@ struct ClusterDiff {
         }
         (cluster.affectsServers, cluster.rollout) = (affectsServers, rollout.map(gate.accepting))
         cluster.sizes = sizes.isEmpty ? nil : sizes
+        cluster.figures = isDown ? nil : figures.figures(of: cluster)
         cluster.headline = "\(name): \(cluster.summary)."
         return cluster
     }

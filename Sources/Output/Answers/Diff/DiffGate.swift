@@ -39,6 +39,13 @@ package struct DiffGate {
         arguments = accept.flatMap { ["--accept", $0] } + (policy.map { ["--policy", $0] } ?? [])
     }
 
+    /// The same gate without a policy's limit for the rollout.
+    package var forEndStates: DiffGate {
+        var gate = self
+        gate.limit = nil
+        return gate
+    }
+
     /// Nil if the risk of that event is not accepted.
     func reason(forAccepting id: String) -> String? {
         let reason: String? =

@@ -1,3 +1,4 @@
+import Alternatives
 import Assessment
 import Dataset
 import Foundation
@@ -84,8 +85,9 @@ package struct DiffSurvey {
             // Only over its cluster does a patch show its new workers and roles.
             new = old + new
         } else if saved.allSatisfy({ $0 == nil }),
-            let change = try PlannedChange(on: options.input.forReader, old: old, new: new, isPartial: isChange)
+            var change = try PlannedChange(on: options.input.forReader, old: old, new: new, isPartial: isChange)
         {
+            change.reader = AlternativeReader.read(_:)
             return try RolloutSurvey(change: change, survey: self, plan: isChange ? plan : nil).comparison()
         }
         guard !makesPlan else {
@@ -162,12 +164,12 @@ package struct DiffSurvey {
             var loaded = try reporter.readForSimulation(input)
             // Assumed workers follow from the placement rules, and a change of rules does not change the workers.
             if Self.assumedWorkers(of: loaded) != nil, let other,
-                let workers = (try? ModelReader.read(input.replacing(paths: other).forReader)).flatMap(
+                let workers = (try? AlternativeReader.read(input.replacing(paths: other).forReader)).flatMap(
                     Self.assumedWorkers)
             {
                 var withWorkers = input.forReader
                 withWorkers.context = .assuming(workers)
-                loaded = try ModelReader.read(withWorkers).withDataset
+                loaded = try AlternativeReader.read(withWorkers).withDataset
             }
             return try Self.complete(survey.report(of: loaded, sets: sets))
         }

@@ -77,7 +77,10 @@ package struct OverviewDifference {
     private static func single(_ before: Event?, _ after: Event?, _ old: ClusterOverview, _ new: ClusterOverview)
         -> Change?
     {
-        guard let event = before ?? after, event.status != .ok else { return nil }
+        guard let event = before ?? after else { return nil }
+        // Only the overview's events have a limit below which their downtime is acceptable.
+        let isScenarioWithDowntime = FaultKind(rawValue: event.id) == nil && event.downtime.p50 ?? 0 > 1000
+        guard event.status != .ok || isScenarioWithDowntime else { return nil }
         // The other side has the event too, but did not simulate it.
         guard (before == nil ? old : new).verdicts?.first(where: { $0.id == event.id })?.simulated != false else {
             return nil
@@ -138,6 +141,9 @@ package struct OverviewDifference {
             // Results of earlier releases count an undecided event as OK. Drift is compared separately.
             var status = event.status
             if event.onlyDrifts == true { status = event.isUndecided ? .unknown : .ok }
+            // The default limit follows the node timeout, and the same downtime is no worse against a lower limit.
+            let isOverOneLimitOnly = event.downtime.p99.map { $0 > event.limit && $0 <= max(old.limit, new.limit) }
+            if status == .warn, isOverOneLimitOnly == true { status = event.isUndecided ? .unknown : .ok }
             if status == .unknown, old.verdict.verdict == nil { status = .ok }
             // A single slow run decides between OK and close to the limit.
             return ClusterOverview.Status.allCases.firstIndex(of: status == .close ? .ok : status) ?? 0

@@ -186,7 +186,7 @@ struct OverviewReport {
         return pending.contains(kind) && harm.stopsWrites ? .down : .warn
     }
 
-    private func event(_ event: OverviewEvent) -> ClusterOverview.Event {
+    func event(_ event: OverviewEvent) -> ClusterOverview.Event {
         let (result, aftermath) = (event.result, event.result.aftermath)
         let fix = event.fix.map { fix in
             ClusterOverview.EventWithFix(

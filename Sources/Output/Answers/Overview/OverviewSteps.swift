@@ -39,10 +39,10 @@ extension OverviewSurvey {
 
     /// Today's year comes before the plan, which takes longest, so that an interruption is unlikely to lose it.
     private func laterSteps(_ model: SystemModel) -> [LaterStep] {
-        var steps: [LaterStep] = scope == .gate ? [] : [.year]
+        var steps: [LaterStep] = scope == .gate || onlyEvents != nil ? [] : [.year]
         if hasAvailabilityTarget { steps = [.availability] }
         if scope == .everything { steps += [.plan, .clients, .findings] }
-        if scope != .gate || model.workload?.isSizeKnown == false { steps.append(.breakingPoints) }
+        if findsBreakingPoints, scope != .gate || model.workload?.isSizeKnown == false { steps.append(.breakingPoints) }
         // A story of a large cluster has thousands of lines.
         if keepsExamples, !SampleSize(model).isLarge { steps.append(.examples) }
         return steps
@@ -53,7 +53,7 @@ extension OverviewSurvey {
         throws(Interrupted)
     {
         let assessment = report.study.assessment
-        let kinds = scope == .gate ? gate.kinds(in: assessment.state) : FaultKind.allCases
+        let kinds = scope == .gate ? gate.kinds(in: assessment.state) : onlyEvents ?? FaultKind.allCases
         report.pending = kinds.filter(report.study.hasEvents)
         let later = laterSteps(assessment.model)
         let others = (gate.conditions.isEmpty ? 0 : 1) + (scope == .gate ? 0 : 1)

@@ -39,6 +39,9 @@ package struct OverviewSurvey: Sendable {
     package var gateArguments: [String] = []
     /// Runs are added until each median is known within this fraction.
     package var precision: Double?
+    /// If set, only these events are simulated, and no year.
+    var onlyEvents: [FaultKind]?
+    var findsBreakingPoints: Bool = true
 
     package init(options: StudyOptions, scope: Scope) { (self.options, self.scope) = (options, scope) }
 

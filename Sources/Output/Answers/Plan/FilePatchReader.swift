@@ -55,11 +55,17 @@ final class FilePatchReader: PatchReader {
         PatchOutcome(from: loaded, to: fixes.compactMap(\.layout).last, settings: fixes.flatMap(\.settings))
     }
 
-    func read(_ fixes: [Proposal]) -> PatchedModel? {
+    /// Nil if the result can't be read.
+    func loadedModel(with fixes: [Proposal]) -> LoadedModel? {
         var patch = files(with: fixes).patch
         patch.outcome = outcome(of: fixes)
         guard var changed = rereader.read(patch) else { return nil }
         changed.sharePlacements(with: loaded)
+        return changed
+    }
+
+    func read(_ fixes: [Proposal]) -> PatchedModel? {
+        guard let changed = loadedModel(with: fixes) else { return nil }
         return PatchedModel(model: adjust(changed)) { [loaded, findings, changed] in
             let today = findings.value(for: loaded.model.name) { loaded.findings }
             return FindingChanges(from: (loaded.model, today), to: (changed.model, changed.findings)).added.filter {

@@ -1,3 +1,4 @@
+import Alternatives
 import ModelFile
 import PatchFolders
 import Patching
@@ -33,6 +34,11 @@ package struct PlannedPatch {
             throw UsageError(
                 "--patch writes nothing with cluster.workers, because the plan would not fit the real cluster: "
                     + "change the workers first, and save a new dump")
+        }
+        guard try input.draft()?.changesObjects != true else {
+            throw UsageError(
+                "--patch writes nothing, because --set changes the objects or the workers, and the plan would not fit the "
+                    + "real cluster: make that change first, for example with rehearse what-if --patch")
         }
         let patch = contents(of: folder)
         try PatchFolder(path: folder).write(patch.files)

@@ -21,6 +21,7 @@ struct Envelope {
     /// Fills in the parts that the result has. Other parts stay empty.
     func fill(_ report: inout Report) {
         report.notice = notices
+        report.settingsLine = command.flatMap(SettingsLine.text(command:))
         report.reproduction = reproduction
         report.assumptions = assumptions
         report.notModelled = provenance?.notModelled ?? []

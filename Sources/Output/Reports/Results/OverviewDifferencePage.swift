@@ -23,37 +23,14 @@ extension DiffResult: Reportable {
         (cluster.sizes ?? []).map { [$0.verdict.map(Self.label) ?? "", $0.words, $0.before, $0.after] }
     }
 
-    /// The cost of the rollout, and beside it that of the plan.
-    private func costs(_ cluster: Cluster) -> [String] {
-        let accepted = (cluster.rollout?.harms ?? []).compactMap { damage in
-            damage.accepted.map { "Not counted as worse: it \(damage.words) (\($0))." }
-        }
-        let hasCost = cluster.rollout.map { !$0.harms.isEmpty || $0.downtimeSeconds ?? 0 >= 1 } == true
-        let hint =
-            hasCost && cluster.rollout?.reshardingSeconds == nil
-            ? "To look for a safer order, add --patch FOLDER." : nil
-        let plan = cluster.plan?.summary ?? cluster.noPlan.map { "No plan was written: \($0)." } ?? hint
-        return [cluster.rollout?.summary].compactMap(\.self) + accepted + [plan].compactMap(\.self)
-    }
-
     /// Empty if the two years are identical.
     private func yearRows(_ cluster: Cluster) -> [[String]] {
         guard let year = cluster.year, year.contains(where: { $0.before != $0.after }) else { return [] }
         return year.map { [Self.label($0.verdict), $0.phrase, $0.text($0.before), $0.text($0.after)] }
     }
 
-    /// New findings, open points and resolved findings, each with its label.
-    private func items(_ cluster: Cluster) -> [(label: String, text: String)] {
-        let added = (cluster.newFindings ?? []).map { finding in
-            ("new \(finding.severity.rawValue)", "\(finding.object): \(finding.finding); \(finding.advice)")
-        }
-        let resolved = (cluster.resolvedFindings ?? []).map { finding in
-            ("resolved \(finding.severity.rawValue)", "\(finding.object): \(finding.headline ?? finding.finding)")
-        }
-        return added + (cluster.unknown ?? []).map { ("undecided", $0) } + resolved
-    }
-
     package func report(in room: Report.Room) -> Report {
+        if isWhatIf { return WhatIfPage(result: self, room: room).report }
         var report = Report(
             title: "\(Phrase.list(clusters.map(\.name) + gone)): \(old) and \(new)",
             question: "What does the change do to the cluster?", answer: [answer])
@@ -62,8 +39,8 @@ extension DiffResult: Reportable {
             provenance: basis.provenance(command: command)
         ).fill(&report)
         report.sections = clusters.map { cluster in
-            var blocks: [Report.Block] = (costs(cluster) + (cluster.notes ?? [])).map { .paragraph($0) }
-            if !items(cluster).isEmpty { blocks.append(.list(items(cluster).map { "\($0.label): \($0.text)" })) }
+            var blocks: [Report.Block] = (cluster.costSentences + (cluster.notes ?? [])).map { .paragraph($0) }
+            if !cluster.items().isEmpty { blocks.append(.list(cluster.items().map { "\($0.label): \($0.text)" })) }
             for (columns, rows) in [
                 (Self.columns, rows(cluster)), (Self.sizeColumns, sizeRows(cluster)),
                 (Self.yearColumns, yearRows(cluster)),
@@ -82,8 +59,10 @@ extension DiffResult: Reportable {
             let headline = "**\(MarkdownText.escaped(cluster.headline))** \(cluster.rest)"
             let head =
                 [Self.marker(cluster.name)] + notice + [headline, ""]
-                + costs(cluster).flatMap { [MarkdownText.escaped($0), ""] }
-            let list = items(cluster).map { "- **\($0.label)**: \(MarkdownText.escaped($0.text))" }
+                + ([SettingsLine.text(command: command)].compactMap(\.self) + cluster.costSentences).flatMap {
+                    [MarkdownText.escaped($0), ""]
+                }
+            let list = cluster.items().map { "- **\($0.label)**: \(MarkdownText.escaped($0.text))" }
             let note = "\\* Facts that the files don't show, such as the roles, could change this line."
             let parts = [
                 list, Self.table(Self.columns, rows(cluster)),
@@ -115,5 +94,31 @@ extension DiffResult: Reportable {
     /// The comments for clusters that only one side has.
     private func single(_ names: [String], _ sentence: (String) -> String) -> [String] {
         names.flatMap { [Self.marker($0), sentence(MarkdownText.escaped($0)), ""] }
+    }
+}
+
+extension DiffResult.Cluster {
+    /// The cost of the rollout, and beside it that of the plan.
+    var costSentences: [String] {
+        let accepted = (rollout?.harms ?? []).compactMap { damage in
+            damage.accepted.map { "Not counted as worse: it \(damage.words) (\($0))." }
+        }
+        let hasCost = rollout.map { !$0.harms.isEmpty || $0.downtimeSeconds ?? 0 >= 1 } == true
+        let hint =
+            hasCost && rollout?.reshardingSeconds == nil
+            ? "To look for a safer order, add --patch FOLDER." : nil
+        let planned = plan?.summary ?? noPlan.map { "No plan was written: \($0)." } ?? hint
+        return [rollout?.summary].compactMap(\.self) + accepted + [planned].compactMap(\.self)
+    }
+
+    /// New findings, open points and resolved findings, each with its label.
+    func items(withOpenPoints: Bool = true) -> [(label: String, text: String)] {
+        let added = (newFindings ?? []).map { finding in
+            ("new \(finding.severity.rawValue)", "\(finding.object): \(finding.finding); \(finding.advice)")
+        }
+        let resolved = (resolvedFindings ?? []).map { finding in
+            ("resolved \(finding.severity.rawValue)", "\(finding.object): \(finding.headline ?? finding.finding)")
+        }
+        return added + (withOpenPoints ? unknown ?? [] : []).map { ("undecided", $0) } + resolved
     }
 }

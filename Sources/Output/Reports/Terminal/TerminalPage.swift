@@ -8,7 +8,8 @@ package struct TerminalPage {
     package init(_ report: Report) {
         let answer = report.answer.first.map { [Report.Block.answer($0)] } ?? []
         let caption = report.caption.map { [Report.Block.paragraph($0)] } ?? []
-        let opening = report.opening ?? [Report.Section("", answer + caption)]
+        var opening = report.opening ?? [Report.Section("", answer + caption)]
+        if let settings = report.settingsLine, !opening.isEmpty { opening[0].blocks.append(.line(settings)) }
         let sections =
             opening + report.sections.filter { !$0.isInOpening }
             + (report.showsAssumptions ? TerminalPage.basis(report) : [])
@@ -74,7 +75,7 @@ package struct TerminalPage {
     private static func areClose(_ one: Report.Block, _ other: Report.Block) -> Bool {
         switch (one, other) {
         case (.line, .line), (.line, .paragraph), (.paragraph, .line), (.line, .table), (.table, .line): true
-        case (.answer, .paragraph), (.answer, .list), (.paragraph, .table): true
+        case (.answer, .paragraph), (.answer, .line), (.list, .line), (.answer, .list), (.paragraph, .table): true
         default: false
         }
     }

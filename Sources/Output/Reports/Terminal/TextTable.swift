@@ -5,8 +5,11 @@ extension Report.Table {
     ///
     /// If the table is wider than the terminal, its longest texts are wrapped within their columns. If it is still too
     /// wide, long names are shortened in the middle. As a last resort, each row is printed on several lines.
-    package func lines(indent: Int = 2, width: Int) -> [String] {
-        columns(indent: indent, width: width) ?? withShortNames?.columns(indent: indent, width: width)
+    ///
+    /// - Parameter narrowest: the minimum width of a wrapped column.
+    package func lines(indent: Int = 2, width: Int, narrowest: Int = 16) -> [String] {
+        columns(indent: indent, width: width, narrowest: narrowest) ?? withShortNames?.columns(
+            indent: indent, width: width, narrowest: narrowest)
             ?? stacked(indent: indent, width: width)
     }
 
@@ -30,7 +33,7 @@ extension Report.Table {
     private static let longestName = 26
 
     /// Nil if the table is too wide.
-    private func columns(indent: Int, width: Int) -> [String]? {
+    private func columns(indent: Int, width: Int, narrowest: Int) -> [String]? {
         let all = (header.isEmpty ? [] : [header]) + rows
         let count = all.map(\.count).max() ?? 0
         var widths = (0..<count).map { column in all.map { column < $0.count ? $0[column].count : 0 }.max() ?? 0 }
@@ -39,19 +42,18 @@ extension Report.Table {
         let words = (0..<count).map { column in
             all.map { column < $0.count ? Self.longestWord($0[column]) : 0 }.max() ?? 0
         }
-        guard Self.narrow(&widths, to: room, left, words) else { return nil }
+        guard Self.narrow(&widths, to: room, left, words, narrowest: narrowest) else { return nil }
         return all.flatMap { lines(of: $0, widths, indent: indent) }
     }
-
-    /// The minimum width of a wrapped column.
-    private static let narrowest = 16
 
     private static func longestWord(_ text: String) -> Int { text.split(separator: " ").map(\.count).max() ?? 0 }
 
     /// Narrows the widest text columns until all fit; false if they can't.
     ///
     /// - Parameter words: the length of the longest word of each column.
-    private static func narrow(_ widths: inout [Int], to room: Int, _ left: Set<Int>, _ words: [Int]) -> Bool {
+    private static func narrow(_ widths: inout [Int], to room: Int, _ left: Set<Int>, _ words: [Int], narrowest: Int)
+        -> Bool
+    {
         var excess = widths.reduce(0, +) - room
         while excess > 0 {
             let texts = widths.indices.filter { left.contains($0) && widths[$0] > max(narrowest, words[$0]) }

@@ -35,6 +35,10 @@ package struct DiffResult: CommandResult {
         @OmittedIfNil package var noPlan: String?
         /// The limits and breaking points that change.
         @OmittedIfNil package var sizes: [Size]?
+        /// All events and other figures side by side, whether or not they change.
+        @OmittedIfNil package var figures: [Figure]?
+        /// The change that `what-if` has made.
+        @OmittedIfNil package var alternative: Alternative?
     }
 
     package struct Size: Codable, Sendable {
@@ -100,18 +104,18 @@ package struct DiffResult: CommandResult {
     package var replications: Int
     /// The input before the change.
     package var old: String
-    /// The input after the change.
+    /// The input after the change, or the words of `what-if`.
     package var new: String
     /// The result in one line.
     package var answer: String
-    /// The clusters that both sides have.
+    /// The clusters that both sides have. `what-if` lists a cluster once for each alternative.
     package var clusters: [Cluster]
     /// The clusters that only the old side has.
     package var gone: [String]
     /// The clusters that only the new side has.
     package var added: [String]
     /// The result of `--fail-on`. A condition's `id` is an event, a figure of the year, `finding`, `unknown`, `gone`,
-    /// a harm of the rollout, a limit, `rollout` for its downtime, or `worse` if nothing is worse.
+    /// a harm of the rollout, a limit, `rollout` for its downtime, `cannotRun`, or `worse` if nothing is worse.
     @OmittedIfNil package var gate: OverviewResult.Gate?
     @Inline package var basis: ResultBasis
 }

@@ -52,8 +52,11 @@ extension DiffResult.Cluster {
         func condition(_ id: String, _ verdict: OverviewResult.Condition.Outcome, _ found: String)
             -> OverviewResult.Condition
         {
-            OverviewResult.Condition(id: id, cluster: name, verdict: verdict, found: found, allowed: "no regression")
+            let subject = alternative.map { "\(name) with \($0.label)" } ?? name
+            return OverviewResult.Condition(
+                id: id, cluster: subject, verdict: verdict, found: found, allowed: "no regression")
         }
+        if let obstacle = alternative?.obstacle { return [condition("cannotRun", .failed, obstacle)] }
         var all = damages.map { condition($0.id.rawValue, .failed, "the rollout \($0.words)") }
         all += exceededLimits.map { condition($0.id, .failed, "the \($0.words) needs \($0.after)") }
         all += (newFindings ?? []).filter { $0.severity != .note }.map { finding in
@@ -73,6 +76,8 @@ extension DiffResult.Cluster {
 }
 
 extension DiffResult {
+    package var isWhatIf: Bool { clusters.first?.alternative != nil }
+
     /// The conditions of `--fail-on worse`.
     package var conditions: [OverviewResult.Condition] {
         clusters.flatMap(\.conditions)
@@ -103,5 +108,31 @@ extension DiffResult.YearFigure {
 
     package func text(_ value: Double) -> String {
         id == .downtimeMinutes ? YearFormat.time(minutes: value) : YearFormat.percent(value)
+    }
+}
+
+extension [DiffResult.Cluster] {
+    /// One sentence about the alternatives of one cluster.
+    package var summary: String {
+        guard count > 1 else { return first?.headline ?? "" }
+        var effects: [String] = []
+        for effect in map(Self.effect) where !effects.contains(effect) { effects.append(effect) }
+        let clauses = effects.map { effect in
+            let labels = filter { Self.effect(of: $0) == effect }.compactMap(\.alternative?.label)
+            return "\(effect) with \(Phrase.list(labels, "or"))"
+        }
+        return "\(self[0].name): \(clauses.joined(separator: "; "))."
+    }
+
+    private static func effect(of cluster: DiffResult.Cluster) -> String {
+        if cluster.alternative?.obstacle != nil { return "it can't run" }
+        let verdicts = (cluster.figures ?? []).filter { $0.kind != .resource }.compactMap(\.verdict)
+        let isWorse = verdicts.contains(.worse) || cluster.newFindings?.contains { $0.severity != .note } == true
+        return switch (verdicts.contains(.better), isWorse) {
+        case (true, true): "it is a trade-off"
+        case (true, false): "it gets better"
+        case (false, true): "it gets worse"
+        case (false, false): cluster.unknown?.isEmpty == false ? "the effect is not known" : "no event changes"
+        }
     }
 }

@@ -1,7 +1,7 @@
 package import SavedText
 
 /// The kind, namespace and name of an object in a file.
-package struct ObjectKey: Hashable {
+package struct ObjectKey: Hashable, Sendable {
     package let kind: String
     /// Nil if the manifest leaves it to `kubectl -n`, and for kinds that have none.
     var namespace: String?

@@ -24,6 +24,9 @@ package struct PlannedChange {
     package let isOldOutdated: Bool
     /// See `ReadingContext.ignoresServers`.
     package var ignoresServers: Bool = false
+    package var reader: (ModelInput) throws(ModelError) -> LoadedModel = { input throws(ModelError) in
+        try ModelReader.read(input)
+    }
 
     /// Nil if the two sides must be read independently: the new one is a dump or a whole model, or there is no dump.
     ///
@@ -106,7 +109,7 @@ package struct PlannedChange {
         (input.paths, input.overrides) = (live + written, overrides)
         input.context = ReadingContext(
             written: written.map(shared.files.path), removed: removed, ignoresServers: ignoresServers)
-        return try ModelReader.read(input)
+        return try reader(input)
     }
 
     /// The objects that are changed, added and deleted, as a sentence; nil if there are none.

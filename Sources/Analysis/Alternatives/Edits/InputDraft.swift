@@ -1,0 +1,122 @@
+import Kubernetes
+package import ModelFile
+import Patching
+import RedisCluster
+import SavedText
+package import SystemModel
+
+/// The edits of the input that some settings add up to.
+package struct InputDraft: Sendable {
+    /// The cluster without the settings.
+    package let today: LoadedModel
+    /// Keys that the readers take as they are.
+    package internal(set) var overrides: [String] = []
+    /// The edits of the servers' workloads.
+    var workloads = FileChange()
+    /// The edits of other objects.
+    var objects = InputEdits()
+    var layout = LayoutChange()
+    var shards: Int?
+    var replicas: Int?
+    /// The claim templates of each workload, by its name, if they change.
+    var claimTemplates: [String: [Fragment]] = [:]
+    /// The requests and the limits of the servers' containers that change.
+    var resources: [PodResource: PodResource.Amounts] = [:]
+    /// The choices that were made for the user, as clauses.
+    package internal(set) var assumptions: [String] = []
+    /// Why `fileChange` does not describe the whole change.
+    package internal(set) var unwritable: String?
+    private var directives = FileChange()
+
+    /// - Throws: a `SettingError` if the cluster has nothing that one of the settings could change.
+    package init(_ settings: [Setting], for today: LoadedModel) throws {
+        self.today = today
+        for word in Word.all {
+            guard let setting = settings.last(where: { $0.name.text == word.name }) else { continue }
+            do { try apply(word, setting.value) } catch var error as SettingError {
+                error.word = word.name
+                throw error
+            }
+        }
+        // A key is more specific than a word, so it comes later and wins.
+        for setting in settings {
+            guard case .key(let key) = setting.name else { continue }
+            overrides.removeAll { $0.hasPrefix("\(key)=") }
+            if setting.directive == nil { overrides.append(setting.text) } else { setDirective(key, to: setting.value) }
+        }
+        try finish(at: .option(settings.map(\.text).joined(separator: " --set ")))
+    }
+
+    /// The whole change as the owner of the manifests would make it.
+    package var fileChange: FileChange {
+        let added = objects.added.map(FileChange.Edit.object)
+        let size = newShape.map { [FileChange.Edit.workload([.init("replicas", .plain("\($0.nodes)"))])] } ?? []
+        return workloads + directives + FileChange(added + size)
+    }
+
+    /// Whether the change is only of kinds for which the keys of charts are known.
+    package var hasChartKeys: Bool {
+        let keepsShards = newShape.map { $0.masters == today.model.shape.masters } ?? true
+        return keepsShards
+            && workloads.edits.allSatisfy { edit in
+                switch edit {
+                case .pod(let entries), .container(let entries): ["affinity", "resources"].contains(entries[0].key)
+                default: false
+                }
+            }
+    }
+
+    /// Nil if the number of servers stays.
+    package var newShape: ClusterShape? {
+        let old = today.model.shape
+        let keepsReplicas = replicas.map { Double($0) == today.model.meanReplicas } ?? true
+        if shards ?? old.masters == old.masters, keepsReplicas { return nil }
+        return ClusterShape(masters: shards ?? old.masters, replicasPerMaster: replicas ?? old.replicasPerMaster)
+    }
+
+    /// Whether the edited cluster has other objects or workers than the real one.
+    package var changesObjects: Bool {
+        !workloads.isEmpty || !objects.added.isEmpty || !objects.removed.isEmpty || !layout.isEmpty
+    }
+
+    mutating func setDirective(_ name: String, to value: String) {
+        overrides.append("\(name)=\(value)")
+        directives.edits.append(.directive(name: name, value: value.isEmpty ? "\"\"" : value))
+    }
+
+    /// - Parameter subject: the thing to change, for the error.
+    func deployment(toChange subject: String) throws(SettingError) -> KubernetesDeployment {
+        guard let deployment = today.model.kubernetes, !today.editable.workloads.isEmpty else {
+            throw SettingError("the input has no StatefulSet or Deployment in which to change \(subject)")
+        }
+        return deployment
+    }
+
+    private mutating func apply(_ word: Word, _ value: String) throws {
+        switch word.values {
+        case .amount(let unit, _, _, let edit): if let amount = unit.parse(value) { try edit(&self, amount) }
+        case .choice(_, _, let current, let edit): if value != current(today) { try edit(&self, value) }
+        }
+    }
+
+    private mutating func finish(at location: InputLocation) throws {
+        if let shape = newShape {
+            overrides += ["cluster.masters=\(shape.masters)", "cluster.replicas-per-master=\(shape.replicasPerMaster)"]
+            objects.resizesCluster = true
+            layout.isResized = true
+            if today.editable.workloads.count > 1 { unwritable = "it is unclear which of the workloads to scale" }
+        }
+        for (name, templates) in claimTemplates.sorted(by: { $0.key < $1.key }) {
+            workloads.edits.append(.only(name, .workload([.init("volumeClaimTemplates", .list(templates))])))
+        }
+        finishResources()
+        finishLayout()
+        do {
+            objects.patches += try EditedObjects(workloads, of: today).patches
+        } catch {
+            throw SettingError(error.reason)
+        }
+        objects.location = location
+        objects.arrange = { [layout, old = today.model] model in layout.apply(to: &model, from: old) }
+    }
+}

@@ -1,0 +1,152 @@
+import Kubernetes
+import ModelFile
+package import SystemModel
+import Wording
+
+/// Other numbers of workers, zones or servers, and the placement and the roles that a careful operator would give them.
+///
+/// Pods and roles stay as they are unless the change itself moves them, so that it gets no credit for anything else.
+struct LayoutChange: Sendable {
+    static let hostnameKey: String = "kubernetes.io/hostname"
+
+    var workers: Int?
+    var zones: Int?
+    var isResized: Bool = false
+    /// The requests or the scheduling rules change, so a pod may no longer fit on its worker.
+    var hasNewRules: Bool = false
+
+    var isEmpty: Bool { workers == nil && zones == nil && !isResized && !hasNewRules }
+
+    /// - Parameter old: the model without any edit.
+    func apply(to model: inout SystemModel, from old: SystemModel) {
+        guard !isEmpty else { return }
+        switch model.deployment {
+        case .kubernetes(let deployment): arrangePods(deployment, of: &model, from: old)
+        case .processes(let deployment): arrangeHosts(deployment, of: &model)
+        }
+    }
+
+    private func arrangePods(_ original: KubernetesDeployment, of model: inout SystemModel, from old: SystemModel) {
+        guard let before = old.kubernetes else { return }
+        var deployment = original
+        let oldNumbers = deployment.roster.names.map(before.roster.number(ofPod:))
+        if let placement = before.placement { deployment.placement = oldNumbers.map { $0.flatMap { placement[$0] } } }
+        // Workers that the reader has assumed for the new rules or the new size must not replace those that run pods.
+        if before.placement != nil { deployment.keepWorkers(of: before) }
+        var mover = PodMover(deployment)
+        if let workers { mover.setWorkers(workers) }
+        if let zones { mover.setZones(zones) }
+        mover.place(
+            checksRules: hasNewRules || zones != nil, newPods: oldNumbers.indices.filter { oldNumbers[$0] == nil })
+        model.deployment = .kubernetes(mover.deployment)
+        if isResized {
+            model.evidence.roles = old.evidence.roles
+            model.evidence.placement = old.evidence.placement
+            for case (let pod, let number?) in oldNumbers.enumerated() {
+                model.servers[pod].health = old.servers[number].health
+                model.servers[pod].writeRefusal = old.servers[number].writeRefusal
+            }
+        }
+        guard let placement = mover.deployment.placement else { return }
+        for pod in placement.indices where placement[pod] == nil { model.servers[pod].health = Fact(.down, .option) }
+        var roles = Situation(workers: placement, shape: model.shape)
+        if isResized { roles = NewShards(of: model, placement: placement).situation(keeping: old) }
+        if mover.hasMovedPods || zones != nil || model.shape.nodes < old.shape.nodes, model.servers.down.isEmpty {
+            roles = roles.withSafeRoles(domains: model.faultDomains, keepsShards: model.hasFixedShards)
+        }
+        model = model.placed(roles)
+    }
+
+    /// The servers go to the hosts in turn, and then get the safest roles.
+    private func arrangeHosts(_ original: ProcessDeployment, of model: inout SystemModel) {
+        guard let workers else { return }
+        var deployment = original
+        deployment.hosts = Array(original.hosts.prefix(workers))
+        deployment.hosts += Self.freeNames("host", count: workers - deployment.hosts.count, besides: original.hosts)
+        deployment.domains = original.domains.compactMap { domain in
+            let hosts = domain.workers.filter(deployment.hosts.contains)
+            return hosts.isEmpty ? nil : FaultDomain(key: domain.key, name: domain.name, workers: hosts)
+        }
+        let spread = Situation(
+            workers: (0..<model.shape.nodes).map { deployment.hosts[$0 % workers] }, shape: model.shape)
+        deployment.placement = (0..<model.shape.nodes).map { $0 % workers }
+        model.deployment = .processes(deployment)
+        model.initialState.endpoints = nil
+        model = model.placed(spread.withSafeRoles(domains: model.faultDomains, keepsShards: false))
+    }
+
+    static func freeNames(_ stem: String, count: Int, besides taken: [String]) -> [String] {
+        Array((1...).lazy.map { "\(stem)\($0)" }.filter { !taken.contains($0) }.prefix(max(0, count)))
+    }
+}
+
+extension InputDraft {
+    mutating func setZones(_ count: Int) throws(SettingError) {
+        guard Double(count) != today.model.zoneCount else { return }
+        guard today.model.kubernetes != nil else {
+            guard layout.workers == nil else {
+                throw SettingError("without Kubernetes, zones gives each server its own host, so leave out workers")
+            }
+            layout.zones = count
+            return overrides.append("cluster.zones=\(count)")
+        }
+        if let workers = layout.workers, workers < count {
+            throw SettingError("\(count) zones need at least \(count) workers", correction: ["zones=\(workers)"])
+        }
+        if layout.workers == nil, today.model.workerCount < count {
+            layout.workers = count
+            assumptions.append("there are \(count) workers, because each zone needs one")
+        }
+        layout.zones = count
+    }
+
+    mutating func finishLayout() {
+        let old = today.model
+        if layout.workers == old.workerCount, old.evidence.workers.isKnown || old.kubernetes == nil {
+            layout.workers = nil
+        }
+        if layout.workers != nil || layout.zones != nil {
+            unwritable = "workers and zones are not in the manifests: change them first, and save a new dump"
+        }
+        var clauses: [String] = []
+        if let workers = layout.workers, workers != old.workerCount {
+            clauses.append(
+                workers > old.workerCount
+                    ? "new workers are like today's, and take pods from fuller ones"
+                    : "the pods of removed workers move, with their data")
+        }
+        if layout.zones != nil { clauses.append("the workers are divided evenly among the zones") }
+        if let shape = newShape, shape.nodes > old.shape.nodes {
+            clauses.append("the \(Phrase.count(shape.nodes - old.shape.nodes, "new server")) get storage like today's")
+        }
+        if let shape = newShape, shape.masters != old.shape.masters { clauses.append("the slots are rebalanced") }
+        if !clauses.isEmpty || layout.isResized {
+            let isPlaced = old.kubernetes == nil || old.kubernetes?.placement != nil
+            clauses.append(
+                isPlaced ? "pods that are new or moved get the safest roles" : "the scheduler places the pods")
+        }
+        assumptions = clauses + assumptions
+    }
+}
+
+extension SystemModel {
+    /// The workers that could run a server, or the hosts.
+    package var workerCount: Int {
+        switch deployment {
+        case .kubernetes(let pods): pods.usableWorkers.count
+        case .processes(let processes): processes.hosts.count
+        }
+    }
+
+    /// Nil if the input names no zones.
+    var zoneCount: Double? { zones.isEmpty ? nil : Double(zones.count) }
+
+    var meanReplicas: Double { Double(shape.nodes - shape.masters) / Double(shape.masters) }
+}
+
+extension KubernetesDeployment {
+    fileprivate mutating func keepWorkers(of old: KubernetesDeployment) {
+        let known = Set(objects.nodes.map(\.name))
+        objects.nodes += old.objects.nodes.filter { !known.contains($0.name) }
+    }
+}

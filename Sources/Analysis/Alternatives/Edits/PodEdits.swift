@@ -1,0 +1,123 @@
+import Kubernetes
+import ModelFile
+import Runbook
+import SavedText
+import SystemModel
+
+/// The rule that keeps the servers' pods on different workers.
+enum AntiAffinity: String, WordChoice {
+    case required, preferred
+    case absent = "none"
+
+    var aliases: [String] {
+        switch self {
+        case .required: ["hard", "strict", "require", "yes", "on", "true"]
+        case .preferred: ["soft", "prefer"]
+        case .absent: ["no", "off", "false"]
+        }
+    }
+
+    /// Nil if the rules separate only some of the pods, or are not about workers.
+    init?(of model: SystemModel) {
+        guard let deployment = model.kubernetes else { return nil }
+        let templates = deployment.roster.sets.map(\.template)
+        func separatesAll(_ term: PodAffinityTerm) -> Bool {
+            term.topologyKey == LayoutChange.hostnameKey
+                && templates.allSatisfy { term.labelSelector?.matches($0.labels) == true }
+        }
+        let rules = templates.map(\.spec.affinity.podAnti)
+        if rules.allSatisfy({ $0.required.contains(where: separatesAll) }) {
+            self = .required
+        } else if rules.allSatisfy({ $0.required.isEmpty && $0.preferred.map(\.term).contains(where: separatesAll) }) {
+            self = .preferred
+        } else if rules.allSatisfy({ $0.required.isEmpty && $0.preferred.isEmpty }) {
+            self = .absent
+        } else {
+            return nil
+        }
+    }
+}
+
+/// The values of the word `pdb`: `none`, or `maxUnavailable N`.
+enum BudgetText {
+    static func parse(_ text: String) -> String? {
+        if let isWanted = Names.boolean(text) { return isWanted ? "maxUnavailable 1" : "none" }
+        return text.wholeMatch(of: /(?i)(?:max-?unavailable[ :=])?(\d{1,3})/).map { "maxUnavailable \($0.output.1)" }
+    }
+
+    static func of(_ loaded: LoadedModel) -> String {
+        guard loaded.model.kubernetes?.hasPDB == true else { return "none" }
+        let limits = loaded.disruptionBudgets.flatMap { budget in
+            ["maxUnavailable", "minAvailable"].compactMap { key in
+                budget.node["spec"]?[key]?.text.map { "\(key) \($0)" }
+            }
+        }
+        return limits.isEmpty ? "the operator's" : limits.joined(separator: " and ")
+    }
+}
+
+extension InputDraft {
+    mutating func setAntiAffinity(_ rule: AntiAffinity) throws(SettingError) {
+        let selector = try deployment(toChange: "the anti-affinity").serverSelector
+        let term: Fragment = ["topologyKey": .string(LayoutChange.hostnameKey), "labelSelector": selector.fragment]
+        let weighted: Fragment = ["weight": 100, "podAffinityTerm": term]
+        let rules: Fragment = [
+            "requiredDuringSchedulingIgnoredDuringExecution": rule == .required ? [term] : .null,
+            "preferredDuringSchedulingIgnoredDuringExecution": rule == .preferred ? [weighted] : .null,
+        ]
+        workloads.edits.append(.pod([.init("affinity", ["podAntiAffinity": rule == .absent ? .null : rules])]))
+        layout.hasNewRules = true
+        assumptions.append(rule == .required ? "pods that share a worker move" : "pods start where they are today")
+    }
+
+    mutating func setGracePeriod(_ nanoseconds: Double) throws(SettingError) {
+        _ = try deployment(toChange: "the grace period")
+        let seconds = Int((nanoseconds / 1e9).rounded(.up))
+        workloads.edits.append(.pod([.init("terminationGracePeriodSeconds", .plain("\(seconds)"))]))
+    }
+
+    /// - Parameter text: a value of `BudgetText`.
+    mutating func setDisruptionBudget(_ text: String) throws(SettingError) {
+        let deployment = try deployment(toChange: "the PodDisruptionBudget")
+        if deployment.hasPDB, case .resource = today.owner {
+            throw SettingError(
+                "\(today.owner.displayName) owns the PodDisruptionBudget: edit it, and run rehearse diff")
+        }
+        objects.removed.formUnion(today.disruptionBudgets.map(\.key))
+        unwritable = "a PodDisruptionBudget needs no rollout, and the step pdb writes the advised one"
+        guard let count = Int(text.filter(\.isNumber)) else { return }
+        let name = today.disruptionBudgets.first?.key.name ?? deployment.roster.sets[0].name
+        objects.added.append([
+            "apiVersion": "policy/v1", "kind": "PodDisruptionBudget",
+            "metadata": ["name": .string(name), "namespace": .string(deployment.roster.namespace)],
+            "spec": ["maxUnavailable": .plain("\(count)"), "selector": deployment.serverSelector.fragment],
+        ])
+    }
+}
+
+extension LoadedModel {
+    /// The PodDisruptionBudgets of the input that cover the servers.
+    fileprivate var disruptionBudgets: [ListedObject] {
+        guard let deployment = model.kubernetes else { return [] }
+        let covering = deployment.objects.podDisruptionBudgets.filter {
+            deployment.roster.expected(under: $0, version: deployment.version) > 0
+        }
+        return objects(ofKind: "PodDisruptionBudget", named: Set(covering.map(\.name)))
+    }
+
+    /// Objects of other namespaces than the servers' are left out.
+    func objects(ofKind kind: String, named names: Set<String>) -> [ListedObject] {
+        let namespace = model.kubernetes?.roster.namespace
+        return editable.listed.filter { object in
+            object.key.kind == kind && names.contains(object.key.name)
+                && (kind == "PersistentVolume" || object.node["metadata"]?["namespace"]?.text ?? namespace == namespace)
+        }
+    }
+}
+
+extension SystemModel {
+    /// In ns.
+    var gracePeriod: Double? {
+        kubernetes.map { Double($0.roster.sets[0].template.spec.terminationGraceSeconds) * 1e9 }
+    }
+}

@@ -1,0 +1,147 @@
+import Kubernetes
+import SystemModel
+
+/// Changes the workers of a deployment, and places its pods on them. Volumes follow their pods, because the result
+/// is the state after any migration.
+struct PodMover {
+    private(set) var deployment: KubernetesDeployment
+    /// Whether a pod that runs today has another worker.
+    private(set) var hasMovedPods: Bool = false
+    private var addedWorkers: [String] = []
+
+    init(_ deployment: KubernetesDeployment) {
+        self.deployment = deployment
+        // A volume that is tied to a worker can follow its pod only once it is bound.
+        guard let placement = deployment.placement,
+            deployment.volumesOfServers.contains(where: { $0.nodeAffinity != nil })
+        else { return }
+        let bound = deployment.placementStudy.settled(Self.assignment(placement))
+        self.deployment.objects.persistentVolumes = bound.persistentVolumes
+        self.deployment.objects.persistentVolumeClaims = bound.persistentVolumeClaims
+    }
+
+    private static func assignment(_ placement: [String?]) -> [Placement] {
+        placement.map { $0.map(Placement.node) ?? .notCreated }
+    }
+
+    // MARK: Workers and zones
+
+    mutating func setWorkers(_ count: Int) {
+        let missing = count - deployment.usableWorkers.count
+        addedWorkers = LayoutChange.freeNames("node", count: missing, besides: deployment.objects.nodes.map(\.name))
+        for name in addedWorkers { deployment.addWorker(named: name) }
+        let removed = Set(deployment.spareWorkers(count: max(0, -missing)))
+        deployment.objects.nodes.removeAll { removed.contains($0.name) }
+        deployment.objects.pods.removeAll { $0.nodeName.map(removed.contains) ?? false }
+    }
+
+    /// A worker stays in its zone if that zone remains and has room for it.
+    mutating func setZones(_ count: Int) {
+        let usable = Set(deployment.usableWorkers)
+        let nodes = deployment.objects.nodes
+        let workers = nodes.indices.filter { usable.contains(nodes[$0].name) }
+        let old = Set(workers.compactMap { nodes[$0].zone }).sorted()
+        let names = old.prefix(count) + LayoutChange.freeNames("zone-", count: count - old.count, besides: old)
+        var vacancies = workers.indices.map { Array(names)[$0 % count] }
+        var moving: [Int] = []
+        for worker in workers {
+            if let vacancy = nodes[worker].zone.flatMap(vacancies.firstIndex) {
+                vacancies.remove(at: vacancy)
+            } else {
+                moving.append(worker)
+            }
+        }
+        for (worker, zone) in zip(moving, vacancies) {
+            // Storage drivers repeat the zone under labels of their own.
+            let keys = nodes[worker].labels.entries.filter { $0.value == nodes[worker].zone }.map(\.key)
+            for key in keys + [KubernetesNode.zoneKeys[0]] { deployment.objects.nodes[worker].labels[key] = zone }
+        }
+    }
+
+    // MARK: Pods
+
+    /// Schedules the pods that are new or can't stay, and fills the added workers. A pod that fits nowhere is left
+    /// without a worker.
+    mutating func place(checksRules: Bool, newPods: [Int]) {
+        defer { moveVolumes(newPods: newPods) }
+        guard let before = deployment.placement else { return }
+        let study = deployment.studyWithoutVolumes
+        let workers = Set(deployment.objects.nodes.map(\.name))
+        let closed = Set(deployment.objects.nodes.filter { $0.unschedulable || !$0.ready }.map(\.name))
+        var placement = before.map { $0.flatMap { workers.contains($0) ? $0 : nil } }
+        func decision(_ pod: Int) -> Decision { study.recreate(pod: pod, given: Self.assignment(placement)) }
+        func fits(_ pod: Int, on worker: String) -> Bool {
+            decision(pod).nodes.contains { $0.node == worker && $0.feasible }
+        }
+        for pod in placement.indices.reversed() where checksRules {
+            if let worker = placement[pod], !closed.contains(worker), !fits(pod, on: worker) { placement[pod] = nil }
+        }
+        for pod in placement.indices where placement[pod] == nil { placement[pod] = decision(pod).tied.first }
+        // Each move takes a pod from a worker that has at least two more, so the loop ends. Replicas move first.
+        var open = addedWorkers
+        while !open.isEmpty {
+            let worker = open.removeFirst()
+            let counts = Dictionary(grouping: placement, by: \.self).mapValues(\.count)
+            func load(_ pod: Int) -> Int { placement[pod].flatMap { counts[$0] } ?? 0 }
+            let candidates = placement.indices.filter { load($0) >= counts[worker, default: 0] + 2 }
+                .sorted { (load($0), $0) > (load($1), $1) }
+            guard let pod = candidates.first(where: { fits($0, on: worker) }) else { continue }
+            placement[pod] = worker
+            open.append(worker)
+        }
+        hasMovedPods = zip(before, placement).contains { $0 != nil && $0 != $1 }
+        deployment.placement = placement
+    }
+
+    // MARK: Volumes
+
+    private mutating func moveVolumes(newPods: [Int]) {
+        let namespace = deployment.roster.namespace
+        if !deployment.makesVolumes, let example = deployment.volumesOfServers.last {
+            for claim in newPods.flatMap(deployment.claimNames) {
+                var volume = example
+                volume.name = "volume-of-\(claim)"
+                volume.claim = ClaimReference(namespace: namespace, name: claim)
+                volume.phase = .available
+                volume.nfs?.path += "-\(claim)"
+                if deployment.placement == nil { volume.nodeAffinity = nil }
+                deployment.objects.persistentVolumes.append(volume)
+            }
+        }
+        var workerOfClaim: [String: KubernetesNode] = [:]
+        for (pod, worker) in (deployment.placement ?? []).enumerated() {
+            let node = deployment.objects.nodes.first { $0.name == worker }
+            for claim in deployment.claimNames(of: pod) { workerOfClaim[claim] = node }
+        }
+        for (index, volume) in deployment.objects.persistentVolumes.enumerated() {
+            guard let claim = volume.claim, claim.namespace == namespace, let node = workerOfClaim[claim.name],
+                let terms = volume.nodeAffinity, !terms.contains(where: { $0.matches(node) })
+            else { continue }
+            deployment.objects.persistentVolumes[index].nodeAffinity = terms.map { $0.moved(to: node) }
+            for key in KubernetesNode.zoneKeys where volume.labels[key] != nil {
+                deployment.objects.persistentVolumes[index].labels[key] = node.zone
+            }
+        }
+    }
+}
+
+extension KubernetesDeployment {
+    /// The scheduler's view if volumes could be anywhere.
+    var studyWithoutVolumes: PlacementStudy {
+        var bare = self
+        bare.changeRoster { roster in roster.changeSets { $0.volumeClaimTemplates = [] } }
+        return bare.placementStudy
+    }
+}
+
+extension NodeSelectorTerm {
+    /// The same keys, with the values that another node has.
+    fileprivate func moved(to node: KubernetesNode) -> NodeSelectorTerm {
+        var term = self
+        for index in term.matchFields.indices { term.matchFields[index].values = [node.name] }
+        for (index, requirement) in matchExpressions.enumerated() {
+            if let value = node.labels[requirement.key] { term.matchExpressions[index].values = [value] }
+        }
+        return term
+    }
+}

@@ -1,0 +1,70 @@
+import Kubernetes
+import ModelFile
+import SystemModel
+
+/// A resource of the server's container.
+enum PodResource: String, CaseIterable, Sendable {
+    case memory, cpu
+
+    /// In bytes or cores.
+    struct Amounts: Sendable {
+        var request: Double?
+        var limit: Double?
+    }
+
+    fileprivate var unit: AmountUnit { self == .memory ? .bytes : .cores }
+    fileprivate var noun: String { self == .memory ? "memory" : "CPU" }
+
+    fileprivate func amounts(in loaded: LoadedModel) -> Amounts {
+        func amount(_ resources: ContainerResources?) -> Double? {
+            switch self {
+            case .memory: resources?.memoryBytes.map(Double.init)
+            case .cpu: resources?.cpuMilli.map { Double($0) / 1000 }
+            }
+        }
+        let container = loaded.model.kubernetes?.containers.first
+        return Amounts(request: amount(container?.requests), limit: amount(container?.limits))
+    }
+
+    func request(in loaded: LoadedModel) -> Double? { amounts(in: loaded).request }
+
+    /// The limit, or the request if there is no limit.
+    func size(in loaded: LoadedModel) -> Double? { amounts(in: loaded).limit ?? request(in: loaded) }
+}
+
+extension InputDraft {
+    /// The request follows if it equals the limit today, or if it would exceed the new limit.
+    mutating func setLimit(_ resource: PodResource, _ limit: Double) throws(SettingError) {
+        _ = try deployment(toChange: "the \(resource.noun)")
+        let old = resource.amounts(in: today)
+        let request = old.request == old.limit ? limit : min(limit, old.request ?? limit)
+        resources[resource] = PodResource.Amounts(request: request, limit: limit)
+    }
+
+    mutating func setRequest(_ resource: PodResource, _ request: Double) throws(SettingError) {
+        _ = try deployment(toChange: "the \(resource.noun)")
+        let limit = (resources[resource] ?? resource.amounts(in: today)).limit
+        resources[resource] = PodResource.Amounts(request: request, limit: limit.map { max($0, request) })
+    }
+
+    mutating func finishResources() {
+        for resource in PodResource.allCases {
+            guard let amounts = resources[resource] else { continue }
+            let request = amounts.request.map(resource.unit.text)
+            let limit = amounts.limit.map(resource.unit.text)
+            var fields: Fragment = [:]
+            fields[at: ["requests", resource.rawValue]] = request.map(Fragment.string)
+            fields[at: ["limits", resource.rawValue]] = limit.map(Fragment.string)
+            workloads.edits.append(.container([.init("resources", fields)]))
+            layout.hasNewRules = true
+            let isFirstLimit = limit != nil && resource.amounts(in: today).limit == nil
+            assumptions.append(
+                "the \(resource.noun) limit is \(limit ?? "unset")\(isFirstLimit ? " (none today)" : "") and the "
+                    + "request \(request ?? "unset")")
+        }
+        let maxmemory = today.acceptedSizingDirectives.maxMemory
+        if resources[.memory] != nil, maxmemory > 0, !overrides.contains(where: { $0.hasPrefix("maxmemory=") }) {
+            assumptions.append("maxmemory stays \(AmountUnit.bytes.phrase(maxmemory))")
+        }
+    }
+}

@@ -1,0 +1,170 @@
+import Kubernetes
+import ModelFile
+import SavedText
+package import SystemModel
+
+/// The kind of volume on which the servers keep their files.
+enum Storage: String, WordChoice {
+    case local, nfs, block
+    case ephemeral = "none"
+
+    var aliases: [String] {
+        switch self {
+        case .local: ["localpath", "localdisk", "localdisks", "localssd", "localpv", "ssd", "nvme"]
+        case .nfs: ["shared"]
+        case .block: ["ebs", "gp2", "gp3", "pd", "rbd", "ceph", "iscsi", "san", "longhorn"]
+        case .ephemeral: ["emptydir", "ephemeral", "no", "off"]
+        }
+    }
+
+    /// Nil for hostPath directories, and for network storage other than NFS.
+    init?(of model: SystemModel) {
+        guard let deployment = model.kubernetes, !model.isOnNFS else {
+            self = model.isOnNFS ? .nfs : .local
+            return
+        }
+        if deployment.files[0].dataset <= .pod {
+            self = .ephemeral
+        } else if model.podsTiedToWorkers > 0 {
+            self = .local
+        } else if deployment.hasDisks(deployment.roster.sets[0]) {
+            self = .block
+        } else {
+            return nil
+        }
+    }
+
+    /// A driver whose volumes have the properties of this kind; nil if there are no volumes.
+    fileprivate var provisioner: String? {
+        switch self {
+        case .local: "rancher.io/local-path"
+        case .nfs: "nfs.csi.k8s.io"
+        case .block: "cinder.csi.openstack.org"
+        case .ephemeral: nil
+        }
+    }
+
+    fileprivate var assumption: String {
+        switch self {
+        case .local: "each pod has a volume on its worker's disk"
+        case .nfs: "all volumes are on one NFS server outside the cluster"
+        case .block: "each pod has a disk that attaches to one worker of its zone at a time"
+        case .ephemeral: "the files are in an emptyDir, which is deleted with its pod"
+        }
+    }
+}
+
+extension InputDraft {
+    /// The size of a volume if the pods have none today.
+    private static let firstVolumeSize: String = "10Gi"
+
+    mutating func setStorage(_ storage: Storage) throws(SettingError) {
+        if today.model.kubernetes == nil, storage == .local || storage == .nfs {
+            return overrides.append("environment.storage=\(storage.rawValue)")
+        }
+        let deployment = try deployment(toChange: "the volumes")
+        guard storage == .ephemeral || deployment.roster.sets.allSatisfy({ $0.controller == .statefulSet }) else {
+            throw SettingError("only a StatefulSet gives each pod a volume: edit the claims, and run rehearse diff")
+        }
+        objects.removed.formUnion(today.claimsAndVolumes.map(\.key))
+        assumptions.append(storage.assumption)
+        let className = "what-if-\(storage.rawValue)"
+        if let provisioner = storage.provisioner {
+            objects.added.append([
+                "apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "metadata": ["name": .string(className)],
+                "provisioner": .string(provisioner), "volumeBindingMode": "WaitForFirstConsumer",
+            ])
+        }
+        let size = today.dataVolumeBytes.map { AmountUnit.bytes.text(Double($0)) } ?? Self.firstVolumeSize
+        let spec: Fragment = [
+            "accessModes": ["ReadWriteOnce"], "storageClassName": .string(className),
+            "resources": ["requests": ["storage": .string(size)]],
+        ]
+        for set in deployment.roster.sets {
+            claimTemplates[set.name] = []
+            for name in mountedVolumes(of: set, in: deployment) {
+                workloads.edits.append(.only(set.name, .withoutVolume(name)))
+                if storage == .ephemeral {
+                    workloads.edits.append(
+                        .only(set.name, .podItem("volumes", ["name": .string(name), "emptyDir": [:]])))
+                } else {
+                    claimTemplates[set.name]?.append(["metadata": ["name": .string(name)], "spec": spec])
+                }
+            }
+        }
+    }
+
+    /// The names of the volumes that hold a server's files. If there is none, a mount is added.
+    private mutating func mountedVolumes(of set: StatefulSet, in deployment: KubernetesDeployment) -> [String] {
+        let data = DataVolume(of: set, in: deployment, today.model.conf)
+        let name = data.volume ?? "what-if-data"
+        if data.volume == nil {
+            let directory = "/" + data.identityPath.split(separator: "/").dropLast().joined(separator: "/")
+            let mount: Fragment = ["name": .string(name), "mountPath": .string(directory)]
+            workloads.edits.append(.only(set.name, .containerItem("volumeMounts", mount)))
+        }
+        return [name] + set.volumeClaimTemplates.map(\.name).filter { $0 != name }
+    }
+
+    mutating func setVolumeSize(_ bytes: Double) throws(SettingError) {
+        _ = try deployment(toChange: "the volumes")
+        let size = AmountUnit.bytes.text(bytes)
+        let request: Fragment = ["spec": ["resources": ["requests": ["storage": .string(size)]]]]
+        let capacity: Fragment = ["spec": ["capacity": ["storage": .string(size)]]]
+        for workload in today.editable.workloads {
+            let written = workload.node["spec"]?["volumeClaimTemplates"]?.elements?.map(Fragment.init) ?? []
+            let templates = claimTemplates[workload.name] ?? written
+            guard !templates.isEmpty else {
+                throw SettingError(
+                    "the pods have no volumes of their own", correction: ["storage=block", "volume=\(size)"])
+            }
+            claimTemplates[workload.name] = templates.map { $0.overlaid(with: request) }
+        }
+        for object in today.claimsAndVolumes {
+            let old = Fragment(object.node).overlaid(with: ["kind": .string(object.key.kind)])
+            let new = old.overlaid(with: object.key.kind == "PersistentVolume" ? capacity : request)
+            objects.patches.append(MergePatch.between(old, new))
+        }
+    }
+}
+
+extension KubernetesDeployment {
+    /// The names of the claims that a pod gets from its StatefulSet.
+    func claimNames(of pod: Int) -> [String] {
+        roster.set(of: pod).claims(ordinal: roster.seats[pod].ordinal).map(\.name)
+    }
+
+    /// The volumes that are bound to the pods' claims, and the free ones of their class.
+    var volumesOfServers: [PersistentVolume] {
+        let claims = Set(roster.seats.indices.flatMap(claimNames))
+        let classes = Set(roster.sets.flatMap(\.volumeClaimTemplates).map { $0.storageClass ?? "" })
+        return objects.persistentVolumes.filter { volume in
+            guard let claim = volume.claim else { return classes.contains(volume.storageClass) }
+            return claim.namespace == roster.namespace && claims.contains(claim.name)
+        }
+    }
+}
+
+extension LoadedModel {
+    fileprivate var claimsAndVolumes: [ListedObject] {
+        guard let deployment = model.kubernetes else { return [] }
+        let claims = Set(deployment.roster.seats.indices.flatMap(deployment.claimNames))
+        return objects(ofKind: "PersistentVolumeClaim", named: claims)
+            + objects(ofKind: "PersistentVolume", named: Set(deployment.volumesOfServers.map(\.name)))
+    }
+}
+
+extension SystemModel {
+    /// The number of pods whose volumes keep them from moving to any other worker.
+    package var podsTiedToWorkers: Int {
+        guard let deployment = kubernetes else { return 0 }
+        let objects = deployment.objects
+        let hasLocalVolumes = deployment.volumesOfServers.contains { objects.nodes.contains(where: $0.isLocal) }
+        let tied = deployment.roster.sets.filter { set in
+            set.volumeClaimTemplates.contains {
+                hasLocalVolumes || VolumeBinder.storageClass(of: $0, in: objects)?.reach == .node
+            }
+        }
+        return tied.reduce(0) { $0 + $1.replicas }
+    }
+}

@@ -1,0 +1,76 @@
+import Capacity
+import DiscreteEvent
+import ModelFile
+import SystemModel
+import Wording
+
+/// The words for the workload and the network, as keys of `--set`.
+extension InputDraft {
+    /// The fraction of requests that are taken to be writes if the input shows no traffic.
+    private static let usualWriteFraction: Double = 0.2
+
+    private var demand: Demand { today.model.workload?.demand ?? Demand() }
+
+    /// The number of keys of a cache follows from its new keys, so they are left to the word `data`.
+    mutating func setTraffic(_ requests: Double) {
+        let writeFraction = today.model.traffic.map { demand.writes.value / $0 } ?? Self.usualWriteFraction
+        overrides.append("demand.reads=\(AmountUnit.rate.text(requests * (1 - writeFraction)))")
+        overrides.append("demand.writes=\(AmountUnit.rate.text(requests * writeFraction))")
+        if demand.keys.value > 0 { overrides.append("demand.keys=\(AmountUnit.count.text(demand.keys.value))") }
+        assumptions.append("\(Phrase.use(writeFraction)) of requests are writes, and traffic adds no data")
+    }
+
+    mutating func setData(_ bytes: Double) {
+        // Hash tables grow in steps, so the size of a key is taken at today's number, which makes `data=2x` exact.
+        let keys = max(1, bytes / today.model.bytesPerKey)
+        let factor = demand.wantedKeys > 0 ? keys / demand.wantedKeys : nil
+        overrides.removeAll { $0.hasPrefix("demand.keys=") }
+        overrides.append("demand.keys=\(AmountUnit.count.text(factor.map { $0 * demand.keys.value } ?? keys))")
+        if let factor, demand.newKeys.value > 0 {
+            overrides.append("demand.newKeys=\(AmountUnit.rate.text(factor * demand.newKeys.value))")
+        }
+        assumptions.append("that is \(Phrase.amount(keys.rounded())) keys of \(Phrase.bytes(today.model.bytesPerKey))")
+    }
+
+    mutating func setNetworkLatency(_ nanoseconds: Double) {
+        let hasOneWorker = (layout.workers ?? today.model.workerCount) == 1 && layout.zones == nil
+        let key = hasOneWorker ? "withinHost" : "betweenHosts"
+        overrides.append("environment.network.\(key)=\(AmountUnit.duration.text(nanoseconds))")
+        assumptions.append("every packet between two \(hasOneWorker ? "servers" : "workers") takes that long")
+    }
+}
+
+extension SystemModel {
+    /// The medians, in ns.
+    var nfsLatency: Double { environment.nfs.rtt.quantile(0.5) }
+    var networkLatency: Double {
+        (workerCount == 1 ? environment.network.withinHost : environment.network.betweenHosts).quantile(0.5)
+    }
+
+    /// Reads and writes per second; nil if the input shows none.
+    var traffic: Double? {
+        let requests = workload.map { $0.demand.reads.value + $0.demand.writes.value } ?? 0
+        return requests > 0 ? requests : nil
+    }
+
+    /// The memory that the keys of all masters take if none is evicted; nil if the input shows no keys.
+    var dataBytes: Double? {
+        guard let keys = workload?.demand.wantedKeys, keys > 0 else { return nil }
+        return keys * bytesPerKey
+    }
+
+    fileprivate var bytesPerKey: Double {
+        var demand = workload?.demand ?? Demand()
+        let keys = demand.wantedKeys > 1000 ? demand.wantedKeys : 1e6
+        demand.hottestShard = 1
+        demand.shards = []
+        var directives = workload?.directives ?? SizingDirectives()
+        directives.maxMemory = 0
+        var unlimited = self
+        unlimited.workload = Workload(
+            demand: demand, directives: directives, volumeBytes: nil, isSizeKnown: true, derived: [])
+        guard let sizes = WorkloadModel(unlimited) else { preconditionFailure("the model has a workload") }
+        let shard = sizes.usedMemory(at: demand.holding(keys: keys)) - sizes.usedMemory(at: demand.holding(keys: 0))
+        return max(1, shard * Double(shape.masters) / keys)
+    }
+}

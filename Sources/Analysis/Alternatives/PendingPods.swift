@@ -1,0 +1,49 @@
+import Kubernetes
+package import SystemModel
+import Wording
+
+/// The reason why some pods of an edited cluster would fit on no worker.
+package struct PendingPods: Sendable {
+    package let reason: String
+    /// The number of workers that the anti-affinity needs; nil if that is not the cause.
+    package let neededWorkers: Int?
+
+    /// Nil unless more pods are without a worker than today.
+    package init?(in model: SystemModel, comparedWith today: SystemModel) {
+        guard let deployment = model.kubernetes else { return nil }
+        let placement = Self.placement(of: model)
+        let pending = placement.indices.filter { placement[$0].node == nil }
+        guard let first = pending.first, pending.count > Self.placement(of: today).count(where: { $0.node == nil })
+        else {
+            return nil
+        }
+        let workers = model.workerCount
+        if AntiAffinity(of: model) == .required, (1..<placement.count).contains(workers) {
+            let verb = workers == today.workerCount ? "have" : "would have"
+            reason =
+                "required anti-affinity needs \(Self.spelled(placement.count)) workers, and you \(verb) "
+                + Self.spelled(workers)
+            neededWorkers = placement.count
+            return
+        }
+        let causes = [deployment.studyWithoutVolumes, deployment.placementStudy].compactMap {
+            $0.recreate(pod: first, given: placement).unschedulableReason
+        }
+        reason =
+            "\(pending.count) of \(Phrase.count(placement.count, "pod")) would stay Pending"
+            + (causes.first.map { " (\($0.replacing(/\.$/, with: "")))" } ?? "")
+        neededWorkers = nil
+    }
+
+    /// The placement that the input states, or else the scheduler's likeliest.
+    private static func placement(of model: SystemModel) -> [Placement] {
+        guard let deployment = model.kubernetes else { return [] }
+        return deployment.placement?.map { $0.map(Placement.node) ?? .notCreated }
+            ?? deployment.likelyPlacements.outcomes.first?.assignment ?? []
+    }
+
+    private static func spelled(_ number: Int) -> String {
+        let names = ["none", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine"]
+        return names.indices.contains(number) ? names[number] : "\(number)"
+    }
+}

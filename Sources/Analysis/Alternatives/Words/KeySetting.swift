@@ -1,0 +1,139 @@
+import ModelFile
+import RedisCluster
+import SavedText
+import SystemModel
+import Wording
+
+/// Gives directives and the keys of `--set` the relative amounts and the units that words have.
+struct KeySetting {
+    let key: String
+    let today: LoadedModel
+
+    /// The directives that count seconds.
+    private static let inSeconds: Set<String> = [
+        "repl-timeout", "repl-ping-replica-period", "repl-backlog-ttl", "repl-diskless-sync-delay", "shutdown-timeout",
+        "min-replicas-max-lag", "tcp-keepalive",
+    ]
+
+    /// Whether the readers would not take a value as it is. Negative numbers are valid for some directives, and so
+    /// are negative rates of growth.
+    static func needsTranslation(_ key: String, _ value: String) -> Bool {
+        if key.hasPrefix("scenario.") { return false }
+        guard let directive = RedisDirective.named(key) else {
+            return RelativeAmount(value) != nil && key != "demand.growth"
+                || value.hasSuffix("m") && key.hasPrefix("environment.") && AmountUnit.duration.parse(value) != nil
+        }
+        let isAccepted = Engine.allCases.contains { (try? directive.value(of: [value], for: $0.version)) != nil }
+        let unit: AmountUnit = inSeconds.contains(key) || key == "cluster-node-timeout" ? .duration : .bytes
+        let hasUnit = value.last?.isLetter == true && unit.parse(value) != nil
+        return !isAccepted && (hasUnit || RelativeAmount(value) != nil && Int(value) ?? 0 >= 0)
+    }
+
+    func setting(_ written: String) throws(SettingError) -> Setting {
+        if let directive = RedisDirective.named(key) { return try setting(of: directive, written) }
+        if let amount = demandAmount {
+            let value = try number(written, today: amount.value > 0 ? amount.value : nil, parse: amount.unit.parse)
+            return make(amount.unit.text(value), before: amount.unit.phrase(amount.value), amount.unit.phrase(value))
+        }
+        let before = statedValue
+        var value = written
+        if key == "demand.growth" {
+            value = written.trimmingPrefix("+") + (written.contains("/") ? "" : "/month")
+        } else if let relative = RelativeAmount(written) {
+            value = try scaled(before, by: relative)
+        } else if key.hasPrefix("environment.") || key == "demand.lifetime", written.hasSuffix("m") {
+            value = AmountUnit.duration.parse(written).map(AmountUnit.duration.text) ?? written
+        }
+        return make(value, before: before, value)
+    }
+
+    private func make(_ value: String, before: String?, _ after: String) -> Setting {
+        Setting(name: .key(key), value: value, label: key, before: before, after: after)
+    }
+
+    private func number(_ written: String, today: Double?, parse: (String) -> Double?) throws(SettingError) -> Double {
+        let correction = ["\(key)=\(key == "maxmemory" ? "1gb" : Digits.fixed(2 * (today ?? 500), 0))"]
+        var value = parse(written)
+        if let relative = RelativeAmount(written) {
+            guard let today else {
+                throw SettingError("the input does not set \(key), so give an amount", correction: correction)
+            }
+            value = relative.applied(to: today, parse: parse)
+        }
+        guard let value else { throw SettingError("\(key) takes an amount of 0 or more", correction: correction) }
+        return value
+    }
+
+    // MARK: Directives
+
+    private func setting(of directive: RedisDirective, _ written: String) throws(SettingError) -> Setting {
+        guard !directive.isSecret else {
+            throw SettingError("passwords are not simulated, and don't belong on a command line")
+        }
+        let version = today.model.engine.version
+        func normalised(_ text: String) -> String? { try? directive.value(of: [text], for: version) }
+        let before = today.value(of: directive)
+        let isSize = normalised("1gb") == "\(1 << 30)"
+        var value = written
+        if Self.needsTranslation(key, written) {
+            let current = before.flatMap(normalised).flatMap { Double($0) }
+            let amount = try number(written, today: isSize && current == 0 ? nil : current) { text in
+                if let accepted = normalised(text) { return Double(accepted) }
+                if Self.inSeconds.contains(key) { return AmountUnit.duration.parse(text).map { $0 / 1e9 } }
+                return isSize ? AmountUnit.bytes.parse(text) : nil
+            }
+            value = Digits.fixed(amount, 0)
+        } else if normalised(written) == nil, let isOn = Names.boolean(written) {
+            value = (isOn ? ["yes"] : ["no", ""]).first { normalised($0) != nil } ?? written
+        }
+        func phrase(_ text: String) -> String {
+            guard isSize, let bytes = normalised(text).flatMap({ Double($0) }) else {
+                return text.isEmpty ? "\"\"" : text
+            }
+            return bytes == 0 ? "0" : AmountUnit.bytes.phrase(bytes)
+        }
+        return make(value, before: before.map(phrase), phrase(value))
+    }
+
+    // MARK: The workload and the environment
+
+    private var demandAmount: (value: Double, unit: AmountUnit)? {
+        let demand = today.model.workload?.demand ?? Demand()
+        return switch key {
+        case "demand.keys": (demand.keys.value, .count)
+        case "demand.connections": (demand.connections.value, .count)
+        case "demand.reads": (demand.reads.value, .rate)
+        case "demand.writes": (demand.writes.value, .rate)
+        case "demand.newKeys": (demand.newKeys.value, .rate)
+        default: nil
+        }
+    }
+
+    private var statedValue: String? {
+        let path = String(key.drop { $0 != "." }.dropFirst())
+        if let cause = EventRate.Cause.allCases.first(where: { path == "rates.\($0.rawValue)" }) {
+            return "\(Digits.shortest(today.model.rate(of: cause).value, 4))/year"
+        }
+        let lines = key.hasPrefix("demand.") ? today.demand?.provenance : today.model.environment.provenance
+        return lines?.first { $0.path == path }?.value
+    }
+
+    /// Changes each duration of a distribution, or else the leading number.
+    private func scaled(_ text: String?, by relative: RelativeAmount) throws(SettingError) -> String {
+        guard let text else { throw SettingError("the input does not set \(key), so give an amount") }
+        let failure = SettingError("that can't be applied to \(text)", correction: ["\(key)=\(text)"])
+        let durations = text.matches(of: /[\d.]+ ?(?:ns|us|ms|s|min|h|d)\b/)
+        let unit: AmountUnit = durations.isEmpty ? .count : .duration
+        let parts = durations.isEmpty ? text.matches(of: /^[\d.]+/) : durations
+        guard !parts.isEmpty else { throw failure }
+        var result = text
+        for part in parts.reversed() {
+            guard let old = unit.parse(String(part.output)), let new = relative.applied(to: old, parse: unit.parse)
+            else {
+                throw failure
+            }
+            result.replaceSubrange(part.range, with: unit == .duration ? unit.text(new) : Digits.shortest(new, 4))
+        }
+        return result
+    }
+}

@@ -1,0 +1,134 @@
+import Alternatives
+import Answers
+import ArgumentParser
+import Assessment
+import Foundation
+import Planning
+import RedisCluster
+import Reports
+import Requests
+import Results
+import SavedText
+import Wording
+
+/// Compares today's cluster with alternatives that the user describes in words.
+struct WhatIfCommand: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "what-if",
+        abstract: "Try a change or an event, and see today beside the alternative.",
+        usage: "rehearse what-if <cluster> [<change> ...] [<event> ...] [<options>]",
+        discussion: """
+              rehearse what-if CLUSTER timeout=2s
+              rehearse what-if CLUSTER workers=3 storage=local
+              rehearse what-if CLUSTER nfs-latency=1ms,20ms,200ms
+              rehearse what-if CLUSTER hook pdb drain
+              rehearse what-if CLUSTER kill-master then kill-master after=20s
+
+            CHANGES
+            \(wordList)
+
+            Any directive of redis.conf and any key of --set is a change too. An amount can be relative (10x, +1, +50%). \
+            Several values give one column each. Options of --set apply to both sides.
+
+            STEPS OF THE PLAN
+            \(list(Proposal.Kind.allCases.map(\.traits.id) + ["or plan for all that the overview advises"]))
+
+            EVENTS
+            \(list(AskedEvent.usual + ["or any of rehearse scenarios"]))
+
+            An event narrows the answer, and takes for=10min, node=NAME, zone=NAME, pod=NAME or count=2. The word then \
+            chains events, and after=20s gives the time between their starts.
+            """)
+
+    @OptionGroup var options: StudyArguments<GateFormats>
+
+    @Option(
+        name: .customLong("fail-on"),
+        help: ArgumentHelp(
+            "Exit with 2 if an alternative is worse than today or can't run, and with 3 if that is undecided.",
+            valueName: "worse"), completion: .list(["worse"]))
+    var failOn: String?
+
+    @Option(help: ArgumentHelp("Accept the risk of an event, or lost-keys. Repeatable.", valueName: "id[: reason]"))
+    var accept: [String] = []
+
+    @Option(
+        help: ArgumentHelp(
+            "A policy file, for its accept and vouch lines. It implies --fail-on worse.", valueName: "file"),
+        completion: .file())
+    var policy: String?
+
+    @Flag(help: "Assume nothing: if the input lacks the servers' health or settings, its verdicts are undecided.")
+    var strict: Bool = false
+
+    @OptionGroup var patch: PatchOptions
+    @OptionGroup var work: WorkOption
+
+    private static var wordList: String {
+        Word.all.map { word in
+            let choices = (1...4).contains(word.choices.count) ? ": \(word.choices.joined(separator: ", "))" : ""
+            return "  " + "\(word.name)=\(word.example)".padding(toLength: 25, withPad: " ", startingAt: 0) + word.label
+                + choices
+        }.joined(separator: "\n")
+    }
+
+    private static func list(_ names: [String]) -> String {
+        Phrase.wrapped(names.joined(separator: ", "), width: 74, indent: 2, hanging: 0).joined(separator: "\n")
+    }
+
+    /// Whether an argument names a file of the cluster. A folder named like a step or an event must be written with `./`.
+    private static func isPath(_ argument: String) -> Bool {
+        if WhatIfQuestion.bareWords.contains(argument) { return false }
+        if argument == "-" || FileManager.default.fileExists(atPath: ShippedModels.path(argument)) { return true }
+        return !argument.contains("=") && argument.contains(/^\D.*\/|\.(ya?ml|json|txt|conf)$/)
+    }
+
+    func validate() throws {
+        if let failOn, failOn != "worse" {
+            throw ValidationError(
+                "--fail-on \(PrintableText.line(of: failOn)): what-if compares end states, so write --fail-on worse. To "
+                    + "judge one event, name it among the words")
+        }
+        guard options.system.words.contains(where: Self.isPath) || options.system.chartOptions.chart != nil else {
+            throw ValidationError(
+                "no argument is a cluster's file or folder; for example: rehearse what-if models/two-nodes-six-pods timeout=2s"
+            )
+        }
+    }
+
+    private func answer() throws -> (result: DiffResult, folder: WhatIfFolder?) {
+        var system = options.system
+        system.words = options.system.words.filter(Self.isPath)
+        let values = try options.values(for: system.input(isQuiet: options.progress.isQuiet))
+        var survey = WhatIfSurvey(values, words: options.system.words.filter { !Self.isPath($0) })
+        survey.gate = try DiffGate(failOn: [failOn].compactMap(\.self), accept: accept, policy: policy).forEndStates
+        survey.isStrict = strict
+        survey.makesPlan = patch.folder != nil
+        defer { work.report(values) }
+        do {
+            return try survey.answer()
+        } catch let error as QuestionError {
+            Console.error("\(YAMLNode.shortened(Self.withoutSecret(error.word))): \(error.reason)")
+            Console.error("Try: \(survey.command(error.correctedWords.filter { Self.withoutSecret($0) == $0 }))")
+            throw ExitCode.validationFailure
+        } catch is Interrupted {
+            Console.error("interrupted before all alternatives were simulated: there is nothing to compare")
+            throw ExitCode(Interruption.exitStatus)
+        }
+    }
+
+    private static func withoutSecret(_ word: String) -> String {
+        let name = String(word.prefix { $0 != "=" })
+        return RedisDirective.named(name.lowercased())?.isSecret == true ? name : word
+    }
+
+    func run() throws {
+        let (result, folder) = try answer()
+        try options.output.emit(comparison: result)
+        if let path = patch.folder {
+            for line in try folder?.write(to: path) ?? ["--patch: nothing was written"] { Console.error(line) }
+        }
+        try ExpectationStatus.check(result.gate?.conditions ?? [])
+        if patch.folder != nil, folder == nil { throw ExitCode.failure }
+    }
+}

@@ -1,0 +1,135 @@
+import Survival
+import Wording
+
+@testable import Results
+
+/// The rows of the table in which `diff` and `what-if` show two versions side by side. The comparison has decided
+/// already what is better or worse.
+struct DiffFigures {
+    private typealias Figure = DiffResult.Figure
+
+    let old: ClusterOverview
+    let new: ClusterOverview
+    /// The events that can happen on both sides, but that were simulated on one only.
+    var incomparable: Set<String> = []
+
+    func figures(of cluster: DiffResult.Cluster) -> [DiffResult.Figure] {
+        var ids: [String] = []
+        for id in cluster.changes.map(\.id) + (old.events + new.events).map(\.id) where !ids.contains(id) {
+            ids.append(id)
+        }
+        if ids.isEmpty { ids = (new.verdicts ?? []).map(\.id) }
+        let events = ids.map { id in event(id, cluster.changes.first { $0.id == id }) }
+        let sizes = (cluster.sizes ?? []).map { size in
+            Figure(
+                id: size.id, kind: .limit, words: size.words, before: .init(text: size.before),
+                after: .init(text: size.after),
+                differs: true, verdict: size.verdict)
+        }
+        return events + (cluster.year ?? []).reversed().map(year) + firstLimit + sizes
+    }
+
+    private func event(_ id: String, _ change: DiffResult.Change?) -> Figure {
+        var figure = Figure(
+            id: id, kind: .event, words: id, before: cell(id, in: old), after: cell(id, in: new),
+            differs: change != nil || incomparable.contains(id), verdict: change?.verdict)
+        // The short texts don't show every kind of difference.
+        if let change, figure.before.text == figure.after.text {
+            figure.before.text = change.before
+            figure.after.text = change.after
+        }
+        return figure
+    }
+
+    private func cell(_ id: String, in cluster: ClusterOverview) -> Figure.Cell {
+        if let event = cluster.events.first(where: { $0.id == id }) { return Figure.Cell(event) }
+        if incomparable.contains(id) { return .init(text: "not simulated", effect: "is not simulated") }
+        let kind = cluster.verdicts?.first { $0.id == id }
+        return switch kind?.verdict.verdict {
+        case .survives?: .init(text: "survived", effect: "is survived")
+        case .fails?: .init(text: "not survived", effect: "is not survived", detail: kind?.remark)
+        case .undecided?: .init(text: "unknown", effect: "can't be judged from the input", detail: kind?.remark)
+        case nil: .init(text: "can't happen", value: 0)
+        }
+    }
+
+    private func year(_ figure: DiffResult.YearFigure) -> Figure {
+        let words =
+            switch figure.id {
+            case .downtimeMinutes: "downtime a year"
+            case .workerExposure: "time with a fatal worker"
+            case .zoneExposure: "time with a fatal zone"
+            }
+        return Figure(
+            id: figure.id.rawValue, kind: .year, words: words,
+            before: .init(text: figure.text(figure.before), value: figure.before),
+            after: .init(text: figure.text(figure.after), value: figure.after), differs: figure.verdict != nil,
+            verdict: figure.verdict)
+    }
+
+    private var firstLimit: [Figure] {
+        func cell(_ growth: ClusterOverview.Growth?) -> Figure.Cell {
+            guard let growth else { return .init(text: "unknown") }
+            guard let factor = growth.factor else { return .init(text: "none") }
+            let name = growth.what.replacing(/\s(of|on)\s.*|\s\(.*/, with: "")
+            let months = growth.months.map { " in \(Phrase.small($0)) months" }
+            let distance = factor < 1 ? ", exceeded" : months ?? " at \(Phrase.factor(factor))x the load"
+            return .init(text: name + distance, value: factor, detail: growth.what)
+        }
+        guard old.growth != nil || new.growth != nil else { return [] }
+        let before = cell(old.growth)
+        let after = cell(new.growth)
+        return [
+            Figure(
+                id: Figure.firstLimitID, kind: .limit, words: "first capacity limit", before: before, after: after,
+                differs: before.text != after.text)
+        ]
+    }
+}
+
+extension DiffResult.Figure.Cell {
+    fileprivate init(_ event: ClusterOverview.Event) {
+        let median = event.ends == .alone ? Self.time(event.downtime.p50) : event.downtimeColumns.p50
+        let remarks = [Self.damage(of: event), event.isUndecided ? "undecided" : nil].compactMap(\.self)
+        var effect: String =
+            switch event.ends {
+            case .alone: event.downtime.p99 == 0 ? "stops no writes" : "stops writes for \(median)"
+            case .afterAction, .withTheFault: "stops writes \(median)"
+            case .never: "never finishes"
+            }
+        if !remarks.isEmpty { effect += " (\(remarks.joined(separator: ", ")))" }
+        let tail = event.ends == .alone && event.downtime.p99 != 0 ? "p99 \(Self.time(event.downtime.p99))" : ""
+        let details = [event.subject == nil ? "" : event.words, tail, event.thenColumn].filter { !$0.isEmpty }
+        self.init(
+            text: ([median] + remarks).joined(separator: ", "), value: event.ends == .alone ? event.downtime.p50 : nil,
+            effect: effect, detail: details.isEmpty ? nil : details.joined(separator: "; "),
+            isDown: event.status == .down)
+    }
+
+    private static func time(_ milliseconds: Double?) -> String {
+        guard let milliseconds, (50..<9950).contains(milliseconds) else {
+            return ClusterOverview.Event.time(milliseconds)
+        }
+        return "\(Digits.fixed(milliseconds / 1000, 1)) s"
+    }
+
+    /// The worst effect besides the median downtime.
+    private static func damage(of event: ClusterOverview.Event) -> String? {
+        if event.withoutKeys?.value ?? 0 > 0 { return "keys lost" }
+        guard event.ends == .alone else { return nil }
+        let downtime = event.downtime
+        if downtime.unended > 0 {
+            return "\(YearFormat.percent(Double(downtime.unended) / Double(downtime.count))) stay down"
+        }
+        switch event.verdict.harm.flatMap(Harm.init) {
+        case .doesNotFit?: return "overloaded"
+        case .resyncFails?: return "resync fails"
+        case .hangs?: return "may hang"
+        case .tooSlow?, nil: break
+        default: return "may not recover"
+        }
+        if event.onlyDrifts == true { return "unsafe layout" }
+        let hasSlowTail = downtime.p99 ?? 0 > 2 * (downtime.p50 ?? 0) + 1000
+        return hasSlowTail ? "p99 \(time(downtime.p99))" : nil
+    }
+}

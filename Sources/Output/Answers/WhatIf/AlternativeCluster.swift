@@ -1,0 +1,125 @@
+import Alternatives
+import Assessment
+import Capacity
+import ModelFile
+import Planning
+import Requests
+import SavedText
+import Survival
+import SystemModel
+import Wording
+
+@testable import Results
+
+/// The cluster with the settings and the steps of one alternative.
+struct AlternativeCluster {
+    let settings: [Setting]
+    let draft: InputDraft
+    private(set) var loaded: LoadedModel
+    private(set) var description: DiffResult.Alternative
+    /// The steps as a folder; nil if there are none.
+    private(set) var patch: PlannedPatch?
+    /// The parts of the change whose effect is not known, as sentences.
+    private(set) var unknown: [String] = []
+    private(set) var notes: [String] = []
+    /// The words of a similar question whose cluster can run.
+    private(set) var nextWords: [String]?
+    private let input: ClusterInput
+
+    init(
+        _ alternative: WhatIfQuestion.Alternative, of question: WhatIfQuestion, today: LoadedModel, input: ClusterInput
+    ) throws {
+        settings = alternative.settings
+        draft = try Self.draft(of: settings, question, today)
+        let names = settings.map { "\($0.name.text)=" }
+        self.input = input.replacing(
+            overrides: input.overrides.filter { !names.contains(where: $0.hasPrefix) } + settings.map(\.text))
+        let stepNames =
+            Proposal.Kind.allCases.filter(question.steps.contains).map(\.traits.id)
+            + (question.takesPlan ? ["the plan"] : [])
+        description = DiffResult.Alternative(
+            label: (alternative.varied.isEmpty ? alternative.typed + stepNames : alternative.varied).joined(
+                separator: " "),
+            settings: settings.map { .init(name: $0.label, before: $0.before, after: $0.after) },
+            assumptions: draft.assumptions, events: question.chains.map(\.text))
+        loaded = today
+        guard !settings.isEmpty else { return }
+        do throws(ModelError) { loaded = try self.input.read() } catch {
+            description.obstacle = try obstacle(error.diagnostics[0], question)
+            return
+        }
+        unknown = settings.filter { !$0.isSimulated }.map {
+            "\($0.label) is not simulated, so its effect is not known."
+        }
+        let unsimulated = settings.filter { !$0.isSimulated }.map { InputLocation.option($0.text) }
+        for warning in loaded.warnings
+        where !today.warnings.contains(warning) && !unsimulated.contains(warning.location) {
+            if case .option(let text) = warning.location { notes.append("\(text): \(warning.what): \(warning.why).") }
+        }
+        findObstacle(question, today: today)
+    }
+
+    private static func draft(of settings: [Setting], _ question: WhatIfQuestion, _ today: LoadedModel) throws
+        -> InputDraft
+    {
+        do { return try InputDraft(settings, for: today) } catch let error as SettingError {
+            let index = settings.firstIndex { $0.name.text == error.word } ?? settings.count - 1
+            throw question.error(at: question.changes[index].position, error.reason, use: error.correction)
+        }
+    }
+
+    /// An error in the files means that they don't suit the change, as with a directive that the new version lacks.
+    ///
+    /// - Throws: if the error is in a setting itself.
+    private func obstacle(_ problem: Diagnostic, _ question: WhatIfQuestion) throws(QuestionError) -> String {
+        guard case .option(let text) = problem.location else {
+            return "\(problem.location): \(problem.what): \(problem.why)"
+        }
+        let index = settings.firstIndex { $0.text == text || $0.name.key.map { text.hasPrefix("\($0)=") } == true } ?? 0
+        let setting = settings[index]
+        let unchanged = setting.before.map { "\(setting.name.text)=\($0)" }
+        let isUsable = unchanged.flatMap { try? input.replacing(overrides: [$0]).read() } != nil
+        throw question.error(
+            at: question.changes[index].position, "\(problem.why); \(problem.instead)",
+            use: isUsable ? [unchanged ?? ""] : [])
+    }
+
+    private mutating func findObstacle(_ question: WhatIfQuestion, today: LoadedModel) {
+        if draft.changesObjects, let pending = PendingPods(in: loaded.model, comparedWith: today.model) {
+            description.obstacle = pending.reason
+            guard let workers = pending.neededWorkers else { return }
+            let stated = question.changes.first { $0.name.text == "workers" }?.position
+            let others = question.words.indices.filter { $0 != stated }.map { question.words[$0] }
+            if !others.isEmpty, workers != today.model.workerCount || question.changes.count > 1 {
+                nextWords = others + ["workers=\(workers)"]
+            } else {
+                nextWords = question.words + ["anti-affinity=preferred"]
+            }
+        } else if loaded.isTooLargeToSimulate {
+            description.obstacle =
+                Overload(loaded.model)?.verdict
+                ?? "a shard would take more than \(WorkloadModel.maxHours) hours to copy and load"
+        }
+    }
+
+    /// Makes the steps for the cluster with the settings, and reads their patch back as the planner does.
+    mutating func addSteps(of question: WhatIfQuestion, gate: Gate, _ options: StudyOptions) throws {
+        guard question.hasSteps, description.obstacle == nil else { return }
+        let reader = input.patchReader(of: loaded)
+        let state = ClusterState(gate.declared(for: loaded.model))
+        var goal = PlanGoal()
+        goal.forced = question.steps
+        let steps = try options.withDefaultRuns(to: loaded.model).study(total: nil) { effort in
+            try Planner(Assessment(state, effort), goal: goal, reader: reader).forcedSteps(withPlan: question.takesPlan)
+        }
+        notes += steps.refusals.map { "The step \($0.kind.traits.id) is left out: \($0.reason)." }
+        description.settings += steps.fixes.map { .init(name: $0.kind.traits.id, after: $0.title.lowercasedFirst) }
+        guard !steps.fixes.isEmpty else { return }
+        guard let changed = reader.loadedModel(with: steps.fixes) else {
+            description.obstacle = "the files can't take these steps together with the other changes"
+            return
+        }
+        loaded = changed
+        patch = PlannedPatch(fixes: steps.fixes, reader: reader, input: input)
+    }
+}

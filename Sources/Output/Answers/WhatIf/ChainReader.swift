@@ -1,0 +1,252 @@
+import Alternatives
+import Assessment
+import ModelFile
+import Requests
+import SavedText
+import Scenarios
+import Survival
+import SystemModel
+import Wording
+
+/// Finds the simulation for some events of a question, on one version of the cluster.
+struct ChainReader {
+    enum Simulation {
+        /// A line of the overview, which covers every worker or master.
+        case kind(FaultKind)
+        /// The same for one worker or zone.
+        case fault(Fault)
+        case scenario(Scenario, on: SystemModel)
+    }
+
+    /// The time between two events if the user gives none, in ns.
+    private static let defaultDelay: Double = 30e9
+    /// The longest duration or delay, in ns. Servers that can't reach each other keep the simulation busy.
+    private static let longestTime: Double = 24 * 3600e9
+    private static let maxCount: Int = 16
+
+    let question: WhatIfQuestion
+    let loaded: LoadedModel
+    let state: ClusterState
+    /// The choices that were made for the user, as clauses.
+    var assumptions: [String] = []
+
+    mutating func simulation(of chain: [AskedEvent]) throws(QuestionError) -> Simulation {
+        if chain.count == 1, let simple = simulationOfOverview(chain[0]) { return simple }
+        var whole = Scenario(name: chain.text, question: chain.text, parameters: [], timeline: [], horizon: 0)
+        var start: Int64 = 0
+        var usedPlaces: [String] = []
+        for (index, var event) in chain.enumerated() {
+            if index > 0 {
+                start += Int64(try event["after"].map(duration) ?? Self.defaultDelay)
+                if event["after"] == nil { assumptions.append("the events begin 30 s apart (after=)") }
+                event.parameters.removeAll { $0.name == "after" }
+            }
+            for part in try scenarios(of: event, avoiding: &usedPlaces) {
+                guard chain.count == 1 || !part.timeline.contains(where: \.action.refersToStep) else {
+                    throw question.error(
+                        at: event.positions, "its steps refer to each other, so it can't be chained",
+                        use: ["kill-master"])
+                }
+                whole.timeline += part.timeline.map { Scenario.Step(at: start + $0.at, action: $0.action) }
+                whole.horizon = max(whole.horizon, start + part.horizon)
+            }
+        }
+        whole.timeline.sort { $0.at < $1.at }
+        let placed = chain.reduce(loaded) { $0.withLayout(forScenario: $1.name) }
+        let needsWrites = whole.timeline.contains { $0.action.kind == .storageFault }
+        return .scenario(whole, on: needsWrites ? placed.withWrites.model : placed.model)
+    }
+
+    private func simulationOfOverview(_ event: AskedEvent) -> Simulation? {
+        guard let kind = FaultKind(rawValue: event.name),
+            !(loaded.isScenarioGiven && loaded.firstScenario == event.name)
+        else { return nil }
+        let faults = state.faults(of: kind)
+        guard let parameter = event.parameters.first else { return faults.isEmpty ? nil : .kind(kind) }
+        guard event.parameters.count == 1 else { return nil }
+        let fault = faults.first { fault in
+            if case .loseDomain(let domain) = fault {
+                return [domain.kind, domain.name] == [parameter.name, parameter.value]
+            }
+            return kind != .loseZone && parameter.name == "node" && fault.workers == [parameter.value]
+        }
+        return fault.map(Simulation.fault)
+    }
+
+    private func duration(_ parameter: AskedEvent.Parameter) throws(QuestionError) -> Double {
+        guard let time = AmountUnit.duration.parse(parameter.value), time <= Self.longestTime else {
+            let example = UInt16(parameter.value).map { "\($0)s" } ?? "10min"
+            throw question.error(
+                at: parameter.position, "expected a duration with its unit, up to 24h",
+                use: ["\(parameter.name)=\(example)"])
+        }
+        return time
+    }
+
+    // MARK: Scenarios
+
+    /// The scenario with its default parameters.
+    private func template(of event: AskedEvent) throws(QuestionError) -> Scenario {
+        var name = AskedEvent.ofReplicas[event.name] ?? event.name
+        if name == AskedEvent.manualFailover { name = "failover" }
+        if state.kubernetes == nil { name.replace("-worker", with: "-host") }
+        if AskedEvent.ofReplicas[event.name] != nil, !loaded.model.shape.isReplicated {
+            throw question.error(at: event.position, "the cluster has no replicas", use: [name])
+        }
+        do { return try loaded.scenario(named: name) } catch {
+            let reason =
+                loaded.scenarioNames.contains(name)
+                ? "\(error)" : "the cluster has no such event: \(error.diagnostics[0].why)"
+            throw question.error(at: event.positions, reason, use: [loaded.firstScenario])
+        }
+    }
+
+    /// One scenario, or with `count` one for each worker or zone.
+    ///
+    /// - Parameter used: the workers and zones that earlier events have hit.
+    private mutating func scenarios(of event: AskedEvent, avoiding used: inout [String]) throws(QuestionError)
+        -> [Scenario]
+    {
+        let template = try template(of: event)
+        let declared = template.parameters.map(\.name)
+        let place = template.parameters.first { ["node", "zone"].contains($0.name) }
+        let hitsOneServer = template.timeline.count == 1 && template.timeline[0].action.hitting(.all) != nil
+        var extras = (hitsOneServer ? ["pod"] : []) + (hitsOneServer || place != nil ? ["count"] : [])
+        if template.timeline.count == 1, !template.timeline[0].action.drainedWorkers.isEmpty { extras.append("for") }
+        extras.removeAll(where: declared.contains)
+        var overrides: [String] = []
+        for parameter in event.parameters where !extras.contains(parameter.name) {
+            overrides.append(try override(parameter, of: event, template, extras: extras))
+        }
+        let count = extras.contains("count") ? try count(of: event) : 1
+        var scenarios: [Scenario] = []
+        for number in 0..<(place == nil ? 1 : count) {
+            var own = overrides
+            if let place {
+                let stated = number == 0 ? event[place.name]?.value : nil
+                let name =
+                    if let stated { stated } else {
+                        try nextPlace(place.name, preferring: place.value, besides: used, for: event)
+                    }
+                if stated == nil { assumptions.append("\(event.name) hits \(name) (\(place.name)=)") }
+                used.append(name)
+                own = own.filter { !$0.hasPrefix("scenario.\(place.name)=") } + ["scenario.\(place.name)=\(name)"]
+            }
+            var scenario: Scenario
+            do { scenario = try loaded.scenario(named: template.name, overrides: own) } catch {
+                throw question.error(at: event.positions, error.diagnostics[0].why, use: [event.name])
+            }
+            if hitsOneServer, let target = try target(of: event, count: count, extras: extras) {
+                scenario.timeline[0].action = scenario.timeline[0].action.hitting(target) ?? scenario.timeline[0].action
+            }
+            if extras.contains("for"), let time = try event["for"].map(duration) {
+                let workers = Target.union(scenario.timeline[0].action.targets)
+                scenario.timeline.append(Scenario.Step(at: Int64(time), action: .uncordon(workers)))
+                scenario.horizon += Int64(time)
+            }
+            scenarios.append(scenario)
+        }
+        return scenarios
+    }
+
+    private func override(
+        _ parameter: AskedEvent.Parameter, of event: AskedEvent, _ template: Scenario, extras: [String]
+    )
+        throws(QuestionError) -> String
+    {
+        guard let standard = template.parameters.first(where: { $0.name == parameter.name })?.value else {
+            let names = template.parameters.map(\.name) + extras
+            let reason = "\(event.name) takes \(names.isEmpty ? "no parameters" : "only \(Phrase.list(names))")"
+            throw question.error(
+                at: parameter.position, reason, use: parameter.position == event.position ? [event.name] : [])
+        }
+        let endless = ["forever", "never"]
+        let isTime =
+            (endless.contains(standard) || standard != "0" && AmountUnit.duration.parse(standard) != nil)
+            && !endless.contains(parameter.value)
+        let text =
+            "scenario.\(parameter.name)=\(isTime ? AmountUnit.duration.text(try duration(parameter)) : parameter.value)"
+        do { _ = try loaded.scenario(named: template.name, overrides: [text]) } catch {
+            let problem = error.diagnostics[0]
+            throw question.error(
+                at: parameter.position, "\(problem.why); \(problem.instead)", use: ["\(parameter.name)=\(standard)"])
+        }
+        return text
+    }
+
+    private func count(of event: AskedEvent) throws(QuestionError) -> Int {
+        guard let parameter = event["count"] else { return 1 }
+        guard let count = Int(parameter.value), (1...Self.maxCount).contains(count) else {
+            throw question.error(
+                at: parameter.position, "expected a number from 1 to \(Self.maxCount)", use: ["count=2"])
+        }
+        return count
+    }
+
+    /// A second loss means another worker or zone than the first. Masters come first among the servers.
+    private func nextPlace(_ kind: String, preferring standard: String, besides used: [String], for event: AskedEvent)
+        throws(QuestionError) -> String
+    {
+        let workers = state.servers.compactMap(\.worker.value) + state.usableWorkers
+        let names = [standard] + (kind == "zone" ? state.zones.map(\.name) : workers)
+        guard let name = names.first(where: { !used.contains($0) }) else {
+            throw question.error(
+                at: event.positions, "no other \(kind) is left", use: [event.name, "\(kind)=\(standard)"])
+        }
+        return name
+    }
+
+    /// Nil if the scenario's own target applies.
+    private func target(of event: AskedEvent, count: Int, extras: [String]) throws(QuestionError) -> Target? {
+        let shape = loaded.model.shape
+        if extras.contains("pod"), let pod = event["pod"] {
+            guard let server = state.servers.firstIndex(where: { $0.id == pod.value }) else {
+                throw question.error(at: pod.position, "there is no such pod", use: ["pod=\(state.servers[0].id)"])
+            }
+            return .process(server)
+        }
+        let hitsReplicas = AskedEvent.ofReplicas[event.name] != nil
+        let most = hitsReplicas ? shape.nodes - shape.masters : shape.masters
+        if count > most, let parameter = event["count"] {
+            throw question.error(at: parameter.position, "there are only \(most)", use: ["count=\(most)"])
+        }
+        if hitsReplicas { return .replicas(count: count) }
+        return count > 1 ? .masters(count: count) : nil
+    }
+}
+
+extension [AskedEvent] {
+    var text: String { map(\.text).joined(separator: " then ") }
+}
+
+extension Action {
+    /// The same fault with other victims; nil unless it hits one random master.
+    fileprivate func hitting(_ target: Target) -> Action? {
+        guard targets == [.masters(count: 1)] else { return nil }
+        return switch self {
+        case .kill(_, let restart, let moves): .kill(target, restartAfter: restart, newAddress: moves)
+        case .deletePod(_, let grace): .deletePod(target, graceSeconds: grace)
+        case .freeze(_, let duration): .freeze(target, duration: duration)
+        case .fillDisk(_, let duration): .fillDisk(target, duration: duration)
+        case .outOfMemory(_, let when, let duration, let restart):
+            .outOfMemory(target, when, duration: duration, restartAfter: restart)
+        default: nil
+        }
+    }
+
+    /// Whether it depends on its position in a timeline.
+    fileprivate var refersToStep: Bool {
+        self == .create || (targets + [partner ?? .all]).contains(where: \.refersToStep)
+    }
+}
+
+extension Target {
+    fileprivate var refersToStep: Bool {
+        switch self {
+        case .sameAs, .successorOf: true
+        case .replicasOf(let other), .workerOf(let other): other.refersToStep
+        case .union(let others): others.contains(where: \.refersToStep)
+        case .process, .pod, .masters, .replicas, .shard, .node, .all: false
+        }
+    }
+}

@@ -1,0 +1,81 @@
+import Assessment
+import Capacity
+import ClusterModel
+import Statistics
+import Survival
+import SystemModel
+
+@testable import Results
+
+/// The runs of a scenario as a line of the overview, so that `diff` can compare it.
+struct ScenarioEvent {
+    let outcomes: [Outcome]
+    private let scenario: Scenario
+    private let assessment: Assessment
+    /// The drains of the scenario were blocked in every run.
+    private let hangs: Bool
+
+    init(_ scenario: Scenario, on model: SystemModel, _ assessment: Assessment) throws(Interrupted) {
+        self.scenario = scenario
+        self.assessment = assessment
+        let actions = scenario.timeline.map(\.action)
+        let drained = actions.flatMap(\.drainedWorkers)
+        let goal = model.kubernetes.map { MaintenanceGoal(work: .drain(workers: drained), deployment: $0) }
+        // The cluster looks settled between the steps of maintenance, so such runs go on to the horizon.
+        guard actions.contains(where: { $0.kind == .maintenance || $0.kind == .creation }) else {
+            guard let outcomes = assessment.effort.settledOutcomes(model, scenario) else { throw Interrupted() }
+            self.outcomes = outcomes
+            hangs = false
+            return
+        }
+        let runs = assessment.effort.map(model, scenario) { simulation, run in
+            let outcome = simulation.replicate(run)
+            return (outcome: outcome, isBlocked: goal?.isReached(outcome, simulation) == false)
+        }
+        guard let runs else { throw Interrupted() }
+        outcomes = runs.map(\.outcome)
+        hangs = runs.allSatisfy(\.isBlocked)
+    }
+
+    private var harm: Harm? {
+        if outcomes.contains(where: \.unservedAtHorizon) { return .noRecovery }
+        if outcomes.contains(where: { $0.missing.contains(.keys) }), !assessment.model.evidence.acceptsLostKeys {
+            return .keysLost
+        }
+        if assessment.overload?.isCertain == true { return .doesNotFit }
+        if outcomes.contains(where: { $0.obstacle.resyncFailure != nil }) { return .resyncFails }
+        if outcomes.contains(where: { !$0.recovered }) { return .noRecovery }
+        return hangs ? .hangs : nil
+    }
+
+    /// The rules don't cover scenarios, so the evidence that is missing for the overview's events counts.
+    private var needs: [MissingEvidence] {
+        let hitsWorkers = scenario.timeline.contains { !$0.action.workers.isEmpty || $0.action.kind == .workerFault }
+        let kinds: [FaultKind] = hitsWorkers ? [.crash, .loseWorker] : [.crash]
+        return kinds.flatMap { assessment.state.verdict(of: $0).needs }
+    }
+
+    var event: ClusterOverview.Event {
+        guard let downtime = Durations(outcomes.map(\.anySlotOutage)),
+            let aftermath = Aftermath(outcomes, hasRecovered: outcomes.map(\.recovered))
+        else { preconditionFailure("an effort has at least one run") }
+        var verdict = VerdictValue(verdict: .survives)
+        var status = ClusterOverview.Status.ok
+        if let harm {
+            verdict = VerdictValue(.fails(harm))
+            status = harm == .hangs ? .warn : .down
+        } else if !needs.isEmpty {
+            verdict = VerdictValue(.undecided(needs: needs))
+            status = .unknown
+        }
+        var ending: ClusterOverview.Event.Ending = hangs ? .never : .alone
+        if !downtime.p50.value.isFinite { ending = .afterAction }
+        return ClusterOverview.Event(
+            id: scenario.name, words: scenario.name, subjects: [], alike: 1, of: 1, status: status, verdict: verdict,
+            survived: ShareValue(aftermath.recovered), downtime: DurationSummary(downtime), ends: ending,
+            limit: Double(scenario.horizon) / 1e6, withoutReplica: ShareValue(aftermath.withoutReplica),
+            withoutPod: ShareValue(aftermath.withoutPod), withoutKeys: ShareValue(aftermath.withoutKeys),
+            dependsOnRoles: needs.contains(.roles),
+            consequence: Outcome.Obstacle.mostFrequent(in: outcomes)?.rawValue ?? harm?.phrase)
+    }
+}

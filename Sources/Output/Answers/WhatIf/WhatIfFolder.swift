@@ -1,0 +1,113 @@
+import Alternatives
+import Dataset
+import HelmCharts
+import ModelFile
+import Patching
+import Requests
+import Results
+package import SafeChanges
+import SavedText
+import SystemModel
+
+/// The folder of `what-if --patch`. It is that of the overview for steps, and that of `diff` for other changes.
+package enum WhatIfFolder {
+    case steps(PlannedPatch)
+    case change(ChangeFolder)
+
+    /// The path of the edited manifests or values, which exist only in memory until the folder is written.
+    private static let editedName: String = "<what-if>"
+
+    /// Writes the whole folder or nothing, and returns the lines that describe it.
+    package func write(to path: String) throws -> [String] {
+        switch self {
+        case .steps(let patch): try patch.write(to: path)
+        case .change(let folder): [try folder.write(to: path)]
+        }
+    }
+
+    /// Adds the cost of the plan to a result, or the reason why there is none.
+    static func make(for alternative: AlternativeCluster, in cluster: inout DiffResult.Cluster, _ options: StudyOptions)
+        throws -> WhatIfFolder?
+    {
+        let draft = alternative.draft
+        do {
+            if let reason = alternative.description.obstacle ?? draft.unwritable { throw NoSafeWay(reason) }
+            if let patch = alternative.patch {
+                guard draft.fileChange.isEmpty else {
+                    throw NoSafeWay("steps and other changes need a plan each; ask twice")
+                }
+                return .steps(patch)
+            }
+            let folder = try changeFolder(of: draft, options)
+            cluster.plan = folder.cost
+            return .change(folder)
+        } catch let refusal as NoSafeWay {
+            cluster.noPlan = refusal.reason
+        } catch let refusal as EditedObjects.Refusal {
+            cluster.noPlan = refusal.reason
+        } catch let error as ModelError {
+            cluster.noPlan = "the edited manifests contradict the other files: \(error.diagnostics[0])"
+        }
+        return nil
+    }
+
+    private static func changeFolder(of draft: InputDraft, _ options: StudyOptions) throws -> ChangeFolder {
+        guard !draft.fileChange.isEmpty else { throw NoSafeWay("no manifest changes") }
+        guard draft.today.model.kubernetes != nil else {
+            throw NoSafeWay("a plan for a change needs Kubernetes objects")
+        }
+        guard try options.input.draft()?.changesObjects != true else {
+            throw NoSafeWay("--set changes the cluster too")
+        }
+        var shared = options.input.forReader
+        var chart = options.input.chart
+        let text: String
+        if let source = chart {
+            let values = try values(for: draft, options.input)
+            text = try source.render(extraValues: values)
+            chart?.files.edited[editedName] = values
+        } else {
+            text = try manifests(for: draft, files: &shared.files)
+        }
+        shared.files.generated[editedName] = GeneratedText(
+            SourceFile(path: editedName, text: text), title: draft.today.model.name, editedFile: editedName,
+            namespace: chart?.namespace)
+        let old = shared.paths.filter(ChartSource.isWord)
+        shared.paths.removeAll(where: old.contains)
+        guard var change = try PlannedChange(on: shared, old: old, new: [editedName], isPartial: chart == nil) else {
+            throw NoSafeWay("a plan needs a dump of the running cluster, and a change of its objects")
+        }
+        change.reader = AlternativeReader.read(_:)
+        // The edited files must have the effect by themselves. Only a version that environment.yaml states is replaced.
+        let after = try change.after(overrides: shared.overrides + draft.overrides.filter { $0.hasPrefix("engine=") })
+        guard let study = MergeStudy(from: draft.today, to: after.withDataset) else {
+            throw NoSafeWay("no server changes")
+        }
+        return try ChangeFolder(
+            study, change, chart: chart, sides: [editedName], shards: draft.newShape?.masters, options)
+    }
+
+    private static func manifests(for draft: InputDraft, files: inout InputFiles) throws -> String {
+        let owner = draft.today.owner
+        switch owner {
+        case .chart: throw NoSafeWay("\(owner.displayName) owns the objects; add --chart and your values")
+        case .resource: throw NoSafeWay("\(owner.displayName) owns the objects; edit it, and run rehearse diff")
+        case .user: break
+        }
+        let edited = try EditedObjects(draft.fileChange, of: draft.today)
+        guard !edited.hasLiteralPassword else {
+            throw NoSafeWay("the manifests contain a password; edit them yourself, and run rehearse diff --patch")
+        }
+        guard !edited.manifests.isEmpty else { throw NoSafeWay("no manifest changes") }
+        if let path = draft.today.editable.configuration { files.edited[path] = edited.configuration }
+        return Fragment.file(of: edited.manifests)
+    }
+
+    private static func values(for draft: InputDraft, _ input: ClusterInput) throws -> String {
+        let files = ChangedFiles(draft.fileChange, of: draft.today, rereader: input.rereader())
+        guard let values = files.values, files.patches.isEmpty, files.objects.isEmpty, files.omissions.isEmpty,
+            draft.hasChartKeys
+        else { throw NoSafeWay("no key of the chart is known for it; edit your values, and run rehearse diff --patch") }
+        return Fragment.file(of: [values])
+    }
+}

@@ -1,0 +1,84 @@
+import Assessment
+import Capacity
+import Results
+import Studies
+import Wording
+
+/// The answer of `what-if` in one sentence.
+struct WhatIfHeadline {
+    private typealias Figure = DiffResult.Figure
+
+    private var headlineOfToday: String = ""
+    /// Set if the workload fits today, but not in the alternative.
+    private var overload: String?
+
+    /// For an alternative that was not simulated.
+    init() {}
+
+    init(today: OverviewReport, alternative: OverviewReport) {
+        headlineOfToday = today.overview.headline
+        if today.study.assessment.overload == nil { overload = alternative.study.assessment.overload?.verdict }
+    }
+
+    func text(of cluster: DiffResult.Cluster) -> String {
+        guard let alternative = cluster.alternative else { return cluster.summary }
+        if let obstacle = alternative.obstacle { return "\(alternative.label) can't run: \(obstacle)" }
+        let events = (cluster.figures ?? []).filter { $0.kind == .event }
+        guard !alternative.label.isEmpty else {
+            if alternative.events.isEmpty { return headlineOfToday }
+            return events.prefix(3).map { "\($0.id) \($0.after.effect ?? $0.after.text)" }.joined(separator: "; ")
+        }
+        if let overload { return "with \(alternative.label), \(overload)" }
+        if alternative.events.count == 1, let event = events.first {
+            let today = event.differs ? " (today: \(event.before.text))" : ", no clear change from today"
+            let costs = clauses(.worse, in: cluster, hasEvents: false)
+            return "with \(alternative.label), \(event.id) \(event.after.effect ?? event.after.text)\(today)"
+                + (costs.isEmpty ? "" : "; \(Phrase.list(costs))")
+        }
+        return "with \(alternative.label), \(balance(of: cluster))"
+    }
+
+    private func balance(of cluster: DiffResult.Cluster) -> String {
+        let gains = Phrase.list(clauses(.better, in: cluster, hasEvents: true))
+        let costs = Phrase.list(clauses(.worse, in: cluster, hasEvents: true))
+        let isInDoubt = cluster.unknown?.isEmpty == false || cluster.alternative?.missing.isEmpty == false
+        let doubt = isInDoubt ? " as far as is known" : ""
+        switch (gains.isEmpty, costs.isEmpty) {
+        case (true, true):
+            let limit = cluster.figures?.first { $0.id == Figure.firstLimitID && $0.differs }
+            return "no event gets better or worse\(doubt)"
+                + (limit.map { ", and the first limit is the \($0.after.text)" } ?? "")
+        case (false, true): return "\(gains), and no event gets worse\(doubt)"
+        case (true, false): return "\(costs), and no event gets better"
+        case (false, false): return "\(gains), but \(costs)"
+        }
+    }
+
+    /// The two most important changes in one direction.
+    private func clauses(_ direction: DiffResult.Change.Direction, in cluster: DiffResult.Cluster, hasEvents: Bool)
+        -> [String]
+    {
+        let figures = (cluster.figures ?? []).filter { $0.verdict == direction }
+        let events = figures.filter { $0.kind == .event }
+        let verb = direction == .worse ? "rise" : "fall"
+        var clauses: [String] = []
+        if hasEvents, let first = events.first {
+            let subject = events.count == 2 ? "\(first.id) and \(events[1].id)" : "\(events.count) events"
+            clauses.append(
+                events.count == 1 ? "\(first.id) gets \(direction.rawValue)" : "\(subject) get \(direction.rawValue)")
+        }
+        for figure in figures {
+            let range = "from \(figure.before.text) to \(figure.after.text)"
+            switch figure.kind {
+            case .event: continue
+            case .year: clauses.append("\(figure.words) \(verb)s \(range)")
+            case .limit: clauses.append("the \(figure.words) needs \(figure.after.text)")
+            case .tradeOff: clauses.append("\(figure.words) \(verb) \(range)")
+            case .resource: continue
+            }
+        }
+        let findings = (cluster.newFindings ?? []).count { $0.severity != .note }
+        if direction == .worse, findings > 0 { clauses.append("check has \(Phrase.count(findings, "new finding"))") }
+        return Array(clauses.prefix(2))
+    }
+}

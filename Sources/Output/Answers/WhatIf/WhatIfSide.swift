@@ -1,0 +1,91 @@
+import Assessment
+import ClusterModel
+import ModelFile
+import Requests
+import Results
+import Studies
+import Survival
+import SystemModel
+
+/// Today's cluster or one alternative, with the events of a question.
+struct WhatIfSide {
+    let loaded: LoadedModel
+    /// By the index of the question's chain. An error means that this version of the cluster has no such event.
+    private(set) var simulations: [Result<ChainReader.Simulation, QuestionError>] = []
+    /// The choices that were made for the events, as clauses.
+    let assumptions: [String]
+    private let question: WhatIfQuestion
+
+    struct Results {
+        let report: OverviewReport
+        var diffSide: DiffSide
+        /// The runs of each event, by its ID.
+        var outcomes: [String: [Outcome]] = [:]
+    }
+
+    init(_ loaded: LoadedModel, _ question: WhatIfQuestion) {
+        self.loaded = loaded
+        self.question = question
+        var reader = ChainReader(question: question, loaded: loaded, state: ClusterState(loaded.model))
+        for chain in question.chains {
+            do { simulations.append(.success(try reader.simulation(of: chain))) } catch {
+                simulations.append(.failure(error))
+            }
+        }
+        assumptions = reader.assumptions
+    }
+
+    /// Nil if the chain with this index can be simulated.
+    func error(inChain index: Int) -> QuestionError? {
+        if case .failure(let error) = simulations[index] { error } else { nil }
+    }
+
+    /// Whether a chain has only faults of NFS, so that it can't happen to a cluster on other storage.
+    func needsNFS(inChain index: Int) -> Bool {
+        guard error(inChain: index) == nil else { return false }
+        return question.chains[index].allSatisfy { $0.name.split(separator: "-").contains("nfs") }
+    }
+
+    func simulate(with survey: OverviewSurvey, sets: [String]?) throws -> Results {
+        var survey = survey
+        survey.findsBreakingPoints = false
+        if !question.chains.isEmpty {
+            survey.onlyEvents = simulations.compactMap { if case .success(.kind(let kind)) = $0 { kind } else { nil } }
+        }
+        let report = try DiffSurvey.complete(survey.report(of: loaded, sets: sets))
+        var results = Results(report: report, diffSide: DiffSide(report))
+        for event in report.study.events.reversed() {
+            results.outcomes[event.kind.rawValue] = event.result.runs.map(\.outcome)
+        }
+        guard !question.chains.isEmpty else { return results }
+        results.diffSide.overview.verdicts?.removeAll { kind in !question.chains.contains { $0.text == kind.id } }
+        try survey.options.study(total: nil) { _ in
+            for case (let chain, .success(let simulation)) in zip(question.chains, simulations) {
+                try add(simulation, id: chain.text, to: &results)
+            }
+        }
+        return results
+    }
+
+    private func add(_ simulation: ChainReader.Simulation, id: String, to results: inout Results) throws(Interrupted) {
+        let assessment = results.report.study.assessment
+        var study = OverviewStudy(assessment)
+        switch simulation {
+        case .kind(let kind):
+            // The overview leaves out some events, such as spot interruptions of a cluster without spot workers.
+            guard results.outcomes[id] == nil else { return }
+            study.addEvents(of: try assessment.results(of: kind))
+        case .fault(let fault): study.addEvents(of: [try assessment.result(of: fault)])
+        case .scenario(let scenario, let model):
+            let runs = try ScenarioEvent(scenario, on: model, assessment)
+            results.diffSide.overview.events.append(runs.event)
+            results.outcomes[id] = runs.outcomes
+        }
+        try study.findInterventions()
+        guard let worst = study.events.first else { return }
+        var event = results.report.event(worst)
+        event.id = id
+        results.diffSide.overview.events.append(event)
+        results.outcomes[id] = worst.result.runs.map(\.outcome)
+    }
+}

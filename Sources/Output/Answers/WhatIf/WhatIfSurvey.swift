@@ -1,0 +1,153 @@
+import Alternatives
+import Assessment
+import Capacity
+import ModelFile
+package import Requests
+import SavedText
+import Studies
+import SystemModel
+
+@testable package import Results
+
+/// `what-if`: reads a cluster with and without some changes, and compares the end states as `diff` does.
+package struct WhatIfSurvey {
+    private let options: StudyOptions
+    private let words: [String]
+    package var gate = DiffGate()
+    package var isStrict: Bool = false
+    package var makesPlan: Bool = false
+
+    /// The results for one cluster of the input.
+    private struct Comparison {
+        var clusters: [DiffResult.Cluster] = []
+        var reports: [OverviewReport] = []
+        var folder: WhatIfFolder?
+    }
+
+    package init(_ options: StudyOptions, words: [String]) {
+        self.options = options
+        self.words = words
+    }
+
+    private var overviewSurvey: OverviewSurvey {
+        var survey = OverviewSurvey(options: options, scope: .events)
+        survey.isStrict = isStrict
+        survey.gate = gate.vouching
+        return survey
+    }
+
+    /// The command line that asks another question about the same cluster.
+    package func command(_ words: [String]) -> String {
+        CommandText.followUp(
+            "what-if", options.input.paths + words + options.input.demandOption, options.input.overrides)
+    }
+
+    /// - Throws: a `QuestionError` if a word can't be used.
+    package func answer() throws -> (result: DiffResult, folder: WhatIfFolder?) {
+        let choices = overviewSurvey.choices
+        guard choices.count == 1 || !makesPlan else {
+            throw UsageError("--patch writes one cluster's files: add --set environment.redis.statefulSet=NAME")
+        }
+        let comparisons = try choices.map(comparison(choosing:))
+        let clusters = comparisons.flatMap(\.clusters)
+        let overviews = overviewSurvey.result(of: comparisons.flatMap(\.reports))
+        let runs = options.requestedRuns.map { ["--runs", "\($0)"] } ?? []
+        let input = options.input
+        var result = DiffResult(
+            format: DiffResult.format, version: ResultHeader.currentVersion,
+            roles: DiffSurvey.roles(query: overviews.clusters.first?.roles.query, use: "and pass that file too"),
+            command: CommandText.of(
+                "what-if", input.paths + words + input.demandOption + runs + gate.arguments, input.overrides),
+            seed: UInt64(options.seed), replications: overviews.replications, old: input.name,
+            new: words.joined(separator: " "), answer: clusters.byName.map(\.summary).joined(separator: " "),
+            clusters: clusters, gone: [],
+            added: [], basis: overviews.basis)
+        result.gate = gate.judge(result)
+        return (result, comparisons[0].folder)
+    }
+
+    private func comparison(choosing sets: [String]?) throws -> Comparison {
+        let input = options.input.replacing(overrides: overviewSurvey.overrides(choosing: sets))
+        var reporter = WarningReporter(host: options.host)
+        let loaded = try reporter.readForSimulation(input)
+        let question = try WhatIfQuestion.parse(words, about: loaded)
+        let alternatives = try alternatives(of: question, today: loaded, input)
+        let today = WhatIfSide(loaded, question)
+        let sides = alternatives.map { WhatIfSide($0.loaded, question) }
+        for chain in question.chains.indices where sides.allSatisfy({ $0.error(inChain: chain) != nil }) {
+            if let error = today.error(inChain: chain) { throw error }
+        }
+        var comparison = Comparison()
+        let canRun = alternatives.contains { $0.description.obstacle == nil }
+        let tradeOffs = canRun ? TradeOffs(today: try today.simulate(with: overviewSurvey, sets: sets)) : nil
+        comparison.reports = [tradeOffs?.today.report].compactMap(\.self)
+        for (alternative, side) in zip(alternatives, sides) {
+            var cluster = DiffResult.Cluster(
+                name: loaded.model.name, headline: "", rest: "", changes: [], unchanged: 0, stillDown: 0)
+            cluster.alternative = alternative.description
+            var headline = WhatIfHeadline()
+            if let tradeOffs, alternative.description.obstacle == nil {
+                let results = question.hasChange ? try side.simulate(with: overviewSurvey, sets: sets) : tradeOffs.today
+                cluster = try compare(alternative, sides: (today, side), results, tradeOffs)
+                comparison.reports.append(results.report)
+                headline = WhatIfHeadline(today: tradeOffs.today.report, alternative: results.report)
+            }
+            cluster.alternative?.next = alternative.nextWords.map(command)
+            cluster.headline = "\(cluster.name): \(headline.text(of: cluster))."
+            if makesPlan { comparison.folder = try WhatIfFolder.make(for: alternative, in: &cluster, options) }
+            comparison.clusters.append(cluster)
+        }
+        return comparison
+    }
+
+    private func alternatives(of question: WhatIfQuestion, today: LoadedModel, _ input: ClusterInput) throws
+        -> [AlternativeCluster]
+    {
+        let alternatives = try question.alternatives(to: today)
+        guard question.hasChange || !makesPlan && !gate.failsOnWorse else {
+            throw UsageError(
+                "--patch and --fail-on worse need a change, such as timeout=2s. Options of --set apply to both sides")
+        }
+        guard alternatives.count == 1 || !makesPlan else {
+            throw UsageError("--patch writes one alternative: give one value")
+        }
+        return try alternatives.map { values in
+            var alternative = try AlternativeCluster(values, of: question, today: today, input: input)
+            try alternative.addSteps(of: question, gate: gate.vouching, options)
+            return alternative
+        }
+    }
+
+    private func compare(
+        _ alternative: AlternativeCluster, sides: (old: WhatIfSide, new: WhatIfSide), _ results: WhatIfSide.Results,
+        _ tradeOffs: TradeOffs
+    ) throws(Interrupted) -> DiffResult.Cluster {
+        var diff = ClusterDiff(from: tradeOffs.today.diffSide, to: results.diffSide, gate: gate)
+        diff.affectsServers = nil
+        diff.unknown += alternative.unknown
+        diff.notes += alternative.notes
+        for (index, id) in alternative.description.events.enumerated() {
+            guard let error = sides.old.error(inChain: index) ?? sides.new.error(inChain: index) else { continue }
+            if sides.old.needsNFS(inChain: index) || sides.new.needsNFS(inChain: index),
+                sides.old.loaded.model.isOnNFS != sides.new.loaded.model.isOnNFS
+            {
+                continue
+            }
+            diff.leaveOut(id, because: "\(error.word) is simulated on one side only: \(error.reason).")
+        }
+        if let cache = results.diffSide.overview.cache, cache != tradeOffs.today.diffSide.overview.cache {
+            diff.notes.append(cache)
+        }
+        var cluster = diff.result
+        cluster.figures? += try tradeOffs.figures(with: results)
+        var description = alternative.description
+        let assumed = sides.new.assumptions
+        let onlyToday = sides.old.assumptions.filter { !assumed.contains($0) }.map { "today \($0)" }
+        for clause in assumed + onlyToday where !description.assumptions.contains(clause) {
+            description.assumptions.append(clause)
+        }
+        description.missing = results.diffSide.overview.missing?.map(\.text) ?? []
+        cluster.alternative = description
+        return cluster
+    }
+}

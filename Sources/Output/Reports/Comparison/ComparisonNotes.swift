@@ -1,0 +1,88 @@
+import Results
+import Wording
+
+/// The sentences around the table of a comparison, for the terminal and for pages.
+struct ComparisonNotes {
+    /// The alternatives of one cluster; there is one for `diff`.
+    let clusters: [DiffResult.Cluster]
+    let table: ComparisonTable
+
+    init(_ clusters: [DiffResult.Cluster]) {
+        self.clusters = clusters
+        table = ComparisonTable(clusters)
+    }
+
+    private var alternatives: [DiffResult.Alternative] { clusters.compactMap(\.alternative) }
+
+    /// Each change as it was understood: "cluster-node-timeout: 5 s to 2 s".
+    var changes: [String] {
+        let settings = alternatives.flatMap(\.settings)
+        return settings.map(\.name).distinct.map { name in
+            let own = settings.filter { $0.name == name }
+            let values = Phrase.list(own.map(\.after).distinct, "or")
+            guard let before = own[0].before else { return "\(name): \(values)" }
+            return before == values ? "\(name): \(values), as today" : "\(name): \(before) to \(values)"
+        }
+    }
+
+    var assumed: String? {
+        let clauses = table.clusters.flatMap { $0.alternative?.assumptions ?? [] }.distinct
+        return clauses.isEmpty ? nil : "Assumed: \(clauses.joined(separator: "; "))."
+    }
+
+    /// The events that have no row because they don't change. Those that stay DOWN are named.
+    var unchanged: String? {
+        let shown = table.mainRows.map(\.first.id)
+        let rows = table.allRows.filter { $0.first.kind == .event && !shown.contains($0.first.id) }
+        guard !rows.isEmpty else { return nil }
+        let down = rows.filter { $0.first.after.isDown == true }.map(\.first.id)
+        return "No change in \(Phrase.count(rows.count, "event"))."
+            + (down.isEmpty ? "" : " Still DOWN: \(down.joined(separator: ", ")).")
+    }
+
+    /// The tails and the consequences of the events that were asked for.
+    var details: [String] {
+        guard table.isNarrowed else { return [] }
+        let events = table.allRows.filter { $0.first.kind == .event }
+        return events.flatMap { row in
+            zip(table.names, table.cells(of: row)).compactMap { name, cell in
+                cell?.detail.map { "\(events.count > 1 ? "\(row.first.id), " : "")\(name): \($0)." }
+            }
+        }
+    }
+
+    /// Everything that is undecided or that could not be done. No screen leaves these out.
+    var caveats: [String] {
+        let obstacles = alternatives.compactMap { alternative in
+            alternative.obstacle.map { "\(alternative.label) can't run: \($0)." }
+        }
+        let missing = alternatives.flatMap(\.missing).distinct
+        return (clusters.count > 1 ? obstacles : [])
+            + clusters.flatMap { $0.unknown ?? [] }.distinct.map { "Undecided: \($0)" }
+            + (missing.isEmpty ? [] : ["Unknown: \(missing.joined(separator: "; "))."])
+            + clusters.flatMap { $0.notes ?? [] }.distinct
+    }
+
+    /// - Parameter isFull: with the advice, the notes and the resolved findings.
+    func findings(isFull: Bool) -> [String] {
+        func lines(_ cluster: DiffResult.Cluster) -> [String] {
+            if isFull { return cluster.items(withOpenPoints: false).map { "\($0.label.capitalizedFirst): \($0.text)" } }
+            return (cluster.newFindings ?? []).filter { $0.severity != .note }.map {
+                "New \($0.severity.rawValue): \($0.object): \($0.headline ?? $0.finding)"
+            }
+        }
+        return clusters.flatMap(lines).distinct.map { line in
+            let labels = clusters.filter { lines($0).contains(line) }.compactMap(\.alternative?.label)
+            return labels.count == alternatives.count ? line : "\(line) (\(labels.joined(separator: ", ")))"
+        }
+    }
+
+    var nextCommand: String? { table.clusters.isEmpty ? alternatives.last?.next : nil }
+}
+
+extension [String] {
+    fileprivate var distinct: [String] {
+        var seen: Set<String> = []
+        return filter { seen.insert($0).inserted }
+    }
+}

@@ -1,0 +1,129 @@
+package import Results
+import Wording
+
+/// The result of `what-if` or `diff` on a terminal.
+package struct ComparisonScreen {
+    /// The answer of `what-if` fits in this many lines at 100 columns. A narrower terminal gets the same content.
+    private static let height: Int = 24
+    private static let usualWidth: Int = 100
+
+    /// The parts of a screen that can be shortened.
+    private struct Content {
+        var changes: [String]
+        var rows: [ComparisonTable.Row]
+        var details: [String]
+        var findings: [String]
+        var omitted: [ComparisonTable.Row] = []
+        var omittedFindings: Int = 0
+
+        /// Leaves out the least important part; false if nothing can go.
+        mutating func shorten() -> Bool {
+            let events = rows.indices.filter { rows[$0].first.kind == .event }
+            let extras =
+                rows.indices.filter { rows[$0].first.kind == .resource }
+                + rows.indices.filter { rows[$0].first.kind == .year }.dropFirst()
+                + rows.indices.filter { rows[$0].first.kind == .limit }.dropFirst(2)
+            if changes.count > 1 {
+                changes = [changes.joined(separator: "; ")]
+            } else if !details.isEmpty {
+                details = []
+            } else if findings.count > 1 {
+                findings.removeLast()
+                omittedFindings += 1
+            } else if let index = extras.last ?? events.dropFirst().last(where: { !rows[$0].isWorse })
+                ?? events.dropFirst().last
+            {
+                omitted.append(rows.remove(at: index))
+            } else {
+                return false
+            }
+            return true
+        }
+    }
+
+    private let result: DiffResult
+    private let width: Int
+    private let isWide: Bool
+
+    /// - Parameter isWide: shows every row and finding, however long the screen gets.
+    package init(_ result: DiffResult, width: Int, isWide: Bool) {
+        self.result = result
+        self.width = width
+        self.isWide = isWide
+    }
+
+    package var lines: [StyledLine] {
+        let screens = result.clusters.byName.map { lines(of: ComparisonNotes($0)) }
+        let others =
+            result.gone.map { "\($0): WORSE: it is only in the old files, so the change deletes it." }
+            + result.added.map { "\($0): only in the new files." }
+        return Array(screens.joined(separator: [StyledLine()])) + others.map { StyledLine($0, .strong) }
+            + closing(width: width)
+    }
+
+    private func lines(of notes: ComparisonNotes) -> [StyledLine] {
+        let isFull = isWide || !result.isWhatIf
+        var content = Content(
+            changes: notes.changes, rows: isWide ? notes.table.allRows : notes.table.mainRows, details: notes.details,
+            findings: notes.findings(isFull: isFull))
+        let room = Self.height - closing(width: Self.usualWidth).count
+        while !isFull, lines(of: notes, content, width: Self.usualWidth).count > room, content.shorten() {}
+        return lines(of: notes, content, width: isWide ? width : min(width, Self.usualWidth))
+    }
+
+    private func lines(of notes: ComparisonNotes, _ content: Content, width: Int) -> [StyledLine] {
+        func paragraphs(_ texts: [String?], _ style: StyledLine.Style = .plain, indent: Int = 0) -> [StyledLine] {
+            texts.compactMap(\.self).flatMap {
+                StyledLine.paragraph($0, style, indent: indent, width: min(width, Self.usualWidth))
+            }
+        }
+        var lines = paragraphs([notes.clusters.summary], .strong) + paragraphs(content.changes, indent: 2)
+        lines += paragraphs([SettingsLine.text(command: result.command), notes.assumed], .muted)
+        lines += paragraphs(notes.clusters.flatMap(\.costSentences))
+        if !content.rows.isEmpty {
+            let table = notes.table.table(of: content.rows).lines(indent: 0, width: width, narrowest: 7)
+            lines += [StyledLine(), StyledLine(table[0], .strong)] + table.dropFirst().map(Self.styled)
+        }
+        let summary = [notes.table.legend, isWide ? nil : notes.unchanged, omission(in: content)].compactMap(\.self)
+        let below =
+            paragraphs(summary.isEmpty ? [] : [summary.joined(separator: " ")])
+            + paragraphs(content.details + content.findings + notes.caveats)
+        // A command is never wrapped, so that it can be copied.
+        return lines + (below.isEmpty ? [] : [StyledLine()] + below)
+            + (notes.nextCommand.map { [StyledLine("Try: \($0)")] } ?? [])
+    }
+
+    private func omission(in content: Content) -> String? {
+        let worse = content.omitted.count { $0.isWorse && !$0.isOfCost }
+        var parts: [String] = []
+        if !content.omitted.isEmpty {
+            parts.append(Phrase.count(content.omitted.count, "more row") + (worse > 0 ? " (\(worse) WORSE)" : ""))
+        }
+        if content.omittedFindings > 0 { parts.append(Phrase.count(content.omittedFindings, "more finding")) }
+        return parts.isEmpty ? nil : "-o wide shows \(Phrase.list(parts))."
+    }
+
+    /// Colours the label of a row.
+    private static func styled(_ line: String) -> StyledLine {
+        let styles: [String: StyledLine.Style] = [
+            "WORSE": .bad, "better": .good, "cost": .warning, "undecided": .unknown,
+        ]
+        let label = String(line.prefix { $0 != " " })
+        return StyledLine(label, styles[label] ?? .plain) + StyledLine(String(line.dropFirst(label.count)))
+    }
+
+    private func closing(width: Int) -> [StyledLine] {
+        var lines: [StyledLine] = []
+        if let notice = result.roles?.notice, let command = result.roles?.command {
+            lines += StyledLine.paragraph(notice, .unknown, width: width) + [StyledLine("  \(command)")]
+        }
+        guard let conditions = result.gate?.conditions else { return lines }
+        let failed = conditions.count { $0.verdict == .failed }
+        if failed > 0 { return lines + [StyledLine("The gate failed: \(Phrase.count(failed, "regression")).", .bad)] }
+        if conditions.contains(where: { $0.verdict == .undecided }) {
+            return lines + [StyledLine("The gate is undecided.", .unknown)]
+        }
+        let scope = result.isWhatIf ? " It judges the end state, and neither the rollout nor the costs." : ""
+        return lines + StyledLine.paragraph("The gate passed.\(scope)", .good, width: width)
+    }
+}

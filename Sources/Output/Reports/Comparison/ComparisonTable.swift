@@ -1,0 +1,91 @@
+import Results
+
+/// One version of a cluster beside one or several others.
+struct ComparisonTable {
+    typealias Figure = DiffResult.Figure
+
+    /// One figure in all alternatives.
+    struct Row {
+        let first: Figure
+        /// Nil for an alternative that lacks the figure.
+        let figures: [Figure?]
+
+        var differs: Bool { figures.contains { $0?.differs == true } }
+        var isWorse: Bool { figures.contains { $0?.verdict == .worse } }
+        var isOfCost: Bool { first.kind == .tradeOff || first.kind == .resource }
+    }
+
+    /// The alternatives that can run.
+    let clusters: [DiffResult.Cluster]
+    let allRows: [Row]
+
+    init(_ alternatives: [DiffResult.Cluster]) {
+        let clusters = alternatives.filter { $0.alternative?.obstacle == nil }
+        var rows: [Row] = []
+        for figure in clusters.flatMap({ $0.figures ?? [] }) where !rows.contains(where: { $0.first.id == figure.id }) {
+            rows.append(Row(first: figure, figures: clusters.map { $0.figures?.first { $0.id == figure.id } }))
+        }
+        self.clusters = clusters
+        allRows = Figure.Kind.allCases.flatMap { kind in rows.filter { $0.first.kind == kind } }
+    }
+
+    /// `what-if` was asked about today's cluster alone.
+    var hasNoChange: Bool { clusters.first?.alternative?.label.isEmpty == true }
+    var isNarrowed: Bool { clusters.first?.alternative?.events.isEmpty == false }
+
+    /// The rows that change or that were asked for, the downtime of the year, and the first limit.
+    var mainRows: [Row] {
+        allRows.filter { row in
+            switch row.first.kind {
+            case .event: row.differs || isNarrowed || hasNoChange
+            case .year: row.differs || row.first.id == DiffResult.YearFigure.Name.downtimeMinutes.rawValue
+            case .limit where row.first.id == Figure.firstLimitID: row.differs || !isNarrowed
+            case .limit: clusters[0].alternative == nil || row.figures.contains { $0?.verdict != nil }
+            case .tradeOff: row.differs || isNarrowed && row.first.id == "writesLost" && row.first.after.value ?? 0 >= 1
+            case .resource: row.differs
+            }
+        }
+    }
+
+    /// The names of the columns with figures.
+    var names: [String] {
+        let labels = clusters.compactMap(\.alternative?.label)
+        if labels.isEmpty { return ["before", "after"] }
+        if hasNoChange { return ["today"] }
+        if labels.count == 1 { return ["today", labels[0].count > 30 ? "with the changes" : labels[0]] }
+        return ["today"] + labels.map { $0.contains(" ") ? $0 : String($0.drop { $0 != "=" }.dropFirst()) }
+    }
+
+    /// In the order of `names`.
+    func cells(of row: Row) -> [Figure.Cell?] {
+        [row.first.before] + (hasNoChange ? [] : row.figures.map { $0?.after })
+    }
+
+    func table(of rows: [Row]) -> Report.Table {
+        let hasLabels = clusters.count == 1 && !hasNoChange
+        let header = (hasLabels ? [""] : []) + ["median downtime"] + names
+        let body = rows.map { row -> [String] in
+            var texts = cells(of: row).map { $0?.text ?? "-" }
+            if hasLabels { return [label(of: row), row.first.words] + texts }
+            for (index, figure) in row.figures.enumerated() where !hasNoChange {
+                if let verdict = figure?.verdict { texts[index + 1] += verdict == .worse ? " !" : " +" }
+            }
+            return [row.first.words] + texts
+        }
+        return Report.Table(header: header, rows: body, left: Set(header.indices))
+    }
+
+    /// Explains the marks of a table with several alternatives.
+    var legend: String? { clusters.count > 1 ? "+ is better than today, and ! is worse." : nil }
+
+    private func label(of row: Row) -> String {
+        let change = clusters[0].changes.first { $0.id == row.first.id }
+        if change?.accepted != nil { return "accepted" }
+        if change?.becomesUndecided == true { return "undecided" }
+        switch row.first.verdict {
+        case .worse?: return row.isOfCost ? "cost" : "WORSE"
+        case .better?: return "better"
+        case nil: return row.differs ? "" : "same"
+        }
+    }
+}

@@ -1,0 +1,70 @@
+import Results
+import Wording
+
+/// The result of `what-if` as a page: the table, and a chart for each figure that changes.
+struct WhatIfPage {
+    let result: DiffResult
+    let room: Report.Room
+
+    private var comparisons: [ComparisonNotes] { result.clusters.byName.map(ComparisonNotes.init) }
+
+    var report: Report {
+        let names = Phrase.list(result.clusters.byName.map { $0[0].name })
+        let question = result.new.isEmpty ? "What happens today?" : "What if \(result.new)?"
+        var report = Report(title: "\(names): what if", question: question, answer: [result.answer])
+        Envelope(
+            version: result.version, roles: result.roles, command: result.command, seed: result.seed,
+            replications: result.replications, provenance: result.basis.provenance(command: result.command)
+        ).fill(&report)
+        report.sections = comparisons.map { notes in
+            let table = notes.table.table(of: room == .narrow ? notes.table.mainRows : notes.table.allRows)
+            var blocks: [Report.Block] = notes.changes.isEmpty ? [] : [.list(notes.changes)]
+            if !table.rows.isEmpty { blocks.append(.table(table)) }
+            blocks += remarks(notes).map { .paragraph($0) }
+            return Report.Section("All figures of \(notes.clusters[0].name)", blocks, isPlain: true)
+        }
+        return report.headed(by: dashboard, in: room)
+    }
+
+    private func remarks(_ notes: ComparisonNotes) -> [String] {
+        [notes.table.legend, notes.unchanged, notes.assumed].compactMap(\.self) + notes.details
+            + notes.clusters.flatMap(\.costSentences) + notes.findings(isFull: false) + notes.caveats
+    }
+
+    private var dashboard: Dashboard {
+        let cards = comparisons.flatMap { notes -> [Card] in
+            let rows = notes.table.mainRows
+            let table = rows.isEmpty ? "" : Markup.table(notes.table.table(of: rows))
+            return [Card(notes.clusters[0].name, [table] + remarks(notes).map(Markup.note))]
+                + rows.compactMap { chart(of: $0, in: notes.table) }
+        }
+        return Dashboard(tone: tone, verdict: result.answer, explanation: comparisons.flatMap(\.changes), cards: cards)
+            .gated(by: result.gate?.conditions)
+    }
+
+    /// A comparison is never green: that nothing gets worse does not make a cluster healthy.
+    private var tone: Tone {
+        if result.conditions.contains(where: { $0.verdict == .failed }) { return .warn }
+        return result.conditions.contains { $0.verdict == .undecided } ? .unknown : .neutral
+    }
+
+    private func chart(of row: ComparisonTable.Row, in table: ComparisonTable) -> Card? {
+        guard !table.hasNoChange, row.first.kind != .limit, row.first.kind != .resource else { return nil }
+        let verdicts = [nil] + row.figures.map { $0?.verdict }
+        let bars = table.cells(of: row).enumerated().compactMap { index, cell -> BarChart.Row? in
+            guard let cell else { return nil }
+            let tone: Tone =
+                switch verdicts[index] {
+                case .worse?: .warn
+                case .better?: .ok
+                case nil: .neutral
+                }
+            let hasBar = cell.value != nil || cell.isDown == true
+            return BarChart.Row(
+                label: table.names[index], value: cell.text, tone: cell.isDown == true ? .down : tone,
+                marks: hasBar ? [.bar(cell.value)] : [])
+        }
+        let title = row.first.kind == .event ? "\(row.first.words): median downtime" : row.first.words.capitalizedFirst
+        return Card(title, width: .half, [BarChart(rows: bars).markup])
+    }
+}

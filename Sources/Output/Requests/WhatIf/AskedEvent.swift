@@ -1,0 +1,78 @@
+import Alternatives
+import Survival
+
+/// An event that `what-if` is asked about: one of the overview, or a scenario.
+package struct AskedEvent: Sendable {
+    package struct Parameter: Sendable {
+        /// Its index among the words of the question.
+        package let position: Int
+        package let name: String
+        package var value: String
+    }
+
+    /// Its index among the words of the question.
+    package let position: Int
+    package var name: String
+    package var parameters: [Parameter] = []
+
+    /// The event as it would be typed.
+    package var text: String { ([name] + parameters.map { "\($0.name)=\($0.value)" }).joined(separator: " ") }
+
+    /// The positions of all its words.
+    package var positions: [Int] { [position] + parameters.map(\.position) }
+
+    package subscript(parameter: String) -> Parameter? { parameters.last { $0.name == parameter } }
+
+    /// Events that hit a replica, and the scenario in which the same happens to a master.
+    package static let ofReplicas: [String: String] = [
+        "kill-replica": "kill-master", "delete-replica": "delete-master", "freeze-replica": "freeze-master",
+    ]
+
+    /// The name of the scenario `failover`, whose own name is also the ID of a step.
+    package static let manualFailover: String = "manual-failover"
+
+    /// The events that most clusters have.
+    package static let usual: [String] =
+        FaultKind.allCases.map(\.rawValue) + ofReplicas.keys.sorted()
+        + ["kill-shard", "cut-worker", "lose-power", "full-disk", manualFailover]
+
+    /// People name an event by a thing and by what happens to it, in either order: `node-failure`, `crash-master`.
+    private static let phrases: [(things: [String], happenings: [String], event: String)] = {
+        let ends = [
+            "lose", "loss", "lost", "kill", "killed", "crash", "crashes", "die", "dies", "death", "fail",
+            "fails", "failure", "down", "outage",
+        ]
+        let hangs = ["freeze", "freezes", "hang", "hangs", "stall", "stalls", "pause"]
+        let deletions = ["delete", "deleted", "restart", "evict"]
+        let cuts = ["cut", "partition", "isolate", "split"]
+        let workers = ["worker", "workers", "node", "nodes", "host", "machine"]
+        let masters = ["master", "primary", "pod", "server"]
+        let replicas = ["replica", "slave"]
+        return [
+            (workers, ends, "lose-worker"), (workers, ["drain", "maintenance"], "drain"),
+            (workers + ["kubernetes", "k8s"], ["upgrade", "patch"], "upgrade-workers"),
+            (workers + ["network", "net", ""], cuts, "cut-worker"), (["zone", "az"], ends, "lose-zone"),
+            (["nfs", "nfsserver", "storage"], ends, "lose-nfs"), (["nfs", "nfsserver", "storage"], hangs, "nfs-stall"),
+            (masters, ends, "kill-master"), (masters + [""], hangs, "freeze-master"),
+            (masters, deletions, "delete-master"),
+            (replicas, ends, "kill-replica"), (replicas, hangs, "freeze-replica"),
+            (replicas, deletions, "delete-replica"),
+            (["shard"], ends, "kill-shard"), (["power"], ends, "lose-power"),
+            (["disk", "volume"], ["full", "fill"], "full-disk"),
+            (["oom"], ["", "kill", "killed", "master"], "out-of-memory"),
+            (["spot"], ["", "reclaim"], "spot-interruption"),
+            (["rollout", "rolling"], ["", "restart", "update"], "rolling-restart"), ([""], ["crash"], "kill-master"),
+        ]
+    }()
+
+    /// The event that a word means; nil if it means none.
+    static func name(meantBy word: String, scenarios: [String]) -> String? {
+        let letters = Names.letters(of: word)
+        if let exact = (usual + scenarios).first(where: { Names.letters(of: $0) == letters }) { return exact }
+        let phrase = phrases.first { phrase in
+            phrase.things.contains { thing in phrase.happenings.contains { [thing + $0, $0 + thing].contains(letters) }
+            }
+        }
+        return phrase?.event
+    }
+}

@@ -1,0 +1,236 @@
+import Alternatives
+package import ModelFile
+import Planning
+import SavedText
+import Scenarios
+import Survival
+import SystemModel
+import Wording
+
+extension WhatIfQuestion {
+    /// - Parameter today: the cluster, whose scenarios, workers and pods the words may name.
+    package static func parse(_ arguments: [String], about today: LoadedModel) throws(QuestionError) -> WhatIfQuestion {
+        var words = QuestionWords(scenarios: today.scenarioNames).normalised(arguments)
+        if today.isScenarioGiven, !words.contains(today.firstScenario) { words.insert(today.firstScenario, at: 0) }
+        var parser = QuestionParser(question: WhatIfQuestion(words: words), today: today)
+        for (position, word) in words.enumerated() { try parser.read(word, at: position) }
+        return try parser.finish()
+    }
+
+    /// The words that need no value, besides a cluster's own scenarios.
+    package static let bareWords: [String] =
+        Proposal.Kind.allCases.map(\.traits.id) + ["plan", "then"] + AskedEvent.usual
+}
+
+private struct QuestionParser {
+    var question: WhatIfQuestion
+    let today: LoadedModel
+    /// The position of a `then` whose event has not come yet.
+    var openThen: Int?
+    /// Parameters whose event has not come yet.
+    var waiting: [AskedEvent.Parameter] = []
+
+    private static let parameterNames: [String: String] = [
+        "for": "for", "duration": "for", "after": "after", "delay": "after", "count": "count", "pod": "pod",
+    ]
+    /// With a number in place of a name, these are changes.
+    private static let placeNames: [String: String] = [
+        "node": "node", "worker": "node", "host": "node", "zone": "zone", "az": "zone", "rack": "rack",
+    ]
+
+    mutating func read(_ word: String, at position: Int) throws(QuestionError) {
+        guard let equals = word.firstIndex(of: "=") else { return try readBare(word, at: position) }
+        let name = word[..<equals].trimmed
+        let value = word[equals...].dropFirst().trimmed
+        if let parameter = parameter(named: name, value: value) {
+            add(AskedEvent.Parameter(position: position, name: parameter, value: value))
+        } else if let event = event(named: name), let parameter = parameter(withValue: value) {
+            add(AskedEvent(position: position, name: event))
+            add(AskedEvent.Parameter(position: position, name: parameter, value: value))
+        } else {
+            try readChange(name, value, at: position)
+        }
+    }
+
+    mutating func finish() throws(QuestionError) -> WhatIfQuestion {
+        if let openThen {
+            throw question.error(at: openThen, "an event must follow it", use: ["then", "kill-master"])
+        }
+        if let parameter = waiting.first {
+            let event = ["node": "lose-worker", "zone": "lose-zone", "for": "freeze-master"][parameter.name]
+            let word = question.words[parameter.position]
+            throw question.error(
+                at: parameter.position, "it belongs to an event", use: event.map { [$0, word] } ?? ["kill-master"])
+        }
+        question.chains = try question.chains.map(expanded).flatMap(\.self)
+        return question
+    }
+
+    // MARK: Steps and events
+
+    private func event(named word: String) -> String? { AskedEvent.name(meantBy: word, scenarios: today.scenarioNames) }
+
+    private mutating func readBare(_ word: String, at position: Int) throws(QuestionError) {
+        let known = WhatIfQuestion.bareWords + today.scenarioNames
+        if word.lowercased() == "then" {
+            // After a change, as in `workers=3 then drain`, there is nothing to chain.
+            if !question.chains.isEmpty { openThen = position }
+        } else if ["plan", "fixes", "all-fixes"].contains(word) {
+            question.takesPlan = true
+        } else if let step = Proposal.Kind(meantBy: word) {
+            question.steps.insert(step)
+        } else if let name = event(named: word) {
+            add(AskedEvent(position: position, name: name))
+        } else if let name = parameter(withValue: word) {
+            add(AskedEvent.Parameter(position: position, name: name, value: word))
+        } else if case .word(let meant)? = SettingName.meanings(of: word, value: "").first {
+            throw question.error(at: position, "it needs a value", use: ["\(meant.name)=\(meant.example)"])
+        } else if let meant = Self.onlyTypo(word, of: known) {
+            try readBare(meant, at: position)
+        } else {
+            let nearest =
+                Suggestion.nearest(to: word, among: known) ?? known.first { word.count > 2 && $0.contains(word) }
+            throw question.error(
+                at: position, "there is no such file, change, step or event", use: nearest.map { [$0] } ?? [])
+        }
+    }
+
+    /// The same event twice can only mean one after the other.
+    private mutating func add(_ event: AskedEvent) {
+        var event = event
+        event.parameters = waiting
+        if openThen != nil || question.chains.last?.last?.text == event.name {
+            question.chains[question.chains.count - 1].append(event)
+        } else {
+            question.chains.append([event])
+        }
+        waiting = []
+        openThen = nil
+    }
+
+    private mutating func add(_ parameter: AskedEvent.Parameter) {
+        guard openThen == nil, var chain = question.chains.popLast() else { return waiting.append(parameter) }
+        // A delay implies `then`.
+        if parameter.name == "after", chain.count == 1, let earlier = question.chains.popLast() {
+            chain = earlier + chain
+        }
+        chain[chain.count - 1].parameters.append(parameter)
+        question.chains.append(chain)
+    }
+
+    private func parameter(named name: String, value: String) -> String? {
+        if name.hasPrefix("scenario.") { return String(name.trimmingPrefix("scenario.")) }
+        if let parameter = Self.parameterNames[name] { return parameter }
+        if let place = Self.placeNames[name] {
+            let isNumber = value.wholeMatch(of: /[-+]?[\d,.]+[x%]?/) != nil && parameter(withValue: value) != place
+            return isNumber ? nil : place
+        }
+        let scenario = question.chains.last?.last.flatMap { try? today.scenario(named: $0.name) }
+        return scenario?.parameters.first { $0.name == name }?.name
+    }
+
+    /// The parameter that a value without a name must be.
+    private func parameter(withValue value: String) -> String? {
+        let state = ClusterState(today.model)
+        if state.workers.contains(value) { return "node" }
+        if state.zones.contains(where: { $0.name == value }) { return "zone" }
+        if state.servers.contains(where: { $0.id == value }) { return "pod" }
+        return AmountUnit.duration.parse(value) == nil ? nil : "for"
+    }
+
+    /// One chain for each combination of the parameters' values.
+    private func expanded(_ chain: [AskedEvent]) throws(QuestionError) -> [[AskedEvent]] {
+        var chains = [chain]
+        for (event, asked) in chain.enumerated() {
+            for (index, parameter) in asked.parameters.enumerated() {
+                let values = try values(in: parameter.value, at: parameter.position)
+                guard chains.count * values.count <= WhatIfQuestion.maxAlternatives else {
+                    throw question.error(
+                        at: parameter.position,
+                        "at most \(WhatIfQuestion.maxAlternatives) combinations fit in one answer",
+                        use: ["\(parameter.name)=\(values[0])"])
+                }
+                chains = chains.flatMap { original in
+                    values.map { value in
+                        var copy = original
+                        copy[event].parameters[index].value = value
+                        return copy
+                    }
+                }
+            }
+        }
+        return chains
+    }
+
+    // MARK: Changes
+
+    private mutating func readChange(_ written: String, _ value: String, at position: Int) throws(QuestionError) {
+        let values = try values(in: value, at: position)
+        var meanings = SettingName.meanings(of: written, value: values[0])
+        if meanings.isEmpty, let meant = Self.onlyTypo(written, of: SettingName.known) {
+            meanings = SettingName.meanings(of: meant, value: values[0])
+        }
+        guard let name = meanings.first else { throw unknownName(written, value, at: position) }
+        guard meanings.count == 1 else {
+            let choices = Phrase.list(meanings.prefix(5).map(\.text), "or")
+            throw question.error(at: position, "it may mean \(choices)", use: [usable(name, value)])
+        }
+        if let earlier = question.changes.first(where: { $0.name.text == name.text }) {
+            let all = earlier.values + values.filter { !earlier.values.contains($0) }
+            throw question.error(
+                at: [position, earlier.position], "\(name.text) is given twice; to compare values, list them",
+                use: ["\(name.text)=\(all.joined(separator: ","))"])
+        }
+        question.changes.append(WhatIfQuestion.Change(position: position, name: name, values: values))
+    }
+
+    private func unknownName(_ name: String, _ value: String, at position: Int) -> QuestionError {
+        if ["pods", "servers"].contains(name) {
+            let shards = max(3, min(Int(value) ?? 0, 1000) / (1 + today.model.shape.replicasPerMaster))
+            return question.error(
+                at: position, "give the shards, or the replicas per master", use: ["shards=\(shards)"])
+        }
+        let words = Word.all.map(\.name)
+        let nearest = Suggestion.nearest(to: name, among: SettingName.known) ?? words.last { name.contains($0) }
+        let meant = nearest.flatMap { SettingName.meanings(of: $0, value: value).first }
+        return question.error(
+            at: position,
+            "\(YAMLNode.shortened(name)) is no directive, no key of --set, and none of \(words.joined(separator: ", "))",
+            use: meant.map { [usable($0, value)] } ?? [])
+    }
+
+    /// The setting with the user's value, or with an example if it does not take that.
+    private func usable(_ name: SettingName, _ value: String) -> String {
+        do {
+            _ = try Setting(name, String(value.prefix { $0 != "," }), for: today)
+            return "\(name.text)=\(value)"
+        } catch {
+            return error.correction.first ?? "\(name.text)=\(value)"
+        }
+    }
+
+    /// The values of a list or a range, of which there is at least one. In `2,5,10s` all have the last one's unit.
+    private func values(in text: String, at position: Int) throws(QuestionError) -> [String] {
+        let hasThousands = text.wholeMatch(of: /\d{1,3}(,\d{3})*,0\d\d(,\d{3})*\D*/) != nil
+        if hasThousands { return [text.replacing(",", with: "")] }
+        if text.isEmpty { return [text] }
+        let step = text.wholeMatch(of: /\d+\.\.\d+/) == nil ? "" : ":1"
+        do {
+            let values = try Factor.read(["values=\(text)\(step)"], option: "what-if").flatMap(\.values)
+            guard let last = values.last?.wholeMatch(of: /[\d.]+(?<unit>[a-zA-Z]+)/),
+                values.dropLast().allSatisfy({ Double($0) ?? .infinity < 100 })
+            else { return values }
+            return values.dropLast().map { $0 + last.unit } + values.suffix(1)
+        } catch {
+            let problem = error.diagnostics[0]
+            let first = question.words[position].replacing(/(,|\.\.).*/, with: "")
+            throw question.error(at: position, "\(problem.what): \(problem.why); \(problem.instead)", use: [first])
+        }
+    }
+
+    /// The name that differs from a word by one typo, if only one does.
+    private static func onlyTypo(_ word: String, of names: [String]) -> String? {
+        let near = Set(names.filter { Suggestion.typoCorrection(word, of: [$0]) != nil })
+        return near.count == 1 ? near.first : nil
+    }
+}

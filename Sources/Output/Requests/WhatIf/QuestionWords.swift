@@ -1,0 +1,87 @@
+import Alternatives
+import Planning
+import SavedText
+
+/// Rewrites the arguments of `what-if`, so that each setting, step and event is one word.
+struct QuestionWords {
+    let scenarios: [String]
+
+    private static let fillers: Set<String> = ["and", "with", "a", "an", "the", "we", "to", "of", "on", "had", "have"]
+
+    func normalised(_ arguments: [String]) -> [String] {
+        var rest = arguments.flatMap(Self.parts)[...]
+        var words: [String] = []
+        while var word = rest.popFirst() {
+            if Self.fillers.contains(word.lowercased()) { continue }
+            while let next = rest.first, let joined = joining(word, next) {
+                word = joined
+                rest.removeFirst()
+            }
+            words.append(Self.spelledOut(word))
+        }
+        return words
+    }
+
+    /// One argument may have several settings, but the value of a single one may contain spaces and commas.
+    private static func parts(of argument: String) -> [String] {
+        let isOneSetting = argument.count { $0 == "=" } == 1 && !argument.prefix { $0 != "=" }.trimmed.contains(" ")
+        if isOneSetting { return [argument.trimmed] }
+        return argument.replacing(/,(?=[a-zA-Z][\w.-]*=)|^[^=]*$/) { $0.output.replacing(",", with: " ") }
+            .split(whereSeparator: \.isWhitespace).map(String.init)
+    }
+
+    /// Two words that are meant as one: `timeout = 2s`, `for 10min`, `3 workers`, `kill master`, `1ms, 20ms`.
+    private func joining(_ word: String, _ next: String) -> String? {
+        let isValue = next.first?.isNumber == true || next.first == "+"
+        if next.hasPrefix("=") { return word + next }
+        if next.contains("=") { return nil }
+        if word.contains("=") {
+            let isUnit =
+                word.last?.isNumber == true && [AmountUnit.duration, .bytes].contains { $0.parse("1" + next) != nil }
+            let isOpen = word.hasSuffix("=") && word != "save=" || word.hasSuffix(",") && isValue
+            return isOpen || isUnit && !isValue ? word + next : nil
+        }
+        if AskedEvent.name(meantBy: word + next, scenarios: scenarios) != nil { return "\(word)-\(next)" }
+        if word.first?.isNumber == true, Self.isSetting(next, value: word) { return "\(next)=\(word)" }
+        if ["for", "after", "valkey", "redis"].contains(word), isValue { return "\(word)=\(next)" }
+        if ["no", "without"].contains(word) { return "no-\(next)" }
+        if Word.all.contains(where: { $0.name == next && $0.choices.contains(word) }) { return "\(next)=\(word)" }
+        let isChoice = Word.all.contains { $0.name == word && $0.choices.contains(next) }
+        return isChoice || isValue && Self.isSetting(word, value: next) ? "\(word)=\(next)" : nil
+    }
+
+    private static func isSetting(_ name: String, value: String) -> Bool {
+        !SettingName.meanings(of: name, value: value).isEmpty
+    }
+
+    /// Short forms with one meaning: `valkey:9`, `no-pdb`, `hook=yes`, `event=drain`.
+    private static func spelledOut(_ written: String) -> String {
+        let word = written.replacing(/[,?]$/, with: "").replacing(/^(event|scenario|step|fix|with)=/, with: "")
+        if word.wholeMatch(of: /valkey|(valkey|redis)[:=]?[\d.]+/) != nil {
+            return "version=" + word.replacing("=", with: ":")
+        }
+        if word.hasPrefix("no-"), !word.contains("=") { return "\(word.dropFirst(3))=none" }
+        if word == "anti-affinity" { return "anti-affinity=required" }
+        let parts = word.split(separator: "=").map(String.init)
+        guard parts.count == 2, Names.boolean(parts[1]) == true, !isSetting(parts[0], value: parts[1]) else {
+            return word
+        }
+        return Proposal.Kind(meantBy: parts[0])?.traits.id ?? word
+    }
+}
+
+extension Proposal.Kind {
+    private static let aliases: [String: Proposal.Kind] = [
+        "prestop": .handOver, "prestophook": .handOver, "readiness": .dataBeforeNext, "readinessprobe": .dataBeforeNext,
+        "poddisruptionbudget": .disruptionBudget, "addnode": .anotherWorker, "failbackjob": .failback,
+    ]
+
+    init?(meantBy word: String) {
+        let letters = Names.letters(of: word)
+        guard
+            let kind = Self.allCases.first(where: { Names.letters(of: $0.traits.id) == letters })
+                ?? Self.aliases[letters]
+        else { return nil }
+        self = kind
+    }
+}

@@ -1,0 +1,88 @@
+package import Alternatives
+package import ModelFile
+package import Planning
+
+/// The words of `what-if`, as they were understood.
+package struct WhatIfQuestion: Sendable {
+    /// A setting with one or several values.
+    package struct Change: Sendable {
+        /// Its index in `words`.
+        package let position: Int
+        package let name: SettingName
+        package let values: [String]
+    }
+
+    /// One value of each change.
+    package struct Alternative: Sendable {
+        package var settings: [Setting] = []
+        /// The settings as the user typed them.
+        package var typed: [String] = []
+        /// Those of them that differ between the alternatives.
+        package var varied: [String] = []
+    }
+
+    /// More would not fit side by side.
+    package static let maxAlternatives: Int = 8
+
+    package let words: [String]
+    package internal(set) var changes: [Change] = []
+    package internal(set) var steps: Set<Proposal.Kind> = []
+    /// All steps of the overview's plan are wanted.
+    package internal(set) var takesPlan: Bool = false
+    /// The events of each list happen in one run. If there is none, the answer covers the overview's events.
+    package internal(set) var chains: [[AskedEvent]] = []
+
+    package var hasSteps: Bool { takesPlan || !steps.isEmpty }
+    package var hasChange: Bool { hasSteps || !changes.isEmpty }
+
+    /// All combinations of the values. There is always at least one.
+    package func alternatives(to today: LoadedModel) throws(QuestionError) -> [Alternative] {
+        var alternatives = [Alternative()]
+        for change in changes {
+            let name = change.name.text
+            let room = Self.maxAlternatives / alternatives.count
+            guard change.values.count <= room else {
+                throw error(
+                    at: change.position, "at most \(Self.maxAlternatives) alternatives fit in one answer",
+                    use: ["\(name)=\(change.values.prefix(room).joined(separator: ","))"])
+            }
+            let settings = try change.values.map { value throws(QuestionError) in
+                do throws(SettingError) { return try Setting(change.name, value, for: today) } catch {
+                    throw self.error(at: change.position, error.reason, use: error.correction)
+                }
+            }
+            alternatives = alternatives.flatMap { shorter in
+                zip(settings, change.values).map { setting, value in
+                    var longer = shorter
+                    longer.settings.append(setting)
+                    longer.typed.append("\(name)=\(value)")
+                    if settings.count > 1 { longer.varied.append("\(name)=\(value)") }
+                    return longer
+                }
+            }
+        }
+        return alternatives
+    }
+
+    /// - Parameter replacement: the words to write in place of the wrong one.
+    package func error(at position: Int, _ reason: String, use replacement: [String] = []) -> QuestionError {
+        error(at: [position], reason, use: replacement)
+    }
+
+    /// - Parameter positions: the wrong word first, and then those that have no meaning without it.
+    package func error(at positions: [Int], _ reason: String, use replacement: [String] = []) -> QuestionError {
+        let corrected = words.indices.flatMap { index -> [String] in
+            if index == positions[0] { return replacement }
+            return positions.contains(index) ? [] : [words[index]]
+        }
+        return QuestionError(word: words[positions[0]], reason: reason, correctedWords: corrected)
+    }
+}
+
+/// A word of `what-if` that can't be used.
+package struct QuestionError: Error {
+    package let word: String
+    package let reason: String
+    /// The whole question, without that mistake.
+    package let correctedWords: [String]
+}

@@ -1,0 +1,79 @@
+extension DiffResult {
+    /// A row of the table that shows both versions side by side.
+    package struct Figure: Codable, Sendable {
+        package enum Kind: String, CaseIterable, Codable, Sendable { case event, year, limit, tradeOff, resource }
+
+        /// The figure of one version.
+        package struct Cell: Codable, Sendable {
+            /// The figure in a few words.
+            package var text: String
+            /// The median downtime of an event in ms, a figure of the year, the multiple of the workload that reaches
+            /// the first limit, or a count. It is nil if there is no number, as for downtime that does not end.
+            @OmittedIfNil package var value: Double?
+            /// The effect of an event, as the predicate of a sentence.
+            @OmittedIfNil package var effect: String?
+            /// More about it, such as the state that an event leaves.
+            @OmittedIfNil package var detail: String?
+            /// Whether the overview calls the event DOWN.
+            @OmittedIfNil package var isDown: Bool?
+        }
+
+        package static let firstLimitID: String = "firstLimit"
+
+        /// The ID of an event, a figure of the year or a limit, or `firstLimit`. `what-if` adds `falseFailovers`,
+        /// `writesLost`, `tiedPods`, `workers` and `servers`.
+        package var id: String
+        /// The kind of figure. No gate judges a `tradeOff` or a `resource`.
+        package var kind: Kind
+        /// The display text.
+        package var words: String
+        /// The figure without the change.
+        package var before: Cell
+        /// The figure with the change.
+        package var after: Cell
+        /// False if the two differ only by chance, or very little.
+        package var differs: Bool
+        /// The direction of the change; nil if it has none.
+        @OmittedIfNil package var verdict: Change.Direction?
+    }
+
+    /// The change that `what-if` was asked about.
+    package struct Alternative: Codable, Sendable {
+        package struct Setting: Codable, Sendable {
+            /// The name of a setting, or the ID of a step.
+            package var name: String
+            /// Today's value; nil for a step, or if the input does not state it.
+            @OmittedIfNil package var before: String?
+            /// The new value, or the title of a step.
+            package var after: String
+        }
+
+        /// The words that tell it from the other alternatives; empty if the question has no change.
+        package var label: String
+        /// Each change as it was understood.
+        package var settings: [Setting]
+        /// The choices that Rehearse made, as clauses.
+        package var assumptions: [String]
+        /// The IDs of the events to which the answer is narrowed; empty if it covers all.
+        package var events: [String]
+        /// The facts that the input lacks to decide some event, as clauses.
+        package var missing: [String] = []
+        /// The reason why the changed cluster can't run. Nothing is simulated then.
+        @OmittedIfNil package var obstacle: String?
+        /// A command that asks about a similar cluster without that obstacle.
+        @OmittedIfNil package var next: String?
+    }
+}
+
+extension [DiffResult.Cluster] {
+    /// The alternatives of each cluster, which follow each other.
+    package var byName: [[DiffResult.Cluster]] {
+        reduce(into: []) { groups, cluster in
+            if groups.last?.first?.name == cluster.name {
+                groups[groups.count - 1].append(cluster)
+            } else {
+                groups.append([cluster])
+            }
+        }
+    }
+}
