@@ -412,6 +412,7 @@ let package = Package(
         tests("SchemaTests", ["Results"], resources: [.copy("validate.py")]),
         tests("IncidentTests", ["Experiments", "Scenarios"]),
         tests("ReportTests", ["Reports"], resources: [.copy("OldResults")]),
+        tests("AlternativesTests", ["Requests", "ScratchModels"]),
         tests("DesignTests", ["Design"]),
         tests(
             "CommandTests", ["Commands"],

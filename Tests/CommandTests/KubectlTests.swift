@@ -37,6 +37,11 @@ struct KubectlTests {
         #expect(result.errors.contains("going on with what may be read"), "\(result.errors)")
     }
 
+    @Test func whatIf() throws {
+        let result = try ask("kubectl rehearse what-if -n prod timeout=2s freeze-master --runs 4")
+        #expect(result.status == 0 && result.output.contains("with timeout=2s, freeze-master"), "\(result.errors)")
+    }
+
     @Test("Commands that take no model are rejected before anything is queried")
     func refused() throws {
         let result = try ask("kubectl rehearse record -n prod")

@@ -17,6 +17,7 @@ struct PinnedAnswerTests {
         ("overview", "overview models/two-nodes-six-pods --replications 4"),
         ("availability", "availability models/two-hosts --replications 2 --years 50 --slo 99.95%"),
         ("diff", "diff models/six-processes models/six-on-nfs --replications 4"),
+        ("what-if", "what-if models/two-nodes-six-pods workers=3 timeout=2s --replications 4"),
         ("run-pod", "run models/two-nodes-six-pods --scenario delete-pod --replications 40"),
         ("run-guesses", "run models/six-processes --scenario kill-master --replications 12 --sensitivity"),
         ("run-restart", "run models/two-nodes-six-pods --scenario rolling-restart --replications 12"),

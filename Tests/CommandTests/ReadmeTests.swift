@@ -78,6 +78,7 @@ struct ReadmeTests {
     /// Commands that simulate many runs.
     static let replicating = [
         "run", "sweep", "compare-models", "advise", "tradeoff", "restart", "maintenance", "losses", "clients",
+        "what-if",
     ]
 
     @Test("There are pages, and commands to try")

@@ -5,7 +5,7 @@ import Testing
 struct SharedOptionTests {
     @Test(arguments: [
         "overview", "availability", "diff", "run", "sweep", "compare-models", "advise", "tradeoff", "maintenance",
-        "restart", "losses", "clients", "capacity",
+        "restart", "losses", "clients", "capacity", "what-if",
     ])
     func everyStudyTakesThem(command: String) throws {
         let help = try Tool.run("help", command).output

@@ -53,7 +53,8 @@ struct SettingListTests {
     private static let opening = """
         # Settings
 
-        `--set KEY=VALUE` takes the keys below, any directive of redis.conf, and `scenario.NAME` for a parameter of a
+        `--set KEY=VALUE` takes the keys below, the [words of `what-if`](what-if.md#changes), any directive of
+        redis.conf, and `scenario.NAME` for a parameter of a
         [scenario](scenarios.md). In [environment.yaml and demand.yaml](models.md), write the same path below `spec`,
         without its first word. The exception is `demand.growth`, which a file states for each amount.
         A time is a duration or a distribution. `check --verbose` shows the values for your

@@ -5,8 +5,8 @@ import Wording
 /// The reason why some pods of an edited cluster would fit on no worker.
 package struct PendingPods: Sendable {
     package let reason: String
-    /// The number of workers that the anti-affinity needs; nil if that is not the cause.
-    package let neededWorkers: Int?
+    /// A setting that would make room for the pods; nil if none is known.
+    package let remedy: String?
 
     /// Nil unless more pods are without a worker than today.
     package init?(in model: SystemModel, comparedWith today: SystemModel) {
@@ -23,7 +23,7 @@ package struct PendingPods: Sendable {
             reason =
                 "required anti-affinity needs \(Self.spelled(placement.count)) workers, and you \(verb) "
                 + Self.spelled(workers)
-            neededWorkers = placement.count
+            remedy = workers < today.workerCount ? "anti-affinity=preferred" : "workers=\(placement.count)"
             return
         }
         let causes = [deployment.studyWithoutVolumes, deployment.placementStudy].compactMap {
@@ -32,7 +32,20 @@ package struct PendingPods: Sendable {
         reason =
             "\(pending.count) of \(Phrase.count(placement.count, "pod")) would stay Pending"
             + (causes.first.map { " (\($0.replacing(/\.$/, with: "")))" } ?? "")
-        neededWorkers = nil
+        remedy = Self.largerWorkers(for: deployment, count: max(1, today.workerCount))
+    }
+
+    /// Workers with room for their share of the pods, if a pod alone is too large for today's.
+    private static func largerWorkers(for deployment: KubernetesDeployment, count: Int) -> String? {
+        let request = deployment.roster.sets[0].template.spec.requests(deployment.version)
+        let sizes = deployment.objects.nodes.map(\.allocatable)
+        // One more pod's worth is left for other workloads.
+        let pods = Double((deployment.roster.count + count - 1) / count + 1)
+        if sizes.allSatisfy({ $0.memoryBytes < request.memoryBytes }) {
+            return "worker-memory=\(AmountUnit.bytes.text(pods * Double(request.memoryBytes)))"
+        }
+        guard sizes.allSatisfy({ $0.cpuMilli < request.cpuMilli }) else { return nil }
+        return "worker-cpu=\(AmountUnit.cores.text(pods * Double(request.cpuMilli) / 1000))"
     }
 
     /// The placement that the input states, or else the scheduler's likeliest.

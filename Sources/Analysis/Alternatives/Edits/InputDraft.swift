@@ -99,15 +99,28 @@ package struct InputDraft: Sendable {
         }
     }
 
+    /// valkey-operator creates a workload for each server, so its resource must have the new size.
+    private mutating func resizeValkeyCluster(to shape: ClusterShape) {
+        guard case .resource(let resource) = today.owner, resource.kind == "ValkeyCluster", let node = resource.node
+        else { return }
+        var resized = Fragment(node)
+        resized[at: ["spec", "shards"]] = .plain("\(shape.masters)")
+        resized[at: ["spec", "replicas"]] = .plain("\(shape.replicasPerMaster)")
+        resized[at: ["status"]] = nil
+        objects.patches.append(MergePatch.between(Fragment(node), resized))
+    }
+
     private mutating func finish(at location: InputLocation) throws {
         if let shape = newShape {
             overrides += ["cluster.masters=\(shape.masters)", "cluster.replicas-per-master=\(shape.replicasPerMaster)"]
             objects.resizesCluster = true
             layout.isResized = true
+            resizeValkeyCluster(to: shape)
             if today.editable.workloads.count > 1 { unwritable = "it is unclear which of the workloads to scale" }
         }
         for (name, templates) in claimTemplates.sorted(by: { $0.key < $1.key }) {
             workloads.edits.append(.only(name, .workload([.init("volumeClaimTemplates", .list(templates))])))
+            unwritable = "Kubernetes refuses to update the volumeClaimTemplates of a StatefulSet"
         }
         finishResources()
         finishLayout()

@@ -11,6 +11,8 @@ struct LayoutChange: Sendable {
 
     var workers: Int?
     var zones: Int?
+    /// The allocatable bytes or cores of each worker.
+    var workerSizes: [PodResource: Double] = [:]
     var isResized: Bool = false
     /// The requests or the scheduling rules change, so a pod may no longer fit on its worker.
     var hasNewRules: Bool = false
@@ -33,11 +35,18 @@ struct LayoutChange: Sendable {
         if let placement = before.placement { deployment.placement = oldNumbers.map { $0.flatMap { placement[$0] } } }
         // Workers that the reader has assumed for the new rules or the new size must not replace those that run pods.
         if before.placement != nil { deployment.keepWorkers(of: before) }
+        for index in deployment.objects.nodes.indices {
+            if let bytes = workerSizes[.memory] { deployment.objects.nodes[index].allocatable.memoryBytes = Int(bytes) }
+            if let cores = workerSizes[.cpu] {
+                deployment.objects.nodes[index].allocatable.cpuMilli = Int(cores * 1000)
+            }
+        }
         var mover = PodMover(deployment)
         if let workers { mover.setWorkers(workers) }
         if let zones { mover.setZones(zones) }
         mover.place(
-            checksRules: hasNewRules || zones != nil, newPods: oldNumbers.indices.filter { oldNumbers[$0] == nil })
+            checksRules: hasNewRules || zones != nil, newPods: oldNumbers.indices.filter { oldNumbers[$0] == nil },
+            masters: model.shape.masters)
         model.deployment = .kubernetes(mover.deployment)
         if isResized {
             model.evidence.roles = old.evidence.roles
@@ -105,25 +114,32 @@ extension InputDraft {
         if layout.workers == old.workerCount, old.evidence.workers.isKnown || old.kubernetes == nil {
             layout.workers = nil
         }
-        if layout.workers != nil || layout.zones != nil {
+        if layout.workers != nil || layout.zones != nil || !layout.workerSizes.isEmpty {
             unwritable = "workers and zones are not in the manifests: change them first, and save a new dump"
         }
         var clauses: [String] = []
         if let workers = layout.workers, workers != old.workerCount {
             clauses.append(
                 workers > old.workerCount
-                    ? "new workers are like today's, and take pods from fuller ones"
+                    ? "new workers take pods from fuller ones"
                     : "the pods of removed workers move, with their data")
         }
         if layout.zones != nil { clauses.append("the workers are divided evenly among the zones") }
+        if let shape = newShape, shape.masters != old.shape.masters { clauses.append("the slots are rebalanced") }
         if let shape = newShape, shape.nodes > old.shape.nodes {
             clauses.append("the \(Phrase.count(shape.nodes - old.shape.nodes, "new server")) get storage like today's")
         }
-        if let shape = newShape, shape.masters != old.shape.masters { clauses.append("the slots are rebalanced") }
-        if !clauses.isEmpty || layout.isResized {
+
+        let isSpare =
+            layout.zones == nil && !layout.isResized && layout.workers ?? 0 > old.workerCount
+            && old.kubernetes?.placement.map { Set($0).count == $0.count } == true
+        if isSpare {
+            clauses = ["new workers are spares, because each pod has its own already"]
+        } else if !clauses.isEmpty || layout.isResized {
             let isPlaced = old.kubernetes == nil || old.kubernetes?.placement != nil
-            clauses.append(
-                isPlaced ? "pods that are new or moved get the safest roles" : "the scheduler places the pods")
+            let onlyGrows = layout.workers == nil && layout.zones == nil && newShape?.nodes ?? 0 > old.shape.nodes
+            let roles = onlyGrows ? "the others keep their roles" : "roles are spread as safely as possible"
+            clauses.append(isPlaced ? roles : "the scheduler places the pods")
         }
         assumptions = clauses + assumptions
     }

@@ -62,7 +62,7 @@ struct PodMover {
 
     /// Schedules the pods that are new or can't stay, and fills the added workers. A pod that fits nowhere is left
     /// without a worker.
-    mutating func place(checksRules: Bool, newPods: [Int]) {
+    mutating func place(checksRules: Bool, newPods: [Int], masters: Int) {
         defer { moveVolumes(newPods: newPods) }
         guard let before = deployment.placement else { return }
         let study = deployment.studyWithoutVolumes
@@ -77,14 +77,20 @@ struct PodMover {
             if let worker = placement[pod], !closed.contains(worker), !fits(pod, on: worker) { placement[pod] = nil }
         }
         for pod in placement.indices where placement[pod] == nil { placement[pod] = decision(pod).tied.first }
-        // Each move takes a pod from a worker that has at least two more, so the loop ends. Replicas move first.
+        // Each move takes a pod from a worker that has at least two more, so the loop ends.
         var open = addedWorkers
         while !open.isEmpty {
             let worker = open.removeFirst()
             let counts = Dictionary(grouping: placement, by: \.self).mapValues(\.count)
             func load(_ pod: Int) -> Int { placement[pod].flatMap { counts[$0] } ?? 0 }
+            let masterCounts = Dictionary(grouping: placement.prefix(masters), by: \.self).mapValues(\.count)
+            // A master moves first if that spreads the masters, and otherwise last.
+            func priority(_ pod: Int) -> Int {
+                guard pod < masters else { return 1 }
+                return masterCounts[placement[pod], default: 0] >= masterCounts[worker, default: 0] + 2 ? 2 : 0
+            }
             let candidates = placement.indices.filter { load($0) >= counts[worker, default: 0] + 2 }
-                .sorted { (load($0), $0) > (load($1), $1) }
+                .sorted { (load($0), priority($0), $0) > (load($1), priority($1), $1) }
             guard let pod = candidates.first(where: { fits($0, on: worker) }) else { continue }
             placement[pod] = worker
             open.append(worker)

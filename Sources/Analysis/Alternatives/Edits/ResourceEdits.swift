@@ -28,6 +28,13 @@ enum PodResource: String, CaseIterable, Sendable {
 
     func request(in loaded: LoadedModel) -> Double? { amounts(in: loaded).request }
 
+    /// The allocatable amount of the first worker that could run a server.
+    func ofWorker(in loaded: LoadedModel) -> Double? {
+        let name = loaded.model.kubernetes?.usableWorkers.first
+        guard let node = loaded.model.kubernetes?.objects.nodes.first(where: { $0.name == name }) else { return nil }
+        return self == .memory ? Double(node.allocatable.memoryBytes) : Double(node.allocatable.cpuMilli) / 1000
+    }
+
     /// The limit, or the request if there is no limit.
     func size(in loaded: LoadedModel) -> Double? { amounts(in: loaded).limit ?? request(in: loaded) }
 }
@@ -45,6 +52,14 @@ extension InputDraft {
         _ = try deployment(toChange: "the \(resource.noun)")
         let limit = (resources[resource] ?? resource.amounts(in: today)).limit
         resources[resource] = PodResource.Amounts(request: request, limit: limit.map { max($0, request) })
+    }
+
+    mutating func setWorkerSize(_ resource: PodResource, _ amount: Double) throws(SettingError) {
+        guard today.model.kubernetes != nil, today.model.evidence.workers.isKnown else {
+            throw SettingError("the input has no Node objects to change")
+        }
+        layout.workerSizes[resource] = amount
+        layout.hasNewRules = true
     }
 
     mutating func finishResources() {

@@ -140,6 +140,15 @@ package struct Word: Sendable {
             "cpu-request", example: "500m", label: "CPU request", aliases: ["requests.cpu", "resources.requests.cpu"],
             .amount(.cores, cores, today: { PodResource.cpu.request(in: $0) }, edit: { try $0.setRequest(.cpu, $1) })),
         Word(
+            "worker-memory", example: "16Gi", label: "allocatable memory of a worker", aliases: ["node-memory"],
+            .amount(
+                .bytes, sizes, today: { PodResource.memory.ofWorker(in: $0) },
+                edit: { try $0.setWorkerSize(.memory, $1) })),
+        Word(
+            "worker-cpu", example: "8", label: "allocatable CPU of a worker", aliases: ["node-cpu"],
+            .amount(
+                .cores, cores, today: { PodResource.cpu.ofWorker(in: $0) }, edit: { try $0.setWorkerSize(.cpu, $1) })),
+        Word(
             "volume", example: "10Gi", label: "size of a volume",
             aliases: ["volume-size", "disk", "disk-size", "pvc", "pvc-size", "pv", "storage-size"],
             .amount(

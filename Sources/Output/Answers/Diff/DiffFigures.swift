@@ -33,6 +33,7 @@ struct DiffFigures {
         var figure = Figure(
             id: id, kind: .event, words: id, before: cell(id, in: old), after: cell(id, in: new),
             differs: change != nil || incomparable.contains(id), verdict: change?.verdict)
+        if [old, new].count(where: { $0.events.contains { $0.id == id } }) == 1 { figure.differs = true }
         // The short texts don't show every kind of difference.
         if let change, figure.before.text == figure.after.text {
             figure.before.text = change.before

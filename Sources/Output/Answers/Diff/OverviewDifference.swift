@@ -30,7 +30,8 @@ package struct OverviewDifference {
             // If the outcome differs between workers, the worst counts. Events are sorted worst first.
             let (before, after) = (old.events.first { $0.id == id }, new.events.first { $0.id == id })
             if let before, let after {
-                if let change = Self.change(from: before, to: after) ?? Self.newDrift(from: before, to: after, in: old)
+                if let change = Self.change(from: before, to: after, countsLostKeys: new.acceptedLostKeys == nil)
+                    ?? Self.newDrift(from: before, to: after, in: old)
                 {
                     changes.append(change)
                 } else {
@@ -62,7 +63,8 @@ package struct OverviewDifference {
     private static func verdictChange(_ id: String, from old: ClusterOverview, to new: ClusterOverview) -> Change? {
         func kind(_ cluster: ClusterOverview) -> ClusterOverview.Kind? { cluster.verdicts?.first { $0.id == id } }
         guard let before = kind(old), let after = kind(new),
-            before.remark != nil || after.remark != nil || id == "lose-zone" && after.verdict.verdict == .undecided,
+            before.remark != nil || after.remark != nil
+                || id == "lose-zone" && (after.verdict.verdict != .fails || before.verdict.verdict == .survives),
             let (from, to) = before.verdict.verdict.flatMap({ from in after.verdict.verdict.map { (from, $0) } }),
             let isWorse = to.isWorse(than: from)
         else { return nil }
@@ -97,8 +99,8 @@ package struct OverviewDifference {
 
     private static func subject(_ event: Event) -> String { event.words + (event.isUndecided ? " *" : "") }
 
-    private static func change(from old: Event, to new: Event) -> Change? {
-        guard let isWorse = isWorse(new, than: old) else { return nil }
+    private static func change(from old: Event, to new: Event, countsLostKeys: Bool) -> Change? {
+        guard let isWorse = isWorse(new, than: old, countsLostKeys: countsLostKeys) else { return nil }
         var change = Change(
             id: new.id, words: subject(new), verdict: isWorse ? .worse : .better, before: phrase(old),
             after: phrase(new),
@@ -135,8 +137,12 @@ package struct OverviewDifference {
         return old.ends == .alone && new.ends == .alone && median(new).isWorse(than: median(old), as: kind)
     }
 
+    private static func losesMoreKeys(_ new: Event, than old: Event) -> Bool {
+        old.withoutKeys?.value == 0 && new.withoutKeys?.value ?? 0 > 0.5
+    }
+
     /// Nil if the verdict is the same, and the downtime differs only by chance or very little.
-    private static func isWorse(_ new: Event, than old: Event) -> Bool? {
+    private static func isWorse(_ new: Event, than old: Event, countsLostKeys: Bool) -> Bool? {
         func rank(_ event: Event) -> Int {
             // Results of earlier releases count an undecided event as OK. Drift is compared separately.
             var status = event.status
@@ -153,6 +159,9 @@ package struct OverviewDifference {
         {
             return isWorse
         }
+        // An event that is DOWN on both sides can still begin to lose keys.
+        if countsLostKeys, losesMoreKeys(new, than: old) { return true }
+        if countsLostKeys, losesMoreKeys(old, than: new), new.ends == old.ends { return false }
         if isSlower(new, than: old) { return true }
         if isSlower(old, than: new) { return false }
         if rank(old) != rank(new) { return rank(new) > rank(old) }
@@ -166,6 +175,7 @@ package struct OverviewDifference {
         let (p50, p99) = event.downtimeColumns
         let time = event.ends == .alone && p99 != p50 ? "\(p50) (p99 \(p99))" : p50
         if event.ends == .alone, event.verdict.verdict == .fails { return "\(time); \(event.thenColumn)" }
+        if event.ends != .alone, event.withoutKeys?.value ?? 0 > 0.5 { return "\(time); keys are lost" }
         let fraction = event.withoutReplica.value ?? 0
         let runs = fraction > 0.95 ? "" : "in \(Int((10 * fraction).rounded())) of 10 runs "
         let text = fraction > 0.05 ? "\(time); \(runs)a shard is left without a replica" : time

@@ -57,6 +57,7 @@ struct AlternativeCluster {
             if case .option(let text) = warning.location { notes.append("\(text): \(warning.what): \(warning.why).") }
         }
         findObstacle(question, today: today)
+        if description.obstacle == nil, let note = noteOnRoles(today: today.model) { notes.append(note) }
     }
 
     private static func draft(of settings: [Setting], _ question: WhatIfQuestion, _ today: LoadedModel) throws
@@ -87,19 +88,34 @@ struct AlternativeCluster {
     private mutating func findObstacle(_ question: WhatIfQuestion, today: LoadedModel) {
         if draft.changesObjects, let pending = PendingPods(in: loaded.model, comparedWith: today.model) {
             description.obstacle = pending.reason
-            guard let workers = pending.neededWorkers else { return }
-            let stated = question.changes.first { $0.name.text == "workers" }?.position
-            let others = question.words.indices.filter { $0 != stated }.map { question.words[$0] }
-            if !others.isEmpty, workers != today.model.workerCount || question.changes.count > 1 {
-                nextWords = others + ["workers=\(workers)"]
-            } else {
-                nextWords = question.words + ["anti-affinity=preferred"]
-            }
-        } else if loaded.isTooLargeToSimulate {
-            description.obstacle =
-                Overload(loaded.model)?.verdict
-                ?? "a shard would take more than \(WorkloadModel.maxHours) hours to copy and load"
+            guard let remedy = pending.remedy else { return }
+            let stated = question.changes.first { remedy.hasPrefix("\($0.name.text)=") }?.position
+            nextWords = question.words.indices.filter { $0 != stated }.map { question.words[$0] } + [remedy]
+            return
         }
+        // Every event fails on servers that can't hold their workload, so only one that is asked for is simulated.
+        let overload = Overload(loaded.model)
+        let isNewlyOverloaded = overload?.isCertain == true && Overload(today.model)?.isCertain != true
+        guard loaded.isTooLargeToSimulate || isNewlyOverloaded && question.chains.isEmpty else { return }
+        description.obstacle =
+            overload?.clause ?? "a shard would take more than \(WorkloadModel.maxHours) hours to copy and load"
+        description.next = CommandText.followUp("capacity", input.arguments, input.overrides)
+    }
+
+    /// A note if the alternative has got safer roles, although today's cluster could have them too.
+    private func noteOnRoles(today: SystemModel) -> String? {
+        func shards(_ model: SystemModel) -> [[String]] {
+            Situation(workers: [], shape: model.shape).shards.map { $0.map(model.name(ofProcess:)) }
+        }
+        let after = shards(loaded.model)
+        guard let now = today.placedPods, !shards(today).allSatisfy({ old in after.contains { $0.starts(with: old) } })
+        else { return nil }
+        let domains = today.faultDomains
+        guard now.fatalLosses(domains: domains) > 0,
+            now.withSafeRoles(domains: domains, keepsShards: today.hasFixedShards).fatalLosses(domains: domains) == 0
+        else { return nil }
+        return
+            "Some of any gain comes from safer roles, which the steps replicate and failover give today's cluster too."
     }
 
     /// Makes the steps for the cluster with the settings, and reads their patch back as the planner does.

@@ -156,6 +156,13 @@ struct ChainReader {
     {
         guard let standard = template.parameters.first(where: { $0.name == parameter.name })?.value else {
             let names = template.parameters.map(\.name) + extras
+            if parameter.name == "for", extras.contains("pod") {
+                let freeze = AskedEvent.ofReplicas[event.name] == nil ? "freeze-master" : "freeze-replica"
+                throw question.error(
+                    at: [parameter.position, event.position],
+                    "\(event.name) has no duration; \(freeze) keeps a server away for a time",
+                    use: [freeze, "for=\(parameter.value)"])
+            }
             let reason = "\(event.name) takes \(names.isEmpty ? "no parameters" : "only \(Phrase.list(names))")"
             throw question.error(
                 at: parameter.position, reason, use: parameter.position == event.position ? [event.name] : [])

@@ -96,7 +96,7 @@ struct TradeOffs {
             .max { $0.value < $1.value }
         }
         guard let before = worst(today), let after = worst(other) else { return [] }
-        let words = ids.count == 1 ? "acknowledged writes lost" : "writes lost in the worst event"
+        let words = ids.count == 1 ? "lost writes" : "lost writes in the worst event"
         return [
             Self.figure(
                 "writesLost", words, from: before.value, to: after.value, differs: Self.differ(before, after, by: 1))

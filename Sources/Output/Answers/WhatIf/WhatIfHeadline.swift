@@ -30,7 +30,8 @@ struct WhatIfHeadline {
         }
         if let overload { return "with \(alternative.label), \(overload)" }
         if alternative.events.count == 1, let event = events.first {
-            let today = event.differs ? " (today: \(event.before.text))" : ", no clear change from today"
+            var today = event.before.text == event.after.text ? ", as today" : ", much as today"
+            if event.differs { today = " (today: \(event.before.text))" }
             let costs = clauses(.worse, in: cluster, hasEvents: false)
             return "with \(alternative.label), \(event.id) \(event.after.effect ?? event.after.text)\(today)"
                 + (costs.isEmpty ? "" : "; \(Phrase.list(costs))")
@@ -73,12 +74,13 @@ struct WhatIfHeadline {
             case .event: continue
             case .year: clauses.append("\(figure.words) \(verb)s \(range)")
             case .limit: clauses.append("the \(figure.words) needs \(figure.after.text)")
-            case .tradeOff: clauses.append("\(figure.words) \(verb) \(range)")
+            case .tradeOff:
+                clauses.append("there are \(figure.after.text) \(figure.words) (today: \(figure.before.text))")
             case .resource: continue
             }
         }
         let findings = (cluster.newFindings ?? []).count { $0.severity != .note }
-        if direction == .worse, findings > 0 { clauses.append("check has \(Phrase.count(findings, "new finding"))") }
+        if direction == .worse, findings > 0 { clauses.append("it causes \(Phrase.count(findings, "new finding"))") }
         return Array(clauses.prefix(2))
     }
 }

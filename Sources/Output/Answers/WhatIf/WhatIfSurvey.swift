@@ -92,7 +92,7 @@ package struct WhatIfSurvey {
                 comparison.reports.append(results.report)
                 headline = WhatIfHeadline(today: tradeOffs.today.report, alternative: results.report)
             }
-            cluster.alternative?.next = alternative.nextWords.map(command)
+            if let words = alternative.nextWords { cluster.alternative?.next = command(words) }
             cluster.headline = "\(cluster.name): \(headline.text(of: cluster))."
             if makesPlan { comparison.folder = try WhatIfFolder.make(for: alternative, in: &cluster, options) }
             comparison.clusters.append(cluster)

@@ -78,6 +78,12 @@ struct ComparisonNotes {
     }
 
     var nextCommand: String? { table.clusters.isEmpty ? alternatives.last?.next : nil }
+
+    /// Nil unless the question has no words at all.
+    var usage: String? {
+        guard table.hasNoChange, !table.isNarrowed else { return nil }
+        return "To compare, add a change such as timeout=2s, without --set. rehearse help what-if lists the words."
+    }
 }
 
 extension [String] {

@@ -84,7 +84,8 @@ package struct ComparisonScreen {
             let table = notes.table.table(of: content.rows).lines(indent: 0, width: width, narrowest: 7)
             lines += [StyledLine(), StyledLine(table[0], .strong)] + table.dropFirst().map(Self.styled)
         }
-        let summary = [notes.table.legend, isWide ? nil : notes.unchanged, omission(in: content)].compactMap(\.self)
+        let summary = [notes.usage, notes.table.legend, isWide ? nil : notes.unchanged, omission(in: content)]
+            .compactMap(\.self)
         let below =
             paragraphs(summary.isEmpty ? [] : [summary.joined(separator: " ")])
             + paragraphs(content.details + content.findings + notes.caveats)

@@ -60,7 +60,7 @@ extension DiffResult {
         package var missing: [String] = []
         /// The reason why the changed cluster can't run. Nothing is simulated then.
         @OmittedIfNil package var obstacle: String?
-        /// A command that asks about a similar cluster without that obstacle.
+        /// A command that helps to get past that obstacle.
         @OmittedIfNil package var next: String?
     }
 }

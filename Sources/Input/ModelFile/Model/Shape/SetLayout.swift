@@ -172,6 +172,7 @@ struct SetLayout {
             }
             return scaled
         }
+        if sets.count == shape.nodes, sets.allSatisfy({ $0.replicas == 1 }) { return sets }
         guard shape.masters == sets.count else { return nil }
         for index in scaled.indices { scaled[index].replicas = 1 + shape.replicasPerMaster }
         return scaled

@@ -1,0 +1,59 @@
+import Alternatives
+import ModelFile
+import Planning
+import RedisCluster
+import Requests
+import SystemModel
+import Testing
+
+@Suite("The words of a question are understood as people type them")
+struct QuestionTests {
+    private static let reference: String = HandEditTests.path(of: "two-nodes-six-pods")
+
+    private func meaning(of line: String) throws -> String {
+        let today = try ClusterInput([Self.reference]).read()
+        let question = try WhatIfQuestion.parse(line.split(separator: " ").map(String.init), about: today)
+        let settings = try question.alternatives(to: today).map { $0.settings.map(\.text).joined(separator: " ") }
+        let events = question.chains.map { $0.map(\.text).joined(separator: " then ") }
+        return (settings + question.steps.map(\.traits.id).sorted() + events).filter { !$0.isEmpty }.joined(
+            separator: " | ")
+    }
+
+    @Test(arguments: [
+        ("nodes=3", "workers=3"), ("Workers = +1", "workers=3"), ("3 workers", "workers=3"), ("wokers=3", "workers=3"),
+        ("nfs.latency=20ms", "nfs-latency=20ms"), ("timeout=2000", "timeout=2s"), ("timeout 2 s", "timeout=2s"),
+        ("cluster-node-timeout=-50%", "timeout=2.5s"), ("timeout=2,15s", "timeout=2s | timeout=15s"),
+        ("workers=3..4", "workers=3 | workers=4"), ("workers=3,storage=local", "workers=3 storage=local"),
+        ("storage=10Gi", "volume=10Gi"), ("disk=local", "storage=local"), ("valkey:8", "version=valkey:8.1"),
+        ("version=7.4", "version=redis:7.4"), ("keys=1,000,000", "demand.keys=1000000"), ("dataset=20GB", "data=20G"),
+        ("aof=off", "appendonly=no"), ("repl-timeout=2m", "repl-timeout=120"), ("writes=2x", "demand.writes=400/s"),
+        ("no anti-affinity", "anti-affinity=none"), ("preStop=true pdb drain", "hook | pdb | drain"),
+        ("node-failure node2", "lose-worker node=node2"), ("drain=node1", "drain node=node1"),
+        ("for=1m nfs-stall", "nfs-stall for=1m"), ("nfs-stall for 5s,1m", "nfs-stall for=5s | nfs-stall for=1m"),
+        ("kill-master kill-master", "kill-master then kill-master"), ("drain kill-master", "drain | kill-master"),
+        ("drain then after 20s kill master", "drain then kill-master after=20s"),
+    ])
+    func understood(line: String, expected: String) throws {
+        #expect(try meaning(of: line) == expected)
+    }
+
+    @Test func releasedKeysOfSetKeepTheirMeaning() throws {
+        let model = try ClusterInput([Self.reference], overrides: ["timeout=300", "cluster.workers=3"]).read().model
+        #expect(model.conf.nodeTimeout == 5000)
+        #expect(model.workerCount == 3 && Set(model.kubernetes?.placement ?? []).count == 2)
+    }
+
+    @Test func theLastOfAWordAndItsKeyWins() throws {
+        let options = ["timeout=2s", "cluster-node-timeout=3000"]
+        #expect(try ClusterInput([Self.reference], overrides: options).read().model.conf.nodeTimeout == 3000)
+        #expect(try ClusterInput([Self.reference], overrides: options.reversed()).read().model.conf.nodeTimeout == 2000)
+    }
+
+    @Test func aNewShardLeavesTheOthersAlone() throws {
+        let model = try ClusterInput([Self.reference], overrides: ["shards=4"]).read().model
+        let situation = try #require(model.placedPods)
+        let ordinals = situation.shards.map { $0.map { model.name(ofProcess: $0).suffix(1) }.joined() }
+        #expect(ordinals.prefix(3) == ["03", "14", "25"] && ordinals[3].sorted() == ["6", "7"])
+        #expect(!situation.workers.contains(nil) && model.servers.down.isEmpty)
+    }
+}

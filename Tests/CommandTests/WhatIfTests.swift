@@ -1,0 +1,124 @@
+import Foundation
+import Testing
+
+@Suite("rehearse what-if")
+struct WhatIfTests {
+    private static let dump: String = "Tests/FixedModels/gke-sessions/fixed"
+
+    private func ask(_ words: String, of model: String = Tool.twoNodes, runs: Int = 6) throws -> Tool.Result {
+        try Tool.run(["what-if", model, "--runs", "\(runs)"] + words.split(separator: " ").map(String.init))
+    }
+
+    private func cluster(in result: Tool.Result) throws -> [String: Any] {
+        try #require((result.object()["clusters"] as? [[String: Any]])?.first)
+    }
+
+    @Test(arguments: [
+        ("timeout=2s", ["cluster-node-timeout: 5 s to 2 s", "better freeze-master", "cost false failovers a month"]),
+        ("workers=3 storage=local", ["better lose-worker until you act", "cost pods tied to their worker 0 6"]),
+        ("nfs-latency=1ms,20ms,200ms freeze-master", ["today 1ms 20ms 200ms", "worse with nfs-latency=200ms"]),
+        ("hook probe pdb drain", ["pdb: add a PodDisruptionBudget", "better drain"]),
+        ("nfs-stall for=20m", ["stops writes for 20 min"]),
+        ("storage=local nfs-stall for=1m", ["better nfs-stall for=1m 58 s can't happen"]),
+        ("zones=3 lose-zone", ["better lose-zone", "each zone needs one"]),
+        ("anti-affinity=required", ["needs six workers, and you have two", "anti-affinity=required workers=6"]),
+        ("data=20GB memory=4Gi", ["can't run: the memory limit", "rehearse capacity"]),
+        ("workers=4 storage=none replicas=2 version=valkey:9 timeout=1s cpu=1 traffic=2x", ["WORSE", "-o wide shows"]),
+    ])
+    func answersOnOneScreen(words: String, phrases: [String]) throws {
+        let result = try ask(words)
+        let lines = result.output.dropLast().split(separator: "\n", omittingEmptySubsequences: false)
+        #expect(result.status == 0, "\(result.errors)")
+        #expect(lines.count <= 24 && lines.allSatisfy { $0.count <= 100 }, "\(result.output)")
+        for phrase in phrases { #expect(result.output.replacing(/\s+/, with: " ").contains(phrase)) }
+    }
+
+    @Test func aChainHasTheDowntimeOfBothEvents() throws {
+        let result = try ask("kill-replica kill-master drain kill-master then kill-master after=40s -o json")
+        let figures = try #require(cluster(in: result)["figures"] as? [[String: Any]])
+        func median(_ id: String) throws -> Double {
+            try #require((figures.first { $0["id"] as? String == id }?["after"] as? [String: Any])?["value"] as? Double)
+        }
+        #expect(try median("kill-replica") == 0)
+        #expect(try median("kill-master then kill-master after=40s") > 1.5 * median("kill-master"))
+    }
+
+    @Test func agreesWithDiffOfEditedFiles() throws {
+        let edited = try Tool.shell(
+            """
+            copy=$(mktemp -d); trap 'rm -r "$copy"' EXIT; cp -r models/session-cache/. "$copy"
+            sed -i 's/timeout 5000/timeout 15000/' "$copy/kubernetes/redis.yaml"
+            "$REHEARSE" diff models/session-cache "$copy" --runs 2 -o json
+            """)
+        let asked = try ask("timeout=3x -o json", of: "models/session-cache", runs: 2)
+        #expect(try asked.object()["format"] as? String == "rehearse.diff/v1")
+        for field in ["changes", "year"] {
+            let lists = try [asked, edited].map { NSArray(array: try #require(cluster(in: $0)[field] as? [Any])) }
+            #expect(lists[0].count > 0 && lists[0] == lists[1])
+        }
+    }
+
+    @Test(arguments: [
+        ("timeout=15s freeze-master", 2), ("timeout=2s freeze-master", 0), ("timeout=5s drain", 0),
+        ("timeout=2s,15s freeze-master", 2), ("anti-affinity=required", 2), ("io-threads=4 kill-master", 3),
+        ("timeout=15s freeze-master --accept freeze-master", 0), ("workers=3 drain node=node3", 3), ("drain", 64),
+    ])
+    func gate(words: String, status: Int32) throws {
+        let result = try ask("\(words) --fail-on worse")
+        #expect(result.status == status, "\(result.output)\(result.errors)")
+    }
+
+    @Test func lostKeysMakeAnEventWorseThatIsDownAlready() throws {
+        #expect(try ask("storage=none restart-all").output.contains(/WORSE +restart-all .*keys lost/))
+    }
+
+    @Test(arguments: [
+        "latency=20ms", "timeout=2", "memory=4", "workers=0", "workers=1e99x", "storage=locale", "version=3", "pods=8",
+        "appendfsync=sometimes", "drain node=node9", "for=10m", "then", "bananas", "maxmemory=2x", "workers=1..40",
+        "timeout=2s timeout=3s", "count=9", "pod=x", "nfs-stall for=10", "lose-half-zone", "workers=2 zones=3",
+        "requirepass=hunter2", "environment.nope=1", "workers",
+    ])
+    func theCorrectedCommandRuns(mistake: String) throws {
+        let wrong = try ask("kill-master \(mistake)")
+        #expect(wrong.status == 64 && wrong.output.isEmpty && !wrong.errors.contains("hunter2"))
+        let hint = try #require(wrong.errors.firstMatch(of: /Try: rehearse (?<arguments>.*)/))
+        let corrected = try Tool.shell("\"$REHEARSE\" \(hint.arguments) --runs 1")
+        #expect(corrected.status == 0, "\(wrong.errors)\(corrected.errors)")
+    }
+
+    @Test func writesThePlanOfDiff() throws {
+        let scratch = try Scratch()
+        let folder = scratch.url.appending(path: "change").path
+        let refused = try ask("workers=+1 freeze-master --patch \(folder)", of: Self.dump, runs: 1)
+        #expect(refused.status == 1 && !FileManager.default.fileExists(atPath: folder))
+        let result = try ask("timeout=3s memory=+1Gi freeze-master --patch \(folder)", of: Self.dump, runs: 1)
+        #expect(result.status == 0 && result.output.contains("the plan restarts 9 pods"), "\(result.errors)")
+        let manifests = try String(contentsOfFile: "\(folder)/change.yaml", encoding: .utf8)
+        #expect(manifests.contains("cluster-node-timeout 3000") && manifests.contains("9Gi"))
+        #expect(!manifests.contains("resourceVersion") && !manifests.contains("\nstatus:"))
+    }
+
+    @Test func severalValuesGetCharts() throws {
+        let scratch = try Scratch()
+        let page = scratch.url.appending(path: "page.html")
+        #expect(try ask("timeout=2s,15s freeze-master --report \(page.path)").status == 0)
+        let html = try String(contentsOf: page, encoding: .utf8)
+        #expect(html.contains("freeze-master: median downtime") && html.contains("<ul class=\"bars"))
+    }
+
+    @Test(arguments: [
+        "overview --no-advice --fail-on kill-master --runs 2", "run --runs 2", "check", "capacity --runs 1", "timeline",
+        "place", "what-if kill-master --runs 2",
+    ])
+    func everyScreenNamesItsSettings(command: String) throws {
+        let words = command.split(separator: " ").map(String.init)
+        let result = try Tool.run(words + [Tool.twoNodes, "--set", "nodes=3", "--set", "traffic=2x"])
+        #expect(result.output.contains("With --set nodes=3 --set traffic=2x"), "\(result.errors)")
+    }
+
+    @Test func diffShowsTheTableInATerminal() throws {
+        let command = "$REHEARSE diff models/six-processes models/six-on-nfs --runs 2 --quiet"
+        let shown = try Tool.shell("NO_COLOR=1 script -qec '\(command)' /dev/null").output
+        #expect(shown.contains(/median downtime +before +after/) && !shown.contains("<!--"), "\(shown)")
+    }
+}
