@@ -139,6 +139,8 @@ package struct WhatIfSurvey {
             diff.notes.append(cache)
         }
         var cluster = diff.result
+        // The name of a cluster may count its workloads.
+        cluster.name = sides.old.loaded.model.name
         cluster.figures? += try tradeOffs.figures(with: results)
         var description = alternative.description
         let assumed = sides.new.assumptions
