@@ -18,6 +18,9 @@ struct WhatIfTests {
         ("workers=3 storage=local", ["better lose-worker until you act", "cost pods tied to their worker 0 6"]),
         ("nfs-latency=1ms,20ms,200ms freeze-master", ["today 1ms 20ms 200ms", "worse with nfs-latency=200ms"]),
         ("hook probe pdb drain", ["pdb: add a PodDisruptionBudget", "better drain"]),
+        ("appendonly=no nfs-stall for=2m", ["other events get worse", "Also WORSE", "keys are lost"]),
+        ("require-full-coverage=no freeze-master", ["better shards down at the peak 3 of 3 1 of 3"]),
+        ("reboot node2", ["reboot-worker node=node2 stops writes"]),
         ("nfs-stall for=20m", ["stops writes for 20 min"]),
         ("storage=local nfs-stall for=1m", ["better nfs-stall for=1m 58 s can't happen"]),
         ("zones=3 lose-zone", ["better lose-zone", "each zone needs one"]),
@@ -76,7 +79,7 @@ struct WhatIfTests {
         "latency=20ms", "timeout=2", "memory=4", "workers=0", "workers=1e99x", "storage=locale", "version=3", "pods=8",
         "appendfsync=sometimes", "drain node=node9", "for=10m", "then", "bananas", "maxmemory=2x", "workers=1..40",
         "timeout=2s timeout=3s", "count=9", "pod=x", "nfs-stall for=10", "lose-half-zone", "workers=2 zones=3",
-        "requirepass=hunter2", "environment.nope=1", "workers",
+        "requirepass=hunter2", "then dns-outage for=5min", "timeout=2 memory=4", "environment.nope=1", "workers",
     ])
     func theCorrectedCommandRuns(mistake: String) throws {
         let wrong = try ask("kill-master \(mistake)")
@@ -119,6 +122,6 @@ struct WhatIfTests {
     @Test func diffShowsTheTableInATerminal() throws {
         let command = "$REHEARSE diff models/six-processes models/six-on-nfs --runs 2 --quiet"
         let shown = try Tool.shell("NO_COLOR=1 script -qec '\(command)' /dev/null").output
-        #expect(shown.contains(/median downtime +before +after/) && !shown.contains("<!--"), "\(shown)")
+        #expect(shown.contains(/downtime. +before +after/) && !shown.contains("<!--"), "\(shown)")
     }
 }

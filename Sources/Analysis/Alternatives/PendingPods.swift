@@ -5,8 +5,8 @@ import Wording
 /// The reason why some pods of an edited cluster would fit on no worker.
 package struct PendingPods: Sendable {
     package let reason: String
-    /// A setting that would make room for the pods; nil if none is known.
-    package let remedy: String?
+    /// Settings that would make room for the pods; empty if none are known.
+    package let remedy: [String]
 
     /// Nil unless more pods are without a worker than today.
     package init?(in model: SystemModel, comparedWith today: SystemModel) {
@@ -23,7 +23,10 @@ package struct PendingPods: Sendable {
             reason =
                 "required anti-affinity needs \(Self.spelled(placement.count)) workers, and you \(verb) "
                 + Self.spelled(workers)
-            remedy = workers < today.workerCount ? "anti-affinity=preferred" : "workers=\(placement.count)"
+            remedy =
+                workers < today.workerCount
+                ? ["anti-affinity=preferred"] + Self.largerWorkers(for: deployment, count: workers)
+                : ["workers=\(placement.count)"]
             return
         }
         let causes = [deployment.studyWithoutVolumes, deployment.placementStudy].compactMap {
@@ -32,20 +35,24 @@ package struct PendingPods: Sendable {
         reason =
             "\(pending.count) of \(Phrase.count(placement.count, "pod")) would stay Pending"
             + (causes.first.map { " (\($0.replacing(/\.$/, with: "")))" } ?? "")
-        remedy = Self.largerWorkers(for: deployment, count: max(1, today.workerCount))
+        remedy = Self.largerWorkers(for: deployment, count: workers > 0 ? workers : max(1, today.workerCount))
     }
 
-    /// Workers with room for their share of the pods, if a pod alone is too large for today's.
-    private static func largerWorkers(for deployment: KubernetesDeployment, count: Int) -> String? {
+    /// Workers with room for their share of the pods and for one more, if today's are too small for that share.
+    private static func largerWorkers(for deployment: KubernetesDeployment, count: Int) -> [String] {
         let request = deployment.roster.sets[0].template.spec.requests(deployment.version)
         let sizes = deployment.objects.nodes.map(\.allocatable)
-        // One more pod's worth is left for other workloads.
-        let pods = Double((deployment.roster.count + count - 1) / count + 1)
-        if sizes.allSatisfy({ $0.memoryBytes < request.memoryBytes }) {
-            return "worker-memory=\(AmountUnit.bytes.text(pods * Double(request.memoryBytes)))"
+        let pods = Double((deployment.roster.count + count - 1) / count)
+        let memory = Double(request.memoryBytes)
+        let cores = Double(request.cpuMilli) / 1000
+        var settings: [String] = []
+        if sizes.allSatisfy({ Double($0.memoryBytes) < pods * memory }) {
+            settings.append("worker-memory=\(AmountUnit.bytes.text((pods + 1) * memory))")
         }
-        guard sizes.allSatisfy({ $0.cpuMilli < request.cpuMilli }) else { return nil }
-        return "worker-cpu=\(AmountUnit.cores.text(pods * Double(request.cpuMilli) / 1000))"
+        if sizes.allSatisfy({ Double($0.cpuMilli) / 1000 < pods * cores }) {
+            settings.append("worker-cpu=\(AmountUnit.cores.text((pods + 1) * cores))")
+        }
+        return settings
     }
 
     /// The placement that the input states, or else the scheduler's likeliest.

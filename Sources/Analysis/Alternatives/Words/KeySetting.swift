@@ -43,6 +43,8 @@ struct KeySetting {
             value = try scaled(before, by: relative)
         } else if key.hasPrefix("environment.") || key == "demand.lifetime", written.hasSuffix("m") {
             value = AmountUnit.duration.parse(written).map(AmountUnit.duration.text) ?? written
+        } else if Int(written) != nil, before?.wholeMatch(of: /\d+s/) != nil {
+            value += "s"
         }
         return make(value, before: before, value)
     }

@@ -37,7 +37,15 @@ package enum SettingName: Sendable {
         "aof": "appendonly", "persistence": "appendonly", "fsync": "appendfsync", "eviction": "maxmemory-policy",
         "evictionpolicy": "maxmemory-policy", "minreplicas": "min-replicas-to-write", "ttl": "demand.lifetime",
         "backlog": "repl-backlog-size", "disklatency": "environment.disk.sync", "clients": "demand.connections",
-        "k8s": "kubernetes", "writerate": "demand.writes", "readrate": "demand.reads", "rdb": "save",
+        "k8s": "kubernetes", "volumeattach": "environment.kubernetesTimings.diskMove",
+        "attach": "environment.kubernetesTimings.diskMove", "ebsattach": "environment.kubernetesTimings.diskMove",
+        "ebslatency": "environment.disk.sync", "fsynclatency": "environment.disk.sync",
+        "dnsttl": "environment.kubernetesTimings.dnsCache",
+        "tolerationseconds": "environment.kubernetesTimings.toleration", "hotshard": "demand.hottestShard",
+        "hotkey": "demand.hottestLoad",
+        "bandwidth": "demand.hardware.workerBandwidth", "networkbandwidth": "demand.hardware.workerBandwidth",
+        "nfsbandwidth": "demand.hardware.storageBandwidth", "snapshots": "save", "writerate": "demand.writes",
+        "readrate": "demand.reads", "rdb": "save",
     ]
 
     /// The meanings of a name, which is understood if there is just one. The value tells `storage=10Gi` from
@@ -66,6 +74,11 @@ package enum SettingName: Sendable {
         let words = Word.all.filter { endsAlike($0.name, separator: "-") }.map(SettingName.word)
         let keys = words + SettingGroup.keys.filter { endsAlike($0, separator: ".") }.map(SettingName.key)
         let directives = RedisDirective.all.filter { $0.use != .nothing && endsAlike($0.name, separator: "-") }
-        return keys.isEmpty ? directives.map { .key($0.name) } : keys
+        let found = keys.isEmpty ? directives.map { .key($0.name) } : keys
+        // `image-pull-time` and `attach-delay` add a word that says only that the value is a duration.
+        guard found.isEmpty, let stem = name.wholeMatch(of: /(?<name>.+)[-_.](?:time|delay|duration|count|rate)/) else {
+            return found
+        }
+        return meanings(of: String(stem.name), value: value)
     }
 }

@@ -108,8 +108,10 @@ struct WhatIfCommand: ParsableCommand {
         do {
             return try survey.answer()
         } catch let error as QuestionError {
-            Console.error("\(YAMLNode.shortened(Self.withoutSecret(error.word))): \(error.reason)")
-            Console.error("Try: \(survey.command(error.correctedWords.filter { Self.withoutSecret($0) == $0 }))")
+            let message = "\(YAMLNode.shortened(Self.withoutSecret(error.word))): \(error.reason)"
+            Phrase.lines(of: message, width: min(100, Console.width)).forEach(Console.error)
+            Console.error(
+                "Try: \(survey.command(survey.corrected(after: error).filter { Self.withoutSecret($0) == $0 }))")
             throw ExitCode.validationFailure
         } catch is Interrupted {
             Console.error("interrupted before all alternatives were simulated: there is nothing to compare")

@@ -58,8 +58,8 @@ struct DiffFigures {
         let words =
             switch figure.id {
             case .downtimeMinutes: "downtime a year"
-            case .workerExposure: "time with a fatal worker"
-            case .zoneExposure: "time with a fatal zone"
+            case .workerExposure: "time a worker's loss is fatal"
+            case .zoneExposure: "time a zone's loss is fatal"
             }
         return Figure(
             id: figure.id.rawValue, kind: .year, words: words,
@@ -100,7 +100,9 @@ extension DiffResult.Figure.Cell {
             }
         if !remarks.isEmpty { effect += " (\(remarks.joined(separator: ", ")))" }
         let tail = event.ends == .alone && event.downtime.p99 != 0 ? "p99 \(Self.time(event.downtime.p99))" : ""
-        let details = [event.subject == nil ? "" : event.words, tail, event.thenColumn].filter { !$0.isEmpty }
+        // If there is an action that ends the downtime, the consequence names only that.
+        let cause = event.then == nil ? "" : event.verdict.harm.flatMap(Harm.init)?.phrase ?? ""
+        let details = [event.subject == nil ? "" : event.words, tail, cause, event.thenColumn].filter { !$0.isEmpty }
         self.init(
             text: ([median] + remarks).joined(separator: ", "), value: event.ends == .alone ? event.downtime.p50 : nil,
             effect: effect, detail: details.isEmpty ? nil : details.joined(separator: "; "),
@@ -129,7 +131,7 @@ extension DiffResult.Figure.Cell {
         case .tooSlow?, nil: break
         default: return "may not recover"
         }
-        if event.onlyDrifts == true { return "unsafe layout" }
+        if event.onlyDrifts == true { return "next loss may be fatal" }
         let hasSlowTail = downtime.p99 ?? 0 > 2 * (downtime.p50 ?? 0) + 1000
         return hasSlowTail ? "p99 \(time(downtime.p99))" : nil
     }

@@ -42,6 +42,9 @@ struct AlternativeCluster {
                 separator: " "),
             settings: settings.map { .init(name: $0.label, before: $0.before, after: $0.after) },
             assumptions: draft.assumptions, events: question.chains.map(\.text))
+        if !alternative.varied.isEmpty {
+            description.shared = alternative.typed.filter { !alternative.varied.contains($0) } + stepNames
+        }
         loaded = today
         guard !settings.isEmpty else { return }
         do throws(ModelError) { loaded = try self.input.read() } catch {
@@ -88,9 +91,12 @@ struct AlternativeCluster {
     private mutating func findObstacle(_ question: WhatIfQuestion, today: LoadedModel) {
         if draft.changesObjects, let pending = PendingPods(in: loaded.model, comparedWith: today.model) {
             description.obstacle = pending.reason
-            guard let remedy = pending.remedy else { return }
-            let stated = question.changes.first { remedy.hasPrefix("\($0.name.text)=") }?.position
-            nextWords = question.words.indices.filter { $0 != stated }.map { question.words[$0] } + [remedy]
+            guard !pending.remedy.isEmpty else { return }
+            let stated = question.changes.filter { change in
+                pending.remedy.contains { $0.hasPrefix("\(change.name.text)=") }
+            }.map(\.position)
+            nextWords =
+                question.words.indices.filter { !stated.contains($0) }.map { question.words[$0] } + pending.remedy
             return
         }
         // Every event fails on servers that can't hold their workload, so only one that is asked for is simulated.

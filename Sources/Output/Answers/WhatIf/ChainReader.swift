@@ -38,7 +38,7 @@ struct ChainReader {
         for (index, var event) in chain.enumerated() {
             if index > 0 {
                 start += Int64(try event["after"].map(duration) ?? Self.defaultDelay)
-                if event["after"] == nil { assumptions.append("the events begin 30 s apart (after=)") }
+                if event["after"] == nil { assumptions.append("the events begin 30 s apart") }
                 event.parameters.removeAll { $0.name == "after" }
             }
             for part in try scenarios(of: event, avoiding: &usedPlaces) {
@@ -52,7 +52,7 @@ struct ChainReader {
             }
         }
         whole.timeline.sort { $0.at < $1.at }
-        let placed = chain.reduce(loaded) { $0.withLayout(forScenario: $1.name) }
+        let placed = chain.reduce(loaded) { $0.withLayout(forScenario: $1.derived?.scenario ?? $1.name) }
         let needsWrites = whole.timeline.contains { $0.action.kind == .storageFault }
         return .scenario(whole, on: needsWrites ? placed.withWrites.model : placed.model)
     }
@@ -87,10 +87,9 @@ struct ChainReader {
 
     /// The scenario with its default parameters.
     private func template(of event: AskedEvent) throws(QuestionError) -> Scenario {
-        var name = AskedEvent.ofReplicas[event.name] ?? event.name
-        if name == AskedEvent.manualFailover { name = "failover" }
+        var name = event.derived?.scenario ?? event.name
         if state.kubernetes == nil { name.replace("-worker", with: "-host") }
-        if AskedEvent.ofReplicas[event.name] != nil, !loaded.model.shape.isReplicated {
+        if event.derived?.hitsReplicas == true, !loaded.model.shape.isReplicated {
             throw question.error(at: event.position, "the cluster has no replicas", use: [name])
         }
         do { return try loaded.scenario(named: name) } catch {
@@ -120,6 +119,7 @@ struct ChainReader {
         }
         let count = extras.contains("count") ? try count(of: event) : 1
         var scenarios: [Scenario] = []
+        var chosen: [String] = []
         for number in 0..<(place == nil ? 1 : count) {
             var own = overrides
             if let place {
@@ -128,7 +128,7 @@ struct ChainReader {
                     if let stated { stated } else {
                         try nextPlace(place.name, preferring: place.value, besides: used, for: event)
                     }
-                if stated == nil { assumptions.append("\(event.name) hits \(name) (\(place.name)=)") }
+                if stated == nil { chosen.append(name) }
                 used.append(name)
                 own = own.filter { !$0.hasPrefix("scenario.\(place.name)=") } + ["scenario.\(place.name)=\(name)"]
             }
@@ -144,9 +144,32 @@ struct ChainReader {
                 scenario.timeline.append(Scenario.Step(at: Int64(time), action: .uncordon(workers)))
                 scenario.horizon += Int64(time)
             }
+            if let derived = event.derived {
+                scenario.timeline[0].action = derived.adapting(scenario.timeline[0].action)
+            }
             scenarios.append(scenario)
         }
+        describe(event, template, victims: chosen)
         return scenarios
+    }
+
+    private mutating func describe(_ event: AskedEvent, _ template: Scenario, victims: [String]) {
+        if !victims.isEmpty {
+            assumptions.append(
+                "\(event.name) hits \(Phrase.list(victims))\(state.situations.isKnown ? " (the riskiest)" : "")")
+        }
+        if let explanation = event.derived?.explanation { assumptions.append(explanation) }
+        // A scenario's question begins with a sentence on what happens.
+        if event.derived == nil, FaultKind(rawValue: event.name) == nil,
+            let end = template.question.firstRange(of: ". ")
+        {
+            assumptions.append("\(event.name) is \"\(template.question[..<end.lowerBound])\"")
+        }
+        if event["for"] == nil, let time = template.parameters.first(where: { $0.name == "for" })?.value,
+            event.derived != .rebootWorker
+        {
+            assumptions.append("\(event.name) lasts \(time)")
+        }
     }
 
     private func override(
@@ -157,7 +180,7 @@ struct ChainReader {
         guard let standard = template.parameters.first(where: { $0.name == parameter.name })?.value else {
             let names = template.parameters.map(\.name) + extras
             if parameter.name == "for", extras.contains("pod") {
-                let freeze = AskedEvent.ofReplicas[event.name] == nil ? "freeze-master" : "freeze-replica"
+                let freeze = event.derived?.hitsReplicas == true ? "freeze-replica" : "freeze-master"
                 throw question.error(
                     at: [parameter.position, event.position],
                     "\(event.name) has no duration; \(freeze) keeps a server away for a time",
@@ -190,13 +213,23 @@ struct ChainReader {
         return count
     }
 
-    /// A second loss means another worker or zone than the first. Masters come first among the servers.
+    /// The worker or zone whose loss is worst after the earlier ones, by the rules of quorum and replicas.
     private func nextPlace(_ kind: String, preferring standard: String, besides used: [String], for event: AskedEvent)
         throws(QuestionError) -> String
     {
         let workers = state.servers.compactMap(\.worker.value) + state.usableWorkers
         let names = [standard] + (kind == "zone" ? state.zones.map(\.name) : workers)
-        guard let name = names.first(where: { !used.contains($0) }) else {
+        let situation = state.situations.likeliest
+        func harm(_ name: String) -> [Int] {
+            let lost = (used + [name]).flatMap { place in state.zones.first { $0.name == place }?.workers ?? [place] }
+            let loss = situation.losing { situation.workers[$0].map(lost.contains) ?? false }
+            return [loss.recovers ? 0 : 1, loss.shardsWithoutCopy.count, loss.mastersLost.count]
+        }
+        let unused = names.filter { !used.contains($0) }
+        // If the scheduler places the pods, the scenario's own choice is the best.
+        let worst =
+            state.situations.isKnown ? unused.max { harm($0).lexicographicallyPrecedes(harm($1)) } : unused.first
+        guard let name = worst else {
             throw question.error(
                 at: event.positions, "no other \(kind) is left", use: [event.name, "\(kind)=\(standard)"])
         }
@@ -212,7 +245,7 @@ struct ChainReader {
             }
             return .process(server)
         }
-        let hitsReplicas = AskedEvent.ofReplicas[event.name] != nil
+        let hitsReplicas = event.derived?.hitsReplicas == true
         let most = hitsReplicas ? shape.nodes - shape.masters : shape.masters
         if count > most, let parameter = event["count"] {
             throw question.error(at: parameter.position, "there are only \(most)", use: ["count=\(most)"])

@@ -11,12 +11,14 @@ import SystemModel
 struct ScenarioEvent {
     let outcomes: [Outcome]
     private let scenario: Scenario
+    private let model: SystemModel
     private let assessment: Assessment
     /// The drains of the scenario were blocked in every run.
     private let hangs: Bool
 
     init(_ scenario: Scenario, on model: SystemModel, _ assessment: Assessment) throws(Interrupted) {
         self.scenario = scenario
+        self.model = model
         self.assessment = assessment
         let actions = scenario.timeline.map(\.action)
         let drained = actions.flatMap(\.drainedWorkers)
@@ -35,6 +37,22 @@ struct ScenarioEvent {
         guard let runs else { throw Interrupted() }
         outcomes = runs.map(\.outcome)
         hangs = runs.allSatisfy(\.isBlocked)
+    }
+
+    /// The most shards that refuse writes at once in the median run.
+    var shardsDown: Int {
+        let median = outcomes.sorted { $0.anySlotOutage < $1.anySlotOutage }[outcomes.count / 2]
+        return ClusterSimulation(model: model, scenario: scenario, seed: assessment.effort.seed).mostShardsDown(
+            inRun: median.runNumber)
+    }
+
+    /// Why no failover helps while the workers that are lost first stay away; nil if one does.
+    private var reasonForWaiting: String? {
+        let lost = scenario.timeline.filter { $0.at == 0 && $0.action.kind == .workerFault }.flatMap(\.action.workers)
+        let situation = assessment.state.situations.likeliest
+        let loss = situation.losing { situation.workers[$0].map(lost.contains) ?? false }
+        guard !loss.recovers else { return nil }
+        return "meanwhile \((loss.hasMajority ? Harm.shardLost : .noQuorum).phrase)"
     }
 
     private var harm: Harm? {
@@ -76,6 +94,14 @@ struct ScenarioEvent {
             limit: Double(scenario.horizon) / 1e6, withoutReplica: ShareValue(aftermath.withoutReplica),
             withoutPod: ShareValue(aftermath.withoutPod), withoutKeys: ShareValue(aftermath.withoutKeys),
             dependsOnRoles: needs.contains(.roles),
-            consequence: Outcome.Obstacle.mostFrequent(in: outcomes)?.rawValue ?? harm?.phrase)
+            consequence: Outcome.Obstacle.mostFrequent(in: outcomes)?.rawValue ?? harm?.phrase ?? reasonForWaiting)
+    }
+}
+
+extension ClusterSimulation {
+    /// Simulates a run, and returns the most shards that refuse writes at once.
+    func mostShardsDown(inRun run: Int) -> Int {
+        _ = replicate(run)
+        return Int(shardCounts.map(\.unwritable).max() ?? 0)
     }
 }

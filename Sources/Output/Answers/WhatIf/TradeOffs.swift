@@ -32,11 +32,12 @@ struct TradeOffs {
             figure.kind = kind
             return figure
         }
-        return [try falseFailovers(with: other)].compactMap(\.self) + lostWrites(with: other) + [
-            count("tiedPods", .tradeOff, "pods tied to their worker", \.podsTiedToWorkers),
-            count("workers", .resource, "workers to run", \.workerCount),
-            count("servers", .resource, "servers to run", \.shape.nodes),
-        ]
+        return [try falseFailovers(with: other)].compactMap(\.self) + shardsDown(with: other) + lostWrites(with: other)
+            + [
+                count("tiedPods", .tradeOff, "pods tied to their worker", \.podsTiedToWorkers),
+                count("workers", .resource, "workers to run", \.workerCount),
+                count("servers", .resource, "servers to run", \.shape.nodes),
+            ]
     }
 
     private static func figure(_ id: String, _ words: String, from before: Double, to after: Double, differs: Bool)
@@ -84,22 +85,38 @@ struct TradeOffs {
             differs: Self.differ(before, after, by: TimeoutTradeoff.negligible))
     }
 
-    /// The mean for the event that loses the most. Lost writes can be counted only once a cluster has recovered.
+    /// The mean for the event in which it changes most. Lost writes can be counted only once a cluster has recovered.
     private func lostWrites(with other: WhatIfSide.Results) -> [Figure] {
-        let ids = today.outcomes.keys.sorted().filter { id in
-            [today, other].allSatisfy { $0.outcomes[id]?.contains(where: \.unservedAtHorizon) == false }
-        }
-        func worst(_ side: WhatIfSide.Results) -> Estimate? {
-            ids.compactMap { id in
-                Summary(side.outcomes[id, default: []].map { $0[.writesLost] })?.meanEstimate(atLeast: 0)
+        guard [today, other].contains(where: { $0.report.loaded.model.environment.load > 0 }) else { return [] }
+        let figures = today.outcomes.keys.sorted().compactMap { id -> Figure? in
+            let means = [today, other].compactMap { side -> Estimate? in
+                guard let runs = side.outcomes[id], !runs.contains(where: \.unservedAtHorizon) else { return nil }
+                return Summary(runs.map(\.writesLost))?.meanEstimate(atLeast: 0)
             }
-            .max { $0.value < $1.value }
+            guard means.count == 2 else { return nil }
+            return Self.figure(
+                "writesLost", today.outcomes.count == 1 ? "lost writes" : "lost writes in \(id)",
+                from: means[0].value.rounded(), to: means[1].value.rounded(),
+                differs: Self.differ(means[0], means[1], by: 1))
         }
-        guard let before = worst(today), let after = worst(other) else { return [] }
-        let words = ids.count == 1 ? "lost writes" : "lost writes in the worst event"
-        return [
-            Self.figure(
-                "writesLost", words, from: before.value, to: after.value, differs: Self.differ(before, after, by: 1))
-        ]
+        func rank(_ figure: Figure) -> [Double] {
+            let after = figure.after.value ?? 0
+            return [
+                figure.verdict == .worse ? 1 : 0, figure.differs ? abs(after - (figure.before.value ?? 0)) : 0, after,
+            ]
+        }
+        return [figures.max { rank($0).lexicographicallyPrecedes(rank($1)) }].compactMap(\.self)
+    }
+
+    /// Tells a partial outage from a total one. One run is too few to call that better or worse, unless a setting explains it.
+    private func shardsDown(with other: WhatIfSide.Results) -> [Figure] {
+        guard let before = today.shardsDown, let after = other.shardsDown else { return [] }
+        let models = [today, other].map(\.report.loaded.model)
+        let differs = before != after && models[0].conf.requireFullCoverage != models[1].conf.requireFullCoverage
+        var figure = Self.figure(
+            "shardsDown", "shards down at the peak", from: Double(before), to: Double(after), differs: differs)
+        figure.before.text += " of \(models[0].shape.masters)"
+        figure.after.text += " of \(models[1].shape.masters)"
+        return before + after > 0 ? [figure] : []
     }
 }

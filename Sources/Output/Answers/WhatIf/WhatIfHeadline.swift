@@ -34,7 +34,7 @@ struct WhatIfHeadline {
             if event.differs { today = " (today: \(event.before.text))" }
             let costs = clauses(.worse, in: cluster, hasEvents: false)
             return "with \(alternative.label), \(event.id) \(event.after.effect ?? event.after.text)\(today)"
-                + (costs.isEmpty ? "" : "; \(Phrase.list(costs))")
+                + (costs.isEmpty ? "" : ", \(event.verdict == .worse ? "and" : "but") \(Phrase.list(costs))")
         }
         return "with \(alternative.label), \(balance(of: cluster))"
     }
@@ -67,6 +67,9 @@ struct WhatIfHeadline {
             let subject = events.count == 2 ? "\(first.id) and \(events[1].id)" : "\(events.count) events"
             clauses.append(
                 events.count == 1 ? "\(first.id) gets \(direction.rawValue)" : "\(subject) get \(direction.rawValue)")
+        }
+        if direction == .worse, let others = cluster.alternative?.otherRegressions.count, others > 0 {
+            clauses.append("\(Phrase.count(others, "other event")) \(others == 1 ? "gets" : "get") worse")
         }
         for figure in figures {
             let range = "from \(figure.before.text) to \(figure.after.text)"

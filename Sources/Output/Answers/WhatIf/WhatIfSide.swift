@@ -21,6 +21,14 @@ struct WhatIfSide {
         var diffSide: DiffSide
         /// The runs of each event, by its ID.
         var outcomes: [String: [Outcome]] = [:]
+        /// The most shards that refuse writes at once, in the median run of the only event or else of a hung master.
+        var shardsDown: Int?
+
+        fileprivate mutating func countShards(in result: FaultResult?) {
+            guard let result else { return }
+            let median = report.study.assessment.medianRun(of: result)
+            shardsDown = median.simulation.mostShardsDown(inRun: median.run)
+        }
     }
 
     init(_ loaded: LoadedModel, _ question: WhatIfQuestion) {
@@ -57,6 +65,10 @@ struct WhatIfSide {
         for event in report.study.events.reversed() {
             results.outcomes[event.kind.rawValue] = event.result.runs.map(\.outcome)
         }
+        if question.chains.count < 2 {
+            results.countShards(
+                in: report.study.events.first { !question.chains.isEmpty || $0.kind == .freeze }?.result)
+        }
         guard !question.chains.isEmpty else { return results }
         results.diffSide.overview.verdicts?.removeAll { kind in !question.chains.contains { $0.text == kind.id } }
         try survey.options.study(total: nil) { _ in
@@ -80,11 +92,13 @@ struct WhatIfSide {
             let runs = try ScenarioEvent(scenario, on: model, assessment)
             results.diffSide.overview.events.append(runs.event)
             results.outcomes[id] = runs.outcomes
+            if question.chains.count == 1 { results.shardsDown = runs.shardsDown }
         }
         try study.findInterventions()
         guard let worst = study.events.first else { return }
         var event = results.report.event(worst)
         event.id = id
+        if question.chains.count == 1 { results.countShards(in: worst.result) }
         results.diffSide.overview.events.append(event)
         results.outcomes[id] = worst.result.runs.map(\.outcome)
     }

@@ -11,6 +11,8 @@ import SystemModel
 
 /// `what-if`: reads a cluster with and without some changes, and compares the end states as `diff` does.
 package struct WhatIfSurvey {
+    private static let maxCorrections: Int = 8
+
     private let options: StudyOptions
     private let words: [String]
     package var gate = DiffGate()
@@ -42,6 +44,37 @@ package struct WhatIfSurvey {
             "what-if", options.input.paths + words + options.input.demandOption, options.input.overrides)
     }
 
+    /// The words of a question that runs. The correction of one mistake may show the next.
+    package func corrected(after first: QuestionError) -> [String] {
+        var words = first.correctedWords
+        let input = options.input.replacing(overrides: overviewSurvey.overrides(choosing: overviewSurvey.choices[0]))
+        for _ in 0..<Self.maxCorrections {
+            do {
+                _ = try Self.read(words, about: input.read(), input)
+                return words
+            } catch {
+                guard let next = error as? QuestionError, next.correctedWords != words else { break }
+                words = next.correctedWords
+            }
+        }
+        return []
+    }
+
+    /// Reads all alternatives, and checks that each event can happen to one of them or to today's cluster.
+    private static func read(_ words: [String], about today: LoadedModel, _ input: ClusterInput) throws -> (
+        question: WhatIfQuestion, alternatives: [AlternativeCluster]
+    ) {
+        let question = try WhatIfQuestion.parse(words, about: today)
+        let alternatives = try question.alternatives(to: today).map {
+            try AlternativeCluster($0, of: question, today: today, input: input)
+        }
+        let sides = ([today] + alternatives.map(\.loaded)).map { WhatIfSide($0, question) }
+        for chain in question.chains.indices where sides.allSatisfy({ $0.error(inChain: chain) != nil }) {
+            if let error = sides[0].error(inChain: chain) { throw error }
+        }
+        return (question, alternatives)
+    }
+
     /// - Throws: a `QuestionError` if a word can't be used.
     package func answer() throws -> (result: DiffResult, folder: WhatIfFolder?) {
         let choices = overviewSurvey.choices
@@ -70,13 +103,12 @@ package struct WhatIfSurvey {
         let input = options.input.replacing(overrides: overviewSurvey.overrides(choosing: sets))
         var reporter = WarningReporter(host: options.host)
         let loaded = try reporter.readForSimulation(input)
-        let question = try WhatIfQuestion.parse(words, about: loaded)
-        let alternatives = try alternatives(of: question, today: loaded, input)
+        let reading = try Self.read(words, about: loaded, input)
+        let question = reading.question
+        let alternatives = try addingSteps(of: question, to: reading.alternatives)
         let today = WhatIfSide(loaded, question)
         let sides = alternatives.map { WhatIfSide($0.loaded, question) }
-        for chain in question.chains.indices where sides.allSatisfy({ $0.error(inChain: chain) != nil }) {
-            if let error = today.error(inChain: chain) { throw error }
-        }
+        let sideEffects = SideEffects(of: question, today: loaded, overviewSurvey, sets: sets)
         var comparison = Comparison()
         let canRun = alternatives.contains { $0.description.obstacle == nil }
         let tradeOffs = canRun ? TradeOffs(today: try today.simulate(with: overviewSurvey, sets: sets)) : nil
@@ -90,6 +122,9 @@ package struct WhatIfSurvey {
                 let results = question.hasChange ? try side.simulate(with: overviewSurvey, sets: sets) : tradeOffs.today
                 cluster = try compare(alternative, sides: (today, side), results, tradeOffs)
                 comparison.reports.append(results.report)
+                if question.hasChange, !question.chains.isEmpty {
+                    cluster.alternative?.otherRegressions = try sideEffects.regressions(in: alternative.loaded)
+                }
                 headline = WhatIfHeadline(today: tradeOffs.today.report, alternative: results.report)
             }
             if let words = alternative.nextWords { cluster.alternative?.next = command(words) }
@@ -100,10 +135,9 @@ package struct WhatIfSurvey {
         return comparison
     }
 
-    private func alternatives(of question: WhatIfQuestion, today: LoadedModel, _ input: ClusterInput) throws
+    private func addingSteps(of question: WhatIfQuestion, to alternatives: [AlternativeCluster]) throws
         -> [AlternativeCluster]
     {
-        let alternatives = try question.alternatives(to: today)
         guard question.hasChange || !makesPlan && !gate.failsOnWorse else {
             throw UsageError(
                 "--patch and --fail-on worse need a change, such as timeout=2s. Options of --set apply to both sides")
@@ -111,8 +145,8 @@ package struct WhatIfSurvey {
         guard alternatives.count == 1 || !makesPlan else {
             throw UsageError("--patch writes one alternative: give one value")
         }
-        return try alternatives.map { values in
-            var alternative = try AlternativeCluster(values, of: question, today: today, input: input)
+        return try alternatives.map { withoutSteps in
+            var alternative = withoutSteps
             try alternative.addSteps(of: question, gate: gate.vouching, options)
             return alternative
         }

@@ -57,18 +57,33 @@ struct ComparisonNotes {
             alternative.obstacle.map { "\(alternative.label) can't run: \($0)." }
         }
         let missing = alternatives.flatMap(\.missing).distinct
-        return (clusters.count > 1 ? obstacles : [])
+        return (clusters.count > 1 ? obstacles : []) + otherRegressions
             + clusters.flatMap { $0.unknown ?? [] }.distinct.map { "Undecided: \($0)" }
             + (missing.isEmpty ? [] : ["Unknown: \(missing.joined(separator: "; "))."])
             + clusters.flatMap { $0.notes ?? [] }.distinct
     }
 
-    /// - Parameter isFull: with the advice, the notes and the resolved findings.
-    func findings(isFull: Bool) -> [String] {
+    private var otherRegressions: [String] {
+        let changes = alternatives.flatMap(\.otherRegressions)
+        guard let first = changes.first else { return [] }
+        let ids = changes.map(\.id).distinct
+        let labels = alternatives.filter { !$0.otherRegressions.isEmpty }.map(\.label)
+        let condition = alternatives.count > 1 ? " with \(Phrase.list(labels, "or"))" : ""
+        return [
+            "Also WORSE\(condition): \(ids[0]), from \(first.before) to \(first.after)"
+                + (ids.count > 1 ? "; and \(ids.dropFirst().joined(separator: ", "))" : "")
+                + ". Ask without an event to see all."
+        ]
+    }
+
+    /// - Parameters:
+    ///   - isBrief: without the consequences.
+    ///   - isFull: with the advice, the notes and the resolved findings.
+    func findings(isBrief: Bool = false, isFull: Bool = false) -> [String] {
         func lines(_ cluster: DiffResult.Cluster) -> [String] {
             if isFull { return cluster.items(withOpenPoints: false).map { "\($0.label.capitalizedFirst): \($0.text)" } }
             return (cluster.newFindings ?? []).filter { $0.severity != .note }.map {
-                "New \($0.severity.rawValue): \($0.object): \($0.headline ?? $0.finding)"
+                "New \($0.severity.rawValue): \($0.object): \(isBrief ? $0.headline ?? $0.finding : $0.finding)"
             }
         }
         return clusters.flatMap(lines).distinct.map { line in
@@ -77,7 +92,7 @@ struct ComparisonNotes {
         }
     }
 
-    var nextCommand: String? { table.clusters.isEmpty ? alternatives.last?.next : nil }
+    var nextCommand: String? { alternatives.compactMap(\.next).last }
 
     /// Nil unless the question has no words at all.
     var usage: String? {

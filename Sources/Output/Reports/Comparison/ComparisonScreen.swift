@@ -13,6 +13,8 @@ package struct ComparisonScreen {
         var rows: [ComparisonTable.Row]
         var details: [String]
         var findings: [String]
+        /// The same findings without their consequences; nil once they have replaced the others.
+        var briefFindings: [String]?
         var omitted: [ComparisonTable.Row] = []
         var omittedFindings: Int = 0
 
@@ -25,6 +27,9 @@ package struct ComparisonScreen {
                 + rows.indices.filter { rows[$0].first.kind == .limit }.dropFirst(2)
             if changes.count > 1 {
                 changes = [changes.joined(separator: "; ")]
+            } else if let brief = briefFindings {
+                findings = brief
+                briefFindings = nil
             } else if !details.isEmpty {
                 details = []
             } else if findings.count > 1 {
@@ -65,7 +70,7 @@ package struct ComparisonScreen {
         let isFull = isWide || !result.isWhatIf
         var content = Content(
             changes: notes.changes, rows: isWide ? notes.table.allRows : notes.table.mainRows, details: notes.details,
-            findings: notes.findings(isFull: isFull))
+            findings: notes.findings(isFull: isFull), briefFindings: notes.findings(isBrief: true))
         let room = Self.height - closing(width: Self.usualWidth).count
         while !isFull, lines(of: notes, content, width: Self.usualWidth).count > room, content.shorten() {}
         return lines(of: notes, content, width: isWide ? width : min(width, Self.usualWidth))
@@ -124,7 +129,7 @@ package struct ComparisonScreen {
         if conditions.contains(where: { $0.verdict == .undecided }) {
             return lines + [StyledLine("The gate is undecided.", .unknown)]
         }
-        let scope = result.isWhatIf ? " It judges the end state, and neither the rollout nor the costs." : ""
+        let scope = result.isWhatIf ? " It judges the rows of the table, except for costs, and not the rollout." : ""
         return lines + StyledLine.paragraph("The gate passed.\(scope)", .good, width: width)
     }
 }

@@ -41,7 +41,7 @@ struct ComparisonTable {
             case .year: row.differs || row.first.id == DiffResult.YearFigure.Name.downtimeMinutes.rawValue
             case .limit where row.first.id == Figure.firstLimitID: row.differs || !isNarrowed
             case .limit: clusters[0].alternative == nil || row.figures.contains { $0?.verdict != nil }
-            case .tradeOff: row.differs || isNarrowed && row.first.id == "writesLost" && row.first.after.value ?? 0 >= 1
+            case .tradeOff: row.differs || isNarrowed && ["writesLost", "shardsDown"].contains(row.first.id)
             case .resource: row.differs
             }
         }
@@ -52,6 +52,7 @@ struct ComparisonTable {
         let labels = clusters.compactMap(\.alternative?.label)
         if labels.isEmpty { return ["before", "after"] }
         if hasNoChange { return ["today"] }
+        if labels.count == 1, clusters[0].alternative?.shared.isEmpty == false { return ["today", "... \(labels[0])"] }
         if labels.count == 1 { return ["today", labels[0].count > 30 ? "with the changes" : labels[0]] }
         return ["today"] + labels.map { $0.contains(" ") ? $0 : String($0.drop { $0 != "=" }.dropFirst()) }
     }
@@ -63,7 +64,7 @@ struct ComparisonTable {
 
     func table(of rows: [Row]) -> Report.Table {
         let hasLabels = clusters.count == 1 && !hasNoChange
-        let header = (hasLabels ? [""] : []) + ["median downtime"] + names
+        let header = (hasLabels ? [""] : []) + ["event (median downtime)"] + names
         let body = rows.map { row -> [String] in
             var texts = cells(of: row).map { $0?.text ?? "-" }
             if hasLabels { return [label(of: row), row.first.words] + texts }
@@ -85,7 +86,11 @@ struct ComparisonTable {
         switch row.first.verdict {
         case .worse?: return row.isOfCost ? "cost" : "WORSE"
         case .better?: return "better"
-        case nil: return row.differs ? "" : "same"
+        case nil where !row.differs: return row.first.before.text == row.first.after.text ? "same" : "similar"
+        case nil:
+            guard row.first.kind == .limit, let before = row.first.before.value, let after = row.first.after.value
+            else { return "" }
+            return after < before ? "nearer" : "further"
         }
     }
 }

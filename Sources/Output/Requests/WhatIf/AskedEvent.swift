@@ -23,18 +23,12 @@ package struct AskedEvent: Sendable {
 
     package subscript(parameter: String) -> Parameter? { parameters.last { $0.name == parameter } }
 
-    /// Events that hit a replica, and the scenario in which the same happens to a master.
-    package static let ofReplicas: [String: String] = [
-        "kill-replica": "kill-master", "delete-replica": "delete-master", "freeze-replica": "freeze-master",
-    ]
-
-    /// The name of the scenario `failover`, whose own name is also the ID of a step.
-    package static let manualFailover: String = "manual-failover"
+    package var derived: DerivedEvent? { DerivedEvent(rawValue: name) }
 
     /// The events that most clusters have.
     package static let usual: [String] =
-        FaultKind.allCases.map(\.rawValue) + ofReplicas.keys.sorted()
-        + ["kill-shard", "cut-worker", "lose-power", "full-disk", manualFailover]
+        FaultKind.allCases.map(\.rawValue) + DerivedEvent.allCases.map(\.rawValue)
+        + ["kill-shard", "cut-worker", "lose-power", "full-disk", "lose-pod"]
 
     /// People name an event by a thing and by what happens to it, in either order: `node-failure`, `crash-master`.
     private static let phrases: [(things: [String], happenings: [String], event: String)] = {
@@ -57,7 +51,15 @@ package struct AskedEvent: Sendable {
             (masters, deletions, "delete-master"),
             (replicas, ends, "kill-replica"), (replicas, hangs, "freeze-replica"),
             (replicas, deletions, "delete-replica"),
-            (["shard"], ends, "kill-shard"), (["power"], ends, "lose-power"),
+            (["shard"], ends, "kill-shard"), (workers + [""], ["reboot", "reboots"], "reboot-worker"),
+            (workers, ["restart"], "reboot-worker"),
+            (["volume", "pvc", "pv", "disk", "ebs"], ends + ["delete", "wipe", "corrupt"], "lose-volume"),
+            (["zone", "az"], cuts, "cut-zone"),
+            (["nfs", "nfsserver"], ["restart", "reboot"], "nfs-restart"),
+            (masters + [""], ["crashloop", "crashloopbackoff"], "lose-pod"),
+            (masters, ["forcedelete"], "force-delete"), (["brain"], ["split"], "cut-worker"),
+            (["command", "script"], ["slow"], "freeze-master"),
+            (["all", "allpods"], ["delete", "restart"], "restart-all"), (["power"], ends, "lose-power"),
             (["disk", "volume"], ["full", "fill"], "full-disk"),
             (["oom"], ["", "kill", "killed", "master"], "out-of-memory"),
             (["spot"], ["", "reclaim"], "spot-interruption"),

@@ -88,11 +88,24 @@ private struct QuestionParser {
         } else if let meant = Self.onlyTypo(word, of: known) {
             try readBare(meant, at: position)
         } else {
-            let nearest =
-                Suggestion.nearest(to: word, among: known) ?? known.first { word.count > 2 && $0.contains(word) }
-            throw question.error(
-                at: position, "there is no such file, change, step or event", use: nearest.map { [$0] } ?? [])
+            throw unknownWord(word, at: position, known: known)
         }
+    }
+
+    /// A word that is far from all names is dropped with its parameters, because a guess would answer another question.
+    private func unknownWord(_ word: String, at position: Int, known: [String]) -> QuestionError {
+        if word.count > 3, let whole = known.first(where: { $0.hasPrefix(word) }) {
+            return question.error(at: position, "that is only the start of a name", use: [whole])
+        }
+        let parameters = question.words.indices.dropFirst(position + 1).prefix { index in
+            let parts = question.words[index].split(separator: "=", omittingEmptySubsequences: false).map(String.init)
+            return parts.count == 1
+                ? parameter(withValue: parts[0]) != nil : parameter(named: parts[0], value: parts[1]) != nil
+        }
+        let events = Set(AskedEvent.usual + today.scenarioNames).sorted().joined(separator: ", ")
+        return question.error(
+            at: [position] + parameters + [openThen].compactMap(\.self),
+            "that is no file, no step of the plan, and no event that Rehearse simulates. The events are \(events)")
     }
 
     /// The same event twice can only mean one after the other.
@@ -181,7 +194,8 @@ private struct QuestionParser {
                 at: [position, earlier.position], "\(name.text) is given twice; to compare values, list them",
                 use: ["\(name.text)=\(all.joined(separator: ","))"])
         }
-        question.changes.append(WhatIfQuestion.Change(position: position, name: name, values: values))
+        question.changes.append(
+            WhatIfQuestion.Change(position: position, name: name, typedName: written, values: values))
     }
 
     private func unknownName(_ name: String, _ value: String, at position: Int) -> QuestionError {
@@ -191,11 +205,12 @@ private struct QuestionParser {
                 at: position, "give the shards, or the replicas per master", use: ["shards=\(shards)"])
         }
         let words = Word.all.map(\.name)
-        let nearest = Suggestion.nearest(to: name, among: SettingName.known) ?? words.last { name.contains($0) }
+        let nearest = Suggestion.nearest(to: name, among: SettingName.known)
         let meant = nearest.flatMap { SettingName.meanings(of: $0, value: value).first }
         return question.error(
             at: position,
-            "\(YAMLNode.shortened(name)) is no directive, no key of --set, and none of \(words.joined(separator: ", "))",
+            "\(YAMLNode.shortened(name)) is not a setting that Rehearse simulates. It takes "
+                + "\(words.joined(separator: ", ")), the directives of redis.conf, and the keys in rehearse man settings",
             use: meant.map { [usable($0, value)] } ?? [])
     }
 

@@ -9,6 +9,7 @@ package struct WhatIfQuestion: Sendable {
         /// Its index in `words`.
         package let position: Int
         package let name: SettingName
+        let typedName: String
         package let values: [String]
     }
 
@@ -39,7 +40,7 @@ package struct WhatIfQuestion: Sendable {
     package func alternatives(to today: LoadedModel) throws(QuestionError) -> [Alternative] {
         var alternatives = [Alternative()]
         for change in changes {
-            let name = change.name.text
+            let name = change.typedName
             let room = Self.maxAlternatives / alternatives.count
             guard change.values.count <= room else {
                 throw error(

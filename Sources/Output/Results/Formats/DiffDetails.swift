@@ -21,7 +21,7 @@ extension DiffResult {
         package static let firstLimitID: String = "firstLimit"
 
         /// The ID of an event, a figure of the year or a limit, or `firstLimit`. `what-if` adds `falseFailovers`,
-        /// `writesLost`, `tiedPods`, `workers` and `servers`.
+        /// `shardsDown`, `writesLost`, `tiedPods`, `workers` and `servers`.
         package var id: String
         /// The kind of figure. No gate judges a `tradeOff` or a `resource`.
         package var kind: Kind
@@ -50,12 +50,16 @@ extension DiffResult {
 
         /// The words that tell it from the other alternatives; empty if the question has no change.
         package var label: String
+        /// The words that all of several alternatives have.
+        package var shared: [String] = []
         /// Each change as it was understood.
         package var settings: [Setting]
         /// The choices that Rehearse made, as clauses.
         package var assumptions: [String]
         /// The IDs of the events to which the answer is narrowed; empty if it covers all.
         package var events: [String]
+        /// The events that get worse besides those that were asked about, from a few runs. The gate leaves them out.
+        package var otherRegressions: [Change] = []
         /// The facts that the input lacks to decide some event, as clauses.
         package var missing: [String] = []
         /// The reason why the changed cluster can't run. Nothing is simulated then.

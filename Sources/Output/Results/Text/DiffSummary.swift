@@ -121,13 +121,17 @@ extension [DiffResult.Cluster] {
             let labels = filter { Self.effect(of: $0) == effect }.compactMap(\.alternative?.label)
             return "\(effect) with \(Phrase.list(labels, "or"))"
         }
-        return "\(self[0].name): \(clauses.joined(separator: "; "))."
+        let shared = self[0].alternative?.shared ?? []
+        let condition = shared.isEmpty ? "" : "given \(shared.joined(separator: " ")), "
+        return "\(self[0].name): \(condition)\(clauses.joined(separator: "; "))."
     }
 
     private static func effect(of cluster: DiffResult.Cluster) -> String {
         if cluster.alternative?.obstacle != nil { return "it can't run" }
         let verdicts = (cluster.figures ?? []).filter { $0.kind != .resource }.compactMap(\.verdict)
-        let isWorse = verdicts.contains(.worse) || cluster.newFindings?.contains { $0.severity != .note } == true
+        let isWorse =
+            verdicts.contains(.worse) || cluster.alternative?.otherRegressions.isEmpty == false
+            || cluster.newFindings?.contains { $0.severity != .note } == true
         return switch (verdicts.contains(.better), isWorse) {
         case (true, true): "it is a trade-off"
         case (true, false): "it gets better"

@@ -1,0 +1,52 @@
+package import SystemModel
+
+/// An event of `what-if` that is a built-in scenario with another victim or verb.
+package enum DerivedEvent: String, CaseIterable, Sendable {
+    case killReplica = "kill-replica"
+    case deleteReplica = "delete-replica"
+    case freezeReplica = "freeze-replica"
+    case forceDelete = "force-delete"
+    case loseVolume = "lose-volume"
+    case rebootWorker = "reboot-worker"
+    case cutZone = "cut-zone"
+    case nfsRestart = "nfs-restart"
+    /// The scenario's own name is also the ID of a step.
+    case manualFailover = "manual-failover"
+
+    package var scenario: String {
+        switch self {
+        case .killReplica, .loseVolume: "kill-master"
+        case .deleteReplica, .forceDelete: "delete-master"
+        case .freezeReplica: "freeze-master"
+        case .rebootWorker: "lose-worker"
+        case .cutZone: "lose-zone"
+        case .nfsRestart: "nfs-stall"
+        case .manualFailover: "failover"
+        }
+    }
+
+    package var hitsReplicas: Bool { [.killReplica, .deleteReplica, .freezeReplica].contains(self) }
+
+    /// What happens, as a clause, if the name leaves that open.
+    package var explanation: String? {
+        switch self {
+        case .loseVolume: "the server is killed, and starts again without its files"
+        case .rebootWorker: "the worker loses power without a drain, and boots again"
+        case .cutZone: "the zone's workers lose all their packets, and clients are elsewhere"
+        default: nil
+        }
+    }
+
+    /// The scenario's action with this event's verb.
+    package func adapting(_ action: Action) -> Action {
+        let second: Int64 = 1_000_000_000
+        return switch (self, action) {
+        case (.forceDelete, .deletePod(let target, _)): .deletePod(target, graceSeconds: 0)
+        case (.loseVolume, .kill(let target, let restart, _)): .loseVolume(target, restartAfter: restart)
+        case (.rebootWorker, .crashNode(let target, let duration)): .crashNode(target, duration: duration ?? second)
+        case (.cutZone, .crashNode(let target, let duration)): .cutNode(target, duration: duration)
+        case (.nfsRestart, .nfs(_, let target, let duration)): .nfs(.restart, target, duration: duration)
+        default: action
+        }
+    }
+}
