@@ -64,7 +64,8 @@ struct WhatIfTests {
     @Test(arguments: [
         ("timeout=15s freeze-master", 2), ("timeout=2s freeze-master", 0), ("timeout=5s drain", 0),
         ("timeout=2s,15s freeze-master", 2), ("anti-affinity=required", 2), ("io-threads=4 kill-master", 3),
-        ("timeout=15s freeze-master --accept freeze-master", 0), ("workers=3 drain node=node3", 3), ("drain", 64),
+        ("appendonly=no nfs-stall", 3), ("timeout=15s freeze-master for=2m --accept freeze-master", 3),
+        ("workers=3 drain node=node3", 3), ("drain", 64),
     ])
     func gate(words: String, status: Int32) throws {
         let result = try ask("\(words) --fail-on worse")

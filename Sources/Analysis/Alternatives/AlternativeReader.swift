@@ -12,6 +12,8 @@ package enum AlternativeReader {
         let name: SettingName
         let value: String
 
+        var isWord: Bool { if case .word = name { true } else { false } }
+
         /// Nil if the readers take the option, or if they must report it as unknown.
         init?(_ text: String) {
             guard let equals = text.firstIndex(of: "=") else { return nil }
@@ -36,37 +38,55 @@ package enum AlternativeReader {
     package static func read(_ input: ModelInput, with draft: InputDraft?) throws(ModelError) -> LoadedModel {
         guard let draft else { return try ModelReader.read(input) }
         var edited = input
-        let replaced = Set(draft.overrides.map(key(of:)))
-        edited.overrides =
-            input.overrides.filter { Option($0) == nil && !replaced.contains(key(of: $0)) } + draft.overrides
+        edited.overrides = overrides(input.overrides, with: draft)
         edited.edits = draft.objects
         return try ModelReader.read(edited)
     }
 
     /// Nil if the readers take all options as they are.
     package static func draft(for input: ModelInput) throws(ModelError) -> InputDraft? {
-        let options = input.overrides.compactMap(Option.init)
+        let all = input.overrides.compactMap(Option.init)
+        // Words refer to the cluster with all keys, so keys that need a translation get it first.
+        let options = all.contains(where: \.isWord) ? all.filter(\.isWord) : all
         guard let last = options.last else { return nil }
         var plain = input
-        // A directive may exist only in the version that a word chooses.
-        plain.overrides = input.overrides.filter { Option($0) == nil && RedisDirective.named(key(of: $0)) == nil }
+        plain.overrides.removeAll(where: options.map(\.text).contains)
         plain.patch = nil
-        let today = try ModelReader.read(plain).withDataset
+        let keys = try draft(for: plain)
+        // A directive may exist only in the version that a word chooses.
+        if options.contains(where: { $0.name.key == "engine" }) {
+            plain.overrides.removeAll { RedisDirective.named(key(of: $0)) != nil }
+        }
+        let today = try read(plain, with: keys).withDataset
+        // A key that comes after these options wins, so that commands can add their own.
+        let later = Set(
+            input.overrides.reversed().prefix { $0 != last.text }.map { Option($0)?.name.text ?? key(of: $0) })
         var settings: [Setting] = []
-        for option in options {
+        for option in options where option.name.key.map(later.contains) != true {
             do { settings.append(try Setting(option.name, option.value, for: today)) } catch {
                 throw error.located(at: option.text)
             }
         }
         do {
             var draft = try InputDraft(settings, for: today)
-            // A key that comes after all words wins, so that commands can add their own.
-            let later = Set(input.overrides.reversed().prefix { $0 != last.text }.map(key(of:)))
-            draft.overrides.removeAll { later.contains(key(of: $0)) }
+            draft.overrides = merging(
+                keys?.overrides ?? [], with: draft.overrides.filter { !later.contains(key(of: $0)) })
             return draft
         } catch {
-            throw (error as? SettingError ?? SettingError("\(error)")).located(at: last.text)
+            let problem = error as? SettingError ?? SettingError("\(error)")
+            throw problem.located(at: (options.last { $0.name.text == problem.word } ?? last).text)
         }
+    }
+
+    /// The options as the readers get them. They lack the edits of objects.
+    package static func overrides(_ typed: [String], with draft: InputDraft?) -> [String] {
+        merging(typed.filter { Option($0) == nil }, with: draft?.overrides ?? [])
+    }
+
+    /// Two lists of options, without the earlier ones whose key comes again.
+    package static func merging(_ earlier: [String], with later: [String]) -> [String] {
+        let replaced = Set(later.map(key(of:)))
+        return earlier.filter { !replaced.contains(key(of: $0)) } + later
     }
 
     /// The options for a cluster that does not exist yet, with keys in place of words.

@@ -78,6 +78,9 @@ package struct ClusterInput: Sendable {
         return try AlternativeReader.read(input, with: draft()).withDataset
     }
 
+    /// The overrides with absolute keys in place of words, for a plan that is applied later.
+    package var absoluteOverrides: [String] { AlternativeReader.overrides(overrides, with: try? draft()) }
+
     /// The edits that words such as `workers=3` make; nil if the overrides have none.
     package func draft() throws(ModelError) -> InputDraft? {
         try drafts.value(for: [paths, overrides]) { () throws(ModelError) in try AlternativeReader.draft(for: forReader)

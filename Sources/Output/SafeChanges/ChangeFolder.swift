@@ -51,7 +51,7 @@ package struct ChangeFolder {
         if let chart { change.release = try release(of: chart, study.after, sides: sides) }
         try addRestart(to: &change, study, written: objects.map(\.key.reference))
         var plan = safe.plan.aimed(
-            at: study.today, chart: options.input.chart, overrides: options.input.overrides)
+            at: study.today, chart: options.input.chart, overrides: options.input.absoluteOverrides)
         (plan.change, plan.reminder) = (change, Self.reminder(study.change))
         var readme = PlanReadme(plan: plan, model: study.today.model)
         readme.cost = cost.summary

@@ -9,6 +9,8 @@ package import SystemModel
 package struct InputDraft: Sendable {
     /// The cluster without the settings.
     package let today: LoadedModel
+    /// The names of all the settings.
+    let names: [String]
     /// Keys that the readers take as they are.
     package internal(set) var overrides: [String] = []
     /// The edits of the servers' workloads.
@@ -31,6 +33,7 @@ package struct InputDraft: Sendable {
     /// - Throws: a `SettingError` if the cluster has nothing that one of the settings could change.
     package init(_ settings: [Setting], for today: LoadedModel) throws {
         self.today = today
+        names = settings.map(\.name.text)
         for word in Word.all {
             guard let setting = settings.last(where: { $0.name.text == word.name }) else { continue }
             do { try apply(word, setting.value) } catch var error as SettingError {

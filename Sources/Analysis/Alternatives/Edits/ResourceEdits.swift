@@ -65,8 +65,8 @@ extension InputDraft {
     mutating func finishResources() {
         for resource in PodResource.allCases {
             guard let amounts = resources[resource] else { continue }
-            let request = amounts.request.map(resource.unit.text)
-            let limit = amounts.limit.map(resource.unit.text)
+            let request = amounts.request.map(resource.unit.manifestText)
+            let limit = amounts.limit.map(resource.unit.manifestText)
             var fields: Fragment = [:]
             fields[at: ["requests", resource.rawValue]] = request.map(Fragment.string)
             fields[at: ["limits", resource.rawValue]] = limit.map(Fragment.string)

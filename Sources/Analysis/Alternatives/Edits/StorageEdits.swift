@@ -108,7 +108,7 @@ extension InputDraft {
 
     mutating func setVolumeSize(_ bytes: Double) throws(SettingError) {
         _ = try deployment(toChange: "the volumes")
-        let size = AmountUnit.bytes.text(bytes)
+        let size = AmountUnit.bytes.manifestText(bytes)
         let request: Fragment = ["spec": ["resources": ["requests": ["storage": .string(size)]]]]
         let capacity: Fragment = ["spec": ["capacity": ["storage": .string(size)]]]
         for workload in today.editable.workloads {

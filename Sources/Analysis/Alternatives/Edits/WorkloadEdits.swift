@@ -32,6 +32,16 @@ extension InputDraft {
         assumptions.append("that is \(Phrase.amount(keys.rounded())) keys of \(Phrase.bytes(today.model.bytesPerKey))")
     }
 
+    mutating func setNFSLatency(_ nanoseconds: Double) throws(SettingError) {
+        let time = AmountUnit.duration.text(nanoseconds)
+        guard today.model.isOnNFS || names.contains("storage") else {
+            throw SettingError(
+                "the volumes are not on NFS; for other disks there is disk-latency",
+                correction: ["storage=nfs", "nfs-latency=\(time)"])
+        }
+        overrides.append("environment.nfs.rtt=\(time)")
+    }
+
     mutating func setNetworkLatency(_ nanoseconds: Double) {
         let hasOneWorker = (layout.workers ?? today.model.workerCount) == 1 && layout.zones == nil
         let key = hasOneWorker ? "withinHost" : "betweenHosts"

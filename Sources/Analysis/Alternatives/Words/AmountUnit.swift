@@ -51,6 +51,11 @@ package enum AmountUnit: Sendable {
         }
     }
 
+    /// An amount for a manifest, in which an odd size is rounded up to whole Mi.
+    func manifestText(_ value: Double) -> String {
+        self == .bytes ? Self.roundSize(value) ?? text((value / 0x1p20).rounded(.up) * 0x1p20) : text(value)
+    }
+
     var noun: String {
         switch self {
         case .count: "a whole number"

@@ -15,10 +15,10 @@ struct KeySetting {
         "min-replicas-max-lag", "tcp-keepalive",
     ]
 
-    /// Whether the readers would not take a value as it is. Negative numbers are valid for some directives, and so
-    /// are negative rates of growth.
+    /// Whether the readers would not take a value as it is. They take a plain number with a sign as absolute,
+    /// and so they take a rate of growth.
     static func needsTranslation(_ key: String, _ value: String) -> Bool {
-        if key.hasPrefix("scenario.") { return false }
+        if key.hasPrefix("scenario.") || Double(value) != nil { return false }
         guard let directive = RedisDirective.named(key) else {
             return RelativeAmount(value) != nil && key != "demand.growth"
                 || value.hasSuffix("m") && key.hasPrefix("environment.") && AmountUnit.duration.parse(value) != nil
@@ -26,7 +26,7 @@ struct KeySetting {
         let isAccepted = Engine.allCases.contains { (try? directive.value(of: [value], for: $0.version)) != nil }
         let unit: AmountUnit = inSeconds.contains(key) || key == "cluster-node-timeout" ? .duration : .bytes
         let hasUnit = value.last?.isLetter == true && unit.parse(value) != nil
-        return !isAccepted && (hasUnit || RelativeAmount(value) != nil && Int(value) ?? 0 >= 0)
+        return !isAccepted && (hasUnit || RelativeAmount(value) != nil)
     }
 
     func setting(_ written: String) throws(SettingError) -> Setting {
@@ -77,7 +77,9 @@ struct KeySetting {
         let before = today.value(of: directive)
         let isSize = normalised("1gb") == "\(1 << 30)"
         var value = written
-        if Self.needsTranslation(key, written) {
+        if Self.needsTranslation(key, written) || written.hasPrefix("+")
+            || written.hasPrefix("-") && normalised(written) == nil
+        {
             let current = before.flatMap(normalised).flatMap { Double($0) }
             let amount = try number(written, today: isSize && current == 0 ? nil : current) { text in
                 if let accepted = normalised(text) { return Double(accepted) }

@@ -108,7 +108,7 @@ package struct Word: Sendable {
             "nfs-latency", example: "20ms", label: "NFS round trip", aliases: ["nfs-rtt", "nfs-delay"],
             .amount(
                 .duration, 0...600e9, today: { $0.model.nfsLatency },
-                edit: { $0.overrides.append("environment.nfs.rtt=\(AmountUnit.duration.text($1))") })),
+                edit: { try $0.setNFSLatency($1) })),
         Word(
             "network-latency", example: "5ms", label: "one-way network latency",
             aliases: ["net-latency", "network-delay", "zone-latency", "cross-zone-latency", "inter-zone-latency"],

@@ -103,6 +103,7 @@ struct WhatIfCommand: ParsableCommand {
         var survey = WhatIfSurvey(values, words: options.system.words.filter { !Self.isPath($0) })
         survey.gate = try DiffGate(failOn: [failOn].compactMap(\.self), accept: accept, policy: policy).forEndStates
         survey.isStrict = strict
+        survey.arguments = arguments
         survey.makesPlan = patch.folder != nil
         defer { work.report(values) }
         do {
@@ -117,6 +118,15 @@ struct WhatIfCommand: ParsableCommand {
             Console.error("interrupted before all alternatives were simulated: there is nothing to compare")
             throw ExitCode(Interruption.exitStatus)
         }
+    }
+
+    private var arguments: [String] {
+        let values: KeyValuePairs<String, String?> = [
+            "--fail-on": failOn, "--policy": policy, "--patch": patch.folder, "--report": options.output.reporting.file,
+            "--runs": options.requestedRuns.map(String.init),
+        ]
+        return values.flatMap { option, value in value.map { [option, $0] } ?? [] }
+            + accept.flatMap { ["--accept", $0] } + (strict ? ["--strict"] : [])
     }
 
     private static func withoutSecret(_ word: String) -> String {

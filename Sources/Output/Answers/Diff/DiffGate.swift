@@ -52,7 +52,8 @@ package struct DiffGate {
             switch id {
             case "rollout": file.acceptedRollout
             case AcceptedRisk.lostKeys: file.acceptedLostKeys
-            default: FaultKind(rawValue: id).flatMap { file.accepted[$0] }
+            // An event of `what-if` may have parameters. A chain is another risk than its first event.
+            default: FaultKind(rawValue: id.replacing(/\s\S+=\S+/, with: "")).flatMap { file.accepted[$0] }
             }
         return reason.map { $0.isEmpty ? "--accept \(id)" : $0 }
     }

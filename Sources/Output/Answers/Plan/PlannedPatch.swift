@@ -50,7 +50,7 @@ package struct PlannedPatch {
         let files = reader.files(with: fixes)
         let layout = PatchLayout(files, reader.loaded, outcome: reader.outcome(of: fixes))
         let rollout = PatchRollout(
-            fixes, files, layout, model: reader.loaded, chart: input.chart, overrides: input.overrides)
+            fixes, files, layout, model: reader.loaded, chart: input.chart, overrides: input.absoluteOverrides)
         var plan = rollout.plan
         plan.forecastOptions += acceptance
         plan.cost = plan.servers.isEmpty ? nil : reader.cost(of: fixes)

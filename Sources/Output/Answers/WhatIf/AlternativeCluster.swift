@@ -31,9 +31,7 @@ struct AlternativeCluster {
     ) throws {
         settings = alternative.settings
         draft = try Self.draft(of: settings, question, today)
-        let names = settings.map { "\($0.name.text)=" }
-        self.input = input.replacing(
-            overrides: input.overrides.filter { !names.contains(where: $0.hasPrefix) } + settings.map(\.text))
+        self.input = input.replacing(overrides: AlternativeReader.merging(input.overrides, with: settings.map(\.text)))
         let stepNames =
             Proposal.Kind.allCases.filter(question.steps.contains).map(\.traits.id)
             + (question.takesPlan ? ["the plan"] : [])
@@ -53,6 +51,14 @@ struct AlternativeCluster {
         }
         unknown = settings.filter { !$0.isSimulated }.map {
             "\($0.label) is not simulated, so its effect is not known."
+        }
+        if loaded.model.kubernetes != nil, !loaded.model.evidence.workers.isKnown,
+            loaded.model.workerCount > today.model.workerCount,
+            !settings.contains(where: { ["workers", "zones"].contains($0.name.text) })
+        {
+            unknown.append(
+                "The input has no Node objects, and \(loaded.model.workerCount) workers are assumed. Add workers=N with your number."
+            )
         }
         let unsimulated = settings.filter { !$0.isSimulated }.map { InputLocation.option($0.text) }
         for warning in loaded.warnings

@@ -34,7 +34,7 @@ struct ChainReader {
         if chain.count == 1, let simple = simulationOfOverview(chain[0]) { return simple }
         var whole = Scenario(name: chain.text, question: chain.text, parameters: [], timeline: [], horizon: 0)
         var start: Int64 = 0
-        var usedPlaces: [String] = []
+        var usedPlaces: [String] = chain.compactMap { ($0["node"] ?? $0["zone"])?.value }
         for (index, var event) in chain.enumerated() {
             if index > 0 {
                 start += Int64(try event["after"].map(duration) ?? Self.defaultDelay)
@@ -242,6 +242,10 @@ struct ChainReader {
         if extras.contains("pod"), let pod = event["pod"] {
             guard let server = state.servers.firstIndex(where: { $0.id == pod.value }) else {
                 throw question.error(at: pod.position, "there is no such pod", use: ["pod=\(state.servers[0].id)"])
+            }
+            if count > 1 { throw question.error(at: pod.position, "give either a pod or a count") }
+            if let derived = event.derived, derived.hitsReplicas, server < shape.masters {
+                throw question.error(at: event.position, "\(pod.value) is a master", use: [derived.scenario])
             }
             return .process(server)
         }

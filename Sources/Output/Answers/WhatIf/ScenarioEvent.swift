@@ -13,8 +13,8 @@ struct ScenarioEvent {
     private let scenario: Scenario
     private let model: SystemModel
     private let assessment: Assessment
-    /// The drains of the scenario were blocked in every run.
-    private let hangs: Bool
+    /// The runs in which a drain did not finish.
+    private let blockedRuns: Int
 
     init(_ scenario: Scenario, on model: SystemModel, _ assessment: Assessment) throws(Interrupted) {
         self.scenario = scenario
@@ -27,7 +27,7 @@ struct ScenarioEvent {
         guard actions.contains(where: { $0.kind == .maintenance || $0.kind == .creation }) else {
             guard let outcomes = assessment.effort.settledOutcomes(model, scenario) else { throw Interrupted() }
             self.outcomes = outcomes
-            hangs = false
+            blockedRuns = 0
             return
         }
         let runs = assessment.effort.map(model, scenario) { simulation, run in
@@ -36,7 +36,7 @@ struct ScenarioEvent {
         }
         guard let runs else { throw Interrupted() }
         outcomes = runs.map(\.outcome)
-        hangs = runs.allSatisfy(\.isBlocked)
+        blockedRuns = runs.count(where: \.isBlocked)
     }
 
     /// The most shards that refuse writes at once in the median run.
@@ -63,7 +63,7 @@ struct ScenarioEvent {
         if assessment.overload?.isCertain == true { return .doesNotFit }
         if outcomes.contains(where: { $0.obstacle.resyncFailure != nil }) { return .resyncFails }
         if outcomes.contains(where: { !$0.recovered }) { return .noRecovery }
-        return hangs ? .hangs : nil
+        return blockedRuns > 0 ? .hangs : nil
     }
 
     /// The rules don't cover scenarios, so the evidence that is missing for the overview's events counts.
@@ -86,7 +86,7 @@ struct ScenarioEvent {
             verdict = VerdictValue(.undecided(needs: needs))
             status = .unknown
         }
-        var ending: ClusterOverview.Event.Ending = hangs ? .never : .alone
+        var ending: ClusterOverview.Event.Ending = blockedRuns == outcomes.count ? .never : .alone
         if !downtime.p50.value.isFinite { ending = .afterAction }
         return ClusterOverview.Event(
             id: scenario.name, words: scenario.name, subjects: [], alike: 1, of: 1, status: status, verdict: verdict,

@@ -32,6 +32,10 @@ package enum WhatIfFolder {
         let draft = alternative.draft
         do {
             if let reason = alternative.description.obstacle ?? draft.unwritable { throw NoSafeWay(reason) }
+            if draft.overrides.contains(where: { $0.hasPrefix("demand.") || $0.hasPrefix("environment.") }) {
+                throw NoSafeWay(
+                    "a plan can't change the workload or the environment; to plan for another one, pass it with --set")
+            }
             if let patch = alternative.patch {
                 guard draft.fileChange.isEmpty else {
                     throw NoSafeWay("steps and other changes need a plan each; ask twice")
@@ -74,12 +78,14 @@ package enum WhatIfFolder {
             namespace: chart?.namespace)
         let old = shared.paths.filter(ChartSource.isWord)
         shared.paths.removeAll(where: old.contains)
-        guard var change = try PlannedChange(on: shared, old: old, new: [editedName], isPartial: chart == nil) else {
+        guard let change = try PlannedChange(on: shared, old: old, new: [editedName], isPartial: chart == nil) else {
             throw NoSafeWay("a plan needs a dump of the running cluster, and a change of its objects")
         }
-        change.reader = AlternativeReader.read(_:)
+
         // The edited files must have the effect by themselves. Only a version that environment.yaml states is replaced.
-        let after = try change.after(overrides: shared.overrides + draft.overrides.filter { $0.hasPrefix("engine=") })
+        let kept = AlternativeReader.merging(options.input.absoluteOverrides, with: draft.overrides).dropLast(
+            draft.overrides.count)
+        let after = try change.after(overrides: kept + draft.overrides.filter { $0.hasPrefix("engine=") })
         guard let study = MergeStudy(from: draft.today, to: after.withDataset) else {
             throw NoSafeWay("no server changes")
         }

@@ -18,6 +18,8 @@ package struct WhatIfSurvey {
     package var gate = DiffGate()
     package var isStrict: Bool = false
     package var makesPlan: Bool = false
+    /// The options that a suggested command keeps.
+    package var arguments: [String] = []
 
     /// The results for one cluster of the input.
     private struct Comparison {
@@ -41,7 +43,7 @@ package struct WhatIfSurvey {
     /// The command line that asks another question about the same cluster.
     package func command(_ words: [String]) -> String {
         CommandText.followUp(
-            "what-if", options.input.paths + words + options.input.demandOption, options.input.overrides)
+            "what-if", options.input.paths + words + options.input.demandOption + arguments, options.input.overrides)
     }
 
     /// The words of a question that runs. The correction of one mistake may show the next.
@@ -123,7 +125,9 @@ package struct WhatIfSurvey {
                 cluster = try compare(alternative, sides: (today, side), results, tradeOffs)
                 comparison.reports.append(results.report)
                 if question.hasChange, !question.chains.isEmpty {
-                    cluster.alternative?.otherRegressions = try sideEffects.regressions(in: alternative.loaded)
+                    cluster.alternative?.otherRegressions = try sideEffects.regressions(in: alternative.loaded).filter {
+                        gate.reason(forAccepting: $0.id) == nil
+                    }
                 }
                 headline = WhatIfHeadline(today: tradeOffs.today.report, alternative: results.report)
             }

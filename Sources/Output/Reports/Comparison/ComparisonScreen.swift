@@ -129,7 +129,7 @@ package struct ComparisonScreen {
         if conditions.contains(where: { $0.verdict == .undecided }) {
             return lines + [StyledLine("The gate is undecided.", .unknown)]
         }
-        let scope = result.isWhatIf ? " It judges the rows of the table, except for costs, and not the rollout." : ""
+        let scope = result.isWhatIf ? " It judges the end state, and neither the rollout nor the costs." : ""
         return lines + StyledLine.paragraph("The gate passed.\(scope)", .good, width: width)
     }
 }

@@ -33,6 +33,11 @@ private struct QuestionParser {
     private static let parameterNames: [String: String] = [
         "for": "for", "duration": "for", "after": "after", "delay": "after", "count": "count", "pod": "pod",
     ]
+    private static let overlaps: Set<Set<String>> = [
+        ["traffic", "demand.reads"], ["traffic", "demand.writes"], ["traffic", "environment.load"],
+        ["data", "demand.keys"], ["data", "demand.newKeys"], ["nfs-latency", "environment.nfs.rtt"],
+        ["network-latency", "environment.network.betweenHosts"],
+    ]
     /// With a number in place of a name, these are changes.
     private static let placeNames: [String: String] = [
         "node": "node", "worker": "node", "host": "node", "zone": "zone", "az": "zone", "rack": "rack",
@@ -179,6 +184,11 @@ private struct QuestionParser {
 
     private mutating func readChange(_ written: String, _ value: String, at position: Int) throws(QuestionError) {
         let values = try values(in: value, at: position)
+        if let openThen {
+            throw question.error(
+                at: [openThen, position], "a change applies from the start, and can't follow an event",
+                use: [question.words[position]])
+        }
         var meanings = SettingName.meanings(of: written, value: values[0])
         if meanings.isEmpty, let meant = Self.onlyTypo(written, of: SettingName.known) {
             meanings = SettingName.meanings(of: meant, value: values[0])
@@ -193,6 +203,9 @@ private struct QuestionParser {
             throw question.error(
                 at: [position, earlier.position], "\(name.text) is given twice; to compare values, list them",
                 use: ["\(name.text)=\(all.joined(separator: ","))"])
+        }
+        if let other = question.changes.first(where: { Self.overlaps.contains([$0.name.text, name.text]) }) {
+            throw question.error(at: position, "\(other.name.text) sets that too, so give only one")
         }
         question.changes.append(
             WhatIfQuestion.Change(position: position, name: name, typedName: written, values: values))
@@ -226,14 +239,16 @@ private struct QuestionParser {
 
     /// The values of a list or a range, of which there is at least one. In `2,5,10s` all have the last one's unit.
     private func values(in text: String, at position: Int) throws(QuestionError) -> [String] {
-        let hasThousands = text.wholeMatch(of: /\d{1,3}(,\d{3})*,0\d\d(,\d{3})*\D*/) != nil
-        if hasThousands { return [text.replacing(",", with: "")] }
+        // `1,500` and `20,000/s` are numbers, but `100,200ms` and `1000,2000` are lists.
+        if text.wholeMatch(of: /\d{1,2}(,\d{3})+(\/\w+)?|\d{1,3}(,\d{3})*,0\d\d(,\d{3})*\D*/) != nil {
+            return [text.replacing(",", with: "")]
+        }
         if text.isEmpty { return [text] }
         let step = text.wholeMatch(of: /\d+\.\.\d+/) == nil ? "" : ":1"
         do {
             let values = try Factor.read(["values=\(text)\(step)"], option: "what-if").flatMap(\.values)
             guard let last = values.last?.wholeMatch(of: /[\d.]+(?<unit>[a-zA-Z]+)/),
-                values.dropLast().allSatisfy({ Double($0) ?? .infinity < 100 })
+                values.dropLast().allSatisfy({ Double($0) ?? .infinity < 1000 })
             else { return values }
             return values.dropLast().map { $0 + last.unit } + values.suffix(1)
         } catch {

@@ -13,6 +13,11 @@ struct QuestionWords {
         var words: [String] = []
         while var word = rest.popFirst() {
             if Self.fillers.contains(word.lowercased()) { continue }
+            if let counted = countedEvent([word] + rest.prefix(2)) {
+                words += counted
+                rest.removeFirst(2)
+                continue
+            }
             while let next = rest.first, let joined = joining(word, next) {
                 word = joined
                 rest.removeFirst()
@@ -20,6 +25,16 @@ struct QuestionWords {
             words.append(Self.spelledOut(word))
         }
         return words
+    }
+
+    /// An event with its count, for `kill 2 masters` or `2 workers die`; nil for other words.
+    private func countedEvent(_ words: [String]) -> [String]? {
+        guard words.count == 3, let index = words.prefix(2).firstIndex(where: { Int($0) != nil }) else { return nil }
+        let thing = words[index + 1].replacing(/s$/, with: "")
+        let verb = words[index == 0 ? 2 : 0]
+        // `3 workers drain` is a change and an event.
+        if index == 0, AskedEvent.usual.contains(verb) { return nil }
+        return AskedEvent.name(meantBy: verb + thing, scenarios: scenarios).map { [$0, "count=\(words[index])"] }
     }
 
     /// One argument may have several settings, but the value of a single one may contain spaces and commas.

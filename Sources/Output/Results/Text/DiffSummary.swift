@@ -70,6 +70,10 @@ extension DiffResult.Cluster {
             let found = "\(figure.shortName) rises from \(figure.text(figure.before)) to \(figure.text(figure.after))"
             all.append(condition(figure.id.rawValue, .failed, found))
         }
+        for change in alternative?.otherRegressions ?? [] {
+            all.append(
+                condition(change.id, .undecided, "in a few runs, \(change.before) before and \(change.after) after"))
+        }
         all += (unknown ?? []).map { condition("unknown", .undecided, $0) }
         return all.isEmpty ? [condition("worse", .passed, "nothing gets worse")] : all
     }

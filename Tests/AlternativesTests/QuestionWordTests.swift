@@ -7,7 +7,7 @@ import SystemModel
 import Testing
 
 @Suite("The words of a question are understood as people type them")
-struct QuestionTests {
+struct QuestionWordTests {
     private static let reference: String = HandEditTests.path(of: "two-nodes-six-pods")
 
     private func meaning(of line: String) throws -> String {
@@ -26,7 +26,8 @@ struct QuestionTests {
         ("workers=3..4", "workers=3 | workers=4"), ("workers=3,storage=local", "workers=3 storage=local"),
         ("storage=10Gi", "volume=10Gi"), ("disk=local", "storage=local"), ("valkey:8", "version=valkey:8.1"),
         ("version=7.4", "version=redis:7.4"), ("keys=1,000,000", "demand.keys=1000000"), ("dataset=20GB", "data=20G"),
-        ("aof=off", "appendonly=no"), ("repl-timeout=2m", "repl-timeout=120"), ("writes=2x", "demand.writes=400/s"),
+        ("kill 2 masters", "kill-master count=2"), ("traffic=1,500", "traffic=1500/s"), ("aof=off", "appendonly=no"),
+        ("repl-timeout=2m", "repl-timeout=120"), ("writes=2x", "demand.writes=400/s"),
         ("no anti-affinity", "anti-affinity=none"), ("preStop=true pdb drain", "hook | pdb | drain"),
         ("node-failure node2", "lose-worker node=node2"), ("drain=node1", "drain node=node1"),
         ("for=1m nfs-stall", "nfs-stall for=1m"), ("nfs-stall for 5s,1m", "nfs-stall for=5s | nfs-stall for=1m"),
@@ -47,6 +48,12 @@ struct QuestionTests {
         let options = ["timeout=2s", "cluster-node-timeout=3000"]
         #expect(try ClusterInput([Self.reference], overrides: options).read().model.conf.nodeTimeout == 3000)
         #expect(try ClusterInput([Self.reference], overrides: options.reversed()).read().model.conf.nodeTimeout == 2000)
+    }
+
+    @Test func wordsReferToTheClusterWithAllKeys() throws {
+        let options = ["writes=500", "maxmemory=1gb", "maxmemory=2x", "traffic=10x"]
+        let workload = try #require(try ClusterInput([Self.reference], overrides: options).read().model.workload)
+        #expect(workload.demand.writes.value == 5000 && workload.directives.maxMemory == 0x1p31)
     }
 
     @Test func aNewShardLeavesTheOthersAlone() throws {
