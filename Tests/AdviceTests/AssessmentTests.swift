@@ -40,7 +40,7 @@ struct AssessmentTests {
         // An upgrade skips its idle time, so its runs are equal only in distribution.
         for kind in FaultKind.allCases where kind != .upgradeWorkers {
             let trials = try assessment.results(of: kind).prefix(1).flatMap(\.runs)
-            let loaded = kind == .storageStall ? model.underLoad : model
+            let loaded = kind.needsWrites ? model.underLoad : model
             // The first four runs wait for Kubernetes anyway.
             for trial in trials where trial.outcome.runNumber >= 4 {
                 let horizon = kind.isPlanned ? Maintenance.horizon(model) : 2 * StandardFaults(model).horizon

@@ -16,7 +16,7 @@ struct OverviewPageTests {
             "Capacity", "Clients", "Method", "Question and full answer",
         ]
         #expect(headings == top + ["Reproduce", "Assumptions", "Limitations", "Validation"])
-        #expect(page.contains("99.99 % is missed") && page.ranges(of: "class=\"worker down\"").count == 2)
+        #expect(page.contains("99.99 % is missed") && page.ranges(of: "class=\"worker down\"").count == 3)
         let cluster = try #require((try result.object()["clusters"] as? [[String: Any]])?.first)
         let events = try #require(cluster["events"] as? [[String: Any]])
         #expect(page.ranges(of: "<section class=\"story\"").count == events.count)

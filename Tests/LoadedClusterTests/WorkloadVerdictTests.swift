@@ -82,8 +82,8 @@ struct WorkloadVerdictTests {
 
     @Test(arguments: FaultKind.allCases.filter { $0 != .loseZone })
     func runAndTheOverviewAgree(kind: FaultKind) throws {
-        let settings = kind == .storageStall ? [] : ["demand.keys=300k", "demand.writes=3k"]
-        let files = kind == .storageStall ? try ScratchModel(copyOf: "six-on-nfs") : try LoadedCluster([]).files
+        let settings = kind.needsWrites ? [] : ["demand.keys=300k", "demand.writes=3k"]
+        let files = kind.needsWrites ? try ScratchModel(copyOf: "six-on-nfs") : try LoadedCluster([]).files
         let input = try ClusterInput([files.path], overrides: settings)
         let effort = Effort(runCount: 24, seed: 1, threads: 1)
         let (loaded, scenario) = try StudyOptions(input).load(scenario: kind.rawValue)

@@ -134,6 +134,7 @@ extension Fault {
         case .rollingRestart: Maintenance.rollingRestart.action
         case .restartInTurn: Maintenance.restartInTurn.action
         case .storageStall: .nfs(.stall, .all, duration: 30_000_000_000)
+        case .loseNFS: .nfs(.restart, .all, duration: nil)
         }
     }
 

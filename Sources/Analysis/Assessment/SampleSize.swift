@@ -81,7 +81,9 @@ package struct SampleSize: Sendable {
     /// Runs with which a candidate of a plan is screened. In a large cluster, a restart of every server takes as long
     /// to simulate as twenty other faults.
     package func screeningRuns(of kind: FaultKind) -> Int {
-        isLarge && (kind == .restartAll || kind == .rollingRestart) ? 1 : comparisons
+        // The configuration decides its result, not chance.
+        if kind == .loseNFS { return 1 }
+        return isLarge && (kind == .restartAll || kind == .rollingRestart) ? 1 : comparisons
     }
 
     /// Runs per fault behind a figure that says what a change achieves.

@@ -104,6 +104,7 @@ extension AvailabilityStudy {
         let operations = state.model.environment.operations
         let repairs = [
             (EventRate.Cause.workerFailure, operations.repairTime), (.zoneFailure, operations.zoneRepairTime),
+            (.nfsFailure, operations.repairTime),
         ]
         return repairs.reduce(0) { sum, failure in
             let perYear = state.model.rate(of: failure.0).high * Double(units[failure.0] ?? 0)

@@ -101,6 +101,8 @@ final class FixedTopology {
         case .workerUpgrade, .rollingRestart: 1
         case .serverCrash: state.servers.count
         case .spotInterruption: interruptibleWorkers.count
+        // An NFS server that is also a worker fails as that worker.
+        case .nfsFailure: state.model.hasSingleNFSServer && storageWorker == nil ? 1 : 0
         }
     }
 }

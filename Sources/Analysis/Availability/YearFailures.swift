@@ -1,5 +1,6 @@
 import Assessment
 import Randomness
+import Survival
 import SystemModel
 
 /// Unplanned events of a year, and the recovery from them.
@@ -23,6 +24,14 @@ extension YearSimulation {
             if let replacement, replacement < seconds { schedule(.podsAreReplaced(worker), after: replacement) }
         }
         try elect(cause == .zoneFailure ? .zoneFailover : .failover, cause, blame: blame)
+    }
+
+    /// No failover helps, because the replicas wait for the same server.
+    func failNFS(for seconds: Double) {
+        guard !waitsForNFS, site.state.likeliestHarm(of: .loseNFS) != nil else { return }
+        waitsForNFS = true
+        schedule(.nfsReturns, after: seconds)
+        changed(blaming: .lasting(.nfsFailure))
     }
 
     func takeOffline(_ worker: Int, for seconds: Double) {

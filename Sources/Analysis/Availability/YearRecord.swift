@@ -19,8 +19,8 @@ package enum DowntimeCause: Sendable, Hashable {
         switch self {
         case .brief(let cause): 2 * cause.index
         case .lasting(let cause): 2 * cause.index + 1
-        case .secondFault: 12
-        case .failback: 13
+        case .secondFault: 14
+        case .failback: 15
         }
     }
 
@@ -41,6 +41,7 @@ extension EventRate.Cause {
         case .rollingRestart: 3
         case .serverCrash: 4
         case .spotInterruption: 5
+        case .nfsFailure: 6
         }
     }
 }

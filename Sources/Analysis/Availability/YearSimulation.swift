@@ -16,6 +16,7 @@ final class YearSimulation {
         /// The worker that an upgrade has drained is ready again.
         case workerIsUpgraded(Int)
         case upgradeContinues
+        case nfsReturns
     }
 
     let site: FixedTopology
@@ -28,6 +29,8 @@ final class YearSimulation {
     private(set) var now = 0.0
     /// By worker: when it is back.
     var awayUntil: [Double] = []
+    /// The servers are frozen until their NFS server is back.
+    var waitsForNFS: Bool = false
     var maintenance = MaintenanceQueue()
 
     private var timers: [(time: Double, timer: Timer)] = []
@@ -69,6 +72,7 @@ final class YearSimulation {
         random = RandomStream(seed: seed, runNumber: UInt64(year), purpose: .election, entity: 0)
         awayUntil = layout.isAway.map { _ in 0 }
         (now, timers, outage, isStuck) = (0, [], nil, false)
+        waitsForNFS = false
         (maintenance, record) = (MaintenanceQueue(), YearRecord())
         changed(blaming: .lasting(.serverCrash))
     }
@@ -116,6 +120,7 @@ final class YearSimulation {
         case .zoneFailure: try fail(pick(site.zones), for: length(site.operations.zoneRepairTime), .zoneFailure)
         case .serverCrash: try crash(Int(arrival.target * Double(site.isAlive.count)))
         case .spotInterruption: try interrupt(pick(site.interruptibleWorkers))
+        case .nfsFailure: failNFS(for: length(site.operations.repairTime))
         case .workerUpgrade: maintenance.upgrades += 1
         case .rollingRestart: maintenance.restarts += 1
         }
@@ -131,6 +136,9 @@ final class YearSimulation {
             changed(blaming: .secondFault)
         case .workerIsUpgraded(let worker): finishUpgrade(of: worker)
         case .upgradeContinues: maintenance.isBusy = false
+        case .nfsReturns:
+            waitsForNFS = false
+            changed(blaming: .secondFault)
         }
     }
 
@@ -146,7 +154,7 @@ final class YearSimulation {
             rescue()
         }
         exposure = nil
-        if !isStuck, !layout.isDown(site) {
+        if !isStuck, !waitsForNFS, !layout.isDown(site) {
             endOutage()
         } else if outage == nil {
             outage = (now, cause, now + max(responseTime(), 1e-3))

@@ -149,6 +149,7 @@ package final class ClusterState: Sendable {
         case .restartAll: return [.restartAll]
         case .rollingRestart: return [.rollingRestart]
         case .storageStall: return model.isOnNFS ? [.storageStall] : []
+        case .loseNFS: return model.hasSingleNFSServer ? [.loseNFS] : []
         case .deletePod: return [.master(.deletePod, nil)]
         case .freeze: return [.master(.freeze, nil)]
         case .crash: return [.master(.crash, nil)]

@@ -42,7 +42,10 @@ extension ClusterState {
     private func verdictWithoutFaults(of kind: FaultKind) -> Verdict {
         if isDownAlready { return .fails(.downAlready) }
         if model.defect?.separatesServers == true { return .fails(.noRecovery) }
-        if kind == .storageStall, kubernetes?.hasUnknownStorage == true { return .undecided(needs: [.storage]) }
+        if kind == .loseNFS, isStrict, model.nfsService?.isStated == false { return .undecided(needs: [.storage]) }
+        if kind == .storageStall || kind == .loseNFS, kubernetes?.hasUnknownStorage == true {
+            return .undecided(needs: [.storage])
+        }
         // No worker can take a pod, so it is unknown where they run, if they run at all.
         if kubernetes != nil, kind.dependsOnPlacement, occupiedWorkers.isEmpty || !knowsPlacement {
             return .undecided(needs: [.placement])
@@ -87,6 +90,7 @@ extension ClusterState {
         case .restartAll where kubernetes?.isFlushedAfterFullRestart == true && !model.evidence.acceptsLostKeys:
             return .keysLost
         case .restartAll where !model.podsBlockingRestarts.isEmpty: return .noRecovery
+        case .loseNFS: return model.writesWaitForStorage ? .storageLost : nil
         case .master, .drain, .upgrade, .spotInterruption, .restartAll, .rollingRestart, .restartInTurn, .storageStall:
             return nil
         }
@@ -116,10 +120,10 @@ extension ClusterState {
 
     /// Whether a harm holds although some facts are unknown.
     private func isCertain(_ harm: Harm, of fault: Fault) -> Bool {
-        // Settings decide these two harms.
-        if hasUnreadConfiguration, harm == .writesRefused || harm == .keysLost { return false }
+        // Settings decide these harms.
+        if hasUnreadConfiguration, [.writesRefused, .keysLost, .storageLost].contains(harm) { return false }
         if case .master = fault { return knowsRoles || areServersAlike }
-        if fault == .restartAll { return true }
+        if fault == .restartAll || fault == .loseNFS { return true }
         switch (knowsRoles, knowsPlacement) {
         case (true, true): return true
         // The cluster does not exist yet, and the scheduler may well create it this way.
@@ -191,7 +195,7 @@ extension ClusterState {
             return !worst.isSafe || worst.masters > maxMastersSimulated(like: fault)
         // The order in which masters and replicas restart decides the total downtime.
         case .rollingRestart, .restartInTurn, .upgrade: return true
-        case .master, .restartAll, .storageStall: return !areServersAlike
+        case .master, .restartAll, .storageStall, .loseNFS: return !areServersAlike
         }
     }
 

@@ -24,6 +24,8 @@ package enum Fault: Sendable, Hashable {
     case restartInTurn
     /// The NFS server hangs for 30 s.
     case storageStall
+    /// The only NFS server stops permanently.
+    case loseNFS
 
     package enum MasterFault: Sendable, Hashable {
         case deletePod, freeze, crash, outOfMemory
@@ -43,6 +45,7 @@ package enum Fault: Sendable, Hashable {
         case .restartAll: .restartAll
         case .rollingRestart, .restartInTurn: .rollingRestart
         case .storageStall: .storageStall
+        case .loseNFS: .loseNFS
         }
     }
 
@@ -52,7 +55,9 @@ package enum Fault: Sendable, Hashable {
         case .loseWorker(let worker), .loseUnknownZone(let worker), .drain(let worker), .spotInterruption(let worker):
             [worker]
         case .loseDomain(let domain): domain.workers
-        case .loseWorkerOfMaster, .master, .restartAll, .rollingRestart, .restartInTurn, .storageStall, .upgrade: nil
+        case .loseWorkerOfMaster, .master, .restartAll, .rollingRestart, .restartInTurn, .storageStall, .loseNFS,
+            .upgrade:
+            nil
         }
     }
 
@@ -77,4 +82,5 @@ package enum FaultKind: String, Sendable, CaseIterable {
     case freeze = "freeze-master"
     case crash = "kill-master"
     case outOfMemory = "out-of-memory"
+    case loseNFS = "lose-nfs"
 }

@@ -51,6 +51,7 @@ extension FaultKind {
         case .rollingRestart:
             FaultFacts("the pods", "restart one by one", [stop, .sumsHandovers, .visitsEveryPod], cost: 3)
         case .storageStall: FaultFacts("NFS", "hangs", .needsWrites, cost: 12)
+        case .loseNFS: FaultFacts("the NFS server", "dies", [loss, .needsWrites], cost: 13)
         case .drain: FaultFacts("a worker", "is drained", eviction, cost: 2)
         case .upgradeWorkers: FaultFacts("the workers", "are upgraded", [eviction, .visitsEveryPod], cost: 6)
         case .spotInterruption:

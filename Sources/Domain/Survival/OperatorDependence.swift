@@ -13,7 +13,8 @@ extension ClusterState {
         case .rollingRestart, .restartInTurn: return true
         // These may give many pods new addresses at once.
         case .restartAll, .drain, .upgrade, .spotInterruption: return clusterOperator.repairsAddresses
-        case .loseWorker, .loseWorkerOfMaster, .loseDomain, .loseUnknownZone, .master, .storageStall: return false
+        case .loseWorker, .loseWorkerOfMaster, .loseDomain, .loseUnknownZone, .master, .storageStall, .loseNFS:
+            return false
         }
     }
 

@@ -42,6 +42,8 @@ package enum Harm: String, Sendable, CaseIterable {
     case shardLost
     /// A master is elected or stays, but answers NOREPLICAS, OOM, MISCONF or CLUSTERDOWN.
     case writesRefused
+    /// The servers freeze, because they wait for storage that is gone.
+    case storageLost
     /// A shard comes back empty or with stale data.
     case keysLost
     /// A server never gets back in sync, because its full resync fails again and again.
@@ -56,7 +58,9 @@ package enum Harm: String, Sendable, CaseIterable {
     case tooSlow
 
     /// Some slots refuse writes until an operator acts or the lost servers return.
-    package var stopsWrites: Bool { [.downAlready, .noQuorum, .shardLost, .writesRefused].contains(self) }
+    package var stopsWrites: Bool {
+        [.downAlready, .noQuorum, .shardLost, .writesRefused, .storageLost].contains(self)
+    }
 }
 
 /// Something that the input does not show. The raw values appear in JSON.
@@ -76,7 +80,7 @@ package enum MissingEvidence: String, Sendable, CaseIterable {
     case notUnderstood
     /// How the pods are restarted, if `kubectl rollout restart` leaves some of them alone.
     case restartProcedure
-    /// Whether the volumes are on NFS.
+    /// Whether the volumes are on NFS, and whether that is redundant.
     case storage
     /// The servers may be pods, and the event depends on their manifests.
     case manifests

@@ -203,6 +203,7 @@ package struct Environment: Sendable {
         /// `sync` replies after stable storage, `async` before.
         package var export = Export.sync
         package var version = Version.v41
+        package var server: Server = .auto
         /// After a restart new opens and locks wait until every client has reclaimed, or for this long.
         package var grace = Distribution.uniform(1.1e9, 2.2e9)
         /// How long after a stall's end the file system answers.
@@ -219,6 +220,8 @@ package struct Environment: Sendable {
         /// first.
         package var reclaim = Distribution.uniform(11e9, 15e9)
 
+        /// Whether it is one host, or a service that fails over. With `auto`, the volumes decide.
+        package enum Server: String, Sendable, CaseIterable { case auto, single, redundant }
         package enum Export: String, Sendable, CaseIterable { case sync, async }
         package enum Version: String, Sendable, CaseIterable { case v41 = "4.1", v3 = "3" }
         package init() {}

@@ -2,12 +2,12 @@
 package struct EventRate: Sendable, Equatable {
     /// The raw values are the keys under `environment.rates`, and appear in JSON.
     package enum Cause: String, Sendable, CaseIterable {
-        case workerFailure, zoneFailure, workerUpgrade, rollingRestart, serverCrash, spotInterruption
+        case workerFailure, zoneFailure, workerUpgrade, rollingRestart, serverCrash, spotInterruption, nfsFailure
 
         package var isPlanned: Bool {
             switch self {
             case .workerUpgrade, .rollingRestart, .spotInterruption: true
-            case .workerFailure, .zoneFailure, .serverCrash: false
+            case .workerFailure, .zoneFailure, .serverCrash, .nfsFailure: false
             }
         }
 
@@ -18,6 +18,7 @@ package struct EventRate: Sendable, Equatable {
             case .zoneFailure: "zone"
             case .workerUpgrade, .rollingRestart: "cluster"
             case .serverCrash: "server"
+            case .nfsFailure: "NFS server"
             }
         }
     }
@@ -68,6 +69,10 @@ extension SystemModel {
         case .serverCrash:
             return EventRate(0.5, low: 0.1, high: 2, .estimate, source: "no published figure was found")
         case .spotInterruption: return spotRate
+        case .nfsFailure:
+            var rate: EventRate = self.rate(of: .workerFailure)
+            rate.source = "the same as workerFailure"
+            return rate
         }
     }
 }

@@ -38,6 +38,10 @@ package struct KubernetesDeployment: Sendable {
     package var dataOnNFS: Bool
     /// The node that is also the volumes' NFS server, if there is one.
     package var nfsServerNode: String?
+    /// The addresses of the volumes' NFS servers, as far as the input shows them.
+    package var nfsServers: [String] = []
+    /// The managed or highly available product that serves all NFS volumes, such as "Amazon EFS".
+    package var nfsProduct: String?
     /// The node of each pod at the start of a run, by pod number. If nil, the scheduler places the pods anew in each
     /// run.
     package var placement: [String?]?

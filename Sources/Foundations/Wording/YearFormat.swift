@@ -8,7 +8,7 @@ package enum YearFormat {
         case ..<1.5: "\(Digits.fixed(minutes * 60, 0)) s"
         case ..<10: "\(Digits.shortest(minutes, 1)) min"
         case ..<120: "\(Digits.fixed(minutes, 0)) min"
-        case ..<4320: "\(Digits.shortest(minutes / 60, minutes < 600 ? 1 : 0)) h"
+        case ..<4320: "\(Digits.shortest(minutes / 60, minutes < 1440 ? 1 : 0)) h"
         default: "\(Digits.shortest(minutes / 1440, 1)) days"
         }
     }

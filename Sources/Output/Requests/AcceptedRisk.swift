@@ -2,7 +2,7 @@ import Foundation
 package import SavedText
 import Survival
 
-/// A risk that the user accepts: `nfs-stall: the NFS server is redundant`.
+/// A risk that the user accepts: `lose-nfs: this is a test cluster`.
 package struct AcceptedRisk {
     enum Subject {
         case event(FaultKind)

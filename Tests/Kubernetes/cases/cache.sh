@@ -22,7 +22,7 @@ check "each worker has one master" masters_are_spread
 
 add_workers gpu1
 kubectl taint node gpu1 gpu=true:NoSchedule
-ask kubectl rehearse -n shop --accept lost-keys --accept 'nfs-stall: the lab has no other storage' --no-advice
+ask kubectl rehearse -n shop --accept lost-keys --accept nfs-stall --accept lose-nfs --no-advice
 check "nothing is DOWN, and check finds no problem" answer '.clusters[0] | .counts.down == 0 and .problems == null'
 delete_master "$(promised delete-master)"
 kubectl delete node gpu1

@@ -5,7 +5,7 @@ add_workers node1 node2 node3
 deploy node1 node2 node3 node1 node3 node2
 start_dns 30
 fill 300000
-ask kubectl rehearse -n shop --accept 'nfs-stall: the lab has no other storage' --skip new-workers --patch fix
+ask kubectl rehearse -n shop --accept nfs-stall --accept lose-nfs --skip new-workers --patch fix
 check "the loss of a worker is DOWN" answer '.clusters[0].events | any(.id == "lose-worker" and .status == "down")'
 check "the plan meets the goal" answer .clusters[0].plan.meetsGoal
 restart_promise=$(promised restart-all)
@@ -19,7 +19,7 @@ expect_no_downtime
 check "there was one rollout" [ "$(revisions)" = 2 ]
 check "each pod was replaced once" [ "$(count_replacements)" = 6 ]
 
-ask kubectl rehearse -n shop --accept 'nfs-stall: the lab has no other storage'
+ask kubectl rehearse -n shop --accept nfs-stall --accept lose-nfs
 check "the running cluster is green" answer '.clusters[0] | (.fixes | length) == 0 and .plan.meetsGoal'
 
 pod_ids() { kube get pods --selector app=cache -o json | jq -r '.items[].metadata.uid'; }

@@ -12,7 +12,7 @@ extension ClusterVolumes {
                 Finding(
                     .note, "nfs/\(first)",
                     "all volumes are on this one server: when it stalls, all pods stall together",
-                    advice: "simulate a stall with an nfs scenario")
+                    advice: "see the events nfs-stall and lose-nfs")
             ]
         }
         let also =

@@ -82,6 +82,7 @@ extension Action {
         case .rollingRestart: .rollingRestart
         case .drain: .drain
         case .upgradeWorkers: .upgradeWorkers
+        case .nfs(.restart, _, duration: nil): .loseNFS
         case .nfs: .storageStall
         default: nil
         }

@@ -65,6 +65,7 @@ package struct EventGrouping {
         case .rollingRestart: return "rolling restart (total)"
         case .upgrade: return "workers are upgraded (total)"
         case .storageStall: return "NFS hangs for 30 s"
+        case .loseNFS: return "the NFS server dies"
         case .master(let what, _): return phrase(what, faults, total: total, isLast: isLast)
         case .loseDomain(let domain): return phrase(domain.kind, "dies", faults, total: total, isLast: isLast)
         default:

@@ -76,7 +76,7 @@ package struct OverviewEvent: Sendable {
         /// - Parameter downtime: ns.
         package init(_ harm: Harm, downtime: Double) {
             switch harm {
-            case .downAlready, .noQuorum, .shardLost, .writesRefused: self = .stopsWrites
+            case .downAlready, .noQuorum, .shardLost, .writesRefused, .storageLost: self = .stopsWrites
             case .keysLost: self = .losesKeys
             case .resyncFails: self = .neverResyncs
             case .noRecovery: self = .neverRecovers

@@ -194,19 +194,22 @@ struct BuiltInScenarios {
         verb: "delete: {node: $node, gracePeriod: 0s}")
 
     private var storageScenarios: [ScenarioFile] {
-        let isOnNFS =
-            switch model.deployment {
-            case .processes(let deployment): deployment.storage == .nfs
-            case .kubernetes(let deployment): deployment.dataOnNFS
-            }
-        guard isOnNFS else { return [] }
+        guard let service = model.nfsService else { return [] }
+        let loss: String =
+            service.isRedundant
+            ? "A host of the redundant NFS service dies, and another takes over." : "The NFS server dies."
+        let length: String = service.isRedundant ? "30s" : "forever"
         return [
+            file(
+                "lose-nfs", "\(loss) Do the servers still accept writes?",
+                parameters: ["for: {type: duration, default: \(length), description: how long NFS is down}"],
+                steps: ["nfs: {kind: restart, target: all, for: $for}"]),
             file(
                 "nfs-stall", "NFS stops answering for a while. Is a replica promoted, and how long do writes wait?",
                 parameters: [
                     "servers: {type: choice, choices: [all, one], default: all, description: whose volumes hang}",
                     "for: {type: duration, default: 30s, description: how long they hang}",
-                ], steps: ["nfs: {kind: stall, target: $servers, for: $for}"])
+                ], steps: ["nfs: {kind: stall, target: $servers, for: $for}"]),
         ]
     }
 

@@ -58,6 +58,7 @@ extension LoadedModel {
             case "network.delayedAcknowledgements": ["true", "false"]
             case "network.backend": PodNetwork.allCases.map(\.rawValue)
             case "nfs.export": Environment.NFS.Export.allCases.map(\.rawValue)
+            case "nfs.server": Environment.NFS.Server.allCases.map(\.rawValue)
             case "nfs.version": Environment.NFS.Version.allCases.map(\.rawValue)
             default: []
             }

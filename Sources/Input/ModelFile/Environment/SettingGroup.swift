@@ -78,6 +78,7 @@ package struct SettingGroup: Sendable {
                 "workerUpgrade": "Upgrades of all workers.",
                 "rollingRestart": "Rolling restarts of the cluster.",
                 "serverCrash": "Crashes of each server.",
+                "nfsFailure": "Failures of a single NFS server. Unless it is set, it follows `workerFailure`.",
                 "spotInterruption":
                     "Interruptions of each spot worker, or of every worker if none is labelled as spot.",
             ]),
@@ -85,7 +86,7 @@ package struct SettingGroup: Sendable {
             title: "Operations", prefix: "environment.operations.", note: "A [cloud](clouds.md) has its own defaults.",
             settings: [
                 "responseTime": "The time until an operator ends a lasting outage.",
-                "repairTime": "The time until a failed worker is back.",
+                "repairTime": "The time until a failed worker or NFS server is back.",
                 "zoneRepairTime": "The same for a zone.",
                 "upgradeStrategy": "`surge` if a new worker joins before the old one is drained, or `inPlace`.",
                 "upgradeAtOnce": "The workers that are drained together.",
@@ -129,6 +130,7 @@ package struct SettingGroup: Sendable {
         SettingGroup(
             title: "NFS", prefix: "environment.nfs.",
             settings: [
+                "server": "`single` for one host, `redundant` for a service that fails over, or `auto` to detect it.",
                 "version": "`4.1` or `3`.",
                 "export": "`sync` or `async`.",
                 "rtt": "A round trip to the NFS server.",

@@ -89,6 +89,7 @@ struct SettingsReader {
             ])
         choice(fields, "nfs", "export", \.nfs.export)
         choice(fields, "nfs", "version", \.nfs.version)
+        choice(fields, "nfs", "server", \.nfs.server)
         fields?.finish()
     }
 

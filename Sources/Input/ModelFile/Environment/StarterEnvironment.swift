@@ -54,7 +54,7 @@ package enum StarterEnvironment {
     /// The settings that are not durations, apart from the rates of disturbances.
     private static let switches = [
         "network.delayedAcknowledgements", "network.linearSynTimeouts", "network.backend", "nfs.export", "nfs.version",
-        "kubernetesTimings.startRetryProbability", LoadedModel.neighbours, "load",
+        "nfs.server", "kubernetesTimings.startRetryProbability", LoadedModel.neighbours, "load",
     ]
 
     /// These sources describe a file that lacks the value, so they would be wrong in a file that has it.

@@ -78,8 +78,8 @@ struct KubernetesModelReader {
             containers: pods.map { ProbeReader($0, &notes).container },
             stops: pods.map { ContainerStopReader($0, &notes).stop }, files: files(data, pods),
             announced: pods.map { AnnouncedAddressReader($0, &notes).address },
-            ports: Set(ports).count > 1 ? ports : nil, dataOnNFS: data.contains(where: \.isNFS),
-            nfsServerNode: data.lazy.compactMap(\.servers.first).first.flatMap(node(ofServer:)))
+            ports: Set(ports).count > 1 ? ports : nil, dataOnNFS: data.contains(where: \.isNFS))
+        readNFSService(of: data.filter(\.isNFS), into: &deployment)
         placePods(&deployment)
         staleAddresses = reader.staleAddresses
         structure.isHypothetical = file.isResized && (roles.source == .stated || directory.listing != nil)
@@ -96,6 +96,15 @@ struct KubernetesModelReader {
         deployment.changeRoster(rollouts.apply(to:))
         UpdateGate.resolve(&deployment, release, &notes)
         return (deployment, shape)
+    }
+
+    private func readNFSService(of data: [DataVolume], into deployment: inout KubernetesDeployment) {
+        let servers: [String] = data.flatMap(\.servers)
+        deployment.nfsServers = Set(servers).sorted()
+        deployment.nfsProduct = NFSProduct.common(to: data.map(\.nfsProduct))
+        // A redundant service does not go down with the node that has its address today.
+        guard file.environment.nfs.server != .redundant else { return }
+        deployment.nfsServerNode = servers.first.flatMap(node(ofServer:))
     }
 
     private mutating func remarkOnChoice(of sets: [StatefulSet], _ choice: RedisSetFinder) {

@@ -95,7 +95,7 @@ struct AvailabilityReport {
     }
 
     private var rates: [YearlyRate] {
-        EventRate.Cause.allCases.map { cause in
+        EventRate.Cause.allCases.filter { $0 != .nfsFailure || state.model.hasSingleNFSServer }.map { cause in
             let rate = state.model.rate(of: cause)
             let perYear = [rate.value, rate.low, rate.high].map { $0.rounded(decimals: 6) }
             return YearlyRate(

@@ -49,6 +49,7 @@ struct AvailabilityText {
         case .lasting(.serverCrash): "server crashes (fatal)"
         case .brief(.spotInterruption): "spot \(worker) is reclaimed"
         case .lasting(.spotInterruption): "spot \(worker) is reclaimed, no failover"
+        case .brief(.nfsFailure), .lasting(.nfsFailure): "NFS server fails"
         case .secondFault: "second fault during a repair or upgrade"
         case .failback: "failback job moves a master"
         }
@@ -105,11 +106,13 @@ struct AvailabilityText {
                 "Hosts are assumed to reboot without CLUSTER FAILOVER first. If you run it, add --set "
                     + "environment.operations.failoverFirst=true.")
         }
-        let assumed = ((state.isStrict ? [] : state.assumptions.map(evidence.assumption)) + evidence.vouched).map(
-            \.text)
+        let ofServers: [EvidenceGap] = state.isStrict ? [] : state.assumptions.map(evidence.assumption)
+        var assumed: [String] = (ofServers + evidence.vouched).map(\.text)
+        if let nfs = PlatformAssumptions(state.model).nfsServer { assumed.append(nfs) }
+        let storage: String = state.model.hasSingleNFSServer ? "other storage" : "the storage"
         if !assumed.isEmpty { notes.append("Assumed: \(assumed.joined(separator: "; ")).") }
         return notes + [
-            "Not counted: failures of a region, the network or the storage, full memory or disks, bugs and human error."
+            "Not counted: failures of a region, the network or \(storage), full memory or disks, bugs and human error."
         ]
     }
 }

@@ -46,10 +46,15 @@ struct ClusterDiff {
     init(from old: DiffSide, to new: DiffSide, gate: DiffGate) {
         (self.gate, sizes) = (gate, DiffResult.Size.all(from: old, to: new))
         name = new.overview.name
-        events = OverviewDifference(from: old.overview, to: new.overview)
+        events = OverviewDifference(
+            from: old.overview.comparable(with: new.overview), to: new.overview.comparable(with: old.overview))
         changes = events.changes
         figures = DiffFigures(old: old.overview, new: new.overview)
         year = YearChange.figures(from: old, to: new)
+        if old.overview.predates(new.overview) || new.overview.predates(old.overview) {
+            year = []
+            notes.append("lose-nfs and the year are not compared: the saved overview predates lose-nfs. Save it again.")
+        }
         guard let before = old.loaded, let after = new.loaded else {
             unknown.append("A saved overview has no findings, so they are not compared: pass the cluster's files.")
             return

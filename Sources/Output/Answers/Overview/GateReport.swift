@@ -75,7 +75,11 @@ struct GateReport {
             + requirement.verdict.needs.map { evidence.about(requirement.kind).gap($0).text }.joined(separator: "; ")
         if requirement.verdict == .fails(.downAlready), let outage = CurrentDowntime(state) { return outage.clause }
         guard let result = requirement.worst else {
-            return requirement.verdict.isSurvival ? "does not apply to this cluster" : unknown
+            guard requirement.verdict.isSurvival else { return unknown }
+            guard requirement.kind == .loseNFS, let service = state.model.nfsService else {
+                return "does not apply to this cluster"
+            }
+            return "NFS is \(service.isStated ? "stated" : "assumed") to be redundant; nfs-stall judges its failover"
         }
         let tail = result.downtime.p99.value
         let downtime =

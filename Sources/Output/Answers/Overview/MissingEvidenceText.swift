@@ -67,6 +67,7 @@ struct MissingEvidenceText {
             "the servers' configuration" + (model.evidence.unreadConfiguration.first.map { " (\($0))" } ?? "")
         case .notUnderstood: "the effect of \(unreadItems)"
         case .restartProcedure: "how the pods are restarted, since updateStrategy is OnDelete or has a partition"
+        case .storage where model.isOnNFS: "whether the NFS service is redundant"
         case .storage: "whether the volumes are on NFS"
         case .manifests: "the manifests, if these servers are pods"
         case .moreRuns: "whether the p99 downtime is below the limit"
@@ -116,6 +117,7 @@ struct MissingEvidenceText {
         switch missing {
         case .roles, .replicaCount: rolesCommand ?? askingServers
         case .placement where state.kubernetes != nil, .manifests: kubernetesQuery
+        case .storage where model.isOnNFS: "rehearse CLUSTER --set \(NFSService.setting)=redundant    # or single"
         case .storage: "kubectl get storageclass,pv -o yaml > storage.yaml    # and pass that file too"
         case .zones: addingZones
         case .capacity where model.workload?.isSizeKnown == true:
@@ -169,6 +171,7 @@ extension Harm {
         case .noQuorum: "no quorum of masters is left"
         case .shardLost: "a shard has no server that can take over"
         case .writesRefused: "a master refuses writes"
+        case .storageLost: "every server freezes while it waits for its AOF"
         case .keysLost: "keys are lost"
         case .resyncFails: "a server never gets back in sync"
         case .noRecovery: "the cluster does not always recover"

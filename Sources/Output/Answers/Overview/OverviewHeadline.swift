@@ -103,7 +103,9 @@ struct OverviewHeadline {
     private func scope(_ event: OverviewEvent) -> String {
         let harm = event.verdict.harm ?? event.result.runs.lazy.compactMap(\.harm).first
         let isIsolated = [.addressesLost, .neverFormed].contains(event.result.obstacle)
-        let isAll = harm == .noQuorum || isIsolated || state.model.conf.requireFullCoverage && harm != .writesRefused
+        let isAll =
+            harm == .noQuorum || harm == .storageLost || isIsolated
+            || state.model.conf.requireFullCoverage && harm != .writesRefused
         return isAll ? "all writes stop" : "some slots refuse writes"
     }
 
@@ -146,6 +148,7 @@ struct OverviewHeadline {
         if result.obstacle == .addressesLost { return "all pods get new addresses at once: run CLUSTER MEET" }
         if result.obstacle == .filesLost { return "a server comes back with a new node ID, and does not rejoin" }
         if let harm = event.verdict.harm { return harm == .noRecovery && result.isDown ? nil : failure(event, harm) }
+        if event.kind == .loseNFS { return "writes go on, but failovers and restarts hang until it is back" }
         guard event.kind != .freeze else { return nil }
         if event.isSlowByNature, event.problem() == nil {
             return "over the limit, but unavoidable: \(event.kind.unavoidableDelay)"

@@ -19,6 +19,7 @@ extension ClusterOverview.Topology {
             return Worker(name: worker.name, zone: zone?.displayName, servers: worker.servers)
         }
         self.init(observed: state.knowsPlacement, workers: workers)
+        nfs = state.model.nfsService.map { NFS(name: $0.name, redundant: $0.isRedundant, stated: $0.isStated) }
     }
 }
 

@@ -3,7 +3,7 @@ import Wording
 
 @testable import Results
 
-/// The settings of the cloud and of DNS that a forecast assumes, because the input does not show them.
+/// The settings of the cloud, of DNS and of NFS that a forecast assumes, because the input does not show them.
 struct PlatformAssumptions {
     private let model: SystemModel
     private let upgrade: UpgradeProcedure
@@ -11,12 +11,26 @@ struct PlatformAssumptions {
     init(_ model: SystemModel) { (self.model, upgrade) = (model, UpgradeProcedure(model)) }
 
     var all: [EvidenceGap] {
-        [("dnsCache", dnsCache), ("upgrades", upgrades), ("spotNotice", spotNotice)].compactMap { id, text in
+        let texts: [(id: String, text: String?)] = [
+            ("dnsCache", dnsCache), ("upgrades", upgrades), ("spotNotice", spotNotice), ("nfsServer", nfsServer),
+        ]
+        return texts.compactMap { id, text in
             text.map { EvidenceGap(id: id, text: $0, command: nil) }
         }
     }
 
     private var operations: Operations { model.environment.operations }
+
+    var nfsServer: String? {
+        guard let service = model.nfsService, !service.isStated else { return nil }
+        if service.isRedundant {
+            return "\(service.name ?? "NFS") is redundant, so a failure is only a stall "
+                + "(if not, --set \(NFSService.setting)=single)"
+        }
+        let count: Int = model.kubernetes?.nfsServers.count ?? 1
+        let claim: String = count > 1 ? "the \(count) NFS servers fail together" : "the NFS server is one host"
+        return "\(claim) (if it fails over, --set \(NFSService.setting)=redundant)"
+    }
 
     private var dnsCache: String? {
         guard case .kubernetes(let kubernetes) = model.deployment,

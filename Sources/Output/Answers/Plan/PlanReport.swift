@@ -131,7 +131,7 @@ struct PlanReport {
             case .needsWorkers: "You have skipped \(PlanRequest.newWorkers)."
             case .unwritable(let why): "\(why.capitalizedFirst)."
             case .moreWorkers(let offer): sentence(offer)
-            case .optional(let kind): "--with \(kind.traits.id) would remove that."
+            case .optional(let kind): "--with \(kind.traits.id) would fix that."
             case .noFix: remedy(for: left.deficit)
             }
         return .init(
@@ -141,7 +141,7 @@ struct PlanReport {
 
     private func sentence(_ offer: Plan.WorkerOffer) -> String {
         let saving = offer.saving.map { "and save \(YearFormat.time(minutes: $0 / 60)) a year" }
-        return "\(Phrase.count(offer.count, "more worker")) would remove that, "
+        return "\(Phrase.count(offer.count, "more worker")) would fix that, "
             + "\(saving ?? "but save little downtime") (--with \(offer.kind.traits.id))."
     }
 
@@ -164,6 +164,7 @@ struct PlanReport {
     private func remedy(for deficit: Deficit) -> String {
         let after = plan.after.state
         switch deficit.kind {
+        case .loseNFS: return "Use redundant NFS or other storage."
         case .storageStall: return "Only volumes that are not on NFS avoid that."
         case _ where after.kubernetes?.placement?.contains(nil) == true:
             return "A pod is Pending. Fix that first: rehearse check says how."

@@ -23,8 +23,9 @@ struct EventTable {
 
     private var showsLostKeys: Bool { width >= 100 && events.contains { $0.lostShards != nil } }
 
-    /// Nil if the column of lost keys says it all.
+    /// Nil if the columns say it all.
     private func explanation(of event: ClusterOverview.Event) -> String? {
+        if event.verdict.harm == "storageLost" { return nil }
         let onlyLosesKeys =
             event.lostShards != nil && event.downtime.unended == 0 && [nil, "keysLost"].contains(event.verdict.harm)
         return showsLostKeys && onlyLosesKeys ? nil : event.mainExplanation

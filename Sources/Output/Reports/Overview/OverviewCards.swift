@@ -51,6 +51,8 @@ struct AvailabilityCard {
 
 /// Zones, workers and servers, with those marked whose loss is fatal.
 struct TopologyCard {
+    private typealias Mark = (status: ClusterOverview.Status, label: String)
+
     let cluster: ClusterOverview
 
     var card: Card {
@@ -61,12 +63,12 @@ struct TopologyCard {
             let workers = Markup.element(
                 "div", class: "workers", topology.workers.filter { $0.zone == name }.map(worker))
             guard let name else { return workers }
-            return box("area", name, loss: cluster.zones?.first { $0.name == name }, [workers])
+            return box("area", name, mark: cluster.zones?.first { $0.name == name }.flatMap(mark), [workers])
         }
         let key = "Masters are filled and replicas outlined, each with its shard number. FATAL: losing it stops writes."
         let placement = topology.observed ? "" : " The input has no placement, so this is one example."
         let parts = [
-            Markup.element("div", class: "areas", zones),
+            Markup.element("div", class: "areas", zones + [topology.nfs.map(storage)].compactMap(\.self)),
             Markup.text("p", class: "muted", key + placement),
         ]
         return Card("Topology", width: .twoThirds, parts)
@@ -79,11 +81,24 @@ struct TopologyCard {
                 "li", class: server.role.rawValue, [Markup.text("b", role), Markup.escaped(server.name)])
         }
         let loss = cluster.workers?.first { $0.name == worker.name }
-        return box("worker", worker.name, loss: loss, [Markup.element("ul", servers)])
+        return box("worker", worker.name, mark: loss.flatMap(mark), [Markup.element("ul", servers)])
     }
 
-    private func box(_ kind: String, _ name: String, loss: ClusterOverview.Loss?, _ parts: [String]) -> String {
-        let mark = loss.flatMap(mark)
+    private func storage(_ nfs: ClusterOverview.Topology.NFS) -> String {
+        let mark: Mark? =
+            switch cluster.verdicts?.first(where: { $0.id == "lose-nfs" })?.verdict.verdict {
+            case .fails: (.down, "FATAL")
+            case .undecided: (.unknown, "UNKNOWN")
+            case .survives, nil: nil
+            }
+        let title: String = nfs.name.map { "NFS server: \($0)" } ?? "NFS server"
+        let kind: String = nfs.redundant ? "redundant" : "one host"
+        let text: String = "It has the files of all servers, and is \(nfs.stated ? "" : "assumed to be ")\(kind)."
+        let server: String = box("worker", title, mark: mark, [Markup.text("div", class: "muted", text)])
+        return Markup.element("div", class: "workers", [server])
+    }
+
+    private func box(_ kind: String, _ name: String, mark: Mark?, _ parts: [String]) -> String {
         let badge = mark.map { Markup.badge($0.status, label: $0.label) } ?? ""
         let title = Markup.element("p", [Markup.text("span", name), badge])
         return Markup.element("div", class: "\(kind) \(mark?.status.rawValue ?? "none")", [title] + parts)
@@ -91,7 +106,7 @@ struct TopologyCard {
 
     private var sample: String { cluster.topology?.observed == true ? "runs" : "placements" }
 
-    private func mark(_ loss: ClusterOverview.Loss) -> (status: ClusterOverview.Status, label: String)? {
+    private func mark(_ loss: ClusterOverview.Loss) -> Mark? {
         switch loss.verdict.verdict {
         case .survives: nil
         case .undecided, nil: (.unknown, loss.survival < 0.5 ? "FATAL?" : "UNKNOWN")

@@ -128,7 +128,8 @@ package struct OverviewScreen {
         // The first sentence has the cost, and the others matter only if that is high or unknown.
         let isCheap = plan.rolloutDowntimeSeconds ?? .infinity <= 2
         let rollout = isCheap ? plan.rollout?.replacing(/\. .*/, with: ".") : plan.rollout
-        let remarks = (plan.cautions ?? []) + plan.leftovers + [rollout].compactMap(\.self) + plan.notes
+        let closing: String = [rollout, plan.acceptanceHint].compactMap(\.self).joined(separator: " ")
+        let remarks = (plan.cautions ?? []) + plan.leftovers + [closing] + plan.notes
         return labelled("PLAN", .strong, outcome, indent: 6) + steps + remarks.flatMap { paragraph($0) }
     }
 

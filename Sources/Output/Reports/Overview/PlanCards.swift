@@ -57,7 +57,7 @@ struct PlanCards {
         }
         let sentence = plan.outcome(yearBefore: nil, hasSteps: true) ?? ""
         parts.append(plan.meetsGoal ? tone.line("OK", sentence) : Markup.text("p", sentence))
-        parts += plan.left.map { Markup.statusLine($0.status, $0.finding) }
+        parts += plan.leftByStatus.map { Markup.statusLine($0.status, $0.finding) }
         return Card("After the plan", width: .third, parts)
     }
 }

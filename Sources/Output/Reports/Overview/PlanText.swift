@@ -13,25 +13,33 @@ extension PlanSummary {
             + "before, \(YearFormat.time(minutes: year.downtimeMinutes)) after."
     }
 
-    /// The points that are left. Those with the same reason share a paragraph.
+    /// The points that are left, DOWN first. Those with the same reason share a paragraph.
     var leftovers: [String] {
-        left.indices.compactMap { index in
+        let left: [Leftover] = leftByStatus
+        return left.indices.compactMap { index in
             let first = left[index]
             func isAlike(_ other: Leftover) -> Bool { other.reason == first.reason && other.status == first.status }
             guard !left[..<index].contains(where: isAlike) else { return nil }
             let ids = left.filter(isAlike).map(\.id)
-            let isAcceptable = !["availability", "capacity"].contains(first.id)
-            let acceptance = isAcceptable ? " To accept the risk: --accept \(ids.count > 1 ? "ID" : first.id)" : ""
             let subject = ids.count > 1 ? "\(ids.joined(separator: ", ")); for example, " : ""
-            return "Left (\(first.status.label)): \(subject)\(first.finding). \(first.reason)\(acceptance)"
+            return "Left (\(first.status.label)): \(subject)\(first.finding). \(first.reason)"
         }
+    }
+
+    var leftByStatus: [Leftover] { left.filter { $0.status == .down } + left.filter { $0.status != .down } }
+
+    /// Nil if nothing that is left can be accepted.
+    var acceptanceHint: String? {
+        let ids: [String] = left.map(\.id).filter { !["availability", "capacity"].contains($0) }
+        guard let first = ids.first else { return nil }
+        return ids.count > 1 ? "To accept a risk: --accept ID" : "To accept the risk: --accept \(first)"
     }
 
     /// The lines after the steps and the outcome.
     var remarks: [String] {
         let further = safer.map { "Safer (--with \($0.key)): \($0.title). \($0.effect)" }
         let choices = offers.map { "Optional (--with \($0.key)): \($0.effect)" }
-        return leftovers + [withoutNewWorkers, rollout, further].compactMap(\.self) + choices + notes
+        return leftovers + [acceptanceHint, withoutNewWorkers, rollout, further].compactMap(\.self) + choices + notes
     }
 }
 

@@ -10,10 +10,21 @@ extension ClusterOverview {
             package var servers: [ServerPlacement.Server]
         }
 
+        package struct NFS: Codable, Sendable {
+            /// Its node, its product or its addresses; nil if the input shows none of them.
+            package var name: String?
+            /// True if another host takes over after a failure.
+            package var redundant: Bool
+            /// True if the user has stated whether it is redundant.
+            package var stated: Bool
+        }
+
         /// False if the input does not show the placement. The workers then have the most likely one.
         package var observed: Bool
         /// The workers with their servers.
         package var workers: [Worker]
+        /// The server or service that has the servers' files, if they are on NFS.
+        @OmittedIfNil package var nfs: NFS?
     }
 
     /// The availability objective of `--slo` or of a gate, and whether the forecast meets it.

@@ -36,6 +36,8 @@ extension ClusterSimulation {
         guard processes[p].state == .running, !processes[p].shutdownRequested, processes[p].stalledUntil <= now,
             nodes[p].manualFailover.end == 0, pods?.isUndisturbed(p) ?? true
         else { return false }
+        // Its next writes will wait for an fsync that hangs.
+        if storage.appends, storage.appendFsync != .no, storage.isAway(p, at: now) { return false }
         if processes[p].isNonMember || processes[p].isRenamed { return true }
         guard nodes[p].stateIsOk else { return false }
         guard nodes[p].isMaster else { return isRefused(p) || source(of: p).map(isRunningMaster) == true }

@@ -19,6 +19,8 @@ package struct DataVolume {
     package let kind: StorageKind
     /// The NFS servers that can hold the data, each once, in the volumes' order.
     package let servers: [String]
+    /// The managed or highly available product behind them, if there is one.
+    let nfsProduct: String?
     /// Which files survive a restart.
     package let files: ServerFiles
     /// The path of nodes.conf inside the container.
@@ -60,6 +62,7 @@ package struct DataVolume {
         let found = volumes.behind(mounted).compactMap { $0.nfs?.server }
         servers = found.enumerated().filter { found.firstIndex(of: $0.element) == $0.offset }.map(\.element)
         kind = volumes.kind(mounted)
+        nfsProduct = kind == .nfs ? volumes.nfsProduct(mounted) : nil
         files = ServerFiles(
             identity: volumes.survival(mounted), dataset: volumes.survival(paths.datasetMount?.volume),
             directory: conf.directory, identityFile: conf.clusterConfigFile)

@@ -51,6 +51,18 @@ struct VolumeLookup {
         return StorageKind(driver: storage.provisioner, parameters: storage.parameters, isShared: isShared)
     }
 
+    /// The managed or highly available product that serves an NFS volume; nil for a plain server.
+    func nfsProduct(_ name: String?) -> String? {
+        if case .other(let driver) = source(name) { return NFSProduct.name(of: driver) }
+        let ofClass: String? = storageClass(name).flatMap { storage in
+            NFSProduct.name(of: storage.provisioner) ?? storage.parameters["server"].flatMap(NFSProduct.name(of:))
+        }
+        let ofVolumes: [String?] = behind(name).map { volume in
+            NFSProduct.name(of: volume.driver) ?? volume.nfs.flatMap { NFSProduct.name(of: $0.server) }
+        }
+        return NFSProduct.common(to: ofVolumes) ?? ofClass
+    }
+
     /// How long a file on the volume survives.
     func survival(_ name: String?) -> ServerFiles.Survival {
         if set.volumeClaimTemplates.contains(where: { $0.name == name }) { return survivalOfClaim(name) }

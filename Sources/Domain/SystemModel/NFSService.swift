@@ -1,0 +1,34 @@
+import RedisCluster
+
+/// The NFS server or service on which a cluster keeps its files.
+package struct NFSService: Sendable, Equatable {
+    /// Its node, its product or its addresses; nil if the input shows none of them.
+    package let name: String?
+    /// Another host takes over after a failure, which clients see as a stall.
+    package let isRedundant: Bool
+    /// The user has stated whether it is redundant.
+    package let isStated: Bool
+
+    /// The key of `--set` that states it.
+    package static let setting: String = "environment.nfs.server"
+}
+
+extension SystemModel {
+    /// Nil if the files are not on NFS.
+    package var nfsService: NFSService? {
+        guard isOnNFS else { return nil }
+        let stated: Environment.NFS.Server = environment.nfs.server
+        let product: String? = kubernetes?.nfsProduct
+        let servers: [String] = kubernetes?.nfsServers ?? []
+        let addresses: String? = servers.isEmpty ? nil : servers.joined(separator: ", ")
+        return NFSService(
+            name: kubernetes?.nfsServerNode ?? product ?? addresses,
+            isRedundant: stated == .auto ? product != nil : stated == .redundant, isStated: stated != .auto)
+    }
+
+    /// The failure of one host takes the files of all servers away.
+    package var hasSingleNFSServer: Bool { nfsService?.isRedundant == false }
+
+    /// A server freezes within seconds if its storage stops answering, because it waits for an fsync of its AOF.
+    package var writesWaitForStorage: Bool { conf.appendOnly && conf.appendFsync != .no }
+}

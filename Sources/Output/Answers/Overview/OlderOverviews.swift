@@ -1,0 +1,21 @@
+import Results
+import Survival
+
+/// Lets `diff` compare an overview with one that an earlier release has saved.
+extension ClusterOverview {
+    /// The other overview has the loss of the NFS server. This one is on NFS too, but its release did not know that
+    /// event, so its year lacks it as well.
+    func predates(_ other: ClusterOverview) -> Bool {
+        topology?.nfs == nil && has(.storageStall) && other.has(.loseNFS)
+    }
+
+    private func has(_ kind: FaultKind) -> Bool { events.contains { $0.id == kind.rawValue } }
+
+    /// Without the events that the other overview's release did not know.
+    func comparable(with other: ClusterOverview) -> ClusterOverview {
+        guard other.predates(self) else { return self }
+        var overview: ClusterOverview = self
+        overview.events.removeAll { $0.id == FaultKind.loseNFS.rawValue }
+        return overview
+    }
+}
