@@ -10,7 +10,7 @@ struct FailbackProposal {
     private var settings: [String] = []
     private var condition: String = "It acts once the cluster has been stable for 30 min."
 
-    private var title: String = "Add a failback job that makes the roles safe again after failovers"
+    private var title: String = "Add a failback job that keeps the roles safe"
 
     /// Nil if there is such a job already, or if it would never find the cluster healthy.
     init?(_ state: ClusterState) {

@@ -27,8 +27,6 @@ package struct FixTraits: Sendable {
     let affects: [FaultKind]?
     /// It changes the workers, the placement or the roles, so the commands of later steps depend on it.
     let changesLayout: Bool
-    /// It saves downtime in maintenance, and not after failures.
-    let helpsMaintenance: Bool
 
     private static let losses: [FaultKind] = FaultKind.quickestFirst.filter { $0.isLasting && $0.dependsOnPlacement }
     private static let evictions: [FaultKind] = FaultKind.allCases.filter(\.evictsPods)
@@ -37,13 +35,12 @@ package struct FixTraits: Sendable {
 
     private init(layout id: String, _ stage: Stage = .layout, cures: [FaultKind]) {
         self.stage = stage
-        (self.id, self.cures, affects, changesLayout, helpsMaintenance) = (id, cures, nil, true, false)
+        (self.id, self.cures, affects, changesLayout) = (id, cures, nil, true)
     }
 
-    private init(_ id: String, _ stage: Stage, cures: [FaultKind], affects: [FaultKind]?, helpsMaintenance: Bool = true)
-    {
+    private init(_ id: String, _ stage: Stage, cures: [FaultKind], affects: [FaultKind]?) {
         (self.id, self.cures, self.affects, changesLayout) = (id, cures, affects, false)
-        (self.stage, self.helpsMaintenance) = (stage, helpsMaintenance)
+        self.stage = stage
     }
 
     /// One line for each kind of fix.
@@ -65,9 +62,7 @@ package struct FixTraits: Sendable {
             case .safeRoles: Self(layout: "roles", .roles, cures: losses + evictions)
             case .ownClaims: Self(layout: "claims", .repair, cures: stops + [.restartAll, .crash, .outOfMemory])
             case .nodeTimeout:
-                Self(
-                    "node-timeout", .variant, cures: losses + [.freeze, .crash, .outOfMemory], affects: nil,
-                    helpsMaintenance: false)
+                Self("node-timeout", .variant, cures: losses + [.freeze, .crash, .outOfMemory], affects: nil)
             case .minReplicas: Self("min-replicas", .offer, cures: losses + [.freeze] + stops, affects: nil)
             case .lazyFlush: Self("lazy-flush", .setting, cures: stops, affects: nil)
             case .shutdownFailover: Self("shutdown-failover", .setting, cures: stops, affects: stops + [.restartAll])
@@ -79,11 +74,10 @@ package struct FixTraits: Sendable {
             case .rejoin: Self("rejoin", .setting, cures: [.restartAll] + evictions, affects: [.restartAll] + evictions)
             case .moreProcessor:
                 Self("more-cpu", .variant, cures: [.crash, .outOfMemory, .restartAll, .deletePod], affects: nil)
-            case .failback: Self("failback", .setting, cures: [], affects: [], helpsMaintenance: false)
+            case .failback: Self("failback", .setting, cures: [], affects: [])
             case .moreMemory: Self("sizes", .setting, cures: FaultKind.allCases, affects: nil)
             case .appendOnly:
-                Self(
-                    "aof", .variant, cures: [.crash, .outOfMemory, .restartAll], affects: nil, helpsMaintenance: false)
+                Self("aof", .variant, cures: [.crash, .outOfMemory, .restartAll], affects: nil)
             }
     }
 }
@@ -119,6 +113,9 @@ extension Proposal.Kind {
     package static let handoverCommands = [
         "ping", "info", "cluster|nodes", "cluster|info", "cluster|myid", "cluster|failover",
     ]
+
+    /// It may add workers or pods.
+    var addsResources: Bool { self == .anotherReplica || Self.addingWorkers.contains(self) }
 
     /// The kinds that may add workers.
     package static let addingWorkers: Set<Self> = [.anotherWorker, .spareWorker, .workerPerPod]

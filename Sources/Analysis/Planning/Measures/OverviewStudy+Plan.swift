@@ -1,3 +1,5 @@
+import Assessment
+import Statistics
 package import Studies
 
 extension OverviewStudy {
@@ -12,12 +14,24 @@ extension OverviewStudy {
         let own = all.filter { $0.subjects.contains(where: event.subjects.contains) }
         // After a change of roles another worker may be the worst.
         let isWorstOfKind = events.first { $0.kind == event.kind }?.phrase == event.phrase
-        guard let after = (isWorstOfKind || own.isEmpty ? all : own).first, let step = plan.step(curing: event.kind)
+        let lines: [OverviewEvent] = isWorstOfKind || own.isEmpty ? all : own
+        guard let after = lines.first(where: { $0.problem() != nil }) ?? lines.first,
+            let step = plan.step(curing: event.kind)
         else { return nil }
         let (now, then) = (plan.goal.problem(of: event), plan.goal.problem(of: after))
         let isBetter =
             now != nil && then == nil || event.problem() != nil && after.problem() == nil
-            || now?.isDown == true && then?.isDown == false
-        return isBetter ? OverviewEvent.Fix(step: step, result: after.result) : nil
+            || now?.isDown == true && then?.isDown == false || after.isQuicker(than: event)
+        return isBetter ? OverviewEvent.Fix(step: step, after: after) : nil
+    }
+}
+
+extension OverviewEvent {
+    /// The other event is too slow, and this one has clearly less downtime, even if it has a problem too.
+    fileprivate func isQuicker(than other: OverviewEvent) -> Bool {
+        guard case .slow? = other.problem(), status != .down, problem() != .hangs else { return false }
+        let before = SampledFigure(other.result.downtime.p50, scale: 1e-9)
+        let after = SampledFigure(result.downtime.p50, scale: 1e-9)
+        return before.isWorse(than: after, as: .downtime(of: kind, limit: limit / 1e9))
     }
 }

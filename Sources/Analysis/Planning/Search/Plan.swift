@@ -46,11 +46,19 @@ package struct Plan: Sendable {
         let events: [FaultKind]
     }
 
-    package struct Saving {
-        /// The steps that achieve it together, from 1.
+    package struct Saving: Sendable {
+        /// The consecutive steps that achieve it together, from 1.
         package let steps: [Int]
-        /// Downtime per year.
+        /// Downtime per year, on top of the earlier steps. It is negative if they add downtime.
         package let seconds: Double
+    }
+
+    /// The cluster after the first steps, in the order in which they are listed.
+    package struct Stage: Sendable {
+        let stepCount: Int
+        package let cluster: Assessment
+        /// Nil if the cluster has no quick forecast.
+        package let year: YearOutlook?
     }
 
     package let goal: PlanGoal
@@ -60,6 +68,8 @@ package struct Plan: Sendable {
     /// Its quick forecast; nil if it has none.
     package let year: YearForecast?
     package internal(set) var stepsAsApplied: [Step] = []
+    /// The cluster before each step that adds workers or pods, unless that step is the first.
+    var stages: [Stage] = []
     /// The small regressions that the plan accepts in order to end a DOWN.
     package internal(set) var trades: [Deficit] = []
     /// The events afterwards. The worst of each kind comes first.
@@ -86,8 +96,7 @@ package struct Plan: Sendable {
 
     /// The free steps first. Those that add workers or pods follow, with the layout that depends on them.
     package var steps: [Step] {
-        let costly = Proposal.Kind.addingWorkers.union([.anotherReplica])
-        let first = stepsAsApplied.firstIndex { costly.contains($0.fix.kind) } ?? stepsAsApplied.count
+        let first = stepsAsApplied.firstIndex { $0.fix.kind.addsResources } ?? stepsAsApplied.count
         let later = stepsAsApplied[first...]
         return Array(stepsAsApplied[..<first]) + later.filter { !$0.fix.kind.traits.changesLayout }
             + later.filter(\.fix.kind.traits.changesLayout)
@@ -102,24 +111,24 @@ package struct Plan: Sendable {
         return index.map { $0 + 1 }
     }
 
-    /// Divides the difference between two years among the steps. The steps for maintenance share the downtime that
-    /// maintenance no longer causes, and the others share the rest.
-    package func savings(from before: YearForecast, to after: YearForecast) -> [Saving] {
-        func maintenance(_ year: YearForecast) -> Double {
-            let planned = EventRate.Cause.allCases.filter(\.isPlanned)
-            // Maintenance stops writes for long only if it takes too many servers at once.
-            let isLayoutFixed = steps.contains(where: \.fix.kind.traits.changesLayout)
-            let causes = planned.map(DowntimeCause.brief) + (isLayoutFixed ? [] : planned.map(DowntimeCause.lasting))
-            return year.causes.filter { causes.contains($0.cause) }.reduce(0) { $0 + $1.downtime }
+    /// Divides the difference between two years among the steps, in the order in which they are listed. Free steps are
+    /// counted together, because most work only in combination. A step that adds workers or pods begins a new group.
+    ///
+    /// - Parameter forecast: the year of a stage, by the same method as the other two.
+    package func savings(
+        from before: YearForecast, to after: YearForecast, forecast: (Stage) throws(Interrupted) -> YearForecast?
+    ) throws(Interrupted) -> [Saving] {
+        var savings: [Saving] = []
+        var previous: YearForecast = before
+        func addSaving(upTo last: Int, _ year: YearForecast) {
+            let first: Int = (savings.last?.steps.last ?? 0) + 1
+            savings.append(Saving(steps: Array(first...last), seconds: previous.downtime.value - year.downtime.value))
+            previous = year
         }
-        // No event of a year restarts all pods at once.
-        let counted = steps.indices.filter { steps[$0].reason?.kind != .restartAll }
-        let forMaintenance = counted.filter { steps[$0].fix.kind.traits.helpsMaintenance }
-        let forFailures = counted.filter { !forMaintenance.contains($0) }
-        let total = before.downtime.value - after.downtime.value
-        let part = maintenance(before) - maintenance(after)
-        let isDivisible = !forMaintenance.isEmpty && !forFailures.isEmpty && part >= 0 && part <= total
-        let groups = isDivisible ? [(forFailures, total - part), (forMaintenance, part)] : [(counted, total)]
-        return groups.filter { !$0.0.isEmpty }.map { Saving(steps: $0.0.map { $0 + 1 }, seconds: $0.1) }
+        for stage in stages {
+            if let year = try forecast(stage) { addSaving(upTo: stage.stepCount, year) }
+        }
+        if !steps.isEmpty { addSaving(upTo: steps.count, after) }
+        return savings
     }
 }

@@ -25,6 +25,7 @@ package final class Planner: Sendable {
         plan.withoutNewWorkers = try missesWithoutNewWorkers(choice)
         if plan.withoutNewWorkers != nil { plan.commandsFirst = rolesThatSurviveWorkerLoss }
         plan.safer = try saferStep(than: choice.result.candidate)
+        plan.stages = stages(of: plan)
         return plan
     }
 
@@ -119,6 +120,15 @@ package final class Planner: Sendable {
         if !goal.forced.isEmpty { plan.tradeOff = try regression(ofForcedStepsIn: candidate) }
         plan.offers = offers(besides: candidate, isGreen: plan.steps.isEmpty && plan.left.isEmpty)
         return plan
+    }
+
+    private func stages(of plan: Plan) -> [Plan.Stage] {
+        let kinds: [Proposal.Kind] = plan.steps.map(\.fix.kind)
+        return kinds.indices.dropFirst().filter { kinds[$0].addsResources }.compactMap { count in
+            let candidate: Candidate = pool[plan.recipe.filter { kinds[..<count].contains($0) }]
+            guard candidate.patched != nil, candidate.assessment.hasYear else { return nil }
+            return Plan.Stage(stepCount: count, cluster: candidate.assessment, year: candidate.year)
+        }
     }
 
     private func regression(ofForcedStepsIn candidate: Candidate) throws(Interrupted) -> Deficit? {

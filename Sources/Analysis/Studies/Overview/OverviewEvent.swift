@@ -44,8 +44,18 @@ package struct OverviewEvent: Sendable {
         /// The step that brings the improvement, from 1.
         package let step: Int
         package let result: FaultResult
+        package let status: Status
+        package let problem: Problem?
+        package let isSlowByNature: Bool
 
-        package init(step: Int, result: FaultResult) { (self.step, self.result) = (step, result) }
+        /// - Parameter after: the same event after the plan.
+        package init(step: Int, after: OverviewEvent) {
+            self.step = step
+            result = after.result
+            status = after.status
+            problem = after.problem()
+            isSlowByNature = after.isSlowByNature
+        }
     }
 
     package var kind: FaultKind { result.kind }

@@ -80,13 +80,12 @@ package struct AvailabilityRequest: Sendable {
             report.isComplete = false
             return report
         }
+        var summary = PlanReport(plan: plan, today: assessment, reader: reader, conditions: request.conditions)
         if !plan.steps.isEmpty {
-            report.withFixes = try? study.expected(afterChangeTo: plan.after)
+            report.withFixes = try? summary.addSavings(in: study)
             report.isComplete = report.withFixes != nil
         }
-        report.plan = PlanReport(
-            plan: plan, today: assessment, reader: reader, conditions: request.conditions,
-            years: report.withFixes.map { (study.expected, $0) })
+        report.plan = summary
         return report
     }
 }

@@ -188,11 +188,7 @@ struct OverviewReport {
 
     func event(_ event: OverviewEvent) -> ClusterOverview.Event {
         let (result, aftermath) = (event.result, event.result.aftermath)
-        let fix = event.fix.map { fix in
-            ClusterOverview.EventWithFix(
-                step: fix.step, survived: ShareValue(fix.result.aftermath.recovered),
-                downtime: DurationSummary(fix.result.downtime))
-        }
+        let fix: ClusterOverview.EventWithFix? = event.fix.map(eventWithFix)
         var line = ClusterOverview.Event(
             id: event.kind.rawValue, words: event.phrase, subject: event.subjects.first, subjects: event.subjects,
             alike: max(1, event.subjects.count), of: event.total, status: .init(event.status),
@@ -208,6 +204,20 @@ struct OverviewReport {
         if case .drifts? = event.problem() { line.onlyDrifts = true }
         line.lostShards = result.emptiedShards > 0 ? result.emptiedShards : nil
         return line
+    }
+
+    private func eventWithFix(_ fix: OverviewEvent.Fix) -> ClusterOverview.EventWithFix {
+        var after = ClusterOverview.EventWithFix(
+            step: fix.step, survived: ShareValue(fix.result.aftermath.recovered),
+            downtime: DurationSummary(fix.result.downtime))
+        after.status = ClusterOverview.Status(fix.status)
+        if let problem = fix.problem {
+            after.remark = DeficitText(state: state).consequence(problem)
+        } else if fix.isSlowByNature, fix.result.downtime.p50.value > study.assessment.defaultLimit(of: fix.result.kind)
+        {
+            after.remark = "over the limit, but unavoidable: \(fix.result.kind.unavoidableDelay)"
+        }
+        return after
     }
 
     private func loss(_ loss: WorkerLosses.Loss) -> ClusterOverview.Loss {

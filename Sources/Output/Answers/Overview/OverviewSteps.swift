@@ -138,12 +138,14 @@ extension OverviewSurvey {
         loaded.findings.filter { $0.severity == .problem }
     }
 
-    /// Both years must come from the same method, or the savings would not add up.
+    /// All years must come from the same method, or the savings would not add up.
     private func addYearAfterPlan(to report: inout OverviewReport) throws(Interrupted) {
-        guard let plan = report.plan?.plan, let before = report.year else { return }
-        let study = plan.steps.isEmpty ? nil : report.availability.study
-        let after = try study?.expected(afterChangeTo: plan.after) ?? plan.year
-        report.plan?.years = after.map { (before, $0) }
+        guard report.plan?.plan.steps.isEmpty == false, let before = report.year else { return }
+        if let study = report.availability.study {
+            try report.plan?.addSavings(in: study)
+        } else {
+            try report.plan?.addSavings(since: before)
+        }
     }
 
     private func applications(_ model: SystemModel, _ effort: Effort) throws(Interrupted) -> [ClusterOverview

@@ -29,7 +29,7 @@ struct DeficitText {
         }
     }
 
-    private func consequence(_ problem: OverviewEvent.Problem) -> String {
+    func consequence(_ problem: OverviewEvent.Problem) -> String {
         switch problem {
         case .stopsWrites: "writes can stay stopped"
         case .losesKeys: "keys are lost"

@@ -21,18 +21,36 @@ struct PlanReport {
     let reader: FilePatchReader
     /// The conditions of `--goal`.
     let conditions: [String]
-    /// The year before and after, by the same method; nil if there is none.
-    var years: (before: YearForecast, after: YearForecast)?
+    private var yearAfter: YearForecast?
+    private var savings: [Plan.Saving] = []
 
     private let cost: RolloutCost?
 
     /// Simulates the plan's rollout.
-    init(
-        plan: Plan, today: Assessment, reader: FilePatchReader, conditions: [String] = [],
-        years: (before: YearForecast, after: YearForecast)? = nil
-    ) {
-        (self.plan, self.today, self.reader, self.conditions, self.years) = (plan, today, reader, conditions, years)
+    init(plan: Plan, today: Assessment, reader: FilePatchReader, conditions: [String] = []) {
+        self.plan = plan
+        self.today = today
+        self.reader = reader
+        self.conditions = conditions
+        yearAfter = plan.year
         cost = reader.cost(of: plan.fixes, after: plan.after)
+    }
+
+    /// Adds the savings of the steps, from quick forecasts like today's.
+    mutating func addSavings(since before: YearForecast) throws(Interrupted) {
+        guard let after = plan.year else { return }
+        savings = try plan.savings(from: before, to: after) { stage throws(Interrupted) in try stage.year?.forecast() }
+    }
+
+    /// Adds the savings of the steps from the years of a study, and returns the year after the plan.
+    @discardableResult
+    mutating func addSavings(in study: AvailabilityStudy) throws(Interrupted) -> YearForecast {
+        let after: YearForecast = try study.expected(afterChangeTo: plan.after)
+        savings = try plan.savings(from: study.expected, to: after) { stage throws(Interrupted) in
+            try study.expected(afterChangeTo: stage.cluster)
+        }
+        yearAfter = after
+        return after
     }
 
     func patch(for input: ClusterInput) -> PlannedPatch {
@@ -47,7 +65,6 @@ struct PlanReport {
 
     var fixes: [ClusterOverview.Fix] {
         let roles = RoleCondition(state).forAdvice.map { "This helps only if \($0)." }
-        let savings = years.map { plan.savings(from: $0.before, to: $0.after) } ?? []
         let lastForced = plan.steps.lastIndex { plan.goal.forced.contains($0.fix.kind) }
         return plan.steps.enumerated().map { index, step in
             let isListedLate = plan.fixes.firstIndex { $0.title == step.fix.title } ?? index < index
@@ -109,7 +126,7 @@ struct PlanReport {
                 "Until the new workers are there, commands alone make the loss of a worker safe: "
                     + "\(shortcut.map(\.title).joined(separator: "; ")). To get them: --goal lose-worker")
         }
-        summary.year = (years?.after ?? plan.year).map(YearSummary.init)
+        summary.year = yearAfter.map(YearSummary.init)
         summary.withoutNewWorkers = plan.withoutNewWorkers.map(reach)
         let restart = today.knownResults(of: .rollingRestart).worst?.downtime.p50.value
         summary.rollout = FixRollout(plan.fixes, of: reader.loaded).sentence(cost: cost, restartDowntime: restart)

@@ -64,11 +64,12 @@ struct EventBars {
         let length = event.ends == .alone ? event.downtime.p50.map { $0 / scale } : nil
         let now = bar(length, event.status, label: "now", value: event.downtimeText, limit: limit)
         guard let fix = event.fix, let left = fix.downtime.p50 else { return [now] }
-        // Results of earlier releases have no plan, which says what is left.
-        let isLeft = cluster.plan?.left.contains { $0.id == event.id } ?? (fix.downtime.p99 ?? .infinity > event.limit)
-        let status: ClusterOverview.Status = isLeft ? .warn : .ok
+        let status: ClusterOverview.Status = cluster.statusAfterPlan(of: event)
         let value = "\(Event.time(left)) (fix \(fix.step))"
-        return [now, bar(left / scale, status, label: "fixed", value: value, limit: limit)]
+        let remark: String? = fix.remark.map {
+            Markup.text("p", class: "muted", "After the plan (\(status.label)): \($0).")
+        }
+        return [now, bar(left / scale, status, label: "fixed", value: value, limit: limit), remark].compactMap(\.self)
     }
 
     /// - Parameter fraction: the bar's length; nil for one that has no end.

@@ -27,9 +27,7 @@ struct PlanCards {
     }
 
     private static func saving(of fix: ClusterOverview.Fix) -> String {
-        guard let saves = fix.saves, saves.minutesPerYear >= 1.0 / 60 else { return "" }
-        let lead = saves.steps.count > 1 ? "steps \(Phrase.list(saves.steps.map { "\($0)" })) save" : "saves"
-        return Markup.text("b", "(\(lead) \(YearFormat.time(minutes: saves.minutesPerYear)) a year)")
+        fix.savingClause.map { Markup.text("b", "(\($0))") } ?? ""
     }
 
     private var nextCommand: [String] {

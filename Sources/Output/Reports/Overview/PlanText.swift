@@ -51,12 +51,29 @@ extension ClusterOverview {
         return [plan.outcome(yearBefore: year, hasSteps: !fixes.isEmpty)].compactMap(\.self) + cautions + plan.remarks
     }
 
-    /// A step with its saving, or else with an event that it cures if the line has room for that.
+    /// A step with its saving, or else with an event that it helps with if the line has room for that.
     func line(for fix: Fix, width: Int) -> String {
-        let cured = events.first { $0.fix?.step == fix.id }.map { "Cures \($0.id)." }
-        let fits = fix.heading.count + 2 + (cured?.count ?? 0) <= width
-        let parts = ["\(fix.heading).", fix.saving ?? (fits ? cured : nil), fix.price.map { "Trade-off: \($0)." }]
+        let effect: String? = effect(of: fix)
+        let fits = fix.heading.count + 2 + (effect?.count ?? 0) <= width
+        let parts = ["\(fix.heading).", fix.saving ?? (fits ? effect : nil), fix.price.map { "Trade-off: \($0)." }]
         return parts.compactMap(\.self).joined(separator: " ")
+    }
+
+    /// A step cures an event only if that ends OK, for every worker or zone.
+    private func effect(of fix: Fix) -> String? {
+        let helped: [Event] = events.filter { $0.fix?.step == fix.id }
+        let cured: Event? = helped.first { event in
+            statusAfterPlan(of: event) == .ok && plan?.left.contains { $0.id == event.id } != true
+        }
+        return cured.map { "Cures \($0.id)." } ?? helped.first.map { "Improves \($0.id)." }
+    }
+
+    func statusAfterPlan(of event: Event) -> Status {
+        guard let fix = event.fix else { return event.status }
+        if let status = fix.status { return status }
+        // Results of earlier releases have no such status, and the oldest have no plan.
+        let isLeft: Bool = plan?.left.contains { $0.id == event.id } ?? (fix.downtime.p99 ?? .infinity > event.limit)
+        return isLeft ? .warn : .ok
     }
 
     /// For results of earlier releases, which have no plan: the events that stop writes and that no fix helps with.
@@ -74,11 +91,19 @@ extension ClusterOverview.Fix {
 
     var notes: [String] { [benefit, saving, price.map { "Trade-off: \($0)." }, condition].compactMap(\.self) }
 
-    /// A saving of less than a second is not worth a sentence.
-    var saving: String? {
-        guard let saves, saves.minutesPerYear >= 1.0 / 60 else { return nil }
-        let others = saves.steps.filter { $0 != id }.map { "[\($0)]" }
-        let partners = others.isEmpty ? "" : " with \(Phrase.list(others))"
-        return "Saves \(YearFormat.time(minutes: saves.minutesPerYear)) a year\(partners)."
+    var saving: String? { savingClause.map { "\($0.capitalizedFirst)." } }
+
+    /// "steps 1-5 save 7.6 h a year". It is nil for a saving below a second, or a rise below a minute.
+    var savingClause: String? {
+        guard let saves, saves.minutesPerYear >= 1.0 / 60 || saves.minutesPerYear <= -1 else { return nil }
+        let isSaving: Bool = saves.minutesPerYear > 0
+        let verb: String = isSaving ? "save" : "add"
+        let time: String = YearFormat.time(minutes: abs(saves.minutesPerYear))
+        let amount: String = isSaving ? "\(time) a year" : "\(time) of downtime a year"
+        guard let first = saves.steps.first, first < id else { return "\(verb)s \(amount)" }
+        // In results of earlier releases, the steps may not be consecutive.
+        let isRange: Bool = saves.steps.elementsEqual(first...id)
+        let steps: String = isRange ? "\(first)-\(id)" : Phrase.list(saves.steps.map { "\($0)" })
+        return "steps \(steps) \(verb) \(amount)"
     }
 }

@@ -83,6 +83,10 @@ package struct ClusterOverview: Codable, Sendable {
         package var survived: ShareValue
         /// The downtime with the fix, in ms.
         package var downtime: DurationSummary
+        /// The event's status after the whole plan.
+        @OmittedIfNil package var status: Status?
+        /// The problem that is left, or the reason why the downtime may exceed the limit, as a clause.
+        @OmittedIfNil package var remark: String?
     }
 
     /// The verdict for all faults of one kind.
@@ -127,7 +131,7 @@ package struct ClusterOverview: Codable, Sendable {
         @OmittedIfNil package var benefit: String?
     }
 
-    /// The write downtime that one or several steps save together. It is stored on the last of them.
+    /// The write downtime that consecutive steps save on top of the earlier ones. It is stored on the last of them.
     package struct Saving: Codable, Sendable {
         /// The minutes saved per year. All savings add up to the difference that the plan makes.
         package var minutesPerYear: Double
