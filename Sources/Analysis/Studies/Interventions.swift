@@ -21,6 +21,27 @@ package struct Intervention: Sendable {
     package let outage: Durations
     /// The setting that adds this remedy to the same scenario.
     package let setting: String?
+    /// The kinds of action that it consists of.
+    let remedies: [Remedy]
+    /// The commands for each worker or zone, if the event can hit any of several.
+    package internal(set) var bySubject: [ForSubject] = []
+
+    enum Remedy: Sendable { case uncordon, forceDelete, takeover, meet }
+
+    package struct ForSubject: Sendable {
+        package let subject: String
+        package let title: String
+        /// Empty if no command helps.
+        package let commands: [String]
+    }
+
+    static let riskOfTakeover: String =
+        "Risk: make sure that the old masters are down, or two masters may accept writes for the same slots."
+
+    /// - Parameter subject: the lost workers with their verb, such as "node1 is".
+    static func riskOfForceDeletion(_ subject: String) -> String {
+        "Risk: make sure that \(subject) really down, or two servers may write to the same files."
+    }
 
     package static let riskOfMeeting =
         "Risk: a replica may be elected in place of its master. It then lacks the master's last writes before the "
@@ -72,6 +93,21 @@ package struct InterventionSearch {
         }
     }
 
+    /// These remedies, if they apply and the cluster recovers in each of a few runs.
+    func confirm(_ remedies: [Intervention.Remedy], _ effort: Effort) throws(Interrupted) -> Intervention? {
+        guard let candidate = candidates.first(where: { $0.remedies == remedies }) else { return nil }
+        let result: Intervention? = try simulate(candidate, count: SampleSize(model).pilotRuns, effort)
+        return result?.recovered.value == 1 ? result : nil
+    }
+
+    /// The commands for these remedies, without a simulation.
+    func instructions(_ remedies: [Intervention.Remedy], for subject: String) -> Intervention.ForSubject {
+        let candidate: Candidate? = candidates.first { $0.remedies == remedies }
+        return Intervention.ForSubject(
+            subject: subject, title: candidate?.title ?? "No command was found to help, so bring it back",
+            commands: candidate?.commands ?? [])
+    }
+
     private func simulate(_ candidate: Candidate, count: Int, _ effort: Effort) throws(Interrupted) -> Intervention? {
         let at = (scenario.timeline.last?.at ?? 0) + InterventionSearch.delay
         var rescued = scenario
@@ -87,10 +123,11 @@ package struct InterventionSearch {
         else { return nil }
         return Intervention(
             title: candidate.title, commands: candidate.commands, risk: candidate.risk, at: at, recovered: share,
-            outage: outage, setting: candidate.setting)
+            outage: outage, setting: candidate.setting, remedies: candidate.remedies)
     }
 
     private struct Candidate {
+        let remedies: [Intervention.Remedy]
         let title: String
         let actions: [Action]
         let commands: [String]
@@ -104,6 +141,7 @@ package struct InterventionSearch {
         guard let force, let takeover else { return all }
         return all + [
             Candidate(
+                remedies: force.remedies + takeover.remedies,
                 title: "\(force.title), and \(takeover.title.lowercasedFirst)",
                 actions: force.actions + takeover.actions, commands: force.commands + takeover.commands,
                 risk: [force.risk, takeover.risk].compactMap(\.self).joined(separator: " "))
@@ -121,7 +159,7 @@ package struct InterventionSearch {
         }
         guard !drained.isEmpty else { return nil }
         return Candidate(
-            title: "Uncordon \(EndStateReader.list(drained))",
+            remedies: [.uncordon], title: "Uncordon \(EndStateReader.list(drained))",
             actions: [.uncordon(.union(drained.map { .node($0) }))],
             commands: ["kubectl uncordon \(drained.map(Phrase.shellQuoted).joined(separator: " "))"], risk: nil,
             setting: "scenario.uncordon")
@@ -135,7 +173,7 @@ package struct InterventionSearch {
         guard hitsAllServers, faults.isKubernetes, model.shape.nodes > 1 else { return nil }
         let others = Array(1..<model.shape.nodes)
         return Candidate(
-            title: "Run CLUSTER MEET with the new addresses",
+            remedies: [.meet], title: "Run CLUSTER MEET with the new addresses",
             actions: [.meet(.union(others.map { .process($0) }), with: .process(0))],
             commands: shell.reconnection.flatMap(\.shown), risk: Intervention.riskOfMeeting)
     }
@@ -158,12 +196,10 @@ package struct InterventionSearch {
             ?? lost.map { "-l \(selector) --field-selector \(Phrase.shellQuoted("spec.nodeName=\($0)"))" }
         let workerNames = EndStateReader.list(lost)
         return Candidate(
-            title: "Force-delete the pods on \(workerNames)",
+            remedies: [.forceDelete], title: "Force-delete the pods on \(workerNames)",
             actions: lost.map { .deletePod(.node($0), graceSeconds: 0) },
             commands: targets.map { shell.kubectl("delete pod", "\($0) --force --grace-period=0") },
-            risk:
-                "Risk: make sure that \(workerNames) \(lost.count == 1 ? "is" : "are") really down, or two servers "
-                + "may write to the same files.",
+            risk: Intervention.riskOfForceDeletion("\(workerNames) \(lost.count == 1 ? "is" : "are")"),
             setting: "scenario.force")
     }
 
@@ -181,11 +217,11 @@ package struct InterventionSearch {
         let names = successors.map { faults.name(of: $0) }
         let replicas = names.count > 3 ? "\(names.count) replicas" : EndStateReader.list(names)
         return Candidate(
-            title: "Run CLUSTER FAILOVER TAKEOVER on \(replicas)",
+            remedies: [.takeover], title: "Run CLUSTER FAILOVER TAKEOVER on \(replicas)",
             actions: [.failover(.union(successors.map { .process($0) }), .takeover)],
             commands: (model.evidence.roles.source == .assumed
                 ? ["# roles are assumed: first check in CLUSTER NODES that each is a replica of a lost master"] : [])
                 + successors.map { shell.redis($0, "CLUSTER FAILOVER TAKEOVER") },
-            risk: "Risk: make sure that the old masters are down, or two masters may accept writes for the same slots.")
+            risk: Intervention.riskOfTakeover)
     }
 }

@@ -44,7 +44,8 @@ package struct EventGrouping {
             let isLast = index > 0 && index == groups.count - 1
             let skipped = group.reduce(0) { $0 + max(0, $1.faults.count - $1.runs.count) }
             return OverviewEvent(
-                phrase: phrase(faults, worst, total: total, isLast: isLast), result: worst, verdict: verdict,
+                phrase: phrase(faults, worst, total: total, isLast: isLast), result: worst,
+                otherResults: group.filter { $0.faults != worst.faults }, verdict: verdict,
                 subjects: subjects(faults, worst), notSimulated: state.situations.isKnown ? skipped : 0, total: total,
                 limit: assessment.defaultLimit(of: worst.kind),
                 drift: worst.isDown ? nil : Drift(group.flatMap(\.runs).map(\.situations), in: state))

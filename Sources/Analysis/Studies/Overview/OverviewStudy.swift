@@ -96,7 +96,7 @@ package struct OverviewStudy: Sendable {
             else {
                 return nil
             }
-            return try intervention(after: result.runs[0].fault, recoveryRate: result.aftermath.recovered.value)
+            return try EventRecovery(assessment: assessment).intervention(for: event)
         }
         for index in events.indices { events[index].rescue = rescues[index] }
     }
@@ -108,9 +108,6 @@ package struct OverviewStudy: Sendable {
 
     /// The operator's action that ends a fault more often than waiting does.
     package func intervention(after fault: Fault, recoveryRate: Double) throws(Interrupted) -> Intervention? {
-        let faults = StandardFaults(assessment.model)
-        return try InterventionSearch(faults.model, faults.scenario(of: fault, horizon: 2 * faults.horizon))
-            .find(insteadOf: recoveryRate, most: SampleSize(faults.model).comparisons, assessment.effort)
+        try EventRecovery(assessment: assessment).intervention(after: fault, recoveryRate: recoveryRate)
     }
-
 }

@@ -63,5 +63,7 @@ extension OperatorAction {
         self.init(
             title: action.title, commands: action.commands, risk: action.risk, at: action.at.inMilliseconds,
             recovered: ShareValue(action.recovered), outage: DurationSummary(action.outage), setting: action.setting)
+        guard !action.bySubject.isEmpty else { return }
+        bySubject = action.bySubject.map { ForSubject(subject: $0.subject, title: $0.title, commands: $0.commands) }
     }
 }

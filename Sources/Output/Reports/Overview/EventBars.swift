@@ -84,7 +84,10 @@ struct EventBars {
     private func recovery(_ event: Event) -> String {
         guard let action = event.then, !action.commands.isEmpty else { return "" }
         let risk = action.risk.map { Markup.text("p", $0) } ?? ""
-        let parts = [Markup.text("summary", "Commands to recover"), Markup.code(action.commands), risk]
+        let steps: [String] = event.recoverySteps.map { step in
+            Markup.text("p", step.lead) + (step.commands.isEmpty ? "" : Markup.code(step.commands))
+        }
+        let parts: [String] = [Markup.text("summary", "Commands to recover"), risk] + steps
         return Markup.element("details", parts)
     }
 

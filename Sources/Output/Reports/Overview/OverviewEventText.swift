@@ -58,6 +58,18 @@ extension ClusterOverview.Event {
         return "applies to \(subjects.joined(separator: ", "))"
     }
 
+    /// The commands that end the downtime. Each worker or zone has its own block, so that nobody copies them all.
+    var recoverySteps: [(lead: String, commands: [String])] {
+        guard let then else { return [] }
+        let verb: String = id == "drain" ? "was drained" : "is down"
+        if let bySubject = then.bySubject {
+            return bySubject.map { ("Only if \($0.subject) \(verb): \($0.title.lowercasedFirst).", $0.commands) }
+        }
+        // Results of earlier releases have only the commands for the worst subject.
+        let condition: String = subject.map { "Only if \($0) \(verb)" } ?? "If \(words)"
+        return [("\(condition): \(then.title.lowercasedFirst).", then.commands)]
+    }
+
     /// The step that helps, and the downtime with all steps.
     var fixColumn: String? {
         guard let fix, let left = fix.downtime.p50 else { return nil }

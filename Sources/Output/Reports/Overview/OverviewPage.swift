@@ -57,8 +57,19 @@ extension OverviewResult: Reportable {
             Report.Section(
                 "\(name)Events",
                 [table] + (notes + method).map(Report.Block.paragraph)),
+            Report.Section("\(name)Commands to recover", cluster.eventsByStatus.flatMap(recovery)),
             Report.Section("\(name)Plan", fixes + cluster.planNotes.map(Report.Block.paragraph) + (gate ?? [])),
         ]
+    }
+
+    private func recovery(_ event: ClusterOverview.Event) -> [Report.Block] {
+        var blocks: [Report.Block] = []
+        for step in event.recoverySteps {
+            blocks.append(.paragraph(step.lead))
+            if !step.commands.isEmpty { blocks.append(.code(step.commands)) }
+        }
+        if let risk = event.then?.risk { blocks.append(.paragraph(risk)) }
+        return blocks
     }
 
     private var gateSection: Report.Section {

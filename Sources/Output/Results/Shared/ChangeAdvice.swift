@@ -38,6 +38,16 @@ package struct AdvisedChange: Codable, Sendable {
 
 /// The commands with which an operator ends a fault that does not end by itself.
 package struct OperatorAction: Codable, Sendable {
+    /// The action if the event hits one particular worker or zone.
+    package struct ForSubject: Codable, Sendable {
+        /// The worker or zone.
+        package var subject: String
+        /// The action in one line.
+        package var title: String
+        /// The commands to run; empty if none helps.
+        package var commands: [String]
+    }
+
     /// The action in one line.
     package var title: String
     /// The commands to run.
@@ -52,4 +62,7 @@ package struct OperatorAction: Codable, Sendable {
     package var outage: DurationSummary
     /// The setting that adds the action to the scenario.
     package var setting: String?
+    /// The action for each worker or zone, if the event can hit any of several. `commands` is then a script that
+    /// chooses among them by the variable AFFECTED.
+    @OmittedIfNil package var bySubject: [ForSubject]?
 }

@@ -1,0 +1,104 @@
+import Assessment
+import Statistics
+import Survival
+import SystemModel
+import Wording
+
+/// Finds the operator's action that ends an event.
+///
+/// The commands for one worker can destroy the cluster if another has died. So the action for an event that can hit
+/// several workers or zones names none of them, and has separate commands for each.
+struct EventRecovery {
+    private typealias Remedies = [Intervention.Remedy]
+
+    let assessment: Assessment
+
+    /// The action that ends one fault more often than waiting does.
+    func intervention(after fault: Fault, recoveryRate: Double) throws(Interrupted) -> Intervention? {
+        try search(fault).find(
+            insteadOf: recoveryRate, most: SampleSize(assessment.model).comparisons, assessment.effort)
+    }
+
+    func intervention(for event: OverviewEvent) throws(Interrupted) -> Intervention? {
+        guard let worst = try intervention(after: event.result) else { return nil }
+        guard event.subjects.count > 1 else { return worst }
+        var used: [Remedies] = [worst.remedies]
+        var bySubject: [Intervention.ForSubject] = instructions(worst.remedies, for: event.result)
+        for result in event.otherResults {
+            var own: Intervention? = try search(result.runs[0].fault).confirm(worst.remedies, assessment.effort)
+            if own == nil { own = try intervention(after: result) }
+            if let own, !used.contains(own.remedies) { used.append(own.remedies) }
+            bySubject += instructions(own?.remedies ?? [], for: result)
+        }
+        bySubject.sort { $0.subject < $1.subject }
+        let place = Place(event.result.faults[0], in: assessment.state)
+        return Intervention(
+            title: title(of: used, place), commands: script(bySubject, place), risk: risk(of: used, place),
+            at: worst.at,
+            recovered: worst.recovered, outage: worst.outage, setting: worst.setting, remedies: worst.remedies,
+            bySubject: bySubject)
+    }
+
+    private func intervention(after result: FaultResult) throws(Interrupted) -> Intervention? {
+        try intervention(after: result.runs[0].fault, recoveryRate: result.aftermath.recovered.value)
+    }
+
+    private func search(_ fault: Fault) -> InterventionSearch {
+        let faults = StandardFaults(assessment.model)
+        return InterventionSearch(faults.model, faults.scenario(of: fault, horizon: 2 * faults.horizon))
+    }
+
+    private func instructions(_ remedies: Remedies, for result: FaultResult) -> [Intervention.ForSubject] {
+        result.faults.map { search($0).instructions(remedies, for: $0.domainName) }
+    }
+
+    // MARK: Words
+
+    /// The kind of place that a fault hits.
+    private struct Place {
+        let noun: String
+        let preposition: String
+
+        init(_ fault: Fault, in state: ClusterState) {
+            if case .loseDomain(let domain) = fault {
+                noun = domain.kind
+                preposition = "in"
+            } else {
+                noun = state.kubernetes == nil ? "host" : "worker"
+                preposition = "on"
+            }
+        }
+    }
+
+    private func title(of alternatives: [Remedies], _ place: Place) -> String {
+        func clause(_ remedy: Intervention.Remedy) -> String {
+            switch remedy {
+            case .uncordon: "uncordon the drained \(place.noun)"
+            case .forceDelete: "force-delete the pods \(place.preposition) the dead \(place.noun)"
+            case .takeover: "run CLUSTER FAILOVER TAKEOVER on a replica of each lost master"
+            case .meet: "run CLUSTER MEET with the new addresses"
+            }
+        }
+        let clauses: [String] = alternatives.map { $0.map(clause).joined(separator: " and ") }
+        let condition: String = clauses.count > 1 ? ", depending on the \(place.noun)" : ""
+        return clauses.joined(separator: ", or ").capitalizedFirst + condition
+    }
+
+    private func risk(of alternatives: [Remedies], _ place: Place) -> String? {
+        let remedies: Remedies = alternatives.flatMap(\.self)
+        var risks: [String] = []
+        if remedies.contains(.forceDelete) { risks.append(Intervention.riskOfForceDeletion("the \(place.noun) is")) }
+        if remedies.contains(.takeover) { risks.append(Intervention.riskOfTakeover) }
+        return risks.isEmpty ? nil : risks.joined(separator: " ")
+    }
+
+    /// A script with the commands for all subjects. It runs none of them until the user names one.
+    private func script(_ bySubject: [Intervention.ForSubject], _ place: Place) -> [String] {
+        let branches: [String] = bySubject.flatMap { own -> [String] in
+            let commands: [String] = own.commands.isEmpty ? ["echo \(Phrase.shellQuoted(own.title))"] : own.commands
+            return ["\(Phrase.shellQuoted(own.subject)))"] + (commands + [";;"]).map { "    \($0)" }
+        }
+        let hint: String = Phrase.shellQuoted("set AFFECTED to the \(place.noun), as this script names it")
+        return ["case \"${AFFECTED:-}\" in"] + branches + ["*) echo \(hint) >&2; false ;;", "esac"]
+    }
+}
