@@ -103,6 +103,13 @@ package final class ClusterState: Sendable {
         return workers.filter(held.contains)
     }
 
+    /// The workers that could take a pod, and are known to have none.
+    package var emptyWorkers: [String] {
+        guard kubernetes != nil, knowsPlacement else { return [] }
+        let occupied = Set(occupiedWorkers)
+        return usableWorkers.filter { !occupied.contains($0) }
+    }
+
     /// The workers that are labelled as spot; all workers if none is.
     package var interruptibleWorkers: [String] {
         let labelled = Set(model.spotWorkers)

@@ -8,6 +8,7 @@ import Wording
 /// Changes that keep workers and zones safe to lose while roles and pods drift.
 extension Proposals {
     private static let hostname = "kubernetes.io/hostname"
+    static let maxAddedWorkers: Int = 6
 
     /// Without a constraint, a round of drains in place leaves the last worker empty, and the failback job can't put a
     /// master there. `nodeTaintsPolicy: Honor` would have the same effect, because it ignores cordoned workers.
@@ -59,7 +60,8 @@ extension Proposals {
     /// With one pod per worker, no assignment of roles makes a worker fatal.
     var workerPerPod: Proposal? {
         let missing = model.shape.nodes - state.usableWorkers.count
-        guard let placement = faults.model.kubernetes.map(\.placement), (1...6).contains(missing), !state.assumesWorkers
+        guard let placement = faults.model.kubernetes.map(\.placement), (1...Self.maxAddedWorkers).contains(missing),
+            !state.assumesWorkers
         else { return nil }
         var (grown, names): (SystemModel, [String]) = (model, [])
         for _ in 0..<missing {

@@ -6,10 +6,14 @@ import SystemModel
 
 /// More replicas.
 extension Proposals {
+    /// A third replica is only worth its memory if masters need two to accept writes.
+    var hasEnoughReplicas: Bool {
+        let replicas: Int = model.shape.replicasPerMaster
+        return replicas >= 2 && model.conf.minReplicasToWrite < replicas
+    }
+
     var anotherReplica: Proposal? {
-        let replicas = model.shape.replicasPerMaster
-        // A third replica is only worth its memory if masters need two to accept writes.
-        guard replicas < 2 || model.conf.minReplicasToWrite >= replicas else { return nil }
+        guard !hasEnoughReplicas else { return nil }
         if let deployment = faults.model.kubernetes, let resource = deployment.resource {
             return deployment.clusterOperator == nil ? nil : self.replicas(addedTo: resource)
         }

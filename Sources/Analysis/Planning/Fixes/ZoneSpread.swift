@@ -5,6 +5,8 @@ import SystemModel
 
 /// Proposals that spread pods over zones.
 extension Proposals {
+    static let firstReleaseWithMatchLabelKeys = KubernetesRelease(major: 1, minor: 27)
+
     var zoneSpread: Proposal? {
         guard let roster, let deployment = faults.model.kubernetes, deployment.version == .current,
             let first = faults.domains.first, !isSpread(roster, over: first.key)
@@ -27,8 +29,7 @@ extension Proposals {
     /// If replicas can't get other masters, the pods of each shard have to move apart.
     var shardSpread: Proposal? {
         guard model.hasFixedShards, model.shape.isReplicated, let deployment = faults.model.kubernetes,
-            // Earlier releases drop matchLabelKeys.
-            deployment.simulatedRelease >= KubernetesRelease(major: 1, minor: 27)
+            deployment.simulatedRelease >= Self.firstReleaseWithMatchLabelKeys
         else { return nil }
         let hasZones = state.zones.count > 1 && state.workersWithoutZone.isEmpty
         let key = hasZones ? state.zones[0].key : Safeguards.hostnameKey

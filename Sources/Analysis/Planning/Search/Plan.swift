@@ -83,7 +83,7 @@ package struct Plan: Sendable {
     @Indirect package internal(set) var safer: Proposal?
     package internal(set) var offers: [Proposal] = []
     /// Steps that the user insists on, but that don't apply to this cluster.
-    package internal(set) var inapplicable: [Proposal.Kind] = []
+    package internal(set) var inapplicable: [(kind: Proposal.Kind, obstacle: StepObstacle)] = []
     /// The harm that the steps which the user insists on do.
     package internal(set) var tradeOff: Deficit?
 

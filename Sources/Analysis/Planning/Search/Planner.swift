@@ -47,6 +47,28 @@ package final class Planner: Sendable {
         return candidate.recipe.kinds == fixes && candidate.patched != nil ? candidate.assessment : nil
     }
 
+    /// Why today's cluster can't take a step, or does not need it; nil if the step applies. Only the step
+    /// `node-timeout` needs a simulation for that.
+    ///
+    /// - Parameter others: further steps that are taken with it.
+    package func obstacle(to kind: Proposal.Kind, besides others: Set<Proposal.Kind> = []) throws(Interrupted)
+        -> StepObstacle?
+    {
+        var recipe = Recipe(kinds: others.union([kind]))
+        if kind == .nodeTimeout { recipe.nodeTimeout = try bestTimeout()?.timeout }
+        return pool.builder.sequence(recipe).kinds.contains(kind) ? nil : explainAbsence(of: kind, from: recipe)
+    }
+
+    private func explainAbsence(of kind: Proposal.Kind, from recipe: Recipe) -> StepObstacle {
+        if recipe.kinds.contains(kind), pool.builder.sequence(recipe).kinds.contains(kind) {
+            return .needless("the plan's other steps replace it")
+        }
+        if let defect = today.model.defect { return .impossible("\(defect.rawValue); repair that first") }
+        if let refusal = pool.builder.obstacle(to: kind) { return .impossible(refusal) }
+        let earlier: [Proposal.Kind] = Array(Proposal.Kind.allCases.prefix { $0 != kind })
+        return Proposals(pool.builder.sequence(recipe.filter(earlier.contains)).layout).obstacle(to: kind)
+    }
+
     func confirmedSearch(for goal: PlanGoal) throws(Interrupted) -> (PlanSearch, PlanSearch.Result) {
         try confirmed(goal, from: pool[try baseRecipe(goal)], thorough: []) { search throws(Interrupted) in
             try search.run()
@@ -114,8 +136,9 @@ package final class Planner: Sendable {
             let causes = LeftoverCauses(goal: goal, search: search, result: result, offer: offer)
             plan.left.append(Plan.Leftover(deficit: miss, cause: try causes.cause(of: miss, in: check)))
         }
-        plan.inapplicable = Proposal.Kind.allCases.filter {
-            goal.forced.subtracting(candidate.recipe.kinds).contains($0)
+        let missing: Set<Proposal.Kind> = goal.forced.subtracting(candidate.recipe.kinds)
+        plan.inapplicable = Proposal.Kind.allCases.filter(missing.contains).map { kind in
+            (kind, explainAbsence(of: kind, from: search.examiner.baseline.recipe))
         }
         if !goal.forced.isEmpty { plan.tradeOff = try regression(ofForcedStepsIn: candidate) }
         plan.offers = offers(besides: candidate, isGreen: plan.steps.isEmpty && plan.left.isEmpty)

@@ -74,6 +74,9 @@ package struct EventGrouping {
             guard state.situations.isKnown || total == 1 else {
                 return worst.runs[0].fault == .loseWorkerOfMaster ? "a master's \(noun) \(verb)" : "a \(noun) \(verb)"
             }
+            if faults.count == total, total > 1, worst.isDown, !state.emptyWorkers.isEmpty {
+                return "any \(noun) with pods \(verb)"
+            }
             // The line that follows says "any other", so together they cover all.
             if !isLast, faults.count > 1, faults.count < total,
                 Set(faults.flatMap { $0.workers ?? [] }) == workersOfMasters

@@ -38,7 +38,18 @@ struct OverviewHeadline {
             return "interrupted, with \(Phrase.count(pending.count, "kind")) of event not simulated"
         }
         let unowned = state.model.initialState.unownedSlots
-        return unowned > 0 ? "\(Phrase.count(unowned, "slot")) without a master; for the others, \(worst)" : worst
+        guard unowned == 0 else { return "\(Phrase.count(unowned, "slot")) without a master; for the others, \(worst)" }
+        return emptyWorkers.map { "\($0); \(worst)" } ?? worst
+    }
+
+    /// Explains why a loss is fatal although there seem to be enough workers.
+    private var emptyWorkers: String? {
+        let names: [String] = state.emptyWorkers
+        let isRelevant: Bool = events.contains { event in
+            event.kind.dependsOnPlacement && event.kind.isLasting && event.status == .down
+        }
+        guard isRelevant, !names.isEmpty else { return nil }
+        return names.count == 1 ? "worker \(names[0]) is empty" : "\(names.count) workers are empty"
     }
 
     private var worst: String {

@@ -94,6 +94,7 @@ struct OverviewReport {
         overview.problems = problems.isEmpty ? nil : problems.map { "\($0.object): \($0.headline)" }
         overview.slo = objective.map(judge)
         overview.topology = ClusterOverview.Topology(state)
+        overview.emptyWorkers = state.emptyWorkers.isEmpty ? nil : state.emptyWorkers.count
         overview.limits = limits.isEmpty ? nil : limits.nearest.map(ClusterOverview.Growth.init)
         let points = study.breakingPoints.map { EventLimit($0, in: model) }
         overview.breakingPoints = points.isEmpty ? nil : points

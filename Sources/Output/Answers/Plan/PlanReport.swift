@@ -102,7 +102,7 @@ struct PlanReport {
         )
         summary.meetsGoal = summary.left.isEmpty
         summary.notes = plan.inapplicable.map {
-            "--with \($0.traits.id) does not apply: the cluster has it, or can't take it."
+            "--with \($0.kind.traits.id) does not apply: \($0.obstacle.reason)."
         }
         (summary.offers, summary.safer) = (plan.offers.map(offer), plan.safer.map(offer))
         guard !plan.steps.isEmpty else { return summary }

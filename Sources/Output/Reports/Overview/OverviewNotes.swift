@@ -69,8 +69,9 @@ extension ClusterOverview {
     }
 
     var sizeNote: String {
-        "\(Phrase.count(masters, "master")) and \(Phrase.count(servers - masters, "replica")) on "
-            + "\(Phrase.count(machines, workerNoun))."
+        let empty: String = emptyWorkers.map { ", \($0) of them empty" } ?? ""
+        return "\(Phrase.count(masters, "master")) and \(Phrase.count(servers - masters, "replica")) on "
+            + "\(Phrase.count(machines, workerNoun))\(empty)."
     }
 
     /// The meaning of the labels that occur.

@@ -214,4 +214,6 @@ package struct ClusterOverview: Codable, Sendable {
     @OmittedIfNil package var acceptedLostKeys: String?
     /// The command that keeps the cluster green in CI; nil unless nothing is left to fix.
     @OmittedIfNil package var keepGreen: String?
+    /// The number of workers that could take a pod but have none; nil if there is no such worker.
+    @OmittedIfNil package var emptyWorkers: Int?
 }
