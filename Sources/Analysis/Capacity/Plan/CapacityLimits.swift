@@ -113,7 +113,8 @@ extension CapacityModel {
         let servers = site.isBare ? "processes" : "pods"
         for (worker, load) in zip(site.workers, situations(amounts, now, without: [])) where load.pods > 0 {
             memory += memoryLimit(
-                "memory.worker", worker, load.largest, "memory of \(worker.name), with all its \(servers) at peak")
+                "memory.worker", worker, load.largest, "memory of \(worker.name), with all its \(servers) at peak",
+                isFatal: load.steady > worker.memoryBytes ?? .infinity)
             if let limit = worker.cores {
                 // One child that writes a snapshot takes a core of its own, or half of a small worker.
                 cores.append(
@@ -147,7 +148,7 @@ extension CapacityModel {
     }
 
     private func memoryLimit(
-        _ name: String, _ worker: ClusterSite.Worker, _ use: Double, _ subject: String
+        _ name: String, _ worker: ClusterSite.Worker, _ use: Double, _ subject: String, isFatal: Bool = false
     ) -> [LimitUse] {
         guard let room = worker.room else { return [] }
         return [
@@ -155,7 +156,7 @@ extension CapacityModel {
                 name: name, subject: subject,
                 consequence: site.isBare
                     ? "a server is OOM-killed" : "pods are evicted, or a server is OOM-killed",
-                kind: .hard, unit: .bytes, use: use, capacity: room)
+                kind: .hard, unit: .bytes, use: use, capacity: room, isFatal: isFatal)
         ]
     }
 

@@ -74,12 +74,20 @@ struct MissingEvidenceText {
         case .dataset: "the number of keys and writes, since the result is worse with as much data as fits"
         case .settings: "the servers' settings"
         case .replicaSync: "whether the replicas are in sync"
-        case .capacity: "whether the servers hold their workload" + (Overload(model).map { " (\($0.clause))" } ?? "")
+        case .capacity: unknownCapacity
         case .writeHealth: "whether a server is out of memory or can't save"
         case .slotMigrations: "whether a slot is being migrated"
         case .separateHosts: "whether each address is a separate host"
         case .clusterOperator: unknownOperator
         }
+    }
+
+    /// A stated workload is known not to fit. The open question is whether an event reaches that peak.
+    private var unknownCapacity: String {
+        guard let overload = Overload(model) else { return "whether the servers hold their workload" }
+        return overload.isAssumed
+            ? "whether the servers hold their workload (\(overload.clause))"
+            : "how much worse the events get, because \(overload.verdict)"
     }
 
     private var release: OperatorRelease? { state.kubernetes?.resource?.release }
