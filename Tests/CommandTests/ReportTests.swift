@@ -30,7 +30,7 @@ struct ReportTests {
             for name in scenarios.compactMap({ $0["name"] as? String }) {
                 let run = try Tool.run("run", "models/\(model)", "--scenario", name, "--replications", "1", "--quiet")
                 #expect(run.status == 0, "\(model) \(name): \(run.errors)")
-                #expect(run.output.contains("A replica is promoted"), "\(model) \(name)")
+                #expect(run.output.contains("replica is promoted"), "\(model) \(name)")
             }
         }
     }
@@ -52,7 +52,7 @@ struct ReportTests {
             """
         let result = try Tool.shell(steps)
         #expect(result.status == 0, "\(result.errors)")
-        #expect(result.output.contains("cache") && result.output.contains("A replica is promoted"))
+        #expect(result.output.contains("cache") && result.output.contains("replica is promoted"))
     }
 
     @Test("scenarios lists the allowed values of each parameter")

@@ -146,7 +146,9 @@ struct SweepCommandTests {
         let result = try Tool.run(arguments + ["-o", "markdown"])
         #expect(result.status == 0, "\(result.errors)")
         let lines = result.output.split(separator: "\n")
-        #expect(lines.contains { $0.hasPrefix("## ") } && lines.contains { $0.hasPrefix("| ---") }, "\(result.output)")
+        // A forecast is too short for headings.
+        #expect(command == "run" || lines.contains { $0.hasPrefix("## ") }, "\(result.output)")
+        #expect(lines.contains { $0.hasPrefix("| ---") }, "\(result.output)")
         #expect(!result.output.contains("\u{1b}"))
         // Every row of a table has as many columns as its separator line.
         var columns = 0

@@ -125,7 +125,7 @@ struct RunPictureTests {
                 .line(
                     "1 input is an estimate: rehearse check FILE --verbose (FILE stands for the "
                         + "piped input: save it as a file)"),
-                .line("One run, step by step: rehearse timeline FILE --scenario kill --seed 1"),
+                .line("One run, step by step: rehearse timeline FILE --scenario kill"),
             ])
     }
 }

@@ -8,7 +8,8 @@ extension StudyOptions {
     package func load(scenario name: String?) throws -> (loaded: LoadedModel, scenario: Scenario) {
         let loaded = try input.loadForSimulation(scenario: name)
         if name == nil, !loaded.isScenarioGiven {
-            let others = CommandText.followUp("scenarios", input.arguments, input.overrides)
+            let settings = input.overrides.filter { !$0.hasPrefix("scenario.") }
+            let others = CommandText.followUp("scenarios", input.arguments, settings)
             host.report("no scenario given: using \(loaded.firstScenario); to list the others, run \(others)")
         }
         return (loaded, withFullHorizon(try input.scenario(name, of: loaded), of: loaded))

@@ -19,7 +19,7 @@ struct RunCommand: ParsableCommand {
               rehearse run models/two-nodes-six-pods --scenario delete-pod --sensitivity --report failover.html
 
             Shows the events that follow the fault, with their timing and probability. The same model, scenario and seed
-            always produce the same output, regardless of --jobs.
+            always produce the same output, regardless of --jobs. -o wide adds all stages, and the commands of the fix.
             """.reflowed)
 
     static let maxRuns = RunCountOptions.most

@@ -39,6 +39,8 @@ package struct ForecastReport {
     var finalStates: FinalStates?
     var drift: Drift?
     var isInterrupted = false
+    /// The IDs of the steps that `--with` adds to the best change.
+    var forcedSteps: [String] = []
     var bestChange: BestChange?
     package var patch: PlannedPatch?
     /// The remedy, if the fault does not end by itself.

@@ -39,7 +39,8 @@ extension ForecastReport {
             expectations: verdicts.isEmpty ? nil : verdicts.map(VerdictReport.outcome), observed: observed?.incident,
             sensitivity: sensitivity?.table, minReplicas: minReplicas, keys: dataset,
             drawn: isPlacementDrawn ? true : nil,
-            stagesMean: meaningOfStages, interrupted: isInterrupted ? true : nil, provenance: envelope.provenance)
+            stagesMean: meaningOfStages, caveats: caveats, noFailover: reasonForNoFailover,
+            interrupted: isInterrupted ? true : nil, provenance: envelope.provenance)
     }
 
     // MARK: Fields that only some results have
@@ -67,7 +68,8 @@ extension ForecastReport {
 
     /// Nil if the scenario targets servers, because the stages then refer to those.
     private var meaningOfStages: String? {
-        scenario.timeline.contains { $0.action.hitsServers } ? nil : scenario.timeline.first?.action.meaningOfStages
+        let actions = scenario.timeline.map(\.action).filter { $0.kind != .preparation }
+        return actions.contains(where: \.hitsServers) ? nil : actions.first?.meaningOfStages
     }
 
     // MARK: Final state

@@ -53,6 +53,7 @@ package struct RunRequest {
             envelope: envelope(of: loaded, scenario, runCount: table.count),
             sensitivity: try studySensitivity(table, scenario, of: loaded))
         (report.keys, report.writes) = (loaded.demand?.keys.value, loaded.demand?.writes.value)
+        report.forcedSteps = goal?.forced.map(\.traits.id).sorted() ?? []
         if let details { examineRuns(&report, loaded, scenario, details) }
         if details != nil || isPatchWanted { addPlan(to: &report, loaded, scenario) }
         report.isInterrupted = input.host.isInterrupted

@@ -16,22 +16,19 @@ extension Action {
         case .creation:
             "No server fails here. The stages show when the new cluster is ok, and when its replicas are in sync."
         case .maintenance, .preparation:
-            "Each \(isOfBareServers ? "server" : "pod") is restarted in turn. The stages refer to the "
-                + "first master that reaches them, except for cluster_state:ok, in sync and the last PFAIL, "
-                + "which refer to the last one."
+            "Stages refer to the first master; cluster_state:ok, in sync and last PFAIL to the last one."
         case .order:
             isFailover
                 ? "No server fails here: the replica starts an election on command, and the old "
                     + "master becomes its replica."
                 : "No server fails here: the servers run the command, and a reassigned replica syncs last."
         case .storageFault:
-            "The fault affects all servers. Any that are flagged FAIL are counted above as healthy servers."
+            "The fault affects all servers. Any that are flagged FAIL were only waiting for storage."
         case .serverFault, .workerFault, .networkFault:
             "No server fails: a server that is flagged PFAIL or FAIL was only unreachable. Each stage shows "
                 + "the first time that any server reaches it."
         }
     }
 
-    private var isOfBareServers: Bool { if case .restartServers = self { true } else { false } }
     private var isFailover: Bool { if case .failover = self { true } else { false } }
 }

@@ -3,6 +3,8 @@ import Wording
 
 /// Describes the most helpful change of a result.
 struct BestChangeText {
+    let summary: String
+    /// The summary, and the command that has the details.
     let sentence: String
     /// The sentence, and the commands that apply the change unless another command shows them.
     let blocks: [Report.Block]
@@ -17,10 +19,11 @@ struct BestChangeText {
             }
         }
         let condition = change.onlyIf.map { " if \($0)" } ?? ""
-        sentence =
+        summary =
             "Best fix\(condition): \(change.title). "
             + "\(MeasureNames.of(change.measure).capitalizedFirst): \(figure(change.before)) before, "
-            + "\(figure(change.after)) after." + (change.command.map { " Details: \($0)" } ?? "")
+            + "\(figure(change.after)) after."
+        sentence = summary + (change.command.map { " Details: \($0)" } ?? "")
         let code = change.command == nil ? change.apply : []
         blocks = [.paragraph(sentence)] + (code.isEmpty ? [] : [.code(code)])
     }

@@ -8,18 +8,18 @@ struct InterventionSection {
 
     /// Empty if there are no commands.
     func section(_ heading: String) -> Report.Section {
-        guard let action else { return Report.Section("", []) }
+        guard let action, let sentence else { return Report.Section("", []) }
+        return Report.Section(heading, [.paragraph(sentence), .code(action.commands)])
+    }
+
+    /// The action, its effect and its risk.
+    var sentence: String? {
+        guard let action else { return nil }
         let recoveryTime = action.outage.p50.map { ", \(Amounts.duration($0)) after the fault" } ?? ""
         let recovered = action.recovered.value ?? 0
         let frequency = recovered > 0.995 ? "" : " in \(Phrase.percent(recovered)) of runs"
         let risk = action.risk.map { " \($0)" } ?? ""
-        return Report.Section(
-            heading,
-            [
-                .paragraph(
-                    "\(action.title). If you do that one minute after the fault, all slots accept writes "
-                        + "again\(frequency)\(recoveryTime).\(risk)"),
-                .code(action.commands),
-            ])
+        return "\(action.title). If you do that one minute after the fault, all slots accept writes "
+            + "again\(frequency)\(recoveryTime).\(risk)"
     }
 }

@@ -21,7 +21,7 @@ struct RunCosts {
         result.provenance.assumptions.first { $0.subject == subject }?.value
     }
 
-    private var dataLoss: String {
+    var dataLoss: String {
         if let lost = figures[.shardsEmptied]?.mean, lost > 0 { return keysLost(lost) }
         guard assumed("environment.load").flatMap(Double.init) ?? 0 > 0 || occurs(.writesLost) else {
             return "Data loss: not counted, because no write load is set (--set environment.load=\(load))"
@@ -47,26 +47,26 @@ struct RunCosts {
         return "\(Digits.fixed(writes, 0)) is the load in demand.yaml"
     }
 
-    private var emptyDataset: String? {
+    var emptyDataset: String? {
         guard assumed("environment.process.loading") == "0s", result.keys?.count ?? 0 == 0 else { return nil }
         return "Dataset: assumed empty, so a server needs no time to load it "
             + "(--set environment.process.loading=20s, or demand.yaml)"
     }
 
-    private var minReplicas: String? {
+    var minReplicas: String? {
         guard let wanted = result.minReplicas, result.outage.anySlot.p99 != 0 else { return nil }
         let lacking = wanted == 1 ? "without a replica" : "with fewer than \(wanted) replicas"
         return "A master \(lacking) in sync refuses writes too: --set min-replicas-to-write=0 shows what that costs"
     }
 
-    private var stalls: String? {
+    var stalls: String? {
         guard occurs(.stalledServers) else { return nil }
         let longest = figures[.longestStall]
         return "Servers frozen by storage: \(amount(figures[.stalledServers]?.mean)) on average, the longest for "
             + "\(duration(longest?.p50)) (p50), \(duration(longest?.p90)) (p90)"
     }
 
-    private var reads: String? {
+    var reads: String? {
         guard let outage = figures[.readOutage]?.p50, outage > 0 else { return nil }
         let replicas =
             occurs(.readOutageWithReplicas)
@@ -75,12 +75,13 @@ struct RunCosts {
         return "Reads: for \(duration(outage)) some slot can't be read from its master, \(replicas) (p50)"
     }
 
-    private var elections: String {
+    private var elections: String? {
+        guard occurs(.elections) else { return nil }
         let most = (figures[.elections]?.p99 ?? 0).rounded(.up)
         return "Elections: \(amount(figures[.elections]?.mean)) on average, \(amount(most)) at p99"
     }
 
-    private var falseFailovers: String? {
+    var falseFailovers: String? {
         guard occurs(.falseFailovers) else { return nil }
         return "Healthy servers marked as failed: \(amount(figures[.falseFailovers]?.mean)) on average"
     }

@@ -13,33 +13,44 @@ struct RunPage {
     private var replications: Int { result.replications }
     private var probabilities: RunResult.Probabilities { result.probabilities }
 
-    private var envelope: Envelope {
+    var envelope: Envelope {
         Envelope(
             result.header, result.provenance, seed: result.seed, replications: replications, engine: result.engine,
             settings: result.set, advice: result.advice)
     }
 
-    var report: Report {
-        let (model, scenario) = (result.model, result.scenario)
-        var report = Report(title: "\(model): \(scenario)", question: result.question, answer: answer)
+    static let noDowntime = "No write downtime: every slot always has a master that accepts writes."
+
+    var report: Report { room == .narrow ? RunScreen(page: self).report : fullReport }
+
+    /// The report without its sections.
+    var frame: Report {
+        var report = Report(title: "\(result.model): \(result.scenario)", question: result.question, answer: answer)
         envelope.fill(&report)
+        report.notice += (result.caveats ?? []).map { .line($0) }
         let settings = result.parameters.entries.map { "\($0.key) = \($0.value)" }
         if !settings.isEmpty {
             report.reproduction.append(Report.Fact("Scenario parameters", settings.joined(separator: ", ")))
         }
+        return report
+    }
+
+    private var fullReport: Report {
+        var report = frame
         let figures = RunFigures(result: result)
         let verdicts = VerdictTable.sections((result.expectations ?? []).map(VerdictTable.cells))
-        report.opening = verdicts.opening + [heading("\(model), \(scenario)")] + remains
+        report.opening = verdicts.opening + [heading] + remains
         let action = InterventionSection(action: result.intervention).section("Manual recovery").prominent()
         let details: [Report.Section?] = [
-            result.shards.map { ShardsSection(shards: $0, figures: result.figures, room: room).section }, obstacles,
-            result.end.map { EndSection(end: $0, room: room).section }, RunCosts(result: result).section,
-            stages,
-            result.observed.map { ObservedSection(observed: $0, isChanged: !result.set.isEmpty, room: room).section },
-            Report.Section("Server placement", [figures.placement].compact), sensitivity(figures),
+            shards, obstacles, result.end.map { EndSection(end: $0).section }, RunCosts(result: result).section,
+            stages(Milestone.allCases), observed, Report.Section("Server placement", [figures.placement].compact),
+            sensitivity,
         ]
         let sections = verdicts.sections + [ends, action, work] + outages(figures) + details.compactMap(\.self)
         report.sections = sections.filter { !$0.isEmpty }
+        if room == .wide, let change = result.advice.change {
+            report.change = [.paragraph(BestChangeText(change).sentence), .code(change.apply)]
+        }
         report.closing = closing.map { .line($0) }
         if room == .file {
             let pictures = RunPictures(result: result).all
@@ -48,9 +59,18 @@ struct RunPage {
         return report
     }
 
+    var shards: Report.Section? {
+        result.shards.map { ShardsSection(shards: $0, figures: result.figures, room: room).section }
+    }
+
+    var observed: Report.Section? {
+        result.observed.map { ObservedSection(observed: $0, isChanged: !result.set.isEmpty, room: room).section }
+    }
+
     // MARK: The opening
 
-    private func heading(_ title: String) -> Report.Section {
+    var heading: Report.Section {
+        let title = "\(result.model), \(result.scenario)"
         let settings =
             result.parameters.entries.map { "scenario.\($0.key)=\($0.value)" }
             + result.set.filter { !$0.hasPrefix("scenario.") }
@@ -113,11 +133,14 @@ struct RunPage {
         return statements + result.related.map { "\($0.question) Run \($0.command)" }
     }
 
+    var hasDowntime: Bool {
+        let outage = result.outage.anySlot
+        return outage.unended != 0 || outage.p99 != 0 || outage.mean != 0
+    }
+
     private var downtimeText: String {
         let outage = result.outage.anySlot
-        if outage.unended == 0, outage.p99 == 0, outage.mean == 0 {
-            return "No write downtime: every slot always has a master that accepts writes."
-        }
+        guard hasDowntime else { return Self.noDowntime }
         func quantile(_ quantile: SummaryStatistic) -> String {
             let ends = outage.intervals[quantile]
             let interval = ends?.low == nil ? "" : ends.map { " (95 %: \(Amounts.durations($0)))" } ?? ""
@@ -132,7 +155,7 @@ struct RunPage {
         Report.Section(heading, blocks, isPlain: true)
     }
 
-    private var ends: Report.Section {
+    var ends: Report.Section {
         let reservations = occurring([
             (ResidualRiskText.withoutKeys.capitalizedFirst, probabilities.withoutKeys),
             ("  but then \(ResidualRiskText.withoutReplica)", probabilities.withoutReplica),
@@ -141,21 +164,32 @@ struct RunPage {
         ])
         // Don't say "recovered" if something is still missing.
         let recovery = reservations.isEmpty ? "The cluster has recovered within" : "Every slot is served again within"
-        let outcomes = [
-            ("A replica is promoted", probabilities.promoted), ("\(recovery) \(limit)", probabilities.recovered),
-        ]
+        let outcomes =
+            occurring([("A replica is promoted", probabilities.promoted)]) + [
+                ("\(recovery) \(limit)", probabilities.recovered)
+            ]
         let rows = (outcomes + reservations).map { label, share in
             [
                 label, share.value.map(Phrase.percent) ?? "-",
                 share.interval.map { "(95 %: \(Amounts.percents($0)))" } ?? "",
             ]
         }
-        return plain("Outcome", [.table([], rows, left: [0, 2])])
+        let explanation: [Report.Block] = noFailoverText.map { [.line($0)] } ?? []
+        return plain("Outcome", explanation + [.table([], rows, left: [0, 2])])
+    }
+
+    private var noFailoverText: String? {
+        guard probabilities.promoted.count == 0 else {
+            return result.noFailover.map { "Most runs have no failover: \($0)." }
+        }
+        return "No replica is promoted\(result.noFailover.map { ": \($0)" } ?? "")."
     }
 
     /// The section on a rolling restart or a drain.
-    private var work: Report.Section {
-        guard let work = result.work else { return Report.Section("", []) }
+    private var work: Report.Section { plain("Duration", workText.map { [.line($0)] } ?? []) }
+
+    var workText: String? {
+        guard let work = result.work else { return nil }
         let (name, takes) = (work.name.capitalizedFirst, work.takes)
         func time(_ value: Double?) -> String? { value.map { Phrase.workingTime($0 * 1e6) } }
         let most = time(takes.p90).map { "\($0) (p90)" } ?? "not within \(limit) in 10 % of runs"
@@ -163,25 +197,26 @@ struct RunPage {
         let phrase =
             time(takes.p50).map { "done after \($0) (p50), \(most)" }
             ?? "not done within \(limit)\(isNeverDone ? "" : " in half of the runs")"
-        return plain("Duration", [.line("\(name): \(phrase)")])
+        return "\(name): \(phrase)"
+    }
+
+    var worstShardDiffers: Bool {
+        [SummaryStatistic.p50, .p90, .p95, .p99].contains { quantile in
+            let any = result.outage.anySlot[quantile] ?? .infinity
+            let worst = result.outage.worstSlot[quantile] ?? .infinity
+            return abs(worst - any) > 0.05 * any
+        }
     }
 
     private func outages(_ figures: RunFigures) -> [Report.Section] {
-        let (any, worst) = (result.outage.anySlot, result.outage.worstSlot)
-        let quantiles: [SummaryStatistic] = [.p50, .p90, .p95, .p99]
-        func value(_ outage: Downtime, _ quantile: SummaryStatistic) -> Double { outage[quantile] ?? .infinity }
-        guard any.unended != 0 || quantiles.contains(where: { value(any, $0) > 0 }) else {
-            let phrase = "No write downtime: every slot always has a master that accepts writes."
-            return [plain("Write downtime", [.line(phrase)])]
-        }
-        let differs = quantiles.contains { abs(value(worst, $0) - value(any, $0)) > 0.05 * value(any, $0) }
+        guard hasDowntime else { return [plain("Write downtime", [.line(Self.noDowntime)])] }
         return [
             Report.Section(
                 "Write downtime: at least one slot refuses writes for",
-                [figures.distribution].compact + [table(any)] + [figures.tail].compact)
+                [figures.distribution].compact + [table(result.outage.anySlot)] + [figures.tail].compact)
         ]
-            + (differs
-                ? [Report.Section("Write downtime of the worst shard", [table(worst)])] : [])
+            + (worstShardDiffers
+                ? [Report.Section("Write downtime of the worst shard", [table(result.outage.worstSlot)])] : [])
     }
 
     private func table(_ outage: Downtime) -> Report.Block {
@@ -220,10 +255,14 @@ struct RunPage {
 
     // MARK: Stages
 
-    private var stages: Report.Section {
+    /// The table of those milestones that some run reaches.
+    func stages(_ milestones: [Milestone]) -> Report.Section {
         let isWide = room == .wide
         let statistics: [SummaryStatistic] = isWide ? SummaryStatistic.allCases : [.p50, .p90, .p99]
-        let rows = result.milestones.entries.map { name, stage -> [String] in
+        let reached = result.milestones.entries.filter { name, stage in
+            stage.count > 0 && Milestone(named: name).map(milestones.contains) != false
+        }
+        let rows = reached.map { name, stage -> [String] in
             func interval(_ statistic: SummaryStatistic) -> String {
                 stage.spread.intervals?[statistic].map(Amounts.durations) ?? "-"
             }
@@ -237,7 +276,8 @@ struct RunPage {
         let names = statistics.map(\.rawValue)
         let header =
             ["After the fault", "runs"] + (isWide ? names.flatMap { [$0, "95 %"] } : names + ["95 % of the p50"])
-        return plain("Failover stages", [.table(header, rows)] + remarks.map { .paragraph($0) })
+        return plain(
+            "Failover stages", [.table(header, rows)] + remarks.map { room == .narrow ? .line($0) : .paragraph($0) })
     }
 
     /// An explanation of the stages if the fault hits no server, or if its victims keep running in isolation.
@@ -254,9 +294,9 @@ struct RunPage {
 
     // MARK: What it rests on
 
-    private func sensitivity(_ figures: RunFigures) -> Report.Section {
+    var sensitivity: Report.Section {
         var blocks: [Report.Block] = []
-        if let figure = figures.sensitivity, let table = result.sensitivity {
+        if let figure = RunFigures(result: result).sensitivity, let table = result.sensitivity {
             let how =
                 "Each estimate is halved and doubled in turn (booleans are flipped), in "
                 + "\(table.replications) runs with the same random numbers. Downtime that does not end is "
@@ -272,18 +312,22 @@ struct RunPage {
         return plain("Sensitivity", blocks)
     }
 
-    private var closing: [String] {
-        let path = envelope.path ?? "MODEL"
-        let settings = result.set.map { " --set \(Phrase.shellQuoted($0))" }.joined()
-        let placed =
-            "The scheduler places the pods in each run (rehearse place \(path)). To use your real "
+    private var closing: [String] { [precisionText, envelope.guesses, placementHint, timelineHint].compactMap(\.self) }
+
+    private var path: String { envelope.path ?? "MODEL" }
+
+    var precisionText: String? { result.precision.map { StatisticValue.precision($0, replications: replications) } }
+
+    var placementHint: String? {
+        guard result.drawn == true else { return nil }
+        return "The scheduler places the pods in each run (rehearse place \(path)). To use your real "
             + "placement, add the Pod objects"
-        return [
-            result.precision.map { StatisticValue.precision($0, replications: replications) }, envelope.guesses,
-            result.drawn == true ? placed : nil,
-            "One run, step by step: rehearse timeline \(path) --scenario \(result.scenario) "
-                + "--seed \(result.seed)\(settings)",
-        ].compactMap(\.self)
+    }
+
+    var timelineHint: String {
+        let settings = result.set.map { " --set \(Phrase.shellQuoted($0))" }.joined()
+        let seed = result.seed == 1 ? "" : " --seed \(result.seed)"
+        return "One run, step by step: rehearse timeline \(path) --scenario \(result.scenario)\(seed)\(settings)"
     }
 }
 

@@ -109,7 +109,7 @@ struct TimelinePage {
     private static let maxMissing = 4
 
     private var ending: String {
-        let end = result.horizon.map { "After \(Amounts.setting($0))" } ?? "At the end"
+        let end = result.horizon.map { "At the end of the simulated \(Amounts.setting($0))," } ?? "At the end,"
         guard result.recovered else {
             return "\(end) the cluster has not recovered\(result.obstacle.map { ": \($0)" } ?? "")."
         }
@@ -117,7 +117,7 @@ struct TimelinePage {
         let missing = result.missing
         guard missing.count > Self.maxMissing else {
             return missing.isEmpty
-                ? "\(end) \(keyLoss == nil ? "the cluster has recovered: " : "")\(state)."
+                ? "\(end) \(state)."
                 : "\(end) \(state), but "
                     + "\(missing.joined(separator: "; "))."
         }

@@ -21,6 +21,11 @@ struct BriefStory {
         "stateFail": .clusterState, "stateOk": .clusterState, "failCleared": .clusterState,
     ]
 
+    /// A line for several servers also has the time of the last one if that is this much later, in ms.
+    private static let noticeableDelay = 500.0
+
+    private static func clock(_ time: Double) -> String { "\(Digits.fixed(time / 1e3, 3)) s" }
+
     var table: Report.Table {
         let changes = result.scene?.changes ?? []
         let events: [Entry] = StoryLines.merged(result.story).compactMap { line in
@@ -29,7 +34,9 @@ struct BriefStory {
         let entries = (events + writes).sorted { $0.line.time < $1.line.time }
         let rows = entries.map { line, _ in
             let others = line.others > 0 ? " +\(line.others)" : ""
-            return ["\(Digits.fixed(line.time / 1e3, 3)) s", (line.who ?? "") + others, line.text]
+            let isSpreadOut = line.others > 0 && line.until - line.time >= Self.noticeableDelay
+            let last = isSpreadOut ? ", the last at \(Self.clock(line.until))" : ""
+            return [Self.clock(line.time), (line.who ?? "") + others, line.text + last]
         }
         let margin = [0, 1].map { column in 2 + (rows.map { $0[column].count }.max() ?? 0) }.reduce(0, +)
         let heights = rows.map { Phrase.lines(of: $0[2], width: max(16, 80 - margin)).count }
@@ -71,12 +78,26 @@ struct BriefStory {
         guard let scene = result.scene else { return [] }
         var down = Set(scene.slots.filter { $0.master == nil }.map(\.slots))
         var entries: [Entry] = []
+        // The servers that have started since writes stopped.
+        var starts: [String: Double] = [:]
+        var stopped: Set<String> = []
         for change in scene.changes {
+            if case .state(let server, let state) = change.event {
+                if state == .down {
+                    stopped.insert(server)
+                } else if stopped.remove(server) != nil {
+                    starts[server] = change.time
+                }
+            }
             guard case .slots(let slots, let master, _) = change.event else { continue }
             let wasServed = down.isEmpty
             if master == nil { down.insert(slots) } else { down.remove(slots) }
             guard wasServed != down.isEmpty else { continue }
-            let text = wasServed ? "WRITES STOP, first on slots \(slots)" : "WRITES RESUME on all slots"
+            var text = wasServed ? "WRITES STOP, first on slots \(slots)" : "WRITES RESUME on all slots"
+            if let master, let start = starts[master] {
+                text += ", last on \(master), which restarted at \(Self.clock(start))"
+            }
+            starts.removeAll()
             entries.append((StoryLines.Line(time: change.time, who: nil, text: text, changes: []), .writes))
         }
         return entries

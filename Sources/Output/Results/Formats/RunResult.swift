@@ -161,6 +161,10 @@ package struct RunResult: CommandResult {
     @OmittedIfNil package var drawn: Bool?
     /// The meaning of the milestones if the fault hits no server.
     @OmittedIfNil package var stagesMean: String?
+    /// Sentences to read before the figures, such as that the lost worker runs no server.
+    @OmittedIfNil package var caveats: [String]?
+    /// The reason why most runs have no failover, if the server is back before one can start.
+    @OmittedIfNil package var noFailover: String?
     /// True if the command was stopped early; otherwise omitted.
     @OmittedIfNil package var interrupted: Bool?
     @Inline package var provenance: ResultProvenance

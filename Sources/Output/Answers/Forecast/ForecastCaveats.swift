@@ -1,0 +1,72 @@
+import Experiments
+import Kubernetes
+import Quantities
+import Requests
+import SystemModel
+import Wording
+
+/// Explanations of a forecast that answers another question than the user may expect.
+extension ForecastReport {
+    var caveats: [String]? {
+        let sentences = [emptyWorkers].compactMap(\.self) + stepsNotSimulated
+        return sentences.isEmpty ? nil : sentences
+    }
+
+    /// Later steps are left out, because pods may have moved by then.
+    private var emptyWorkers: String? {
+        let workers = scenario.timeline.filter { $0.at == 0 && $0.action.victims != nil }.flatMap(\.action.workers)
+        // A worker without servers matters if it has their storage.
+        let isEverHarmless = (0..<table.count).contains { table[$0].anySlotUnserved == 0 }
+        guard !workers.isEmpty, isEverHarmless else { return nil }
+        let probability = probabilityOfNoServer(on: workers)
+        guard probability >= 0.05 else { return nil }
+        let subject = "No server runs on \(Phrase.list(workers, "or"))"
+        guard probability > 0.9995 else {
+            return "\(subject) in \(Phrase.percent(probability)) of placements, and the figures include those."
+        }
+        return "\(subject), so these figures say nothing about a worker that has servers."
+    }
+
+    private func probabilityOfNoServer(on workers: [String]) -> Double {
+        func avoidsThem(_ placement: [String?]) -> Bool { !workers.contains { placement.contains($0) } }
+        switch model.deployment {
+        case .processes(let deployment):
+            return avoidsThem(deployment.placement.map { deployment.hosts[$0] }) ? 1 : 0
+        case .kubernetes(let deployment):
+            if let pinned = deployment.placement { return avoidsThem(pinned) ? 1 : 0 }
+            let outcomes = deployment.likelyPlacements.outcomes.filter { avoidsThem($0.assignment.map(\.node)) }
+            return outcomes.map(\.probability).reduce(0, +)
+        }
+    }
+
+    private var stepsNotSimulated: [String] {
+        guard !forcedSteps.isEmpty else { return [] }
+        let parameters = overrides.filter { !modelOverrides.contains($0) }.map {
+            String($0.trimmingPrefix("scenario."))
+        }
+        let command = CommandText.followUp(
+            "what-if", modelPath + forcedSteps + [scenario.name] + parameters, modelOverrides)
+        return [
+            "These figures are for today's cluster: --with \(forcedSteps.joined(separator: ",")) changes only the best fix.",
+            "To simulate it: \(command)",
+        ]
+    }
+
+    /// Nil unless writes stop in most runs, and resume before any server is marked as FAIL.
+    var reasonForNoFailover: String? {
+        let quick = (0..<table.count).count { run in
+            let row = table[run]
+            return row.recovered && !row.promoted && row.anySlotUnserved > 0 && table.time(of: .failed, in: run) == nil
+        }
+        guard 2 * quick > table.count, model.shape.isReplicated, let action = scenario.timeline.first?.action else {
+            return nil
+        }
+        switch action {
+        case .kill, .terminate, .outOfMemory:
+            return "the \(model.kubernetes == nil ? "process" : "container") restarts before it is marked as FAIL"
+        case .deletePod: return "the pod is back before it is marked as FAIL"
+        case .freeze: return "the server resumes before it is marked as FAIL"
+        default: return nil
+        }
+    }
+}
