@@ -63,6 +63,14 @@ struct Rehearse: ParsableCommand {
             CommandGroup(name: "Other", subcommands: [ReportCommand.self, CompletionCommand.self, ManCommand.self]),
 
         ])
+
+    static var commandNames: [String] {
+        configuration.subcommands.flatMap { [$0._commandName] + $0.configuration.aliases } + ["help"]
+    }
+
+    static func command(named name: String) -> (any ParsableCommand.Type)? {
+        configuration.subcommands.first { $0._commandName == name || $0.configuration.aliases.contains(name) }
+    }
 }
 
 /// The entry point of the executable.
@@ -87,11 +95,21 @@ package enum Program {
             print(answer: text)
             return 0
         }
+        if isCluster(commandLine.first) || beginsWithChart(commandLine) { commandLine.insert("overview", at: 0) }
+        let status = execute(commandLine)
+        let isRefused = status == Rehearse.invalidInput || status == ExitCode.validationFailure.rawValue
+        if isRefused, let hint = CommandHint.correcting(commandLine) {
+            Console.error(hint.description.capitalizedFirst)
+        }
+        return status
+    }
+
+    private static func execute(_ commandLine: [String]) -> Int32 {
         do {
-            if isCluster(commandLine.first) || beginsWithChart(commandLine) { commandLine.insert("overview", at: 0) }
             try refuseUnknownCommand(commandLine)
             if commandLine.first == "help" { try refuseUnknownCommand(Array(commandLine.dropFirst())) }
             var command = try Rehearse.parseAsRoot(commandLine)
+            IgnoredOptions.warn(about: Array(commandLine.dropFirst()), of: command)
             try command.run()
             return 0
         } catch is CancellationError {
@@ -107,17 +125,13 @@ package enum Program {
         }
     }
 
-    private static var commandNames: [String] {
-        Rehearse.configuration.subcommands.flatMap { [$0._commandName] + $0.configuration.aliases } + ["help"]
-    }
-
     private static func print(answer: String) {
         ResultStream.print(answer + "\n")
     }
 
     /// Files without a command mean the overview.
     private static func isCluster(_ word: String?) -> Bool {
-        guard let word, !commandNames.contains(word) else { return false }
+        guard let word, !Rehearse.commandNames.contains(word) else { return false }
         return word == "-" || !word.hasPrefix("-") && FileManager.default.fileExists(atPath: ShippedModels.path(word))
     }
 
@@ -151,13 +165,13 @@ package enum Program {
     /// Suggests the nearest command for a mistyped one, which the parser would only call unexpected. For a file or a
     /// scenario in the command's position, suggests the command that takes it.
     private static func refuseUnknownCommand(_ arguments: [String]) throws {
-        let names = commandNames
+        let names = Rehearse.commandNames
         guard let word = arguments.first, !word.hasPrefix("-"), !names.contains(word) else { return }
         let hint: String
-        if let nearest = Suggestion.nearest(to: word, among: names) {
+        if let meant = CommandHint.replacing(word, before: Array(arguments.dropFirst())) {
+            hint = meant.description
+        } else if let nearest = Suggestion.nearest(to: word, among: names) {
             hint = "did you mean \"\(nearest)\"?"
-        } else if arguments.count > 1, FileManager.default.fileExists(atPath: arguments[1]) {
-            hint = "the scenario comes after the model: rehearse run \(Phrase.shellQuoted(arguments[1])) \(word)"
         } else {
             hint = "rehearse help commands lists them"
         }

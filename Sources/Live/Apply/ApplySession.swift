@@ -26,6 +26,8 @@ package struct ApplySession {
         (self.request, prompts) = (request, Prompts(terminal, variables: request.variables))
     }
 
+    package var isForKubernetes: Bool { plan.kubernetes != nil }
+
     private func show(_ lines: [String]) { for line in lines { prompts.terminal.show(line) } }
 
     package func run() -> Ending {

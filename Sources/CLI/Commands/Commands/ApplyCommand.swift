@@ -43,6 +43,13 @@ struct ApplyCommand: ParsableCommand {
 
     func run() throws {
         let session = try ApplySession(request(), terminal: StandardTerminal())
+        if session.isForKubernetes {
+            let given =
+                connection.arguments.filter { $0.hasPrefix("--") } + (connection.askPassword ? ["--ask-password"] : [])
+            for option in given {
+                IgnoredOptions.warn(about: option, because: "this plan reaches the servers through kubectl exec")
+            }
+        }
         guard yes || dryRun || isatty(STDIN_FILENO) == 1 else {
             throw ValidationError("there is no terminal to ask on: add --yes, or --dry-run to see the steps")
         }

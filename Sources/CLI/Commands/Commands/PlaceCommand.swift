@@ -85,7 +85,11 @@ struct PlaceCommand: ParsableCommand {
             let input = try ClusterInput(
                 model.map(ShippedModels.path), overrides: overrides, chart: chart.source(values: values),
                 host: Terminal())
-            try output.emit(PlaceResult.answer(input, trials: trials, seed: random.seed))
+            let result = try PlaceResult.answer(input, trials: trials, seed: random.seed)
+            if result.exact, random.given != nil {
+                IgnoredOptions.warn(about: "--seed", because: "the result is exact; add --trials to sample it")
+            }
+            try output.emit(result)
         }
     }
 

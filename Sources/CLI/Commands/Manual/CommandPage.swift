@@ -4,53 +4,13 @@ import Wording
 
 /// The `--help` of a command as a manual page.
 struct CommandPage {
-    /// The part of ArgumentParser's dump of a command (`--experimental-dump-help`) that a page shows.
-    private struct Dump: Decodable {
-        var command: Command
-    }
-
-    private struct Command: Decodable {
-        var commandName: String
-        var abstract: String?
-        var discussion: String?
-        var shouldDisplay: Bool?
-        var subcommands: [Command]?
-        var arguments: [Argument]?
-
-        /// The arguments except help and version, which every command has.
-        var shown: [Argument] {
-            (arguments ?? []).filter { argument in
-                argument.shouldDisplay
-                    && !(argument.names ?? []).contains { $0.name == "help" || $0.name == "version" }
-            }
-        }
-
-        var shownSubcommands: [Command] {
-            (subcommands ?? []).filter { $0.shouldDisplay != false && $0.commandName != "help" }
-        }
-    }
-
-    private struct Argument: Decodable {
-        struct Name: Decodable {
-            var kind: String
-            var name: String
-        }
-
-        var kind: String
-        var shouldDisplay: Bool
-        var isOptional: Bool
-        var isRepeating: Bool
-        var names: [Name]?
-        var valueName: String?
-        var defaultValue: String?
-        var allValues: [String]?
-        var abstract: String?
-    }
+    private typealias Command = CommandDump.Command
+    private typealias Argument = CommandDump.Argument
 
     private let root: Command
 
     init(of command: any ParsableCommand.Type) throws {
-        root = try JSONDecoder().decode(Dump.self, from: Data(command._dumpHelp().utf8)).command
+        root = try CommandDump(of: command).command
     }
 
     // MARK: Pages

@@ -66,9 +66,6 @@ struct ModelOptions: ParsableArguments {
 
     func refuseScenario() throws {
         guard let scenario = parts.scenario else { return }
-        if Rehearse.configuration.subcommands.contains(where: { $0.configuration.commandName == scenario }) {
-            throw ValidationError("the command comes first: rehearse \(scenario) \(model)")
-        }
         throw ValidationError(
             "there is no file \"\(PrintableText.line(of: scenario))\", and this command takes no scenario")
     }

@@ -30,8 +30,7 @@ struct PositionalArguments {
         guard let scenario, let first = paths.first, let last = paths.last, paths.count > 1,
             let other = [first, last].first(where: PositionalArguments.isName)
         else { return }
-        let hint = other == last ? ". To name a worker, write --set scenario.node=\(scenario)" : ""
-        throw ValidationError("there is no file \"\(other)\", and only one scenario can be run: \(scenario)\(hint)")
+        throw ValidationError("there is no file \"\(other)\", and only one scenario can be run: \(scenario)")
     }
 
     private static func isName(_ word: String) -> Bool {

@@ -1,0 +1,163 @@
+import Requests
+
+// The options that each command ignores, and when. `OptionEffectTests` finds those that are missing here.
+
+extension OverviewCommand: OptionIgnoring {
+    var ignoredOptions: [IgnoredOptions] {
+        // A policy may be a pipe, which can be read only once.
+        let conditions: Gate? = gate.failOn != nil && gate.policy == nil ? try? gate.read() : nil
+        let skipsYear = noAdvice && slo == nil && conditions?.availabilityTargets.isEmpty == true
+        return [
+            .scenarioSettings(),
+            IgnoredOptions(["--client"], if: noAdvice, because: "--no-advice skips the client libraries"),
+            IgnoredOptions(["--counts"], if: skipsYear, because: "this gate forecasts no year; remove --no-advice"),
+        ]
+    }
+}
+
+extension AvailabilityCommand: OptionIgnoring {
+    var ignoredOptions: [IgnoredOptions] {
+        let acceptsLostKeys = (try? Gate().accepting(planning.accepted))?.acceptedLostKeys != nil
+        let names = ["--goal", "--with", "--skip"] + (acceptsLostKeys ? [] : ["--accept"])
+        return [
+            .scenarioSettings(),
+            IgnoredOptions(
+                names, if: noAdvice, because: "it changes the plan, which --no-advice skips"),
+        ]
+    }
+}
+
+extension CheckCommand: OptionIgnoring {
+    var ignoredOptions: [IgnoredOptions] {
+        [
+            .scenarioSettings(),
+            IgnoredOptions(
+                IgnoredOptions.outputNames + ["--verbose"], if: starter,
+                because: "--starter only prints an environment.yaml"),
+            .detail("--verbose", in: output.output.format),
+        ]
+    }
+}
+
+extension DiffCommand: OptionIgnoring {
+    var ignoredOptions: [IgnoredOptions] {
+        [.scenarioSettings(), IgnoredOptions(["--no-advice"], because: "diff never simulates fixes")]
+    }
+}
+
+extension ApplyCommand: OptionIgnoring {
+    var ignoredOptions: [IgnoredOptions] {
+        [IgnoredOptions(["--yes", "--no-forecast"], if: dryRun, because: "--dry-run ends after the checks")]
+    }
+}
+
+extension CapacityCommand: OptionIgnoring {
+    var ignoredOptions: [IgnoredOptions] {
+        let access = DeclaredOption.all(of: ConnectionArguments.self).map(\.name)
+        return [
+            .scenarioSettings(),
+            IgnoredOptions(
+                access + ["--watch", "--sample"], if: from.isEmpty,
+                because: "it is for a live cluster; add --from HOST:PORT"),
+            IgnoredOptions(["--runs"], if: goal != nil, because: "--goal chooses its own number of runs"),
+        ]
+    }
+}
+
+extension RunCommand: OptionIgnoring {
+    var ignoredOptions: [IgnoredOptions] {
+        let isBare = output.format.isSpecial && reporting.file == nil
+        return [
+            IgnoredOptions(
+                ["--sensitivity"], if: isBare,
+                because: "-o \(output.format.rawValue) has no place for it; add --report FILE"),
+            IgnoredOptions(
+                ["--with", "--skip"], if: isBare && patch.folder == nil,
+                because: "it changes only the best fix, which -o \(output.format.rawValue) leaves out"),
+        ]
+    }
+}
+
+extension TimelineCommand: OptionIgnoring {
+    var ignoredOptions: [IgnoredOptions] {
+        [.scenarioSettings(if: event != nil), .detail("--verbose", in: output.output.format)]
+    }
+}
+
+extension ScenariosCommand: OptionIgnoring {
+    var ignoredOptions: [IgnoredOptions] {
+        [.scenarioSettings(), IgnoredOptions(["--demand"], because: "the scenarios don't depend on the workload")]
+    }
+}
+
+extension PlaceCommand: OptionIgnoring {
+    var ignoredOptions: [IgnoredOptions] {
+        [.scenarioSettings(), .detail("--explain", in: output.output.format)]
+    }
+}
+
+extension ClientsCommand: OptionIgnoring {
+    var ignoredOptions: [IgnoredOptions] {
+        [.scenarioSettings(if: (try? options.system.named(scenario)) == nil)]
+    }
+}
+
+extension SweepCommand: OptionIgnoring {
+    var ignoredOptions: [IgnoredOptions] {
+        [
+            .output(of: sharing),
+            IgnoredOptions(
+                ["--resume"], if: sharing.isAsked && sharing.part == nil,
+                because: "each part of a job resumes from its own file"),
+        ]
+    }
+}
+
+extension RareCommand: OptionIgnoring {
+    var ignoredOptions: [IgnoredOptions] { [.output(of: sharing)] }
+}
+
+extension ReportCommand: OptionIgnoring {
+    var ignoredOptions: [IgnoredOptions] {
+        [.figures(if: output.flatMap { try? ReportWriter.Form(of: $0) } != .html)]
+    }
+}
+
+extension RecordCommand: OptionIgnoring {
+    var ignoredOptions: [IgnoredOptions] {
+        [
+            IgnoredOptions(
+                ["--watch"], if: !StandardStream.output.isSmartTerminal, because: "standard output is not a terminal")
+        ]
+    }
+}
+
+extension WatchCommand: OptionIgnoring {
+    var ignoredOptions: [IgnoredOptions] {
+        [IgnoredOptions(["--calm"], if: once, because: "--once does not wait for the end of an incident")]
+    }
+}
+
+extension AdviseCommand: OptionIgnoring {
+    var ignoredOptions: [IgnoredOptions] { [.scenarioSettings()] }
+}
+
+extension MaintenanceCommand: OptionIgnoring {
+    var ignoredOptions: [IgnoredOptions] { [.scenarioSettings()] }
+}
+
+extension RestartCommand: OptionIgnoring {
+    var ignoredOptions: [IgnoredOptions] { [.scenarioSettings()] }
+}
+
+extension TradeoffCommand: OptionIgnoring {
+    var ignoredOptions: [IgnoredOptions] { [.scenarioSettings()] }
+}
+
+extension LossesCommand: OptionIgnoring {
+    var ignoredOptions: [IgnoredOptions] { [.scenarioSettings()] }
+}
+
+extension ReplayCommand: OptionIgnoring {
+    var ignoredOptions: [IgnoredOptions] { [.scenarioSettings()] }
+}

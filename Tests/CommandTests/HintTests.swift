@@ -1,0 +1,74 @@
+import Foundation
+import Testing
+
+@Suite("The commands that hints suggest work")
+struct HintTests {
+    /// Wrong command lines, each with the command that its error suggests. M is the reference model.
+    static let corrections: [(typed: String, meant: String)] = [
+        ("simulate M", "run M"),
+        ("simulate M drain --seed 2", "run M drain --seed 2"),
+        ("failover M", "run M delete-master"),
+        ("M failover", "run M delete-master"),
+        ("failover models/six-processes", "run models/six-processes kill-master"),
+        ("restart-all M", "run M restart-all"),
+        ("kil-master M", "run M kill-master"),
+        ("timelin M drain", "timeline M drain"),
+        ("sweep M drain --vary engine=redis:7.0", "sweep M --scenario drain --vary engine=redis:7.0"),
+        ("M drain", "run M drain"),
+        ("advise M drain", "run M drain"),
+        ("M timeline drain --run 3", "timeline M drain --run 3"),
+        ("run M drain node1", "run M drain --set scenario.node=node1"),
+        ("run M delete-pod redis-app-1", "run M delete-pod --set scenario.pod=redis-app-1"),
+        ("check M cluster-node-timeout=2000", "check M --set cluster-node-timeout=2000"),
+    ]
+
+    static let whatIfCorrections: [(typed: String, meant: String)] = [
+        ("run M kill-master kill-master", "what-if M kill-master then kill-master"),
+        ("whatif M timeout=2s drain", "what-if M timeout=2s drain"),
+        ("what if M timeout=2s drain", "what-if M timeout=2s drain"),
+        ("M timeout=2s", "what-if M timeout=2s"),
+        ("run M nfs-stall for=1min", "what-if M nfs-stall for=1min"),
+        ("run M pdb drain", "what-if M pdb drain"),
+    ]
+
+    private func words(_ line: String) -> [String] {
+        line.split(separator: " ").map { $0 == "M" ? Tool.twoNodes : String($0) }
+    }
+
+    private func expectToWork(_ command: [String]) throws {
+        let takesRuns = try Tool.run("help", command[0]).output.contains("--runs")
+        let result = try Tool.run(command + (takesRuns && !command.contains("--runs") ? ["--runs", "2"] : []))
+        #expect([0, 2, 3].contains(result.status) && !result.output.isEmpty, "\(command): \(result.errors)")
+        #expect(!result.errors.contains("has no effect"), "\(command): \(result.errors)")
+    }
+
+    @Test(arguments: corrections + whatIfCorrections)
+    func aWrongCommandLineIsCorrected(_ line: (typed: String, meant: String)) throws {
+        let result = try Tool.run(words(line.typed))
+        #expect([1, 64].contains(result.status) && result.output.isEmpty)
+        #expect(result.errors.contains(": rehearse \(words(line.meant).joined(separator: " "))\n"), "\(result.errors)")
+        try expectToWork(words(line.meant))
+    }
+
+    @Test(arguments: ["qqqqqqqq M", "run M drain node9", "M qqqqqqqq", "run M drain --runs 0"])
+    func anUnknownWordIsNotPassedOn(line: String) throws {
+        let result = try Tool.run(words(line))
+        #expect(result.status == 64 && !result.errors.contains("rehearse run models"), "\(result.errors)")
+    }
+
+    /// A command ends with its line or sentence. One without arguments is meant for the same cluster.
+    @Test(arguments: [
+        "overview M --runs 2", "check M", "run M --runs 2",
+        "run M nfs-stall --runs 2 --seed 3 --set scenario.for=10s --set cluster-node-timeout=2000",
+        "run M drain --runs 2 --with pdb --set scenario.node=node1",
+    ])
+    func theHintsOfAScreenWork(line: String) throws {
+        let result = try Tool.run(words(line))
+        let pattern = /(?::|run) rehearse ([a-z].*?)(?:[.,;)](?: |\n)|\n)/
+        let hints = Set((result.errors + result.output).matches(of: pattern).map { words(String($0.output.1)) })
+        #expect(!hints.isEmpty, "\(result.output)")
+        for hint in hints where hint[0] != "apply" {
+            try expectToWork(hint.count == 1 ? hint + [Tool.twoNodes] : hint)
+        }
+    }
+}
