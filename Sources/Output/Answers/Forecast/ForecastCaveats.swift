@@ -47,7 +47,8 @@ extension ForecastReport {
         let command = CommandText.followUp(
             "what-if", modelPath + forcedSteps + [scenario.name] + parameters, modelOverrides)
         return [
-            "These figures are for today's cluster: --with \(forcedSteps.joined(separator: ",")) changes only the best fix.",
+            "These figures are for today's cluster: --with \(forcedSteps.joined(separator: ",")) "
+                + "changes only the best fix.",
             "To simulate it: \(command)",
         ]
     }

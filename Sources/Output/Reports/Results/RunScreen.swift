@@ -103,7 +103,8 @@ struct RunScreen {
         ].compactMap(\.self)
         let estimates: [String?] = details.contains(.estimates) ? [page.envelope.guesses, page.placementHint] : []
         let more =
-            "Add -o wide for \(remedies.isEmpty ? "" : "the commands, ")all stages, other effects and the final placement."
+            "Add -o wide for \(remedies.isEmpty ? "" : "the commands, ")all stages, "
+            + "other effects and the final placement."
         let hints: [String?] = [page.precisionText] + estimates + [more, page.timelineHint]
         return remedies + hints.compactMap(\.self)
     }
