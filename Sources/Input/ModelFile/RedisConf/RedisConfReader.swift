@@ -214,6 +214,7 @@ struct RedisConfReader {
         _ setting: Given, of directive: RedisDirective, giving changed: RedisConf, isAnother: Bool
     ) {
         var setting = setting
+        var changed = changed
         let earlier = given.first { $0.name == directive.name }
         if let earlier, earlier.source != source, !directive.isHostSpecific {
             let lower = earlier.source < source ? earlier : setting
@@ -226,6 +227,7 @@ struct RedisConfReader {
             ![setting.value, earlier.value].contains("\"\"")
         {
             setting.value = "\(earlier.value) \(setting.value)"
+            changed.snapshotRules = conf.snapshotRules + changed.snapshotRules
         }
         conf = changed
         given.removeAll { $0.name == directive.name }

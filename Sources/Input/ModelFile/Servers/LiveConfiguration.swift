@@ -41,7 +41,7 @@ extension RedisDirective {
         return !isSimulated || take(&conf, text) ? text : nil
     }
 
-    /// Whether the configurations differ for the simulation, which only checks whether there are any save points.
+    /// Whether the configurations differ enough to mention. Save points do only if one side has none.
     func differs(_ one: RedisConf, _ other: RedisConf) -> Bool {
         name == "save" ? one.savePoints != other.savePoints : text(one) != text(other)
     }

@@ -109,7 +109,8 @@ struct ServerFactsReader {
         for server in servers where !model.servers[server].directives.isEmpty {
             let own = model.conf(of: server)
             model.servers[server].directives = model.servers[server].directives.filter { name, _ in
-                !overridden.contains(name) && RedisDirective.named(name)?.differs(own, conf.conf) == true
+                !overridden.contains(name)
+                    && RedisDirective.named(name).map { $0.text(own) != $0.text(conf.conf) } == true
             }
         }
     }
