@@ -97,11 +97,13 @@ struct RunPictureTests {
         var result = try Samples.result(Samples.forecastText(), as: RunResult.self)
         result.picture = try decoded(
             Self.picture([Self.death, Self.slots(0, "0-8191", nil), Self.slots(7000, "0-8191", "b0")]))
-        let lanes = try #require(RunLanes(result)).card.content[0].split(separator: "<li class").dropFirst()
-        let labels = lanes.map { $0.firstMatch(of: /<span>([^<]*)/)?.1 }
-        try #require(labels == ["Failover", "a0", "b0", "c0", "Clients, shard 1", "Clients, shard 2"])
-        #expect(lanes[2].contains(">down<") && !lanes[2].contains("master"))
-        #expect(lanes[5].contains(#""alert" style="left:0.0%;width:70.0%""#) && !lanes[6].contains("alert"))
+        let rows = try #require(RunLanes(result)).card.content[0].split(separator: "<li class").dropFirst()
+        let labels = rows.map { $0.firstMatch(of: /<span>([^<]*)/)?.1 }
+        #expect(labels.first == "not yet detected")
+        try #require(Array(labels.suffix(5)) == ["a0", "b0", "c0", "Clients, shard 1", "Clients, shard 2"])
+        let lanes = Array(rows.suffix(5))
+        #expect(lanes[0].contains(">down<") && !lanes[0].contains("master"))
+        #expect(lanes[3].contains(#""alert" style="left:0.0%;width:70.0%""#) && !lanes[4].contains("alert"))
     }
 
     @Test("A fault without visible effects has no pictures")

@@ -4,7 +4,7 @@ metadata:
   name: delete-master
 spec:
   question: >
-    Someone deletes the pod of a master, whichever. Is its replica promoted before the pod is back, and how long are its
+    Someone deletes the pod of a random master. Is its replica promoted before the pod is back, and how long are its
     slots without a master?
   # Names nothing: it fits any model with manifests.
   timeline:

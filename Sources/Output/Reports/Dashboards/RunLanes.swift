@@ -33,15 +33,18 @@ struct RunLanes {
     var card: Card {
         let hasFailover = run.milestones[Milestone.promoted.name] != nil
         let isUsual = hasFailover == (result.probabilities.promoted.value ?? 0 >= 0.5)
-        let marks = periods.map { BarChart.Mark.segment(from: $0.from, to: $0.to, Look(text: $0.name, ink: .muted)) }
-        let stages = marks.isEmpty ? [] : [BarChart.Row(label: "Failover", value: "", marks: marks)]
-        let lengths = periods.map { "\($0.name) \(Amounts.duration($0.to - $0.from))" }
+        // Most stages are too short to hold their names, so each has its own lane.
+        let stages = periods.map { period in
+            let length = Amounts.duration(period.to - period.from)
+            let mark = BarChart.Mark.segment(from: period.from, to: period.to, Look(text: period.name, ink: .muted))
+            return BarChart.Row(label: period.name, value: length, marks: [mark])
+        }
         let replies = Set(scenes.flatMap(\.scene.slots).filter { $0.master == nil }.map(\.reply)).sorted()
         let note =
             "Run \(run.replication), from the start of the event. Clients can't write while their lane is red"
             + (replies.isEmpty ? "." : " (\(replies.joined(separator: ", "))).")
             + (run.unended ? " Writes do not resume." : "")
-            + (lengths.isEmpty ? "" : " Stages: \(lengths.joined(separator: ", ")).")
+            + (scenes.isEmpty ? "" : " A master is solid, a replica pale, and a server that is not serving hatched.")
         let chart = BarChart(rows: stages + servers + clients, note: note, end: end, hasTimeAxis: true)
         return Card(isUsual ? "A typical run" : "One run", width: .twoThirds, [chart.markup])
     }

@@ -119,22 +119,23 @@ enum Stylesheet {
         ::details-content{content-visibility:visible}h2{break-after:avoid}main{padding:0}}
         """
 
-    /// Bars have their labels beside them if there is room, and above them otherwise.
+    /// Bars have their labels beside them if there is room, and above them otherwise. A segment's text that does
+    /// not fit wraps out of sight, so that it is never cut.
     private static let charts = """
         .track{display:block;position:relative;height:.8rem;border-radius:4px;background:var(--grid)}
         .track i{position:absolute;height:100%;min-width:3px;border-radius:4px;background:var(--tone)}
         .track .endless{width:100%;background:repeating-linear-gradient(120deg,var(--tone) 0 8px,transparent 8px 11px)}
         .bars:has(.segment){row-gap:.25rem}
         .track:has(.segment){height:1.4rem;background:none}
-        .track .segment{border-radius:0;background:var(--ink);color:var(--background);container-type:inline-size;\
+        .track .segment{border-radius:0;background:var(--ink);color:var(--background);\
         font:.75rem/1.4rem system-ui,sans-serif;box-shadow:-1px 0 var(--panel);\
         --pale:color-mix(in srgb,var(--ink) 20%,var(--background))}
         .track .faint{background:var(--pale);color:var(--text)}
         .track .hatched{background:repeating-linear-gradient(120deg,var(--pale) 0 5px,var(--background) 5px 9px);\
         color:var(--text);box-shadow:inset 0 0 0 1px var(--ink)}
         .solid[data-ink=alert]{z-index:1}
-        .segment span{display:block;padding-left:.3rem;overflow:hidden;white-space:nowrap;text-overflow:ellipsis}
-        @container (max-width:2.4rem){.segment span{opacity:0}}
+        .segment{display:flex;flex-wrap:wrap;overflow:hidden}.segment::before{content:"";width:.3rem;height:100%}
+        .segment span{white-space:nowrap}
         .axis{grid-column:2;position:relative;height:1.3rem;border-top:1px solid var(--muted);color:var(--muted)}
         .axis span{position:absolute;border-left:1px solid;padding:.1rem 2px 0;font-size:.7rem;white-space:nowrap}
         .track .range{opacity:.3}

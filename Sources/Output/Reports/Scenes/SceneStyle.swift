@@ -58,6 +58,11 @@ enum SceneStyle {
             .slots li b{white-space:normal;overflow-wrap:anywhere}
             .slots li[data-served=no]{color:var(--alert);background:var(--background);\
             box-shadow:inset 0 0 0 2px var(--alert)}
+            .slots:not(.many){container-type:inline-size;flex-wrap:wrap}
+            @container (max-width:32rem){.slots:not(.many) li{flex-basis:100%;display:flex;flex-wrap:wrap;gap:0 .7rem;\
+            border-radius:8px}.slots:not(.many) li>:last-child{margin-left:auto}}
+            @media (max-width:40rem){.servers:not(.many *){display:flex;flex-wrap:wrap}\
+            .server>span{contain:inline-size}.server:not(.many *){flex:auto;min-width:min(100%,9rem)}}
             .slots.many li{padding:.35rem 0}
             .slots.many li>*{visibility:hidden}
             """
