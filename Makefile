@@ -162,7 +162,7 @@ INDEXED := $(patsubst %,reports/%.json,$(filter-out live,$(REPORTS)))
 reports/README.md: $(INDEXED) $(REPORTS:%=reports/%.html)
 	$(REHEARSE) report --index $(INDEXED) -o $@
 	@printf '| [Does the simulation match recordings of real clusters?](live.html) | %s of %s sets of trials on real servers agree with the simulation. | [in Markdown](live.md) |\n' \
-		"$$(grep -c '^\*\*Compared with.*: agrees' reports/live.md)" "$$(grep -c '^\*\*Compared with' reports/live.md)" >> $@
+		"$$(grep -c '^\*\*.*Compared with.*: agrees' reports/live.md)" "$$(grep -c '^\*\*.*Compared with' reports/live.md)" >> $@
 
 ## Benchmarks the event kernel against Cimba and SimPy, the cluster model, and the overview.
 bench: bench-overview bench-watch venv-dependencies

@@ -63,6 +63,27 @@ struct CompareTests {
         #expect(result.output.hasSuffix("137\n"), "\(result.output) \(result.errors)")
     }
 
+    @Test("An imported model has no differences until the cluster changes, and the suggested option removes them")
+    func drift() throws {
+        let result = try SingleServer.shell(
+            """
+            redis-cli -h $HOST CLUSTER ADDSLOTSRANGE 0 16383 >/dev/null
+            redis-cli -h $HOST CONFIG SET save '3600 1 300 100 60 10000' >/dev/null
+            "$REHEARSE" import $HOST -o mine --watch 1s >&2
+            compare() {
+                : >shown
+                "$REHEARSE" compare $HOST mine --scenario kill-master --fail-on drift --force "$@" >shown 2>errors &
+                until grep -q 'Press Ctrl-C' shown; do kill -0 $! || { cat errors; exit 9; }; sleep 0.05; done
+                kill -INT $!; wait $!; echo "$? $(grep -o 'drift: [A-Za-z]*' errors)"
+            }
+            compare
+            redis-cli -h $HOST CONFIG SET save '900 1 30 5' >/dev/null
+            compare
+            eval "compare $(grep -m 1 -e '^ *--set' shown)"
+            """)
+        #expect(result.output == "3 drift: passed\n2 drift: FAILED\n3 drift: passed\n", "\(result.errors)")
+    }
+
     @Test("A node that doesn't answer is reported before the forecast")
     func unreachable() throws {
         let result = try SingleServer.shell(

@@ -32,6 +32,28 @@ struct ReplayCommandTests {
         #expect(result.output == "3\n1\n", "\(result.output) \(result.errors)")
     }
 
+    @Test("A wrong model is listed first, and only --fail-on drift changes the exit status")
+    func drift() throws {
+        let scratch = try Scratch()
+        let result = try Tool.shell(
+            """
+            cp -r '\(Tool.package.path)/\(Tool.sixProcesses)' model; tar -xJf model/recordings/redis-7.0.15.tar.xz
+            sed -i 's/cluster-node-timeout: 5000/cluster-node-timeout: 15000/; s/save: ""/save: 60 1/' model/*.yaml
+            replay() { "$REHEARSE" replay kill-master/kill-master-001.jsonl "$@"; echo "ended $?"; }
+            replay model | tee shown
+            replay model --fail-on drift --runs 100 | tail -1
+            eval "replay model --fail-on drift $(grep -e '^ *--set' shown)" | tail -1
+            replay --fail-on drift
+            """, in: scratch.url)
+        let text = result.output.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+        #expect(text.hasPrefix("The model differs from the cluster in 2 settings"), "\(text)")
+        #expect(text.contains(/a time to promotion of (18|19|20)\.\d s/), "\(text)")
+        #expect(text.contains(/measured 8\.\d s, forecast 8\.\d s \(\d\.\d to \d\.\d\)/), "\(text)")
+        #expect(!text.contains("consistent") && !text.contains("agrees"))
+        // This recording lacks some directives, so even the corrected model does not pass.
+        #expect(text.hasSuffix("ended 0 ended 2 ended 3 ended 64"), "\(text) \(result.errors)")
+    }
+
     @Test("The shipped trials match the forecast, including their promotions")
     func shipped() throws {
         let scratch = try Scratch()

@@ -67,15 +67,6 @@ struct AcceptanceTests {
         #expect(found.caveats == (isNearest ? [caveat] : []))
     }
 
-    @Test("Differences between a live cluster and the model are reported as settings")
-    func differences() throws {
-        let recording = try Self.recorder("kill-master").record(0)
-        let base = try ReplayModel.model(["cluster-node-timeout=9000", "cluster.masters=5"])
-        var comparison = LiveComparison(header: recording.header, base: base)
-        _ = comparison.take(recording.entries)
-        #expect(comparison.differences == ["cluster-node-timeout=1000", "cluster.masters=3"])
-    }
-
     @Test("Typed notes are kept beside the inferred scenario")
     func typedNotes() throws {
         var recorder = try Self.recorder("kill-master")

@@ -172,7 +172,7 @@ package struct Judgement: Sendable {
 
     private static func agreementSummary(_ replays: [RecordingReplay], _ agreement: Agreement) -> String {
         if agreement.recordings < several {
-            return "all observations are consistent with this model; confirming it takes several recordings"
+            return "no observation contradicts the simulation; confirming it takes several recordings"
         }
         let late = replays.filter(\.isLate)
         let exempt =

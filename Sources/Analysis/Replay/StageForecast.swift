@@ -39,8 +39,6 @@ package struct LiveComparison: Sendable {
     package private(set) var implied: ImpliedScenario?
     /// The masters that own slots when the recording begins.
     package private(set) var masters: [NodeName] = []
-    /// The settings in which the live cluster differs from the forecast model, in `--set` syntax.
-    package private(set) var differences: [String] = []
 
     /// A stage that a live cluster has reached.
     package struct Reached: Sendable {
@@ -64,7 +62,6 @@ package struct LiveComparison: Sendable {
             return []
         }
         masters = Array(found.names.prefix(found.model.shape.masters))
-        differences = LiveComparison.differences(of: found.model, from: base)
         let implied = ImpliedScenario(
             recording, names: found.names, model: found.model, nodeTimeout: found.nodeTimeoutSource)
         self.implied = implied
@@ -78,15 +75,6 @@ package struct LiveComparison: Sendable {
             reached.append(Reached(stage: stage, after: time.after, before: time.before))
         }
         return reached
-    }
-
-    private static func differences(of live: SystemModel, from model: SystemModel) -> [String] {
-        let localDirectives = Set(RedisConf.directives.filter(\.isHostSpecific).map(\.name))
-        var settings = zip(live.conf.texts, model.conf.texts)
-            .filter { $0.value != $1.value && !localDirectives.contains($0.name) }.map { "\($0.0.name)=\($0.0.value)" }
-        if live.shape.masters != model.shape.masters { settings.append("cluster.masters=\(live.shape.masters)") }
-        if live.engine != model.engine { settings.append("engine=\(live.engine.rawValue)") }
-        return settings
     }
 
     /// The servers as they were first seen.

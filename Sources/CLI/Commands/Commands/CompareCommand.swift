@@ -17,13 +17,14 @@ struct CompareCommand: ParsableCommand {
         commandName: "compare",
         abstract: "Compare a fault on a live cluster with its forecast.",
         discussion: """
-            Prints the command that injects the scenario's first fault, and records the cluster. You decide whether to
+            Lists the differences between the model and the cluster, and their effect on the forecast. Then it
+            prints the command that injects the scenario's first fault, and records the cluster. You decide whether to
             run that command: Rehearse sends only read-only commands. Recording stops at the scenario's horizon, counted
             from the fault, or on Ctrl-C. Each stage is then shown next to its forecast, as in `rehearse replay`.
 
             EXIT STATUS
               0    the recording matches the simulation
-              2    it does not match
+              2    it does not match, or --fail-on drift finds a difference
               3    there is too little data to decide
               69   no server responds
             """.reflowed)
@@ -46,6 +47,8 @@ struct CompareCommand: ParsableCommand {
 
     @Option(name: .runs, help: ArgumentHelp("Number of runs, 1000 to 1000000.", valueName: "n"))
     var runCount = 1000
+
+    @OptionGroup var gate: DriftGateOption
 
     @OptionGroup var random: RandomOptions
 
@@ -70,7 +73,9 @@ struct CompareCommand: ParsableCommand {
         let loaded = try input.loadForSimulation()
         let scenario = try input.scenario(scenario, of: loaded)
         let connection = try connection.options()
-        try checkConnection(connection)
+        let survey = DriftSurvey(input, model: loaded.model)
+        let preview = try DriftPreview(survey, of: node, connection)
+        preview.printDifferences()
         Interruption.install()
         let options = ReplayOptions(
             runCount: runCount, seed: UInt64(random.seed), jobs: threads.count,
@@ -79,9 +84,14 @@ struct CompareCommand: ParsableCommand {
             Console.error("simulating \(scenario.name) \(Phrase.count(runCount, "time")), then recording")
         }
         let interval = polling.interval.nanoseconds
-        let forecast = StageForecast(
-            model: loaded.model, scenario: scenario, polling: Polling(views: interval, states: interval),
-            options: options)
+        let polls = Polling(views: interval, states: interval)
+        let forecast = StageForecast(model: loaded.model, scenario: scenario, polling: polls, options: options)
+        preview.printEffect(on: forecast) { overrides in
+            let corrected = input.replacing(overrides: input.overrides + overrides)
+            let loaded = try corrected.read()
+            let scenario = try corrected.scenario(self.scenario, of: loaded)
+            return StageForecast(model: loaded.model, scenario: scenario, polling: polls, options: options)
+        }
         // Don't start recording against an incomplete forecast.
         if Interruption.isRequested { throw ExitCode(Interruption.exitStatus) }
         let session = CompareSession(
@@ -96,22 +106,18 @@ struct CompareCommand: ParsableCommand {
         }
         // The observations so far are evaluated, however the recording ended.
         Interruption.install()
-        try judge(loaded, options, writer)
+        try judge(loaded, survey, options, writer)
     }
 
-    /// Checks the address and the password before the forecast, which can take minutes.
-    private func checkConnection(_ connection: ConnectionOptions) throws {
-        try AsynchronousWork.run { [node] in
-            _ = try await LiveRecorder.start(seeds: [node], connection: connection).stop()
-        }
-        if Interruption.isRequested { throw ExitCode(Interruption.exitStatus) }
-    }
-
-    private func judge(_ loaded: LoadedModel, _ options: ReplayOptions, _ writer: ReportWriter?) throws {
+    private func judge(_ loaded: LoadedModel, _ survey: DriftSurvey, _ options: ReplayOptions, _ writer: ReportWriter?)
+        throws
+    {
         var inputs = ReplayInputs([output], at: [output], loaded, system.model, system.overrides)
+        inputs.drift = survey
         do {
             let recording = try inputs.read(output)
             let replay = try RecordingReplay(recording, base: inputs.model, held: inputs.held, options: options)
+            try inputs.drift?.add(recording, replay, options)
             let comparison = ReplayComparison([replay], options)
             let report = ReplayReport(
                 comparison: comparison, paths: [output], inputs: inputs, options: options, unreadable: 0,
@@ -119,11 +125,11 @@ struct CompareCommand: ParsableCommand {
             let stream = ResultStream()
             stream.line()
             stream.flush()
-            let result = report.result
+            let result = gate.applied(to: report.result)
             OutputFormat.table.print(result)
             try writer?.write(result)
             if Interruption.isRequested { throw ExitCode(Interruption.exitStatus) }
-            throw ExitCode(comparison.judgement.verdict.exitStatus)
+            try gate.finish(result, comparison.judgement.verdict)
         } catch let error as ReplayError {
             Console.error("\(output): \(error.description)")
             throw ExitCode(Interruption.isRequested ? Interruption.exitStatus : ReplayCommand.tooLittleData)

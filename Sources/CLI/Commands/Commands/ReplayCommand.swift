@@ -13,11 +13,11 @@ struct ReplayCommand: ParsableCommand {
         discussion: """
             Simulates each recording's topology, configuration and faults many times, with the latencies from a model's
             environment. The simulation is observed in the same way as the real cluster, and the events and their timing
-            are compared.
+            are compared. If the model differs from the recorded cluster, the differences are listed first.
 
             EXIT STATUS
               0    the recordings match the simulation
-              2    they do not match
+              2    they do not match, or --fail-on drift finds a difference
               3    there is too little data to decide
             """.reflowed)
 
@@ -29,7 +29,8 @@ struct ReplayCommand: ParsableCommand {
         help: ArgumentHelp(
             """
             Recordings, or directories of them (*.jsonl). Add a model directory as the last argument to use its \
-            environment. (default: \(ReplayCommand.defaultModel) if it exists, otherwise built-in estimates)
+            environment, and to check it against the cluster. \
+            (default: \(ReplayCommand.defaultModel) if it exists, otherwise built-in estimates)
             """,
             valueName: "recording"))
     var paths: [String]
@@ -53,6 +54,8 @@ struct ReplayCommand: ParsableCommand {
             """, valueName: "n"))
     var runCount: Int?
 
+    @OptionGroup var gate: DriftGateOption
+
     @OptionGroup var random: RandomOptions
 
     @OptionGroup var threads: ThreadOptions
@@ -69,6 +72,9 @@ struct ReplayCommand: ParsableCommand {
 
     func run() throws {
         var inputs = try ReplayInputs(paths, overrides: overrides)
+        if gate.condition != nil, inputs.drift == nil {
+            throw ValidationError("--fail-on drift needs a model: add its directory after the recordings")
+        }
         InvariantFailure.install(context: "It happened in a replay with --seed \(random.seed).")
         Interruption.install()
         let options = ReplayOptions(
@@ -86,13 +92,14 @@ struct ReplayCommand: ParsableCommand {
         let report = ReplayReport(
             comparison: comparison, paths: replays.map(\.path), inputs: inputs, options: options,
             unreadable: unreadable, scene: replays.count == 1 ? replays[0].scene : nil)
-        try output.emit(report.result)
+        let result = gate.applied(to: report.result)
+        try output.emit(result)
         if Interruption.isRequested {
             let count = Phrase.count(inputs.recordings.count, "recording")
             Console.error("interrupted: the result covers \(replays.count) of \(count)")
             throw ExitCode(Interruption.exitStatus)
         }
-        throw ExitCode(comparison.judgement.verdict.exitStatus)
+        try gate.finish(result, comparison.judgement.verdict)
     }
 
     /// Replays the recordings, and reports those that can't be read or replayed. An interrupted replay is left out.
@@ -109,6 +116,7 @@ struct ReplayCommand: ParsableCommand {
                 isReadable = true
                 let replay = try RecordingReplay(
                     recording, base: inputs.model, held: inputs.held, options: options, number: number)
+                try inputs.drift?.add(recording, replay, options)
                 // Only a single recording gets a playable story; many would take hours to watch.
                 let scene = inputs.recordings.count == 1 ? RecordedScene(recording, replay) : nil
                 if !Interruption.isRequested { replays.append((path, replay, scene)) }

@@ -59,10 +59,6 @@ struct CompareSession: Sendable {
 
     /// Prints the commands to run, and the forecast.
     private func show(_ comparison: LiveComparison) {
-        if !comparison.differences.isEmpty {
-            let settings = comparison.differences.map { "--set \($0)" }.joined(separator: " ")
-            Console.error("this cluster's settings differ from those of the forecast; start again with \(settings)")
-        }
         let stream = ResultStream()
         stream.line("\(Console.heading(scenario.name)): \(scenario.question)")
         stream.line()
@@ -108,7 +104,7 @@ struct CompareSession: Sendable {
 }
 
 /// A queue of entries from the recorder's thread.
-private final class EntryInbox: Sendable {
+final class EntryInbox: Sendable {
     private let state = Mutex((entries: [Recording.Entry](), isClosed: false))
 
     func add(_ new: [Recording.Entry]) { state.withLock { $0.entries += new } }

@@ -16,12 +16,15 @@ extension ReplayInputs {
         }
         let isNamed = paths.count < arguments.count
         let recordings = try Self.recordings(at: paths)
-        let loaded = try modelPath.map { try ClusterInput([$0], overrides: overrides, host: Terminal()).load() }
+        let input = try modelPath.map { try ClusterInput([$0], overrides: overrides, host: Terminal()) }
+        let loaded = try input?.load()
         guard loaded != nil || overrides.isEmpty else {
             throw ValidationError("--set needs a model: add its directory after the recordings")
         }
         self.init(recordings, at: paths, loaded, modelPath, overrides)
-        if !isNamed {
+        if isNamed, let input {
+            drift = DriftSurvey(input, model: model)
+        } else {
             let whose = modelPath.map { "the latencies of \($0)" } ?? "built-in latencies"
             Console.error(
                 "warning: no model given: using \(whose); add a model directory after the recordings")

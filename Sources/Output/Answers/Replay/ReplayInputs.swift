@@ -18,6 +18,8 @@ package struct ReplayInputs {
     /// The arguments that name these inputs.
     let arguments: [String]
     let assumptions: [Assumption]
+    /// Nil unless the user has named a model.
+    package var drift: DriftSurvey?
 
     /// - Parameter loaded: the model at that path; nil for built-in defaults.
     package init(

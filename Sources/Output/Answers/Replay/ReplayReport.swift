@@ -1,3 +1,4 @@
+import RedisCluster
 package import Replay
 package import SceneCapture
 import Statistics
@@ -37,7 +38,7 @@ package struct ReplayReport {
             case .disagrees: .disagrees
             case .tooLittleData: .tooLittleData
             }
-        return ReplayResult(
+        var result = ReplayResult(
             header: envelope.header, verdict: verdict, reasons: judgement.reasons,
             pointsTo: comparison.explanation.map { .init(ifOnly: $0.clause, gain: $0.gain.finite(decimals: 3)) },
             environment: inputs.modelPath ?? "built-in defaults", seed: UInt64(options.seed),
@@ -46,6 +47,16 @@ package struct ReplayReport {
             stages: agreement.stages.map(stage), transitions: agreement.kinds.map(kind),
             bands: agreement.bands.map(band),
             scene: scene?.timeline, provenance: envelope.provenance)
+        result.modelCheck = modelCheck
+        return result
+    }
+
+    private var modelCheck: ModelCheck? {
+        guard var check = inputs.drift?.check else { return nil }
+        // The shape always comes from the recording.
+        let held = inputs.held.filter { $0 == "engine" || RedisDirective.named($0) != nil }
+        check.overridden = held.intersection(check.differences.map(\.setting)).sorted()
+        return check
     }
 
     private func stage(_ stage: Agreement.StageAgreement) -> ReplayResult.Stage {

@@ -65,7 +65,7 @@ extension ReplayedRecording {
 }
 
 extension Prediction {
-    fileprivate var inResults: ReplayedRecording.Prediction {
+    var inResults: ReplayedRecording.Prediction {
         ReplayedRecording.Prediction(
             share: share.finite(decimals: 6), p5: quantile(0.05)?.inMilliseconds, p50: quantile(0.5)?.inMilliseconds,
             p95: quantile(0.95)?.inMilliseconds)

@@ -19,9 +19,9 @@ struct RecordingSet: Equatable {
             guard let stage else { return recording.transitions.filter { $0.kind == kind?.kind }.map(\.timing) }
             return recording.stages.filter { $0.stage == stage.stage }.map(\.timing)
         }
-        let times = timings.compactMap { timing in timing.before.map { $0 / 2 + (timing.after ?? $0) / 2 } }
-        guard let measured = stage?.observedMedian ?? Self.median(times),
-            let forecast = stage?.predictedMedian ?? Self.median(timings.compactMap(\.predicted.p50))
+        let times = timings.compactMap(\.observed)
+        guard let measured = stage?.observedMedian ?? times.median,
+            let forecast = stage?.predictedMedian ?? timings.compactMap(\.predicted.p50).median
         else { return }
         let tone = ReplayDashboard(result: result).dashboard.tone
         gap = abs(measured - forecast)
@@ -31,11 +31,6 @@ struct RecordingSet: Equatable {
         row.marks = [
             .range(from: times.min() ?? measured, to: times.max() ?? measured), .dot(measured, tone), .rule(forecast),
         ]
-    }
-
-    private static func median(_ values: [Double]) -> Double? {
-        let sorted = values.sorted()
-        return sorted.isEmpty ? nil : sorted[(sorted.count - 1) / 2] / 2 + sorted[sorted.count / 2] / 2
     }
 
     /// Adds the chart of all sets, and their totals, to the summary of a page.

@@ -7,37 +7,59 @@ struct ReplayDashboard {
 
     private static let maxDots = 120
 
+    private var headline: ReplayHeadline? { ReplayHeadline(result) }
+
     var dashboard: Dashboard {
-        let recordings = Phrase.count(result.recordings.count, "recording")
-        let (tone, verdict): (Tone, String) =
-            switch result.verdict {
-            case .agrees: (result.unreadable > 0 ? .unknown : .ok, "The simulation agrees with \(recordings)")
-            case .disagrees: (.down, "The simulation disagrees with \(recordings)")
-            case .tooLittleData: (.unknown, "There is too little data to say whether the simulation agrees")
-            }
-        var explanation = result.reasons.prefix(2).map { "\($0.capitalizedFirst)." }
-        if let cause = result.pointsTo { explanation.append("It would fit better if \(cause.ifOnly).") }
+        let check = result.modelCheck.map(ModelCheckText.init)
+        let effect = ReplayHeadline.effectOfDifferences(in: result)
+        var tone = agreement.tone
+        var sentences: [String] = [headline?.text, agreement.verdict].compactMap(\.self)
+        var cards = [stages, transitions]
+        if let check, check.differs {
+            tone = max(tone, .warn)
+            let problem = result.verdict == .agrees ? nil : agreement.verdict
+            sentences = [check.heading, headline?.text, problem].compactMap(\.self)
+            cards.insert(check.card(effect: [effect]), at: 0)
+        } else if let check {
+            cards.append(check.card(effect: []))
+        }
+        if check?.differs != true || result.verdict != .agrees {
+            sentences += result.reasons.prefix(2).map(\.capitalizedFirst)
+        }
+        if let cause = result.pointsTo { sentences.append("It would fit better if \(cause.ifOnly)") }
         if result.unreadable > 0 {
-            explanation.append("\(Phrase.count(result.unreadable, "recording")) could not be read or replayed.")
+            sentences.append("\(Phrase.count(result.unreadable, "recording")) could not be read or replayed")
         }
         return Dashboard(
-            tone: tone, verdict: verdict, explanation: explanation, tiles: tiles(tone), cards: [stages, transitions]
-        ).interrupted(if: !result.complete)
+            tone: tone, verdict: sentences[0], explanation: sentences.dropFirst().map { "\($0)." }, tiles: tiles(tone),
+            cards: cards
+        ).gated(by: result.gate?.conditions).interrupted(if: !result.complete)
+    }
+
+    private var agreement: (tone: Tone, verdict: String) {
+        let recordings = Phrase.count(result.recordings.count, "recording")
+        return switch result.verdict {
+        case .agrees: (result.unreadable > 0 ? .unknown : .ok, "The simulation agrees with \(recordings)")
+        case .disagrees: (.down, "The simulation disagrees with \(recordings)")
+        case .tooLittleData: (.unknown, "There is too little data to say whether the simulation agrees")
+        }
+    }
+
+    private var timeTiles: [Tile] {
+        guard let headline else { return [] }
+        let measured = Tile(headline.measuredText, "measured \(headline.subject)")
+        guard let own = headline.modelForecast else {
+            return [measured, Tile(headline.forecast.medianText, "forecast")]
+        }
+        return [measured, Tile(own.medianText, "forecast of the model as written", .warn)]
     }
 
     private func tiles(_ tone: Tone) -> [Tile] {
         let good: Tone = tone == .ok ? .ok : .neutral
-        var tiles = [Tile("\(result.recordings.count)", result.recordings.count == 1 ? "recording" : "recordings")]
+        var tiles = timeTiles
         if let band = result.bands.first(where: { $0.nominal == 0.9 }), let covered = band.covered {
             let meaning = "of \(Phrase.count(band.count, "transition")) are in their 90 % range"
             tiles.append(Tile(Phrase.percent(covered), meaning, good))
-        }
-        let gaps = result.stages.compactMap { stage -> Double? in
-            guard let observed = stage.observedMedian, let forecast = stage.predictedMedian else { return nil }
-            return abs(observed - forecast)
-        }
-        if let gap = gaps.max() {
-            tiles.append(Tile(Amounts.duration(gap), "largest difference from a stage's forecast"))
         }
         let unexpected = result.recordings.count { $0.violation != nil || $0.unpredicted != nil }
         let meaning = "recordings have an unexpected event"
@@ -50,12 +72,14 @@ struct ReplayDashboard {
     private var stages: Card {
         guard result.recordings.count == 1, let recording = result.recordings.first, !recording.stages.isEmpty else {
             let note = "The dot is the observed median after the fault, and the vertical mark is the forecast median."
-            return Card("Failover stages", width: .half, [BarChart(rows: result.stages.map(row), note: note).markup])
+            return Card(
+                "Failover stages", width: .half,
+                [BarChart(rows: result.stages.map(row), note: note, hasTimeAxis: true).markup])
         }
         let note =
             "The dot is the observed time after the fault. The band is the forecast from p5 to p95, with its median."
         let rows = recording.repeatable == false ? [] : recording.stages.map(row)
-        return Card("Failover stages", width: .half, [BarChart(rows: rows, note: note).markup])
+        return Card("Failover stages", width: .half, [BarChart(rows: rows, note: note, hasTimeAxis: true).markup])
     }
 
     private func row(_ stage: ReplayResult.Stage) -> BarChart.Row {
@@ -72,11 +96,11 @@ struct ReplayDashboard {
     private func row(_ stage: ReplayedRecording.Stage) -> BarChart.Row {
         let (timing, forecast) = (stage.timing, stage.timing.predicted)
         var row = BarChart.Row(label: stage.words ?? Amounts.phrase(for: stage.stage), value: "not seen", marks: [])
+        row.detail = "forecast \(forecast.text)"
         if let low = forecast.p5, let median = forecast.p50, let high = forecast.p95 {
             row.marks = [.range(from: low, to: high), .rule(median)]
         }
-        if let after = timing.after, let before = timing.before {
-            let observed = after / 2 + before / 2
+        if let observed = timing.observed {
             row.marks.append(.dot(observed, timing.rank.map(Self.tone) ?? .unknown))
             row.value = Amounts.duration(observed)
         }

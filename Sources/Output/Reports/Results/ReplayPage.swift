@@ -23,7 +23,7 @@ struct ReplayPage {
         let latencies = result.environment
         report.reproduction.append(Report.Fact("Latencies", latencies))
         report.validation = [statement]
-        report.opening = [Report.Section("", [.answer(statement)] + (remarks.isEmpty ? [] : [.list(remarks)]))]
+        report.opening = opening
         let (isFew, isOne) = (recordings.count <= ReplayPage.maxShown, recordings.count == 1)
         report.sections =
             ((isFew ? recordings.flatMap { RecordedCase(recording: $0, isOnDashboard: isOne).sections } : [])
@@ -32,6 +32,7 @@ struct ReplayPage {
             + [isFile ? Report.Section("Recordings", [.table(each)]) : strange])
             .filter { !$0.isEmpty }
         if isFile {
+            report.sections.insert(contentsOf: modelSections, at: 0)
             let fault = isOne ? nil : directory
             report.recordings = RecordingSet(result, fault: fault ?? recordings.first?.done.first ?? "no fault")
         }
@@ -68,13 +69,46 @@ struct ReplayPage {
 
     // MARK: The answer
 
+    private var check: ModelCheckText? { result.modelCheck.map(ModelCheckText.init) }
+
+    /// Empty unless the model differs from the cluster.
+    private var modelSections: [Report.Section] {
+        guard let check, check.differs else { return [] }
+        let effect = ReplayHeadline.effectOfDifferences(in: result)
+        var section = Report.Section(check.heading, check.blocks(effect: [effect]), isInOpening: true)
+        section.isOnDashboard = true
+        return [section]
+    }
+
+    /// The measured time and the verdict.
+    private var lead: [String] { (ReplayHeadline(result).map { ["\($0.text)."] } ?? []) + [statement] }
+
+    private var scope: [String] { check.map { [$0.scope] } ?? [] }
+
+    private var opening: [Report.Section] {
+        var blocks: [Report.Block] = lead.prefix(1).map { .answer($0) } + lead.dropFirst().map { .paragraph($0) }
+        if !remarks.isEmpty { blocks.append(.list(remarks)) }
+        return modelSections + [Report.Section("", blocks + scope.map { .paragraph($0) })]
+    }
+
     /// The verdict and its reason in one sentence. It is also the validation status of results in the same report.
     var statement: String {
-        let verdict = result.verdict.rawValue
         let engines = distinct(recordings.map(\.engine))
         let what = directory.map { " (\($0))" } ?? ""
         let reason = result.reasons.first.map { ", because \($0)" } ?? ""
         return "Compared with \(Phrase.count(recordings.count, "recording")) of \(engines)\(what): \(verdict)\(reason)."
+    }
+
+    /// A model that differs from the cluster was not simulated, so the verdict must not read as if it were about it.
+    private var verdict: String {
+        guard let check, check.differs else { return result.verdict.rawValue }
+        let outcome =
+            switch result.verdict {
+            case .agrees: "the times match"
+            case .disagrees: "the simulation disagrees"
+            case .tooLittleData: "there is too little data"
+            }
+        return "the model does not describe this cluster. With \(check.replayedSettings), \(outcome)"
     }
 
     /// The other reasons, and the likely cause of a disagreement.
@@ -106,7 +140,8 @@ struct ReplayPage {
 
     private var answer: [String] {
         let unreadable = result.unreadable
-        return [statement] + remarks + coverage + [ReplayPage.criterion]
+        let details: [String] = remarks + scope + coverage
+        return [lead.joined(separator: " ")] + details + [ReplayPage.criterion]
             + (unreadable > 0 ? ["\(Phrase.count(unreadable, "recording")) could not be read or replayed."] : [])
     }
 

@@ -129,7 +129,7 @@ package struct ReplayResult: CommandResult {
     }
 
     @Inline package var header: ResultHeader
-    /// Whether the recordings agree with the simulation.
+    /// Whether the recordings agree with the simulation of their own settings. See `modelCheck` for the model.
     package var verdict: Verdict
     /// The reasons for the verdict.
     package var reasons: [String]
@@ -152,5 +152,9 @@ package struct ReplayResult: CommandResult {
     package var bands: [Band]
     /// The timeline of a single recording; nil for several.
     package var scene: Timeline?
+    /// The differences between the model and the cluster; nil if no model was named.
+    @OmittedIfNil package var modelCheck: ModelCheck?
+    /// The result of `--fail-on`, if it was given.
+    @OmittedIfNil package var gate: OverviewResult.Gate?
     @Inline package var provenance: ResultProvenance
 }

@@ -1,0 +1,32 @@
+import Answers
+import ArgumentParser
+import Replay
+import Results
+
+/// `--fail-on drift`, for the commands that compare a model with a real cluster.
+struct DriftGateOption: ParsableArguments {
+    enum Condition: String, ExpressibleByArgument, CaseIterable { case drift }
+
+    @Option(
+        name: .customLong("fail-on"),
+        help: ArgumentHelp(
+            "Exit with status 2 if the model differs from the cluster, and 3 if the recording does not show that.",
+            valueName: "condition"))
+    var condition: Condition?
+
+    func applied(to result: ReplayResult) -> ReplayResult {
+        var gated = result
+        if condition != nil { gated.addDriftGate() }
+        return gated
+    }
+
+    /// Ends the command with the worse of the verdict and the gate.
+    func finish(_ result: ReplayResult, _ verdict: ReplayVerdict) throws {
+        let conditions = result.gate?.conditions ?? []
+        for condition in conditions {
+            Console.error("--fail-on drift: \(condition.verdict.rawValue): \(condition.found)")
+        }
+        if verdict != .disagrees { try ExpectationStatus.check(conditions) }
+        throw ExitCode(verdict.exitStatus)
+    }
+}

@@ -1,0 +1,79 @@
+import ModelFile
+package import Recording
+package import Replay
+package import Requests
+package import SystemModel
+import Wording
+
+@testable package import Results
+
+/// Collects the differences between the user's model and the recorded clusters.
+package struct DriftSurvey {
+    private let input: ClusterInput
+    private let model: SystemModel
+    private var drifts: [ModelDrift] = []
+    private var forecast: StageForecast?
+
+    package init(_ input: ClusterInput, model: SystemModel) {
+        self.input = input
+        self.model = model
+    }
+
+    package mutating func add(_ recording: Recording) throws(ReplayError) {
+        drifts.append(try ModelDrift(of: model, from: recording))
+    }
+
+    /// Also simulates the effect of the first differences that are found.
+    package mutating func add(_ recording: Recording, _ replay: RecordingReplay, _ options: ReplayOptions)
+        throws(ReplayError)
+    {
+        try add(recording)
+        guard forecast == nil, drifts.last?.differences.isEmpty == false else { return }
+        forecast = replay.forecast(asWrittenIn: model, options: options)
+    }
+
+    package var check: ModelCheck {
+        let drift = ModelDrift(merging: drifts)
+        let stages = forecast.map { forecast in
+            Stage.allCases.map { ModelCheck.Stage(stage: $0.name, predicted: forecast[$0].inResults) }
+        }
+        return ModelCheck(
+            differences: drift.differences.map { .init(setting: $0.setting, model: $0.model, cluster: $0.cluster) },
+            unknown: drift.unknown, suggested: acceptedOverrides(for: drift), overridden: [], forecast: stages)
+    }
+
+    /// Only options with which the model can be read are suggested. Some models can't be resized, for example.
+    private func acceptedOverrides(for drift: ModelDrift) -> [String] {
+        func isAccepted(_ overrides: [String]) -> Bool {
+            (try? input.replacing(overrides: input.overrides + overrides).read()) != nil
+        }
+        let inAllRecordings = drift.differences.filter { one in drifts.allSatisfy { $0.differences.contains(one) } }
+        let all = inAllRecordings.compactMap(\.override)
+        if all.isEmpty || isAccepted(all) { return all }
+        return all.reduce(into: []) { accepted, next in
+            if isAccepted(accepted + [next]) { accepted.append(next) }
+        }
+    }
+}
+
+extension ReplayResult {
+    /// Adds the result of `--fail-on drift`. It passes only if every recording was read, and shows every setting.
+    package mutating func addDriftGate() {
+        guard let modelCheck else { return }
+        var condition = OverviewResult.Condition(
+            id: "drift", cluster: environment, verdict: .undecided, found: "", allowed: "no differences")
+        if !modelCheck.differences.isEmpty {
+            condition.verdict = .failed
+            let settings = Set(modelCheck.differences.map(\.setting)).sorted()
+            condition.found = "the model differs from the cluster in \(Phrase.list(settings))"
+        } else if !modelCheck.unknown.isEmpty {
+            condition.found = "\(Phrase.count(modelCheck.unknown.count, "setting")) could not be compared"
+        } else if unreadable > 0 || !complete {
+            condition.found = "not every recording was compared"
+        } else {
+            condition.verdict = .passed
+            condition.found = "the version, shards, replicas and simulated directives are the same"
+        }
+        gate = .init([condition])
+    }
+}
