@@ -21,6 +21,21 @@ struct DemandReaderTests {
         } catch { return "\(error)" }
     }
 
+    @Test("A workload grows from its date to today, except for amounts that --set gives without a date")
+    func ageing() throws {
+        let spec = "asOf: 2020-01-01\nkeys: {value: 1000, growth: 100%/year}\nreads: {value: 10, growth: 1/month}"
+        func aged(to day: String, _ overrides: String...) throws -> Demand {
+            try Self.read(spec, overrides: overrides).advanced(to: CivilDate(day))
+        }
+        let later = try aged(to: "2024-01-01")
+        #expect(abs(later.keys.value - 16_000) < 5 && abs(later.reads.value - 58) < 0.01)
+        #expect(later.asOf == CivilDate("2024-01-01") && later.grownSince == CivilDate("2020-01-01"))
+        #expect(try aged(to: "2019-01-01").keys.value == 1000)
+        #expect(try aged(to: "9999-01-01").keys.value == 1e12)
+        #expect(try aged(to: "2024-01-01", "demand.keys=7").keys.value == 7)
+        #expect(try aged(to: "2024-01-01", "demand.keys=7", "demand.asOf=2023-01-01").keys.value.rounded() == 14)
+    }
+
     @Test("Numbers, units, growth and sources are read")
     func reading() throws {
         let demand = try Self.read(

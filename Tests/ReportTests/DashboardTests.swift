@@ -1,8 +1,8 @@
 import Foundation
-import Results
 import Testing
 
 @testable import Reports
+@testable import Results
 
 @Suite("The first screen of a page")
 struct DashboardTests {
@@ -142,6 +142,27 @@ struct DashboardTests {
         }
         let folds = page.matches(of: /<summary><h2>([^<]*)/).map(\.1)
         #expect(folds.count <= 7 && Set(folds).count == folds.count)
+    }
+
+    @Test("The nearest limit has the fullest bar, and a row of sizes has one kind of unit")
+    func limitsAndSizes() throws {
+        let cards = try dashboard(Samples.pinned("capacity", as: CapacityResult.self)).cards.map { $0.content.joined() }
+        let widths = cards[2].matches(of: /width:([\d.]+)%/).compactMap { match in Double(match.1) }
+        #expect(widths.count > 1 && widths.first == widths.max())
+        #expect(cards[1].contains(">191Mi<") && !cards[1].contains("200M"))
+    }
+
+    @Test("A model that differs from the cluster is never green, and its differences come first")
+    func drift() throws {
+        var result = try Samples.result(Samples.replay, as: ReplayResult.self)
+        #expect(try dashboard(result).verdict.contains("measured 6.9 s, forecast 6."))
+        result.modelCheck = ModelCheck(
+            differences: [.init(setting: "save", model: "<none>", cluster: "60 1")], unknown: ["hz"],
+            suggested: ["save=60 1"], overridden: [], forecast: nil)
+        let page = try dashboard(result)
+        #expect(page.tone == .warn && page.verdict == "The model differs from the cluster in 1 setting")
+        let card = page.cards[0].content.joined()
+        #expect(card.contains("&lt;none&gt;") && card.contains("UNKNOWN") && card.contains("has no failover"))
     }
 
     @Test("Several comparisons share one chart, whose rows name the fault and the server")

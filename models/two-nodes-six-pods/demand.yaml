@@ -5,7 +5,7 @@ kind: Demand
 metadata:
   name: two-nodes-six-pods
 spec:
-  asOf: 2026-11-01
+  # Add "asOf: DATE" to your own numbers, so that they grow from that date to the current one.
   # The whole cluster's.
   keys: {value: 150000, growth: 8%/month, source: guess}
   keySize: {quantiles: {p0: 12, p50: 28, p100: 60}, source: guess}

@@ -6,7 +6,8 @@ extension LoadedModel {
     /// Derives the times, the writes and the sizes of a shard from the model's workload and the servers' CPU share.
     package var withDataset: LoadedModel {
         if !workloadReports.isEmpty, let demand {
-            return replacingDemand(by: WorkloadMeasurement(workloadReports, of: model).replacing(demand)).withDataset
+            let measured = WorkloadMeasurement(workloadReports, of: model).replacing(demand)
+            return replacingDemand(by: measured.advanced(to: today)).withDataset
         }
         var model = model
         model.workload = workload

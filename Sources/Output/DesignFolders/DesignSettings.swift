@@ -44,7 +44,7 @@ package struct DesignSettings {
             fixed[keyPath: choice.field] = value
         }
         (self.fixed, modelOverrides) = (fixed, DemandReader.split(others).model)
-        inputs = try PlannedInputs(overrides: others, demandFile: request.input.demand)
+        inputs = try PlannedInputs(overrides: others, demandFile: request.input.demand, today: request.input.host.today)
         try validate(hasChart: request.chart != nil)
     }
 

@@ -49,6 +49,7 @@ package struct ClusterInput: Sendable {
     package var forReader: ModelInput {
         var input = ModelInput(paths, overrides: overrides, files: files)
         (input.demand, input.traces) = (demand, traces)
+        input.today = host.today
         return input
     }
 

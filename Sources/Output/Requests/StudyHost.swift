@@ -1,6 +1,11 @@
+package import SystemModel
+
 /// The program that asks for an answer. It shows warnings and progress, and may interrupt the work.
 package protocol StudyHost: Sendable {
     var isInterrupted: Bool { get }
+
+    /// The current date, to which workloads grow; nil leaves them as stated.
+    var today: CivilDate? { get }
 
     /// Shows a warning or a note.
     func report(_ message: String)
@@ -20,6 +25,8 @@ package protocol StudyHost: Sendable {
 }
 
 extension StudyHost {
+    package var today: CivilDate? { nil }
+
     package func pauseProgress(during body: () -> Void) { body() }
 }
 

@@ -136,12 +136,11 @@ extension CapacityModel {
             let name = site.workers[lost].name
             for (index, load) in situations(amounts, now, without: [lost]).enumerated() where index != lost {
                 let worker = site.workers[index]
-                memory += memoryLimit(
-                    "memory.workerLost", worker, load.largestWithAll,
-                    load.largestWithAll > load.largest
-                        ? "memory of \(worker.name) with the pods from \(name) after its loss"
-                        : "memory of \(worker.name) with \(name) lost")
-                wire.append(networkLimit("network.workerLost", "network of \(worker.name) with \(name) lost", load))
+                let ofMemory = LimitUse.Loss(worker: name, resource: "memory of \(worker.name)")
+                let ofNetwork = LimitUse.Loss(worker: name, resource: "network of \(worker.name)")
+                memory += memoryLimit("memory.workerLost", worker, load.largestWithAll, ofMemory.subject)
+                    .map { $0.applying(after: ofMemory) }
+                wire.append(networkLimit("network.workerLost", ofNetwork.subject, load).applying(after: ofNetwork))
             }
         }
         return worst(memory) + worst(wire)

@@ -25,6 +25,22 @@ package struct LimitUse: Sendable, Equatable {
     /// Exceeding it stops writes, kills a server or prevents every full resync. The other hard limits delay replies,
     /// or need a certain event or several peaks at once.
     package internal(set) var isFatal: Bool = false
+    /// Set if the limit applies to one worker after another is lost.
+    package internal(set) var loss: Loss?
+
+    package struct Loss: Sendable, Equatable {
+        package let worker: String
+        /// The subject without the loss: "memory of node2".
+        package let resource: String
+
+        var subject: String { "\(resource) (if \(worker) is lost)" }
+    }
+
+    func applying(after loss: Loss) -> LimitUse {
+        var limit = self
+        limit.loss = loss
+        return limit
+    }
 
     package var isViolated: Bool { kind == .hard && ratio > 1 }
 

@@ -60,7 +60,9 @@ struct SizeTable {
     mutating func addServerSizes() {
         let (site, directives) = (model.site, model.directives)
         let peak = uses.largest(\.largest.resident)
-        add(.memoryLimit, today: site.memoryLimit, use: peak, wanted: wanted.memoryLimit, limits: ["memory.limit"])
+        // Kubernetes refuses a limit below the request, and no patch lowers the request.
+        let allowed = max(wanted.memoryLimit, site.memoryRequest ?? 0)
+        add(.memoryLimit, today: site.memoryLimit, use: peak, wanted: allowed, limits: ["memory.limit"])
         let limit = needed(.memoryLimit) ?? .infinity
         if !site.isBare {
             let request = min(wanted.memoryRequest, limit)

@@ -49,6 +49,8 @@ package struct Sizing: Sendable {
     package let servers: Int
     /// The state in which a server's memory peaks.
     package let peak: MemoryState
+    /// The memory limit that this peak needs. The table has more if today's request is larger.
+    package let limitForPeak: Double
     /// The most servers on one worker, also after another worker is lost.
     package let serversPerWorker: Int
     /// The limits that are reached within that time, the earliest first.
@@ -76,8 +78,9 @@ package struct Sizing: Sendable {
         var table = SizeTable(model, shards: shards, limits: limits, months: months)
         table.addServerSizes()
         table.addShards()
-        let limit = table.sizes.first { $0.resource == .memoryLimit && ($0.isShort || $0.today == nil) }
-        moreShards = limit.flatMap { MoreShards(model, than: shards, each: $0.needed) }
+        limitForPeak = table.wanted.memoryLimit
+        let needsLimit = table.sizes.contains { $0.resource == .memoryLimit && ($0.isShort || $0.today == nil) }
+        moreShards = needsLimit ? MoreShards(model, than: shards, each: table.wanted.memoryLimit) : nil
         serversPerWorker = table.addWorkerSizes()
         (self.months, self.demand, self.reached) = (months, demand, reached)
         (sizes, servers, peak) = (table.sizes, table.servers, table.wanted.peak)

@@ -1,19 +1,13 @@
 import ArgumentParser
 import Foundation
+import SystemModel
 
 /// The manual's pages: one for all commands, one for each command, and the user guides under docs/.
 struct Manual {
     /// The footer of each page.
     struct Edition {
         let source = "rehearse \(Rehearse.version)"
-        /// The source date in a package build (https://reproducible-builds.org/specs/source-date-epoch/), or else
-        /// today.
-        let date: String
-
-        init(_ environment: [String: String] = ProcessInfo.processInfo.environment) {
-            let stated = environment["SOURCE_DATE_EPOCH"].flatMap(Double.init).map(Date.init(timeIntervalSince1970:))
-            date = (stated ?? Date()).formatted(.iso8601.year().month().day())
-        }
+        let date: String = CivilDate.current().description
     }
 
     struct Page {

@@ -1,6 +1,7 @@
 import Requests
 import SavedText
 import Synchronization
+import SystemModel
 import Wording
 
 /// Shows the warnings and the progress of an answer on standard error, and passes Ctrl-C on.
@@ -21,6 +22,7 @@ final class Terminal: StudyHost {
         }
     }
 
+    let today: CivilDate? = CivilDate.current()
     private let isQuiet: Bool
     private let state = Mutex(State())
 

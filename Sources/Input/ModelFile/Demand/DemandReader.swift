@@ -5,7 +5,7 @@ package import SystemModel
 package enum DemandReader {
     /// The prefix of the workload's `--set` keys.
     private static let prefix = "demand."
-    private static let growingAmounts: [String] = ["keys", "newKeys", "reads", "writes", "connections"]
+    private static let growingAmounts: [String] = Demand.growingAmounts.map(\.key)
 
     /// Splits the `--set` options into those that change the workload and those that change the model.
     package static func split(_ overrides: [String]) -> (demand: [String], model: [String]) {
@@ -169,18 +169,24 @@ package enum DemandReader {
         demand.completeFromLifetime()
         demand.shards = ShardListReader.read(spec, log)
         if ["hottestShard", "hottestLoad"].contains(where: { demand.source(of: $0) == "--set" }) { demand.shards = [] }
-        if let day = spec.text("asOf") {
-            let days = DateText.days(day)
-            demand.asOf = days.count == 1 ? days[0] : nil
-            if demand.asOf == nil {
-                log.error(
-                    at: spec.take("asOf")?.location ?? spec.node.location, "\"\(YAMLNode.shortened(day))\" as asOf",
-                    days.isEmpty
-                        ? "it must be a day of the calendar, with a four-digit year"
-                        : "it may mean \(days[0]) or \(days[1])", instead: "write a date such as 2026-11-01")
-            }
-        }
+        readDate(spec, &demand, log)
         readValues(spec, &demand, log)
+    }
+
+    private static func readDate(_ spec: Fields, _ demand: inout Demand, _ log: DiagnosticLog) {
+        guard let text = spec.text("asOf") else { return }
+        let days = DateText.days(text)
+        let location = spec.take("asOf")?.location ?? spec.node.location
+        guard days.count == 1 else {
+            return log.error(
+                at: location, "\"\(YAMLNode.shortened(text))\" as asOf",
+                days.isEmpty
+                    ? "it must be a day of the calendar, with a four-digit year"
+                    : "it may mean \(days[0]) or \(days[1])", instead: "write a date such as 2026-11-01")
+        }
+        demand.asOf = days[0]
+        let source = if case .option = location { "--set" } else { "the workload file" }
+        demand.provenance.append(.init(path: "asOf", value: days[0].description, source: source))
     }
 
     private static let rates = "a number of requests, such as 500/s, 6000/min or 5k/s,"

@@ -34,7 +34,7 @@ package struct SettingGroup: Sendable {
                 "connections": "Client connections per server.",
                 "newKeys": "The rate at which keys are created.",
                 "growth": "The growth of these five, such as `5%/month`.",
-                "asOf": "The date of these numbers.",
+                "asOf": "The date of these numbers. They grow from then to the current date.",
                 "keySize": "The size of a key's name.",
                 "expiring": "The fraction of keys that expire.",
                 "lifetime": "Their TTL.",

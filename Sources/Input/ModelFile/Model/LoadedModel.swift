@@ -27,6 +27,8 @@ package struct LoadedModel: Sendable {
 
     /// The reports from which `withDataset` has yet to measure the workload; empty if a file states it.
     package internal(set) var workloadReports: [ServerReport] = []
+    /// The date to which that workload grows once it is measured.
+    package internal(set) var today: CivilDate?
     package let scenarioFiles: [ScenarioFile]
     /// The same servers spread over zones and racks, if the files put them all on one host.
     @Indirect private(set) var spread: SystemModel?

@@ -1,4 +1,5 @@
 package import SavedText
+package import SystemModel
 
 /// Everything that the reading of a model depends on.
 package struct ModelInput: Sendable {
@@ -10,6 +11,8 @@ package struct ModelInput: Sendable {
     package var files: InputFiles
     /// A workload file that replaces any among the paths.
     package var demand: String?
+    /// The date to which the workload grows from its `asOf`; nil leaves it as stated.
+    package var today: CivilDate?
     /// A patch under evaluation. It is applied after the patch folders among the paths.
     package var patch: ModelPatch?
     package var edits = InputEdits()

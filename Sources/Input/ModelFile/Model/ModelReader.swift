@@ -54,7 +54,8 @@ package enum ModelReader {
             loaded.workloadReports = directory.reports
             demand = try DemandReader.read(overrides: ofDemand)
         }
-        loaded.demand = demand
+        loaded.today = input.today
+        loaded.demand = loaded.workloadReports.isEmpty ? demand?.advanced(to: input.today) : demand
         return demand == nil ? loaded.withoutDemand : loaded
     }
 

@@ -13,7 +13,7 @@ package struct PlannedInputs {
     package private(set) var files: [InputFile] = []
     private let demandRoot: YAMLNode
 
-    package init(overrides: [String], demandFile: String?) throws(ModelError) {
+    package init(overrides: [String], demandFile: String?, today: CivilDate?) throws(ModelError) {
         let log = DiagnosticLog()
         let (ofDemand, others) = DemandReader.split(overrides)
         for override in others.compactMap({ Override($0, log: log) }) {
@@ -27,19 +27,33 @@ package struct PlannedInputs {
         }
         try log.throwIfFailed()
         var root = Self.document("Demand", named: "planned", spec: [:]).node(at: .start(of: "--set"))
+        let stated: Demand
         if let demandFile {
             var read: [InputFile] = []
             let input = InputFiles()
-            demand = try DemandReader.read(demandFile, in: input, overrides: ofDemand) { read.append($0) }
+            stated = try DemandReader.read(demandFile, in: input, overrides: ofDemand) { read.append($0) }
             files = read
             do { root = try YAMLReader.documents(of: input.read(named: demandFile)).first ?? root } catch {
                 throw ModelError([error])
             }
         } else {
-            demand = try DemandReader.read(overrides: ofDemand)
+            stated = try DemandReader.read(overrides: ofDemand)
         }
-        demandRoot = DemandReader.growthLast(ofDemand).reduce(root) { DemandReader.apply($1, to: $0, log) }
+        demand = stated.advanced(to: today)
+        let edits = DemandReader.growthLast(ofDemand) + Self.settings(from: stated, to: demand)
+        demandRoot = edits.reduce(root) { DemandReader.apply($1, to: $0, log) }
         try log.throwIfFailed()
+    }
+
+    /// The options that bring the stated workload up to date.
+    private static func settings(from stated: Demand, to current: Demand) -> [String] {
+        guard let today = current.asOf, today != stated.asOf else { return [] }
+        // A derived amount stays unstated, so that it keeps following its source.
+        let grown = Demand.growingAmounts.filter { key, path in
+            current[keyPath: path] != stated[keyPath: path] && stated.statedAmount(behind: key) == key
+        }
+        return ["demand.asOf=\(today)"]
+            + grown.map { key, path in "demand.\(key)=\(Int(current[keyPath: path].value.rounded(.up)))" }
     }
 
     /// demand.yaml. With `months`, its amounts are those after that time, and no longer grow.

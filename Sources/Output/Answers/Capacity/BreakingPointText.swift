@@ -1,6 +1,8 @@
 import Assessment
 import Capacity
 import ClusterModel
+import Statistics
+import Studies
 import Survival
 import SystemModel
 import Wording
@@ -46,7 +48,7 @@ extension BreakingPoint {
 }
 
 extension EventLimit {
-    init(_ point: BreakingPoint, in model: SystemModel) {
+    init(_ point: BreakingPoint, in model: SystemModel, events: [OverviewEvent]) {
         self.init(
             id: point.kind.rawValue,
             factor: model.workload?.isSizeKnown == true
@@ -54,5 +56,8 @@ extension EventLimit {
             usedMemory: point.usedMemory.rounded(), months: point.months?.finite(decimals: 1),
             date: point.months.flatMap { months in model.workload?.demand.asOf.map { "\($0.adding(months: months))" } },
             cause: point.cause.id, consequence: point.cause.phrase)
+        if events.contains(where: { $0.kind == point.kind && $0.result.downtime.p99.value > $0.limit }) {
+            overDowntimeLimit = true
+        }
     }
 }

@@ -5,6 +5,7 @@ import ModelFile
 import Planning
 import Statistics
 import Studies
+import Survival
 import SystemModel
 import Wording
 
@@ -23,7 +24,8 @@ struct CapacityReport {
     let arguments: [String]
     let inputs: [InputFile]
     let loaded: LoadedModel
-    let breakingPoints: [BreakingPoint]
+    /// Nil if the cluster is too large to simulate.
+    let study: OverviewStudy?
 
     var demand: Demand { plan.model.demand }
 
@@ -31,7 +33,18 @@ struct CapacityReport {
 
     var resizing: Resizing? { sizing.flatMap { Resizing($0, of: plan.model) } }
 
-    var eventLimits: [EventLimit] { breakingPoints.map { EventLimit($0, in: loaded.model) } }
+    var eventLimits: [EventLimit] {
+        guard let study else { return [] }
+        return study.breakingPoints.map { EventLimit($0, in: loaded.model, events: study.events) }
+    }
+
+    /// The events that are DOWN for another reason than the workload; nil if there is none.
+    var failingEvents: [String]? {
+        guard let study else { return nil }
+        let down = study.events.filter { $0.status == .down && $0.problem()?.isOfCapacity != true }
+        let kinds = Set(down.map(\.kind)).subtracting(study.breakingPoints.map(\.kind))
+        return kinds.isEmpty ? nil : FaultKind.allCases.filter(kinds.contains).map(\.rawValue)
+    }
 
     var notes: [String] { sizing == nil ? [] : [levelNote, slowCommandNote, shardNote, marginNote].compactMap(\.self) }
 

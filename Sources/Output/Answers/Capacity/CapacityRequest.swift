@@ -47,13 +47,16 @@ package struct CapacityRequest {
         if sizing == nil {
             input.host.report("warning: no sizes: the workload is empty or needs more than 1,000 shards")
         }
+        let study = loaded.isTooLargeToSimulate ? nil : events(of: loaded.model, within: plan.limits)
         let report = CapacityReport(
             plan: plan, months: months, sizing: sizing, modelPath: input.arguments, overrides: input.overrides,
             arguments: input.arguments + arguments + ["--runs", "\(options.runCount)", "--seed", "\(options.seed)"],
             inputs: loaded.inputFiles(scenario: nil), loaded: loaded,
-            breakingPoints: loaded.isTooLargeToSimulate ? [] : breakingPoints(of: loaded.model, within: plan.limits))
+            study: study)
         var result = report.result
         (result.breakingPoints, result.notes) = (report.eventLimits, report.notes)
+        result.failingEvents = report.failingEvents
+        if measure == nil { result.demand.grownSince = model.demand.grownSince?.description }
         result.cache = CacheText(model, limits: plan.limits, months: months)?.summary
         result.cures = CapacityCures(report)?.all
         if input.host.isInterrupted { result.interrupted = true }
@@ -65,13 +68,13 @@ package struct CapacityRequest {
         return (Answer(result: result, patch: patch, isComplete: !input.host.isInterrupted), conditions)
     }
 
-    /// Empty if the command is interrupted.
-    private func breakingPoints(of model: SystemModel, within limits: [LimitForecast]) -> [BreakingPoint] {
+    /// The events and their breaking points. They are incomplete if the command is interrupted.
+    private func events(of model: SystemModel, within limits: [LimitForecast]) -> OverviewStudy {
         let effort = options.effort(runs: SampleSize(model).comparisons, isFixed: false)
         var study = OverviewStudy(Assessment(ClusterState(risks.declared(for: model)), effort).using(limits))
         try? study.simulate(study.kindsWithBreakingPoint)
         try? study.findBreakingPoints()
-        return study.breakingPoints
+        return study
     }
 
     /// The model and the workload, which comes from the named file, the model's own file, or a live cluster. A live

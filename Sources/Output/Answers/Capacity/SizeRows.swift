@@ -58,6 +58,8 @@ struct SizeRows {
         case (.advice, _): "advised: \(purpose(of: size.resource))"
         case (nil, .memoryLimit) where size.lacksMargin, (nil, .workerMemory) where size.lacksMargin:
             "enough, but without the usual margin"
+        case (nil, .memoryLimit) where size.needed > sizing.limitForPeak:
+            "today's request; the peak fits \(KubernetesUnits.bytes(sizing.limitForPeak))"
         case (nil, .replicaBuffer) where size.today != model.directives.replicaBufferHard:
             "the soft limit, for a full resync"
         case (nil, .backlog)

@@ -96,7 +96,7 @@ struct OverviewReport {
         overview.topology = ClusterOverview.Topology(state)
         overview.emptyWorkers = state.emptyWorkers.isEmpty ? nil : state.emptyWorkers.count
         overview.limits = limits.isEmpty ? nil : limits.nearest.map(ClusterOverview.Growth.init)
-        let points = study.breakingPoints.map { EventLimit($0, in: model) }
+        let points = study.breakingPoints.map { EventLimit($0, in: model, events: study.events) }
         overview.breakingPoints = points.isEmpty ? nil : points
         overview.plan = plan?.summary
         (overview.cache, overview.acceptedLostKeys) = (cacheNote, acceptedLostKeys)

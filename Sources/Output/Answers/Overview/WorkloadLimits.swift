@@ -41,7 +41,8 @@ extension LimitUse {
 
     /// "the volume of redis-0 is full". The state in brackets is left out, because it may have changed by then.
     var reached: String {
-        "the \(subject.replacing(/\s\([a-zA-Z ]+\)$/, with: "")) is \(unit == .bytes ? "full" : "reached")"
+        if let loss { return "losing \(loss.worker) would exhaust the \(loss.resource)" }
+        return "the \(subject.replacing(/\s\([a-zA-Z ]+\)$/, with: "")) is \(unit == .bytes ? "full" : "reached")"
     }
 }
 

@@ -53,7 +53,8 @@ struct CapacityDashboard {
     var dashboard: Dashboard {
         Dashboard(
             tone: tone, verdict: verdict,
-            explanation: [result.verdict] + BreakingPointSection(fatalEvents).sentences.prefix(1), tiles: tiles,
+            explanation: [result.verdict] + BreakingPointSection(fatalEvents).sentences.prefix(1)
+                + BreakingPointSection([], failing: result.failingEvents).sentences, tiles: tiles,
             cards: [growth, options, nearestLimits]
         ).gated(by: result.gate?.conditions).interrupted(if: result.interrupted == true)
     }
@@ -99,13 +100,15 @@ struct CapacityDashboard {
     private var nearestLimits: Card {
         let rows = limits.prefix(Self.maxLimits).map { limit in
             let date = limit.months.map { ", \(SizeSections.when($0, date: limit.date))" } ?? ""
+            let factor = limit.factor ?? .infinity
+            let used = limit.exceeded ? 1 : 1 / max(1, factor)
             return BarChart.Row(
-                label: limit.subject.capitalizedFirst,
-                value: limit.exceeded ? "exceeded" : "at \(Phrase.factor(limit.factor ?? .infinity))x\(date)",
-                tone: tone(of: limit), marks: [.bar(limit.factor ?? 0)])
+                label: limit.subject.capitalizedFirst, value: limit.exceeded ? "exceeded" : Phrase.use(used),
+                tone: tone(of: limit), marks: [.bar(used)],
+                detail: limit.exceeded ? "" : "reached at \(Phrase.factor(factor))x\(date)")
         }
-        let note = "Each bar is the multiple of today's workload that reaches the limit."
-        return Card("What breaks first", width: .half, [BarChart(rows: rows, note: note).markup])
+        let note = "Each bar is today's workload as a part of the workload that reaches the limit."
+        return Card("What breaks first", width: .half, [BarChart(rows: rows, note: note, end: 1).markup])
     }
 
     private var growth: Card {
@@ -114,42 +117,54 @@ struct CapacityDashboard {
 
     private var options: Card {
         let period = months > 0 ? SizeSections.span(months) : "today's workload"
-        let unset = SizeSections(result: result).sizes.filter { $0.today == nil }
+        let sizes = SizeSections(result: result).sizes
+        // A new limit that is enough only for today can't be combined with next year's request.
+        let requests = (sizes + nextYear).filter { $0.resource == "memory.request" }
+        let request = requests.map { max($0.needed, $0.today ?? 0) }.max() ?? 0
+        let unset = sizes.filter { $0.today == nil && ($0.resource != "memory.limit" || $0.needed >= request) }
         var parts = [table(of: shortSizes + unset, "for \(period)", "needed")]
         if case .table(let cures)? = SizeSections(result: result).cures.blocks.first {
             parts.insert(Markup.table(cures), at: 0)
-        } else if months == 0 {
-            parts.insert(nextYear, at: 0)
+        } else if let span = GrowthChart(result).curves.first?.last.months {
+            parts.insert(table(of: nextYear, "for \(SizeSections.span(span))", "at least"), at: 0)
         }
         if result.sizes != nil, parts.allSatisfy(\.isEmpty) {
             parts = [Markup.text("p", "No size has to be raised for \(period).")]
+        } else if !parts.allSatisfy(\.isEmpty) {
+            parts.append(Markup.note("Each size is for one server or worker. \"Whole cluster\" is the sum to add."))
         }
         if months == 0 { parts.append(Markup.note("For a year's sizes with a safety margin, add --in 12months.")) }
-        return Card("Options and their costs", width: .half, parts)
+        return Card("Sizes to raise or set", width: .half, parts)
     }
 
     /// The sizes that the chart's period outgrows. Only `--in` adds a margin, so these are lower bounds.
-    private var nextYear: String {
+    private var nextYear: [ResourceSize] {
+        guard months == 0 else { return [] }
         let curves = GrowthChart(result).curves.filter { $0.size.unit == .bytes && $0.last.limit == $0.size.today }
         let sizes = curves.map { curve in
             var size = curve.size
             size.needed = (curve.last.use / 0x1p20).rounded(.up) * 0x1p20
             return size
         }
-        return table(
-            of: sizes.filter(\.isShort), "for \(SizeSections.span(curves.first?.last.months ?? 0))", "at least")
+        return sizes.filter(\.isShort)
     }
 
     private func table(of sizes: [ResourceSize], _ title: String, _ needed: String) -> String {
         let rows = sizes.map { size in
-            let today = size.today.map { KubernetesUnits.text($0, size.unit) } ?? "-"
-            return [size.name, today, KubernetesUnits.text(size.needed, size.unit), cost(of: size)]
+            let today = size.today.map { Self.text($0, size.unit) } ?? "-"
+            return [size.name, today, Self.text(size.needed, size.unit), addition(for: size)]
         }
-        return Markup.table(Report.Table(header: [title, "today", needed, "in total"], rows: rows))
+        return Markup.table(Report.Table(header: [title, "today", needed, "whole cluster"], rows: rows))
+    }
+
+    /// Bytes are in binary units even if the manifest says `200M`, so that the figures of a row can be compared.
+    private static func text(_ value: Double, _ unit: ResourceSize.Unit) -> String {
+        let isOdd = unit == .bytes && value.truncatingRemainder(dividingBy: 0x1p20) != 0
+        return isOdd ? KubernetesUnits.approximate(value) : KubernetesUnits.text(value, unit)
     }
 
     /// The amount that the whole cluster needs in addition, with the servers and workers that it will then have.
-    private func cost(of size: ResourceSize) -> String {
+    private func addition(for size: ResourceSize) -> String {
         if ["maxmemory", "repl-backlog-size", "replica-buffer"].contains(size.resource) { return "a setting" }
         guard let today = size.today else { return "-" }
         if size.unit == .count { return "+\(KubernetesUnits.text(size.needed - today, .count))" }

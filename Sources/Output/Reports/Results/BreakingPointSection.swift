@@ -4,9 +4,12 @@ import Wording
 /// The workload up to which each event is survived, as sentences and as a chart.
 package struct BreakingPointSection {
     private let points: [EventLimit]
+    /// The IDs of the events that are not survived today.
+    private let failing: [String]
 
     /// - Parameter points: the nearest first. Those of a dataset of unknown size are left out.
-    package init(_ points: [EventLimit]?) {
+    package init(_ points: [EventLimit]?, failing: [String]? = nil) {
+        self.failing = failing ?? []
         self.points = (points ?? []).filter { (0...1e6).contains($0.factor ?? -1) }
     }
 
@@ -19,23 +22,34 @@ package struct BreakingPointSection {
             }
             if let index { groups[index].append(point) } else { groups.append([point]) }
         }
-        return groups.map { group in
-            let (first, events) = (group[0], Phrase.list(group.map(\.id)))
-            guard let factor = first.factor, factor > 0 else {
-                return "Does not survive \(events) with any data: \(first.consequence)."
-            }
-            let date = first.date.map { " (\($0))" } ?? ""
-            let when =
-                first.months.flatMap { $0 > 0 ? ", which you reach in \(SizeSections.span($0))\(date)" : nil } ?? ""
-            return
-                "Survives \(events) \(factor < 1 ? "only " : "")up to \(Phrase.factor(factor)) times today's workload"
-                + "\(when). Then \(first.consequence)."
+        return failingSentences + groups.map(Self.sentence)
+    }
+
+    private var failingSentences: [String] {
+        guard !failing.isEmpty else { return [] }
+        return ["Does not survive \(Phrase.list(failing, "or")) even today. See rehearse overview for the fixes."]
+    }
+
+    private static func sentence(for group: [EventLimit]) -> String {
+        let first = group[0]
+        guard let factor = first.factor, factor > 0 else {
+            return "Does not survive \(Phrase.list(group.map(\.id))) with any data: \(first.consequence)."
         }
+        let date = first.date.map { " (\($0))" } ?? ""
+        let when = first.months.flatMap { $0 > 0 ? ", which you reach in \(SizeSections.span($0))\(date)" : nil } ?? ""
+        let range = "up to \(Phrase.factor(factor)) times today's workload\(when). Then \(first.consequence)."
+        guard factor >= 1 else { return "Survives \(Phrase.list(group.map(\.id))) only \(range)" }
+        let slow = Phrase.list(group.filter { $0.overDowntimeLimit == true }.map(\.id))
+        let quick = Phrase.list(group.filter { $0.overDowntimeLimit != true }.map(\.id))
+        if slow.isEmpty { return "Survives \(quick) \(range)" }
+        let late = "The downtime of \(slow) is over its limit today, but the cluster recovers"
+        return quick.isEmpty ? "\(late) \(range)" : "Survives \(quick) \(range) \(late) up to the same workload."
     }
 
     func section(withChart: Bool) -> Report.Section {
-        guard !points.isEmpty else { return Report.Section("Breaking points", []) }
-        return Report.Section("Breaking points", [.list(sentences)] + (withChart ? [.figure(picture)] : []))
+        guard !sentences.isEmpty else { return Report.Section("Breaking points", []) }
+        let chart: [Report.Block] = withChart && !points.isEmpty ? [.figure(picture)] : []
+        return Report.Section("Breaking points", [.list(sentences)] + chart)
     }
 
     private var picture: Report.Picture {
@@ -57,9 +71,10 @@ package struct BreakingPointSection {
         return Report.Picture(
             title: "The workload up to which each event is survived",
             description: "The dashed line is today. Keys, reads and writes grow together. Events that fail with any "
-                + "workload are left out.",
+                + "workload are left out. An event with * recovers, but is over its downtime limit today.",
             chart: .rows(
-                rows.map(\.id), x: Chart.Axis("times today's workload", low: 0, high: end), marks: marks,
+                rows.map { $0.overDowntimeLimit == true ? "\($0.id) *" : $0.id },
+                x: Chart.Axis("times today's workload", low: 0, high: end), marks: marks,
                 rightMargin: 0.05),
             numbers: numbers, textFallback: [.table(numbers)])
     }

@@ -24,7 +24,8 @@ struct CapacityPage {
         ).fill(&report)
         report.opening = [Report.Section(report.title, [.paragraph(verdict), .paragraph(demand)])]
         let sizes = SizeSections(result: result)
-        let events = BreakingPointSection(result.breakingPoints).section(withChart: room == .file)
+        let events = BreakingPointSection(result.breakingPoints, failing: result.failingEvents).section(
+            withChart: room == .file)
         let cacheLines = (result.cache?.sentences ?? []).filter { !result.verdict.contains($0) }
         let cache = Report.Section("The cache", cacheLines.isEmpty ? [] : [.list(cacheLines)])
         let notes = Report.Section("Notes", (result.notes ?? []).map { .paragraph($0) })
@@ -65,7 +66,8 @@ struct CapacityPage {
     private var demand: String {
         let demand = result.demand
         let shards = Set(servers.map(\.shard)).count
-        return "The workload\(demand.asOf.map { " as of \($0)" } ?? ""): \(Phrase.amount(demand.keys)) keys, "
+        let growth = demand.grownSince.map { ", projected from \($0)" } ?? ""
+        return "The workload\(demand.asOf.map { " as of \($0)" } ?? "")\(growth): \(Phrase.amount(demand.keys)) keys, "
             + "\(Phrase.amount(demand.readsPerSecond)) reads and \(Phrase.amount(demand.writesPerSecond)) writes "
             + "per second across \(shards) shards, \(Phrase.amount(demand.connectionsPerServer)) "
             + "connections to each of \(servers.count) servers."

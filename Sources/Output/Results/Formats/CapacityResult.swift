@@ -39,6 +39,8 @@ package struct CapacityResult: CommandResult {
         package var pipelining: Double
         /// The service that clients expect.
         package var expectations: Expectations
+        /// The earlier date of the stated figures, if they were projected from there to `asOf`.
+        @OmittedIfNil package var grownSince: String?
     }
 
     package struct Storage: Codable, Sendable {
@@ -161,6 +163,8 @@ package struct CapacityResult: CommandResult {
     @OmittedIfNil package var unsolved: [String]?
     /// The workload up to which each event is survived, the nearest first.
     @OmittedIfNil package var breakingPoints: [EventLimit]?
+    /// The IDs of the events that are not survived today, and so have no breaking point.
+    @OmittedIfNil package var failingEvents: [String]?
     /// More memory and more shards; nil unless the servers' memory is full by the requested time, or within a year.
     @OmittedIfNil package var cures: [CapacityCure]?
     /// The answers for a cache; nil if the servers evict no keys.

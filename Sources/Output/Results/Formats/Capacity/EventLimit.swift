@@ -14,4 +14,6 @@ package struct EventLimit: Codable, Sendable {
     package var cause: String
     /// The cause as a clause.
     package var consequence: String
+    /// True if the downtime is over its limit today, so that the event only recovers up to this point.
+    @OmittedIfNil package var overDowntimeLimit: Bool?
 }

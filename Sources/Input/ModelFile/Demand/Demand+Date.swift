@@ -1,0 +1,39 @@
+package import SystemModel
+
+extension Demand {
+    /// The amounts that can grow, with their keys in demand.yaml.
+    package static var growingAmounts: [(key: String, path: WritableKeyPath<Demand, Amount>)] {
+        [
+            ("keys", \.keys), ("newKeys", \.newKeys), ("reads", \.reads), ("writes", \.writes),
+            ("connections", \.connections),
+        ]
+    }
+
+    private static let daysPerMonth: Double = 30.436_875
+    /// The largest amount that a file may state. Decades of compound growth would exceed it.
+    private static let largestAmount: Double = 1e12
+
+    /// The date that the user stated, if the workload has grown from there to a later `asOf`.
+    package var grownSince: CivilDate? {
+        let stated = provenance.first { $0.path == "asOf" }.flatMap { CivilDate($0.value) }
+        let changes = Self.growingAmounts.contains { self[keyPath: $0.path].growth != .none }
+        return changes && stated != asOf ? stated : nil
+    }
+
+    /// The workload after its growth from `asOf` to today. It is unchanged unless `asOf` is in the past.
+    ///
+    /// An amount from `--set` is today's already, unless `--set` also gives the date.
+    package func advanced(to today: CivilDate?) -> Demand {
+        guard let today, let asOf, asOf < today else { return self }
+        var current = after(months: Double(today.days - asOf.days) / Self.daysPerMonth)
+        current.asOf = today
+        for (key, path) in Self.growingAmounts {
+            let isCurrent = source(of: statedAmount(behind: key)) == "--set" && source(of: "asOf") != "--set"
+            let grown = current[keyPath: path].value
+            // Zero times an overflowing growth is not a number.
+            current[keyPath: path].value =
+                isCurrent || grown.isNaN ? self[keyPath: path].value : min(grown, Self.largestAmount)
+        }
+        return current
+    }
+}
