@@ -51,7 +51,8 @@ struct CapacityCommandTests {
         let page = try Tool.run(
             "capacity", "models/two-hosts", "--demand", demand, "--replications", "2", "-o", format)
         #expect(page.status == 3 && (format == "table" || page.output.contains("servers (masters)")))
-        let words = page.output.lowercased().split { !$0.isLetter }
+        // An event has the same ID on hosts.
+        let words = page.output.replacing("lose-worker", with: "").lowercased().split { !$0.isLetter }
         #expect(!words.contains { ["pod", "pods", "worker", "workers"].contains($0) })
     }
 

@@ -20,9 +20,10 @@ struct ModelDriftTests {
             ("save=60 1", "save=\"\""),
         ])
     func difference(wrong: String, right: String) throws {
-        let drift = try ModelDrift(of: ReplayModel.model([wrong]), from: recording())
+        let settings = ["cluster-node-timeout=1000", wrong]
+        let drift = try ModelDrift(of: ReplayModel.model(settings), from: recording())
         #expect(drift.differences.map(\.override) == [right])
-        #expect(try ModelDrift(of: ReplayModel.model([wrong, right]), from: recording()).differences.isEmpty)
+        #expect(try ModelDrift(of: ReplayModel.model(settings + [right]), from: recording()).differences.isEmpty)
     }
 
     @Test("A setting that differs on one server is found")

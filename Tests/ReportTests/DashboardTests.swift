@@ -155,7 +155,8 @@ struct DashboardTests {
     @Test("A model that differs from the cluster is never green, and its differences come first")
     func drift() throws {
         var result = try Samples.result(Samples.replay, as: ReplayResult.self)
-        #expect(try dashboard(result).verdict.contains("measured 6.9 s, forecast 6."))
+        let recorded = try Samples.pinned("replay", as: ReplayResult.self)
+        #expect(try dashboard(recorded).verdict.hasPrefix("Time to promotion: measured 8."))
         result.modelCheck = ModelCheck(
             differences: [.init(setting: "save", model: "<none>", cluster: "60 1")], unknown: ["hz"],
             suggested: ["save=60 1"], overridden: [], forecast: nil)

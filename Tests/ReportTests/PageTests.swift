@@ -183,7 +183,7 @@ struct PageTests {
         let text = ReportIndex([try Samples.forecast(), try Samples.result(Samples.replay, name: "a/live run.json")])
             .text
         #expect(text.contains("| [What of small?](result.html) | Write downtime is 7.00 s"))
-        #expect(text.contains("(live-run.html) | Time to ") && text.contains("Compared with 1 recording"))
+        #expect(text.contains("(live-run.html) | Compared with 1 recording"))
     }
 }
 
