@@ -90,7 +90,8 @@ struct HandEditTests {
             [
                 inPod(
                     "affinity: {podAntiAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [{weight: 100, "
-                        + "podAffinityTerm: {topologyKey: kubernetes.io/hostname, labelSelector: {matchLabels: {app: sessions}, "
+                        + "podAffinityTerm: {topologyKey: kubernetes.io/hostname, "
+                        + "labelSelector: {matchLabels: {app: sessions}, "
                         + "matchExpressions: [{key: job-name, operator: DoesNotExist}]}}}]}}")
             ]),
         Case("timeout=2s", [Edit(pods, "timeout 5000", "timeout 2000")]),

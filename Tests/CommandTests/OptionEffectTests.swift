@@ -17,7 +17,7 @@ struct OptionEffectTests {
         "sweep P --vary cluster-node-timeout=2000,3000 --slurm 2",
         "compare-models P H --runs 2 --scenario kill-master", "rare P --event promoted --slurm 2", "advise H --runs 2",
         "maintenance M --runs 2", "restart P --runs 2 --times 7s", "report Tests/CommandTests/Answers/check.json",
-        "man", "completion bash",
+        "man", "completion bash", "what-if P timeout=2s kill-master --runs 2",
     ]
 
     /// Commands that need servers, recordings or parts. List an option here once its effect has a test, or its lack of
@@ -42,7 +42,7 @@ struct OptionEffectTests {
     private static let invisible: [String: [String]] = [
         "overview H --runs 2 --no-advice --fail-on kill-master": ["--runs", "--accept"],
         "diff P H --runs 2": ["--runs", "--accept", "--strict"], "capacity M --runs 2": ["--runs", "--seed"],
-        "run P --runs 2": ["--skip"],
+        "run P --runs 2": ["--skip"], "what-if P timeout=2s kill-master --runs 2": ["--accept", "--strict"],
     ]
 
     /// Other options get a value that is refused as soon as it is used. OUT is an empty folder.

@@ -16,6 +16,8 @@ package struct Report: Sendable, Equatable {
     package var notice: [Block] = []
     /// Names the `--set` options on a terminal. Files list them with the command.
     var settingsLine: String?
+    /// Whether the opening names the settings itself, together with the parameters of a scenario.
+    var opensWithSettings: Bool = false
     /// Explains the figures.
     package var caption: String?
     /// The opening for a terminal, if it differs from the answer and the caption.

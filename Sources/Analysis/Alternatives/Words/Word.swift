@@ -131,7 +131,8 @@ package struct Word: Sendable {
             "memory-request", example: "1Gi", label: "memory request",
             aliases: ["requests.memory", "resources.requests.memory"],
             .amount(
-                .bytes, sizes, today: { PodResource.memory.request(in: $0) }, edit: { try $0.setRequest(.memory, $1) })),
+                .bytes, sizes, today: { PodResource.memory.request(in: $0) },
+                edit: { try $0.setRequest(.memory, $1) })),
         Word(
             "cpu", example: "500m", label: "CPU of a pod",
             aliases: ["cores", "cpu-limit", "limits.cpu", "resources.limits.cpu"],

@@ -6,7 +6,7 @@ extension Planner {
         /// In the order in which they are applied.
         package let fixes: [Proposal]
         /// The steps that the cluster has already, or can't take.
-        package let refusals: [(kind: Proposal.Kind, reason: String)]
+        package let refusals: [(kind: Proposal.Kind, obstacle: StepObstacle)]
     }
 
     /// The forced steps of the goal, whether or not they help.
@@ -19,6 +19,6 @@ extension Planner {
         let missing = Proposal.Kind.allCases.filter(goal.forced.subtracting(sequence.kinds).contains)
         return ForcedSteps(
             fixes: sequence.fixes,
-            refusals: missing.map { ($0, pool.builder.obstacle(to: $0) ?? "the cluster has it, or can't take it") })
+            refusals: missing.map { ($0, explainAbsence(of: $0, from: recipe)) })
     }
 }

@@ -47,19 +47,8 @@ package final class Planner: Sendable {
         return candidate.recipe.kinds == fixes && candidate.patched != nil ? candidate.assessment : nil
     }
 
-    /// Why today's cluster can't take a step, or does not need it; nil if the step applies. Only the step
-    /// `node-timeout` needs a simulation for that.
-    ///
-    /// - Parameter others: further steps that are taken with it.
-    package func obstacle(to kind: Proposal.Kind, besides others: Set<Proposal.Kind> = []) throws(Interrupted)
-        -> StepObstacle?
-    {
-        var recipe = Recipe(kinds: others.union([kind]))
-        if kind == .nodeTimeout { recipe.nodeTimeout = try bestTimeout()?.timeout }
-        return pool.builder.sequence(recipe).kinds.contains(kind) ? nil : explainAbsence(of: kind, from: recipe)
-    }
-
-    private func explainAbsence(of kind: Proposal.Kind, from recipe: Recipe) -> StepObstacle {
+    /// Why today's cluster can't take a step, or does not need it.
+    func explainAbsence(of kind: Proposal.Kind, from recipe: Recipe) -> StepObstacle {
         if recipe.kinds.contains(kind), pool.builder.sequence(recipe).kinds.contains(kind) {
             return .needless("the plan's other steps replace it")
         }

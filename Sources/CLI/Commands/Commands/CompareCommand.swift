@@ -106,13 +106,16 @@ struct CompareCommand: ParsableCommand {
         }
         // The observations so far are evaluated, however the recording ended.
         Interruption.install()
-        try judge(loaded, survey, options, writer)
+        try judge(loaded, input.absoluteOverrides, survey, options, writer)
     }
 
-    private func judge(_ loaded: LoadedModel, _ survey: DriftSurvey, _ options: ReplayOptions, _ writer: ReportWriter?)
+    private func judge(
+        _ loaded: LoadedModel, _ overrides: [String], _ survey: DriftSurvey, _ options: ReplayOptions,
+        _ writer: ReportWriter?
+    )
         throws
     {
-        var inputs = ReplayInputs([output], at: [output], loaded, system.model, system.overrides)
+        var inputs = ReplayInputs([output], at: [output], loaded, system.model, overrides)
         inputs.drift = survey
         do {
             let recording = try inputs.read(output)

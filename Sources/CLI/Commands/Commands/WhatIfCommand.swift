@@ -27,8 +27,8 @@ struct WhatIfCommand: ParsableCommand {
             CHANGES
             \(wordList)
 
-            Any directive of redis.conf and any key of --set is a change too. An amount can be relative (10x, +1, +50%). \
-            Several values give one column each. Options of --set apply to both sides.
+            Any directive of redis.conf and any key of --set is a change too. An amount can be relative \
+            (10x, +1, +50%). Several values give one column each. Options of --set apply to both sides.
 
             STEPS OF THE PLAN
             \(list(Proposal.Kind.allCases.map(\.traits.id) + ["or plan for all that the overview advises"]))
@@ -76,7 +76,7 @@ struct WhatIfCommand: ParsableCommand {
         Phrase.wrapped(names.joined(separator: ", "), width: 74, indent: 2, hanging: 0).joined(separator: "\n")
     }
 
-    /// Whether an argument names a file of the cluster. A folder named like a step or an event must be written with `./`.
+    /// Whether an argument names a file of the cluster. A folder named like a step or an event needs `./`.
     private static func isPath(_ argument: String) -> Bool {
         if WhatIfQuestion.bareWords.contains(argument) { return false }
         if argument == "-" || FileManager.default.fileExists(atPath: ShippedModels.path(argument)) { return true }
@@ -86,12 +86,13 @@ struct WhatIfCommand: ParsableCommand {
     func validate() throws {
         if let failOn, failOn != "worse" {
             throw ValidationError(
-                "--fail-on \(PrintableText.line(of: failOn)): what-if compares end states, so write --fail-on worse. To "
-                    + "judge one event, name it among the words")
+                "--fail-on \(PrintableText.line(of: failOn)): what-if compares end states, so write --fail-on worse. "
+                    + "To judge one event, name it among the words")
         }
         guard options.system.words.contains(where: Self.isPath) || options.system.chartOptions.chart != nil else {
             throw ValidationError(
-                "no argument is a cluster's file or folder; for example: rehearse what-if models/two-nodes-six-pods timeout=2s"
+                "no argument is a cluster's file or folder; for example: "
+                    + "rehearse what-if models/two-nodes-six-pods timeout=2s"
             )
         }
     }

@@ -21,7 +21,7 @@ extension ReplayInputs {
         guard loaded != nil || overrides.isEmpty else {
             throw ValidationError("--set needs a model: add its directory after the recordings")
         }
-        self.init(recordings, at: paths, loaded, modelPath, overrides)
+        self.init(recordings, at: paths, loaded, modelPath, input?.absoluteOverrides ?? [])
         if isNamed, let input {
             drift = DriftSurvey(input, model: model)
         } else {

@@ -45,6 +45,12 @@ extension DiffCommand: OptionIgnoring {
     }
 }
 
+extension WhatIfCommand: OptionIgnoring {
+    var ignoredOptions: [IgnoredOptions] {
+        [IgnoredOptions(["--set"], valuePrefix: "scenario.", because: "write it after the event, as in for=10min")]
+    }
+}
+
 extension ApplyCommand: OptionIgnoring {
     var ignoredOptions: [IgnoredOptions] {
         [IgnoredOptions(["--yes", "--no-forecast"], if: dryRun, because: "--dry-run ends after the checks")]

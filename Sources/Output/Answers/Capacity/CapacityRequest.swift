@@ -88,8 +88,8 @@ package struct CapacityRequest {
         guard let measure else { return loaded }
         if try input.draft()?.overrides.contains(where: { $0.hasPrefix("demand.") }) == true {
             throw UsageError(
-                "--from measures the workload only after --set is read, so write absolute keys such as demand.writes=5k, "
-                    + "or save the workload with rehearse import first")
+                "--from measures the workload only after --set is read, so write absolute keys such as "
+                    + "demand.writes=5k, or save the workload with rehearse import first")
         }
         let live = try measure(loaded.demand ?? DemandReader.read(overrides: []))
         forSizing.observed = live.directives

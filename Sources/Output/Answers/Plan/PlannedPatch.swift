@@ -37,8 +37,8 @@ package struct PlannedPatch {
         }
         guard try input.draft()?.changesObjects != true else {
             throw UsageError(
-                "--patch writes nothing, because --set changes the objects or the workers, and the plan would not fit the "
-                    + "real cluster: make that change first, for example with rehearse what-if --patch")
+                "--patch writes nothing, because --set changes the objects or the workers, and the plan would not "
+                    + "fit the real cluster: make that change first, for example with rehearse what-if --patch")
         }
         let patch = contents(of: folder)
         try PatchFolder(path: folder).write(patch.files)

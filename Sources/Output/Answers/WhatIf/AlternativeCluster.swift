@@ -57,7 +57,8 @@ struct AlternativeCluster {
             !settings.contains(where: { ["workers", "zones"].contains($0.name.text) })
         {
             unknown.append(
-                "The input has no Node objects, and \(loaded.model.workerCount) workers are assumed. Add workers=N with your number."
+                "The input has no Node objects, and \(loaded.model.workerCount) workers are assumed. "
+                    + "Add workers=N with your number."
             )
         }
         let unsimulated = settings.filter { !$0.isSimulated }.map { InputLocation.option($0.text) }
@@ -140,7 +141,14 @@ struct AlternativeCluster {
         let steps = try options.withDefaultRuns(to: loaded.model).study(total: nil) { effort in
             try Planner(Assessment(state, effort), goal: goal, reader: reader).forcedSteps(withPlan: question.takesPlan)
         }
-        notes += steps.refusals.map { "The step \($0.kind.traits.id) is left out: \($0.reason)." }
+        for (kind, obstacle) in steps.refusals {
+            switch obstacle {
+            case .needless(let reason): notes.append("The step \(kind.traits.id) is left out: \(reason).")
+            case .impossible(let reason):
+                description.obstacle = "the step \(kind.traits.id) is not possible: \(reason)"
+                return
+            }
+        }
         description.settings += steps.fixes.map { .init(name: $0.kind.traits.id, after: $0.title.lowercasedFirst) }
         guard !steps.fixes.isEmpty else { return }
         guard let changed = reader.loadedModel(with: steps.fixes) else {

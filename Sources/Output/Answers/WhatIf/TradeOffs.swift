@@ -108,7 +108,8 @@ struct TradeOffs {
         return [figures.max { rank($0).lexicographicallyPrecedes(rank($1)) }].compactMap(\.self)
     }
 
-    /// Tells a partial outage from a total one. One run is too few to call that better or worse, unless a setting explains it.
+    /// Tells a partial outage from a total one. One run is too few to call that better or worse, unless a setting
+    /// explains it.
     private func shardsDown(with other: WhatIfSide.Results) -> [Figure] {
         guard let before = today.shardsDown, let after = other.shardsDown else { return [] }
         let models = [today, other].map(\.report.loaded.model)

@@ -40,6 +40,7 @@ struct RunPage {
         let figures = RunFigures(result: result)
         let verdicts = VerdictTable.sections((result.expectations ?? []).map(VerdictTable.cells))
         report.opening = verdicts.opening + [heading] + remains
+        report.opensWithSettings = true
         let action = InterventionSection(action: result.intervention).section("Manual recovery").prominent()
         let details: [Report.Section?] = [
             shards, obstacles, result.end.map { EndSection(end: $0).section }, RunCosts(result: result).section,

@@ -36,6 +36,7 @@ struct SweepPage {
                 }
             })
         report.opening = verdicts.opening + [heading]
+        report.opensWithSettings = true
         report.sections = verdicts.sections + statistics.map(section)
         report.closing = alternatives.compactMap { alternative in
             alternative.precision.map { precision in

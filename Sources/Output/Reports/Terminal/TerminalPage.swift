@@ -9,7 +9,9 @@ package struct TerminalPage {
         let answer = report.answer.first.map { [Report.Block.answer($0)] } ?? []
         let caption = report.caption.map { [Report.Block.paragraph($0)] } ?? []
         var opening = report.opening ?? [Report.Section("", answer + caption)]
-        if let settings = report.settingsLine, !opening.isEmpty { opening[0].blocks.append(.line(settings)) }
+        if let settings = report.settingsLine, !report.opensWithSettings, !opening.isEmpty {
+            opening[0].blocks.append(.line(settings))
+        }
         let sections =
             opening + report.sections.filter { !$0.isInOpening }
             + (report.showsAssumptions ? TerminalPage.basis(report) : [])

@@ -223,7 +223,8 @@ private struct QuestionParser {
         return question.error(
             at: position,
             "\(YAMLNode.shortened(name)) is not a setting that Rehearse simulates. It takes "
-                + "\(words.joined(separator: ", ")), the directives of redis.conf, and the keys in rehearse man settings",
+                + "\(words.joined(separator: ", ")), the directives of redis.conf, "
+                + "and the keys in rehearse man settings",
             use: meant.map { [usable($0, value)] } ?? [])
     }
 

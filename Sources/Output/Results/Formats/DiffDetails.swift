@@ -58,7 +58,8 @@ extension DiffResult {
         package var assumptions: [String]
         /// The IDs of the events to which the answer is narrowed; empty if it covers all.
         package var events: [String]
-        /// The events that get worse besides those that were asked about, from a few runs. They leave the gate undecided.
+        /// The events that get worse besides those that were asked about, from a few runs. They leave the gate
+        /// undecided.
         package var otherRegressions: [Change] = []
         /// The facts that the input lacks to decide some event, as clauses.
         package var missing: [String] = []
