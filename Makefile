@@ -12,7 +12,7 @@ REPORTS  := overview failover advice availability placement timeout restart main
 
 .PHONY: run build test test-slow test-all test-build quick answers soak reports $(REPORTS:%=%-report) capacity-checks servers lint python-lint
 .PHONY: bench bench-overview bench-watch
-.PHONY: install uninstall package standalone package-test kubernetes-test sizing-test static-libraries
+.PHONY: install uninstall package standalone package-test kubernetes-test api-test sizing-test static-libraries
 .PHONY: dependencies test-dependencies report-dependencies venv-dependencies package-dependencies system-packages
 # Results are kept beside their pages.
 .PRECIOUS: reports/%.json
@@ -81,6 +81,10 @@ package-test: package
 ## REHEARSE=PATH tests that program instead of building one, and CASES="hook meet" runs only these cases.
 kubernetes-test: $(if $(filter file,$(origin REHEARSE)),build)
 	REHEARSE="$(REHEARSE)" Tests/Kubernetes/run.sh
+
+## Tests `apply` with a real API server, kubectl and Helm on loopback. Needs micromamba. CASES selects cases.
+api-test: test-build test-dependencies
+	Tests/Kubernetes/api/run.sh .build/debug/rehearse $(CASES)
 
 ## The fast tests, which need no server and no browser. ONLY=PATTERN selects tests.
 test quick: test-build

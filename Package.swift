@@ -279,7 +279,8 @@ let package = Package(
         seldom(
             "PatchFolders",
             [
-                "HelmCharts", "Indirection", "Kubernetes", "ModelFile", "Patching", "Planning", "RedisCluster",
+                "Capacity", "HelmCharts", "Indirection", "Kubernetes", "ModelFile", "Patching", "Planning",
+                "RedisCluster",
                 "Rollouts", "Runbook", "SavedText", "Survival", "SystemModel", "Wording",
             ]),
         // The typed results of all commands, and their JSON. Swift makes memberwise initialisers internal, so the files

@@ -31,7 +31,7 @@ struct ReshardingTests {
     private func afterFirstMove() -> RolloutController {
         var controller = RolloutController(plan, progress: RolloutProgress(plan, on: cluster()))
         let move = RolloutAction.moveSlots([8192...8703], from: "b", to: "a", .keyByKey)
-        #expect(controller.next(after: cluster(), at: 0) == .perform(move))
+        #expect(controller.decision(after: cluster(), at: 0) == .perform(move))
         return controller
     }
 
@@ -47,7 +47,7 @@ struct ReshardingTests {
     func counts(evicted: Int64, missing: Int64, words: String) {
         var controller = afterFirstMove()
         let after = cluster(moved: 512) { ($0.evictedKeys, $0.keys) = (evicted, $0.keys - missing) }
-        #expect("\(controller.next(after: after, at: 1))".contains(words))
+        #expect("\(controller.decision(after: after, at: 1))".contains(words))
     }
 
     @Test("An open slot is closed only after the keys have stopped moving")
@@ -55,7 +55,7 @@ struct ReshardingTests {
         var controller = afterFirstMove()
         let decisions = [(1, 10), (2, 20), (2, 30)].map { calls, time in
             let seen = cluster(moved: 8) { ($0.openSlots, $0.migrateCalls) = ([8200], Int64(calls)) }
-            return controller.next(after: seen, at: Double(time))
+            return controller.decision(after: seen, at: Double(time))
         }
         let wait = RolloutDecision.wait("slots may still be moving to a")
         #expect(decisions == [wait, wait, .perform(.finishSlot(8200, from: "b", to: "a"))])
@@ -75,6 +75,18 @@ struct ReshardingTests {
         for (line, writer) in zip(matrix, formats) {
             let found = formats.map { $0.start(after: writer) == .loads ? "y" : $0.canSync(from: writer) ? "s" : "-" }
             #expect(found.joined() == line[1], "\(line[0])")
+        }
+    }
+}
+
+extension RolloutController {
+    /// No inspection finds anything.
+    fileprivate mutating func decision(after observed: ObservedCluster, at time: Double) -> RolloutDecision {
+        var cluster = observed
+        while true {
+            let decision = next(after: cluster, at: time)
+            guard case .inspect(let inspection) = decision else { return decision }
+            cluster.inspections[inspection] = Inspection.Result()
         }
     }
 }

@@ -15,22 +15,21 @@ final class FaultyDriver: RolloutDriver {
         /// The program dies before or after the call.
         case crashBefore, crashAfter, interruption
         case killedMaster, lostWorker, podNeverStarts
+        /// A master restarts in place, and loses a setting of CONFIG SET.
+        case restartedMaster
+        /// Somebody runs CONFIG SET on all servers, or deploys the old manifests.
+        case runtimeSetting, foreignChange
 
-        var harmsCluster: Bool { [.killedMaster, .lostWorker, .podNeverStarts].contains(self) }
+        var harmsCluster: Bool { [.killedMaster, .lostWorker, .podNeverStarts, .restartedMaster].contains(self) }
     }
 
-    /// Mistakes that the checks must notice.
-    enum Bug: CaseIterable {
-        /// The rollout believes that a pod is up to date, that a replica is in sync, or that it has paused updates.
-        case skipsPod, ignoresSync, neverHolds
-        case deletesInsteadOfHandover, forgetsStrategy
-    }
+    static let runtimeDirective: String = "notify-keyspace-events"
 
     let base: SimulatedDriver
     private let plan: RolloutPlan
     private var names: [String] { plan.servers.map(\.name) }
     private let fault: (kind: Fault, action: Int)?
-    private let bug: Bug?
+    private var hasRuntimeSetting: Bool = false
 
     private(set) var actions: [RolloutAction] = []
     private(set) var violations: [String] = []
@@ -41,8 +40,8 @@ final class FaultyDriver: RolloutDriver {
     private var failingSaves: Int = 0
     private var saved: Data?
 
-    init(_ base: SimulatedDriver, _ plan: RolloutPlan, fault: (Fault, Int)?, bug: Bug?) {
-        (self.base, self.plan, self.fault, self.bug) = (base, plan, fault, bug)
+    init(_ base: SimulatedDriver, _ plan: RolloutPlan, fault: (Fault, Int)?) {
+        (self.base, self.plan, self.fault) = (base, plan, fault)
     }
 
     var truth: ObservedCluster { base.snapshot(of: names) }
@@ -66,21 +65,36 @@ final class FaultyDriver: RolloutDriver {
             guard failingReads < servers.count else { throw CallFailure("injected") }
             cluster.servers[failingReads].reply = .failure(CallFailure("injected"))
         }
-        switch bug {
-        case .skipsPod: cluster.servers[0].pod?.isOutdated = false
-        case .neverHolds: cluster.workloads[0].strategy = nil
-        case .ignoresSync:
-            for (index, server) in cluster.servers.enumerated() {
-                guard var status = server.status else { continue }
-                status.isInSync = true
-                cluster.servers[index].reply = .success(status)
-            }
-        default: break
-        }
         return cluster
     }
 
     func status(of server: String) throws(CallFailure) -> ServerStatus { try base.status(of: server) }
+
+    func inspect(_ inspection: Inspection) throws(CallFailure) -> Inspection.Result { try base.inspect(inspection) }
+
+    /// As a user would after a stop: puts the setting in the files, and corrects the servers that lack it.
+    func followRemedy() throws {
+        guard hasRuntimeSetting else { return }
+        base.addToFiles(Self.runtimeDirective, value: "KEA")
+        try setAtRunTime()
+    }
+
+    private func setAtRunTime() throws(CallFailure) {
+        hasRuntimeSetting = true
+        let running = truth.servers.filter { $0.status != nil }.map(\.name)
+        try base.perform(.configure(running, directive: Self.runtimeDirective, value: "KEA"))
+    }
+
+    private func checkNewcomers(before action: RolloutAction) {
+        switch action {
+        case .handOver(_, let server), .moveSlots(_, _, let server, _):
+            guard hasRuntimeSetting, truth[server]?.status?.settings[Self.runtimeDirective] == nil else { return }
+            violations.append("\(server) serves without the setting of the others")
+        case .deletePod(let server, _) where base.hasForeignChange:
+            violations.append("\(server) was replaced with somebody else's revision")
+        default: break
+        }
+    }
 
     func save(_ progress: RolloutProgress) throws(CallFailure) {
         guard !isDead else { throw CallFailure("dead") }
@@ -95,13 +109,9 @@ final class FaultyDriver: RolloutDriver {
         guard !isDead else { throw CallFailure("dead") }
         let kind = fault?.action == calls ? fault?.kind : nil
         calls += 1
-        if let kind { inject(kind) }
+        checkNewcomers(before: action)
+        if let kind { try inject(kind) }
         if kind == .failedCall || kind == .crashBefore { throw CallFailure("injected") }
-        var action = action
-        if bug == .deletesInsteadOfHandover, case .handOver(let master, _) = action {
-            action = .deletePod(master, if: .inSync)
-        }
-        if bug == .forgetsStrategy, case .setStrategy(let workload, _) = action { action = .setStrategy(workload, nil) }
         if case .deletePod(let server, _) = action, truth[server]?.status?.ownsSlots == true {
             violations.append("\(server) was stopped without a handover")
         }
@@ -116,11 +126,12 @@ final class FaultyDriver: RolloutDriver {
             violations.append("a master was scaled away")
         }
         actions.append(action)
+        if action == .finishChange, base.hasForeignChange { throw CallFailure("the change is gone", isFinal: true) }
         try base.perform(action)
         if kind == .lostReply || kind == .crashAfter { throw CallFailure("injected") }
     }
 
-    private func inject(_ kind: Fault) {
+    private func inject(_ kind: Fault) throws(CallFailure) {
         switch kind {
         case .failedCall, .lostReply: break
         case .failedReads: failingReads = names.count + 2
@@ -129,6 +140,11 @@ final class FaultyDriver: RolloutDriver {
         case .crashBefore, .crashAfter: (isDead, isInterrupted) = (true, true)
         case .interruption: isInterrupted = true
         case .killedMaster: base.control.perform(.kill(.masters(count: 1), restartAfter: nil, newAddress: false))
+        case .restartedMaster:
+            try setAtRunTime()
+            try inject(.killedMaster)
+        case .runtimeSetting: try setAtRunTime()
+        case .foreignChange: base.deployOldTemplates()
         case .lostWorker:
             let workers = truth.servers.compactMap { $0.pod?.worker }
             base.control.perform(.crashNode(.node(workers[calls % workers.count]), duration: 240_000_000_000))

@@ -5,7 +5,6 @@ import Foundation
 import ModelFile
 import Randomness
 import RolloutSimulation
-import Rollouts
 import Survival
 import SystemModel
 import Testing
@@ -13,6 +12,7 @@ import Testing
 @testable import Answers
 @testable import Planning
 @testable import Requests
+@testable import Rollouts
 @testable import SafeChanges
 
 /// Runs the code of `rehearse apply` in the simulator, on drawn clusters and plans, with each fault at each action.
@@ -48,11 +48,14 @@ struct RolloutFaultTests {
         print("measured: \(cases) cases for \(drawn)")
     }
 
-    @Test("The checks notice a bug", arguments: FaultyDriver.Bug.allCases)
-    func bugs(bug: FaultyDriver.Bug) throws {
+    @Test("The checks notice a controller that lacks a safeguard", arguments: RolloutController.Safeguard.allCases)
+    func bugs(bug: RolloutController.Safeguard) throws {
         let drawn = try DrawnRollout(DrawnCluster(seed: 3), kinds: [.rejoin])
-        #expect(try RolloutTrial(drawn, run: 0).problems == [])
-        #expect(try RolloutTrial(drawn, run: 0, bug: bug).problems != [])
+        let faults: [RolloutController.Safeguard: (FaultyDriver.Fault, Int)] = [
+            .comparison: (.runtimeSetting, 0), .revisionCheck: (.foreignChange, 4), .audit: (.restartedMaster, 0),
+        ]
+        #expect(try RolloutTrial(drawn, run: 1, fault: faults[bug]).problems == [])
+        #expect(try RolloutTrial(drawn, run: 1, fault: faults[bug], bug: bug).problems != [])
     }
 
     @Test("A replica that still connects to its master's old address is repaired")
@@ -150,12 +153,17 @@ private struct RolloutTrial {
     private let plan: RolloutPlan
     private let driver: FaultyDriver
     private let start: ObservedCluster
+    private let bug: RolloutController.Safeguard?
 
-    init(_ drawn: DrawnRollout, run: Int, fault: (kind: FaultyDriver.Fault, Int)? = nil, bug: FaultyDriver.Bug? = nil)
+    init(
+        _ drawn: DrawnRollout, run: Int, fault: (kind: FaultyDriver.Fault, Int)? = nil,
+        bug: RolloutController.Safeguard? = nil
+    )
         throws
     {
         plan = drawn.forecast.plan
-        driver = FaultyDriver(SimulatedDriver(plan, in: drawn.simulation, run: run), plan, fault: fault, bug: bug)
+        driver = FaultyDriver(SimulatedDriver(plan, in: drawn.simulation, run: run), plan, fault: fault)
+        self.bug = bug
         start = driver.truth
         let isHarmed = fault?.kind.harmsCluster == true
         // The first run gives up before a lost worker is back.
@@ -167,7 +175,14 @@ private struct RolloutTrial {
             require(ending == .finished, "the second run ended with \(ending)")
         }
         let progress = try driver.restart()
-        if ending == .finished { checkPlannedState(progress, countsDeletions: !isHarmed) }
+        if ending == .finished {
+            checkPlannedState(progress, countsDeletions: !isHarmed && fault?.kind != .foreignChange)
+        }
+        if ending == .finished, fault?.kind == .restartedMaster, fault?.1 == 0 {
+            require(progress.audit?.losses.isEmpty == false, "the crash of a master was not reported")
+        }
+        let crashes = progress.audit.map { $0.failovers + $0.restartedMasters } ?? []
+        require(isHarmed || crashes.isEmpty, "\(crashes) did not fail")
         if canUndo(progress) { try undo(progress, mayGiveUp: run.isMultiple(of: 3) && !isHarmed && !plan.movesSlots) }
         require(isHarmed || driver.base.control.emptiedReplicas == 0, "a replica was emptied")
         let outcome = driver.base.control.finish()
@@ -203,7 +218,12 @@ private struct RolloutTrial {
     }
 
     private func run(_ progress: RolloutProgress, patience: Double = 600) -> RolloutRunner.Ending {
-        var runner = RolloutRunner(RolloutController(plan, progress: progress), driver: driver, patience: patience)
+        try? driver.followRemedy()
+        let resumed = RolloutController(plan, progress: progress)
+            .resumed(on: driver.truth, hasForeignChanges: driver.base.hasForeignChange)
+        var controller = RolloutController(plan, progress: resumed)
+        controller.disabledSafeguard = bug
+        var runner = RolloutRunner(controller, driver: driver, patience: patience)
         return runner.run()
     }
 
@@ -260,8 +280,8 @@ private struct RolloutTrial {
         let cluster = driver.truth
         checkRest(cluster, servers: plan.servers.count { !$0.isNew })
         require(!driver.base.hasChangedObjects, "the objects were not restored")
-        require(
-            cluster.servers.map { $0.status?.settings } == start.servers.map { $0.status?.settings }, "other settings")
+        let settings = cluster.servers.map { $0.status?.settings.filter { $0.key != FaultyDriver.runtimeDirective } }
+        require(settings == start.servers.map { $0.status?.settings }, "other settings")
         // The old roles give way if pods have moved so that those roles would make a safe cluster unsafe.
         let mayDiffer = survivesEachWorker(start, start.roles) && !survivesEachWorker(cluster, start.roles)
         let ignoresRoles = plan.movesSlots || !plan.steps.contains(where: \.mayChangeRoles)

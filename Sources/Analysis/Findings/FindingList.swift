@@ -30,6 +30,10 @@ enum FindingList {
 
     // MARK: Pods
 
+    static func ofRestarts(_ changes: RuntimeChanges) -> [[Finding]] {
+        [changes.runtimeSettings, changes.runtimeUsers]
+    }
+
     /// Reported first: a server that loses its identity affects every other answer.
     static func ofFiles(_ set: ServerSet) -> [[Finding]] {
         [set.lostIdentity, set.forgottenDataset, set.unknownStorage]

@@ -17,7 +17,7 @@ extension LoadedModel {
             groups += FindingList.ofStorage(configured)
         case .kubernetes(let deployment):
             let sets = deployment.roster.sets.indices.map { ServerSet(model: model, deployment: deployment, index: $0) }
-            groups += sets.flatMap(FindingList.ofFiles)
+            groups += sets.flatMap(FindingList.ofFiles) + FindingList.ofRestarts(runtimeChanges)
             groups += Self.ofPlacement(PossiblePlacements(model: model, deployment: deployment))
             groups += FindingList.ofVolumes(ClusterVolumes(deployment: deployment, data: sets.map(\.data)))
             groups += FindingList.ofStorage(configured)

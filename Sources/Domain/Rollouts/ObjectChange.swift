@@ -45,6 +45,10 @@ package struct ObjectChange: Sendable, Equatable, Codable {
     /// Files for `kubectl apply`.
     package var manifests: [String] = []
     package var patches: [Patch] = []
+    /// By resource, a strategic merge patch in JSON that deletes the fields that only the old manifests have.
+    package var removals: [String: String]?
+    /// The workloads whose pod template must change.
+    package var newTemplates: [String]?
     package var release: Release?
     /// StatefulSets that are deleted and created again while their pods keep running, because they get claims.
     package var recreated: [String] = []

@@ -5,6 +5,8 @@ package struct CallFailure: Error, Sendable, Equatable, CustomStringConvertible 
     package var description: String
     /// Another attempt would fail in the same way.
     package var isFinal: Bool
+    /// The bytes that the server has loaded so far, if it refuses commands for that reason.
+    package var loadedBytes: Int64?
 
     package init(_ description: String, isFinal: Bool = false) {
         (self.description, self.isFinal) = (description, isFinal)
@@ -51,6 +53,8 @@ package struct ObservedCluster: Sendable {
         package var isCurrent: Bool
         /// It grows with each change of its spec.
         package var generation: Int = 0
+        /// Its pod template is not the one that the rollout has found or written.
+        package var hasForeignTemplate: Bool = false
 
         package init(name: String, replicas: Int, strategy: String?, isCurrent: Bool) {
             (self.name, self.replicas, self.strategy, self.isCurrent) = (name, replicas, strategy, isCurrent)
@@ -74,6 +78,7 @@ package struct ObservedCluster: Sendable {
     package var workloads: [Workload]
     /// Empty unless the controller needs them.
     package var workers: [Worker]
+    package var inspections: [Inspection: Inspection.Result] = [:]
 
     package init(servers: [Server], workloads: [Workload] = [], workers: [Worker] = []) {
         (self.servers, self.workloads, self.workers) = (servers, workloads, workers)
@@ -97,6 +102,8 @@ package struct ServerStatus: Sendable {
     }
 
     package var id: NodeName
+    /// It changes with each restart.
+    package var runID: String = ""
     /// Nil for a master.
     package var master: NodeName?
     package var slots: [ClosedRange<Int>]
@@ -109,6 +116,8 @@ package struct ServerStatus: Sendable {
     /// It knows its master's new address, but still connects to the old one.
     package var followsOldAddress: Bool = false
     package var offset: Int64 = 0
+    /// The fields of INFO that grow while it writes, receives or loads a full resync.
+    package var resyncCounters: [String: Int64] = [:]
     package var contents = ShardContents()
     /// The AOF is on, and its first rewrite has succeeded.
     package var hasAOF: Bool = false
@@ -125,6 +134,8 @@ package struct ServerStatus: Sendable {
     var hasKeys: Bool { contents.keys > 0 }
 
     package var ownsSlots: Bool { !slots.isEmpty }
+
+    package func owns(_ slot: Int) -> Bool { slots.contains { $0 ~= slot } }
 
     func peer(_ id: NodeName) -> Peer? { peers.first { $0.id == id } }
 }

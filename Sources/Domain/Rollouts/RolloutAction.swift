@@ -3,6 +3,7 @@ package import RedisCluster
 /// The controller's answer to an observation.
 package enum RolloutDecision: Sendable, Equatable {
     case perform(RolloutAction)
+    case inspect(Inspection)
     /// With the condition that does not hold yet.
     case wait(String)
     case stop(String)
@@ -28,7 +29,7 @@ package enum RolloutAction: Sendable, Hashable {
     case meet([String], other: String)
     case forget(NodeName, on: [String])
     case configure([String], directive: String, value: String)
-    case fixSlots(from: String)
+    case copyFunctions([String], from: String, to: String)
     case moveSlots([ClosedRange<Int>], from: String, to: String, MigrationMethod)
     /// Moves the rest of a slot whose move was interrupted.
     case finishSlot(Int, from: String, to: String)
@@ -42,6 +43,7 @@ package enum RolloutAction: Sendable, Hashable {
     /// Nil is OnDelete.
     case setStrategy(String, String?)
 
+    case pinConfiguration([String])
     /// The driver compares the objects itself, and writes only those that differ.
     case applyChange, finishChange, revertChange, finishRevert
 }

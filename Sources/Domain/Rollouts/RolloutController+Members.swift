@@ -82,6 +82,7 @@ extension RolloutController {
         progress.removed = Set(progress.removed + leaving).sorted()
         progress.introduced.removeAll(where: leaving.contains)
         for server in leaving { (progress.roles[server], progress.barredReplicas[server]) = (nil, nil) }
+        for server in leaving { forgetDifferences(of: server) }
         let ids = leaving.compactMap { progress.nodeIDs[$0].flatMap(NodeName.init) }
         return awaitAnswers() ?? ids.compactMap(forget).first
     }

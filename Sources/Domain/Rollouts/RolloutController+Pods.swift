@@ -20,13 +20,16 @@ extension RolloutController {
     }
 
     mutating func hold() -> RolloutDecision? {
-        guard let workload = cluster.workloads.first(where: { $0.strategy != nil }) else { return nil }
+        guard disabledSafeguard != .hold, let workload = cluster.workloads.first(where: { $0.strategy != nil }) else {
+            return nil
+        }
         progress.original.strategies[workload.name] = workload.strategy
         progress.isHolding = true
         return .perform(.setStrategy(workload.name, nil))
     }
 
     private mutating func release() -> RolloutDecision? {
+        guard disabledSafeguard != .release, !steps[progress.step...].contains(.applyChange) else { return nil }
         let strategies = progress.original.strategies.merging(progress.isUndoing ? [:] : plan.strategies ?? [:]) { $1 }
         let held = cluster.workloads.first { $0.strategy == nil && strategies[$0.name]?.contains("OnDelete") == false }
         progress.isHolding = held != nil
@@ -36,12 +39,16 @@ extension RolloutController {
     /// The order is that of a rolling update, which the forecast of the placement assumes. With new claims it is the
     /// reverse: a StatefulSet's controller does not get past a running pod that lacks its claim.
     mutating func replacePods(newVolumes: Bool) -> RolloutDecision? {
+        if cluster.workloads.contains(where: \.hasForeignTemplate), let decision = hold() ?? requireOwnRevision() {
+            return decision
+        }
         if let decision = awaitWorkloads() ?? (newVolumes ? rejoinEmptyServer() : nil) { return decision }
         let names = Set(members.filter { $0.pod?.isOutdated == true }.map(\.name))
         let outdated = plan.servers.filter { names.contains($0.name) }
             .sorted { ($0.ordinal ?? 0, $0.name) < ($1.ordinal ?? 0, $1.name) }.map(\.name)
         let replicas = plan.changesVersion == true ? outdated.filter { status(of: $0)?.ownsSlots == false } : []
-        guard let next = replicas.last ?? (newVolumes ? outdated.first : outdated.last) else {
+        let differing = outdated.last { differs($0) && status(of: $0)?.ownsSlots == false }
+        guard let next = differing ?? replicas.last ?? (newVolumes ? outdated.first : outdated.last) else {
             return reachRoles() ?? release()
         }
         // A pod that gets a new volume loses its files, which may be the last copy while some shard is down.
@@ -53,7 +60,9 @@ extension RolloutController {
     private mutating func restart(_ server: String, mayLoseData: Bool = false) -> RolloutDecision {
         if let decision = reachRoles(exceptMasterOf: progress.roles[server]?.shard) { return decision }
         if status(of: server)?.ownsSlots == true {
+            if disabledSafeguard == .handover { return .perform(.deletePod(server, if: .always)) }
             if successor(of: server) != nil || mayLoseData { return stepDown(server) }
+            progress.audit?.expectedMaster = server
             return .perform(.deletePod(server, if: .always))
         }
         guard hasPassed(Self.redirectionSeconds, since: progress.demotions[server]) else {
@@ -65,6 +74,8 @@ extension RolloutController {
     /// A pod whose template is at fault never gets healthy, so it is replaced first, if the cluster can do without it.
     private func replaceBrokenPod(among outdated: [String]) -> RolloutDecision? {
         guard mayBeUnhealthy, members.allSatisfy({ $0.pod?.isTerminating != true }) else { return nil }
+        // A master that has crashed must come back with its old template, unless a replica has taken over.
+        guard cluster.isWritable || progress.isUndoing || plan.precondition != .healthy else { return nil }
         let servers = outdated.compactMap { cluster[$0] }
         if let stopped = servers.first(where: { $0.pod?.isRunning == false }) {
             return .perform(.deletePod(stopped.name, if: .always))
@@ -127,6 +138,10 @@ extension RolloutController {
     }
 
     // MARK: Workers
+
+    func hasWorkers(_ names: [String]) -> Bool {
+        names.allSatisfy { name in cluster.workers.contains { $0.name == name && $0.isReady && !$0.isCordoned } }
+    }
 
     mutating func avoid(_ workers: [String]) -> RolloutDecision? {
         let hasRoom = cluster.workers.contains { $0.isReady && !$0.isCordoned && !workers.contains($0.name) }

@@ -6,7 +6,7 @@ extension RolloutController {
     /// Every version knows this older name of `cluster-replica-no-failover`.
     package static let noFailover: String = "cluster-slave-no-failover"
     /// No master has this many replicas, so none migrates.
-    private static let highBarrier = "9999"
+    package static let highBarrier: String = "9999"
     /// A server abandons a manual failover after 5 s.
     private static let handoverSeconds: Double = 7
 
@@ -131,7 +131,7 @@ extension RolloutController {
     /// Runs before every step, and needs no healthy cluster, because a shard may be waiting for this replica.
     mutating func readmitToElections() -> RolloutDecision? {
         for (replica, oldMaster) in progress.barredReplicas.sorted(by: <) {
-            guard let status = status(of: replica) else { continue }
+            guard let status = status(of: replica), !differs(replica) else { continue }
             guard status.settings[Self.noFailover] == "yes" else {
                 progress.barredReplicas[replica] = nil
                 continue
@@ -209,6 +209,8 @@ extension RolloutController {
         guard hasPassed(4 * timeout + 1, since: progress.elections[replica]),
             hasPassed(2 * timeout + 1, since: progress.demotions[master])
         else { return .wait("the last election in the shard of \(master) is too recent for another") }
+        if let decision = requireEqual([replica], to: master) { return decision }
+        progress.audit?.expectedMaster = replica
         progress.elections[replica] = now
         return .perform(.handOver(from: master, to: replica))
     }

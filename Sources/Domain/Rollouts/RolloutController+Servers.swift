@@ -19,6 +19,8 @@ extension RolloutController {
     /// A server that restarts before its files have changed loses the settings of the earlier steps.
     mutating func keepSettings() -> RolloutDecision? {
         for step in steps.prefix(progress.step) {
+            // Writing the objects again may be the cure for a server that does not start.
+            if progress.isRepeating, step.servers.contains(where: { status(of: $0) == nil }) { continue }
             if let decision = configure(step) { return decision }
         }
         return nil
@@ -77,9 +79,18 @@ extension RolloutController {
 
     // MARK: Repairs
 
-    func finishMigrations(from server: String) -> RolloutDecision? {
-        let isOpen = members.contains { $0.status?.isMigrating == true }
-        return isOpen ? .perform(.fixSlots(from: server)) : awaitAnswers()
+    mutating func finishMigrations() -> RolloutDecision? {
+        for server in members where server.status?.master == nil {
+            guard let contents = server.status?.contents, let slot = contents.openSlots.min() else { continue }
+            // The destination may have failed over since.
+            let named = members.compactMap(\.status).first { $0.id == contents.destinations[slot] }
+            guard let named, let target = members.first(where: { $0.status?.id == named.master ?? named.id }),
+                let owner = cluster.shards.first(where: { $0.status.owns(slot) })
+            else { return .wait("a master of the open slot \(slot) does not answer") }
+            return finish(slot, from: owner.master == target.name ? server.name : owner.master, to: target.name)
+        }
+        let busy = members.first { $0.status?.isMigrating == true }
+        return busy.map { .wait("\($0.name) has an open slot migration") } ?? awaitAnswers()
     }
 
     func reconnect() -> RolloutDecision? {

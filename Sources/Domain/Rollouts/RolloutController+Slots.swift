@@ -4,6 +4,8 @@ import RedisCluster
 extension RolloutController {
     /// redis-cli may outlive the run that started it. A move counts as ended after this long without a change, s.
     private static let stillSeconds: Double = 5
+    /// One failure may be that of a server. After this many, the cause is likely to be an ACL or a module.
+    private static let maxAtomicFailures: Int = 2
 
     /// Slots move only in a healthy cluster whose servers agree on their owners.
     func awaitAgreement() -> RolloutDecision? {
@@ -56,20 +58,37 @@ extension RolloutController {
 
     mutating func move(_ wanted: Int, from source: ObservedShard, to target: ObservedShard) -> RolloutDecision {
         let methods = Set(members.compactMap { $0.status?.contents.method })
-        let method = methods.count == 1 ? source.status.contents.method : .keyByKey
+        let mayBeAtomic = methods.count == 1 && failedAtomicMoves < Self.maxAtomicFailures
+        let method = mayBeAtomic ? source.status.contents.method : .keyByKey
         // Slots differ in size, so a batch of average ones takes only a part of the target's free room.
         let free = target.capacity.map { Int(($0 - target.status.usedMemory) / 2 / max(1, source.bytesPerSlot)) }
         let count = min(wanted, method.batchSize(bytesPerSlot: source.bytesPerSlot), max(1, free ?? .max))
         if let shortage = target.shortage(for: source.bytesPerSlot * Int64(count)) { return .stop(shortage) }
+        let slots = source.lowestSlots(count)
+        let newcomers = target.slotCount == 0 ? target.servers : [target.master]
+        if let decision = requireEqual(newcomers, to: source.master) { return decision }
+        if method == .keyByKey, let decision = requireSmallKeys(in: slots, from: source.master, to: target.master) {
+            return decision
+        }
         // Roles name a shard by its first slot, so they are adopted again afterwards.
         (progress.roles, lastActivity) = ([:], nil)
-        progress.move = SlotMove(source: .init(source), target: .init(target), count: count)
-        return .perform(.moveSlots(source.lowestSlots(count), from: source.master, to: target.master, method))
+        progress.move = SlotMove(source: .init(source), target: .init(target), count: count, method: method)
+        return .perform(.moveSlots(slots, from: source.master, to: target.master, method))
+    }
+
+    mutating func finish(_ slot: Int, from source: String, to target: String) -> RolloutDecision {
+        let hasKeysToMove = source != target && status(of: source)?.owns(slot) == true
+        if hasKeysToMove, let decision = requireSmallKeys(in: [slot...slot], from: source, to: target) {
+            return decision
+        }
+        return .perform(.finishSlot(slot, from: source, to: target))
     }
 
     /// Runs before every step. A CLI may exit with 0 after a failure, so only the servers show how a move has ended.
-    mutating func settleMove() -> RolloutDecision? {
-        guard let move = progress.move else { return nil }
+    mutating func settleMove(before step: RolloutStep) -> RolloutDecision? {
+        // These two steps are repeated if a deployment has removed the pods of the move's target.
+        if case .scale = step { return nil }
+        guard let move = progress.move, step != .applyChange else { return nil }
         func shard(_ side: SlotMove.Side) -> ObservedShard? {
             side.servers.compactMap { cluster[$0].flatMap { ObservedShard(of: $0, in: cluster) } }
                 .max { $0.slotCount < $1.slotCount }
@@ -87,14 +106,44 @@ extension RolloutController {
         }
         if let openSlot {
             // Clients may miss the keys of an open slot, so this does not wait for the other servers.
-            let owner = [target, source].compactMap(\.self).first { $0.status.slots.contains { $0 ~= openSlot } }
-            guard let owner else { return .wait("the owner of the open slot \(openSlot) does not answer") }
-            let isMoved = owner.master == target.master
-            return .perform(
-                isMoved ? .fixSlots(from: target.master) : .finishSlot(openSlot, from: owner.master, to: target.master))
+            guard target.status.owns(openSlot) || source?.status.owns(openSlot) == true else {
+                return .wait("the owner of the open slot \(openSlot) does not answer")
+            }
+            return finish(openSlot, from: (source ?? target).master, to: target.master)
         }
         guard cluster.isWritable else { return .wait("some slots take no writes") }
         progress.move = nil
-        return move.loss(source: source.map(SlotMove.Side.init), target: .init(target)).map(RolloutDecision.stop)
+        if let loss = move.loss(source: source.map(SlotMove.Side.init), target: .init(target)) {
+            noteLoss(loss)
+            return .stop(loss)
+        }
+        guard let method = move.method, method != .keyByKey else { return nil }
+        failedAtomicMoves = target.slotCount > move.target.slots ? 0 : failedAtomicMoves + 1
+        guard failedAtomicMoves == Self.maxAtomicFailures else { return nil }
+        let causes = [source, target].compactMap(\.self).compactMap { shard in
+            shard.status.contents.migrationError.map { "; \(shard.master) says: \($0)" }
+        }
+        return .perform(.tell("atomic slot migration fails, so the slots move key by key" + causes.joined()))
+    }
+}
+
+extension RolloutPlan {
+    /// The slots that each master is expected to give away key by key, so that they can be checked before any step.
+    package func slotsToMoveKeyByKey(in cluster: ObservedCluster) -> [String: [ClosedRange<Int>]] {
+        var slots: [String: [ClosedRange<Int>]] = [:]
+        for step in steps {
+            switch step {
+            case .addShard(_, let total) where changesVersion != true:
+                for shard in cluster.shards {
+                    slots[shard.master] = shard.lowestSlots(shard.slotCount - SlotLayout.slotCount / max(1, total))
+                }
+            case .drainShards(let count, let leaving):
+                for shard in cluster.surplusShards(keeping: count, leaving: leaving) {
+                    slots[shard.master] = shard.status.slots
+                }
+            default: break
+            }
+        }
+        return slots.filter { cluster[$0.key]?.status?.contents.method == .keyByKey }
     }
 }

@@ -20,6 +20,12 @@ package struct RolloutController: Sendable {
     private var lastSuccess: RolloutAction?
     /// A number that changes while slots move, and when it last did.
     var lastActivity: (count: Int64, time: Double)?
+    var lastObservation: Double?
+    /// Those of the servers that have started during the rollout, in the current observation.
+    var differences: [Objection] = []
+    /// The atomic migrations in a row that have moved no slot.
+    var failedAtomicMoves: Int = 0
+    var disabledSafeguard: Safeguard?
 
     package init(_ plan: RolloutPlan, progress: RolloutProgress) {
         (self.plan, self.progress) = (plan, progress)
@@ -53,15 +59,23 @@ package struct RolloutController: Sendable {
     package mutating func next(after observed: ObservedCluster, at time: Double) -> RolloutDecision {
         (cluster, now) = (observed, time)
         noteChangedRoles()
-        if plan.oneWay != nil, progress.hasBegunChange, cluster.hasStartedRollout { progress.hasStartedNewPod = true }
-        if let decision = readmitToElections() { return decision }
+        recordObservation()
+        if plan.oneWay != nil, progress.hasBegunChange, !progress.isUndoing, cluster.hasStartedRollout {
+            progress.hasStartedNewPod = true
+        }
+        if let decision = readmitToElections() ?? compareStartedServers() { return decision }
         for server in members where !progress.isUndoing && server.pod?.isReady != false {
             if case .failure(let failure) = server.reply, failure.isFinal { return .stop("\(server.name): \(failure)") }
         }
+        if let undone = undoneScaling(in: cluster) {
+            return Self.stop(forForeignChangeOf: "the replicas of \(undone.workload)")
+        }
         while progress.step < steps.count {
             if needsWorkers, cluster.workers.isEmpty { return .wait("no worker is listed") }
-            if let decision = awaitHandover() ?? settleMove() ?? adjustCordons() ?? decide(steps[progress.step]) {
-                return decision
+            let step = steps[progress.step]
+            if let decision = awaitHandover() ?? settleMove(before: step) ?? adjustCordons() ?? decide(step) {
+                guard case .perform(.deletePod(let server, _)) = decision else { return decision }
+                return objection(toDeleting: server) ?? decision
             }
             (progress.step, lastSuccess) = (progress.step + 1, nil)
         }
@@ -79,7 +93,7 @@ package struct RolloutController: Sendable {
         switch check.next(after: observed, at: time) {
         case .done: return nil
         case .wait(let reason), .stop(let reason): return reason
-        case .perform: return "its roles or settings differ"
+        case .perform, .inspect: return "its roles or settings differ"
         }
     }
 
@@ -87,6 +101,7 @@ package struct RolloutController: Sendable {
         switch step {
         case .note(let text): once(.tell(text))
         case .manual(let text, let details): once(.ask(text, details: details))
+        case .addWorkers(let names, let text): hasWorkers(names) ? nil : once(.ask(text, details: []))
         case .promote(let server): promote(server)
         case .reassign(let pairs): reassign(pairs)
         case .attach(let server, let master): attach(server, toShardOf: master)
@@ -95,7 +110,7 @@ package struct RolloutController: Sendable {
             secureLayout(coversZones: coversZones, keepsShards: keepsShards)
         case .configure: configure(step)
         case .raiseMaxmemory(let server): raiseMaxmemory(of: server)
-        case .finishMigrations(let server): finishMigrations(from: server)
+        case .finishMigrations: finishMigrations()
         case .reconnect: reconnect()
         case .awaitStart(let server): awaitAnswer(of: server)
         case .awaitSync(let servers): awaitSync(of: servers)
@@ -111,6 +126,7 @@ package struct RolloutController: Sendable {
         case .drainShards(let count, let leaving): drainShards(keeping: count, leaving: leaving)
         case .spreadServers(let leaving): spreadServers(without: leaving)
         case .hold: (mayBeUnhealthy ? nil : awaitHealth()) ?? awaitWorkloads() ?? hold()
+        case .pinConfiguration(let configMaps): hold() ?? once(.pinConfiguration(configMaps))
         case .applyChange: keepSettings() ?? change(.applyChange)
         case .replacePods(let newVolumes): replacePods(newVolumes: newVolumes)
         case .awaitRollout: awaitRollout()
@@ -140,14 +156,14 @@ package struct RolloutController: Sendable {
     }
 
     private mutating func verify() -> RolloutDecision? {
-        if let decision = awaitWorkloads() ?? awaitHealth() { return decision }
+        if let decision = awaitWorkloads() ?? awaitHealth() ?? stopForDifferences() { return decision }
         if !progress.isUndoing, let new = plan.servers.first(where: { $0.isNew && !progress.joined.contains($0.name) }),
             plan.unverifiable == nil
         {
             return .wait("\(new.name) has not joined the cluster")
         }
         if steps.contains(.hold), let server = members.first(where: { $0.pod?.isOutdated == true }) {
-            return .wait("\(server.name) is outdated again, because something else has changed its StatefulSet")
+            return Self.stop(forForeignChangeOf: "the pod template of \(server.name)")
         }
         return keepSettings() ?? (progress.roles.isEmpty ? nil : reachRoles()) ?? awaitFlags()
     }
@@ -191,6 +207,7 @@ package struct RolloutController: Sendable {
     }
 
     func awaitHealth() -> RolloutDecision? {
+        guard disabledSafeguard != .health else { return awaitAnswers() }
         guard plan.unverifiable == nil else {
             return members.first { $0.pod?.isReady != true }.map { .wait("\($0.name) is not Ready") }
         }

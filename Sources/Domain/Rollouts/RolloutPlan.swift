@@ -65,6 +65,13 @@ package struct RolloutPlan: Sendable, Equatable, Codable {
     package var oldRoom: Double?
     /// The update strategies that the plan changes, as JSON by workload. They are set when the pods are replaced.
     package var strategies: [String: String]?
+    /// The directives, and users as `user:NAME`, in which new servers are meant to differ. Older plans don't say.
+    package var plannedDifferences: [String]?
+    /// The servers' files before the plan; nil if the input does not show them completely.
+    package var startup: StartupSettings?
+    /// The digests of the folder's files that the plan was simulated with, by path.
+    package var fileDigests: [String: String]?
+    package var warnings: [String]?
     package var sections: [Section]
     package var change: ObjectChange?
     /// What the user must do afterwards, so that the next deployment keeps the change.
@@ -98,7 +105,18 @@ package struct RolloutPlan: Sendable, Equatable, Codable {
             default: step.mayChangeRoles ? Self.roleDirectives : []
             }
         }
-        return Set(names).sorted()
+        return Set(names + (startsServers ? [RolloutController.noFailover] : [])).sorted()
+    }
+
+    /// It restarts or adds servers of a running cluster.
+    package var startsServers: Bool {
+        change?.isInstallation != true
+            && (restartsPods || steps.contains(where: \.deletesPods) || servers.contains(where: \.isNew))
+    }
+
+    package var pinnedConfigMaps: [String] {
+        for case .pinConfiguration(let names) in steps { return names }
+        return []
     }
 
     package var movesSlots: Bool { steps.contains(where: \.movesSlots) }

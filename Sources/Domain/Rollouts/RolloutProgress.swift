@@ -22,7 +22,7 @@ package struct RolloutProgress: Sendable, Equatable, Codable {
     /// The index of the current step, in the plan or in its way back.
     package internal(set) var step: Int = 0
     package internal(set) var isUndoing: Bool = false
-    /// An undo was given up, perhaps because an old pod did not start.
+    /// Steps are repeated after an abandoned undo or somebody else's change, so some pod may be unable to start.
     var isRepeating: Bool = false
     package internal(set) var isFinished: Bool = false
     /// No choice of roles made the planned losses safe.
@@ -54,6 +54,12 @@ package struct RolloutProgress: Sendable, Equatable, Codable {
     /// The plan has reached its change of objects.
     package internal(set) var hasBegunChange: Bool = false
 
+    /// These two are nil before the first observation.
+    package internal(set) var proofs: ServerProofs?
+    package internal(set) var audit: RolloutAudit?
+    /// The names of the objections that the user has accepted.
+    package var accepted: [String]?
+
     /// The masters at the last observation.
     var masters: [String] = []
     /// When each server last ran for election, and when it last lost its slots.
@@ -72,7 +78,7 @@ package struct RolloutProgress: Sendable, Equatable, Codable {
     /// The rollout has left a state that only finishing or undoing it ends, so no other plan may begin.
     package var needsEnding: Bool {
         isHolding || !original.migrationBarriers.isEmpty || !barredReplicas.isEmpty || !cordoned.isEmpty
-            || isMovingSlots
+            || isMovingSlots || proofs?.barred.isEmpty == false
     }
 
     package var isMovingSlots: Bool {
@@ -82,6 +88,10 @@ package struct RolloutProgress: Sendable, Equatable, Codable {
     /// Turns back, from any step.
     package mutating func beginUndo() {
         guard !isUndoing else { return }
+        if isFinished {
+            proofs = nil
+            audit = nil
+        }
         (step, isUndoing, isFinished, isLayoutUnsafe, avoidedWorkers) = (0, true, false, false, [])
         // Until the pods are healthy again, any roles will do.
         (roles, draining) = ([:], [])

@@ -6,6 +6,7 @@ package protocol RolloutDriver: AnyObject {
 
     func observe(_ servers: [String], withWorkers: Bool) throws(CallFailure) -> ObservedCluster
     func status(of server: String) throws(CallFailure) -> ServerStatus
+    func inspect(_ inspection: Inspection) throws(CallFailure) -> Inspection.Result
     func save(_ progress: RolloutProgress) throws(CallFailure)
     func perform(_ action: RolloutAction) throws(CallFailure)
     /// Lets about a second pass.
@@ -48,6 +49,10 @@ package struct RolloutRunner {
     private var reportedSection: Int
     private var lastAdvance: Double
     private var outdatedPods: Int = 0
+    /// The highest value of each server's counters since the last action. A resync that starts over does not advance.
+    private var resyncRecords: [String: [String: Int64]] = [:]
+    /// The run has ended because its patience had.
+    package private(set) var hasTimedOut: Bool = false
     /// The actions of the current step.
     private var attempts: [RolloutAction: Attempts] = [:]
 
@@ -72,7 +77,7 @@ package struct RolloutRunner {
                 switch try turn() {
                 case .done: return .finished
                 case .stop(let cause): return .stopped(cause)
-                case .perform: continue
+                case .perform, .inspect: continue
                 case .wait(let condition): reason = condition
                 }
                 driver.report(.waiting(reason))
@@ -82,23 +87,46 @@ package struct RolloutRunner {
                 reason = error.description
                 driver.report(.retrying(reason))
             }
-            if driver.now - lastAdvance > patience { return .stopped("gave up after \(Int(patience)) s: \(reason)") }
+            hasTimedOut = driver.now - lastAdvance > patience
+            if hasTimedOut { return .stopped("gave up after \(Int(patience)) s: \(reason)") }
             driver.pause()
         }
         return .interrupted
     }
 
-    private mutating func turn() throws(CallFailure) -> RolloutDecision {
-        let observed = try driver.observe(controller.serversToObserve, withWorkers: controller.needsWorkers)
+    private mutating func noteAdvances(in observed: ObservedCluster) {
         let outdated = observed.servers.count { $0.pod?.isOutdated == true }
         // In a rollout that others control, the patience is for each pod.
-        if outdated < outdatedPods { lastAdvance = driver.now }
+        if outdated < outdatedPods {
+            lastAdvance = driver.now
+            resyncRecords = [:]
+        }
         outdatedPods = outdated
+        for server in observed.servers {
+            var counters = server.status?.resyncCounters ?? [:]
+            if case .failure(let failure) = server.reply { counters["loaded"] = failure.loadedBytes }
+            for (name, value) in counters where value > resyncRecords[server.name]?[name] ?? 0 {
+                resyncRecords[server.name, default: [:]][name] = value
+                lastAdvance = driver.now
+            }
+        }
+    }
+
+    private mutating func turn() throws(CallFailure) -> RolloutDecision {
+        var observed = try driver.observe(controller.serversToObserve, withWorkers: controller.needsWorkers)
+        noteAdvances(in: observed)
         var advanced = controller
-        let decision = advanced.next(after: observed, at: driver.now)
+        var decision = advanced.next(after: observed, at: driver.now)
+        while case .inspect(let inspection) = decision {
+            observed.inspections[inspection] = try driver.inspect(inspection)
+            advanced = controller
+            decision = advanced.next(after: observed, at: driver.now)
+        }
         let isNewStep = advanced.progress.step != controller.progress.step
         if isNewStep { attempts = [:] }
         if case .perform(let action) = decision, let instead = try holdBack(action) { return instead }
+        // The audit changes with each observation. A later run can catch up on it, so a wait does not save it.
+        if case .wait = decision { saved?.audit = advanced.progress.audit }
         let needsSaving = advanced.progress != saved
         if needsSaving { try driver.save(advanced.progress) }
         (controller, saved) = (advanced, advanced.progress)
@@ -139,12 +167,13 @@ package struct RolloutRunner {
             throw CallFailure(error.description, isFinal: error.isFinal || count.failures >= Self.maxAttempts)
         }
         controller.succeeded(action)
+        resyncRecords = [:]
         (count.successes, count.lastSuccess, lastAdvance) = (count.successes + 1, driver.now, driver.now)
     }
 
     /// A replica that is in sync, with its old master or its new one, must be able to take over until the next run.
     private mutating func readmitReplicas() {
-        for replica in controller.progress.barredReplicas.keys.sorted() {
+        for replica in controller.progress.barredReplicas.keys.sorted() where !controller.differs(replica) {
             let action = RolloutAction.configure([replica], directive: RolloutController.noFailover, value: "no")
             guard (try? driver.status(of: replica))?.isInSync == true, (try? driver.perform(action)) != nil else {
                 continue

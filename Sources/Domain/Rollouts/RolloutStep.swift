@@ -23,6 +23,8 @@ package enum RolloutStep: Sendable, Hashable, Codable {
     // People
     case note(text: String)
     case manual(text: String, details: [String])
+    /// A manual step, unless these workers are Ready already.
+    case addWorkers(names: [String], text: String)
 
     // Roles
     case promote(server: String)
@@ -71,6 +73,9 @@ package enum RolloutStep: Sendable, Hashable, Codable {
     // Objects
     /// Keeps the StatefulSets from replacing pods by themselves.
     case hold
+    /// Points the pod templates at copies of these ConfigMaps, until `applyChange`. A pod that has been replaced since
+    /// then keeps the old content, even if its container restarts after the originals have changed.
+    case pinConfiguration(configMaps: [String])
     case applyChange
     /// Replaces the outdated pods one at a time, and ends the hold. With `newVolumes`, each comes back empty.
     case replacePods(newVolumes: Bool)
@@ -131,9 +136,23 @@ extension RolloutStep {
         }
     }
 
+    var writesObjects: Bool {
+        switch self {
+        case .pinConfiguration, .applyChange, .revertChange: true
+        default: false
+        }
+    }
+
+    package var deletesPods: Bool {
+        switch self {
+        case .replacePods, .move: true
+        default: false
+        }
+    }
+
     package var readsWorkers: Bool {
         switch self {
-        case .cordon, .uncordon, .move, .requireWorkers, .assignRoles, .restoreCordons: true
+        case .cordon, .uncordon, .move, .addWorkers, .requireWorkers, .assignRoles, .restoreCordons: true
         case .secureLayout(let coversZones, _): coversZones
         default: false
         }

@@ -16,11 +16,12 @@ extension RolloutAction {
         case .forget(let id, _): "remove the old node ID \(id.text.prefix(8)) (CLUSTER FORGET)"
         case .configure(let servers, let directive, let value):
             "CONFIG SET \(directive) \(value) on \(names(servers, "server"))"
-        case .fixSlots: "finish the open slot migrations (--cluster fix)"
+        case .copyFunctions(let libraries, let source, let target):
+            "copy the functions of \(Phrase.list(libraries)) from \(source) to \(target) (FUNCTION LOAD)"
         case .moveSlots(let slots, let source, let target, let method):
             "move \(Phrase.count(slots.joined().count, "slot")) from \(source) to \(target), \(method.phrase)"
         case .finishSlot(let slot, _, _):
-            "finish the move of slot \(slot) (--cluster fix)"
+            "finish the move of slot \(slot) (MIGRATE)"
         case .createCluster: "create the cluster (--cluster create)"
         case .deletePod(let server, _): "replace pod \(server)"
         case .resize(let server, _, let limit): "raise the memory limit of \(server) to \(limit), in place"
@@ -29,6 +30,8 @@ extension RolloutAction {
         case .scaleResource(let resource, let patch): "patch \(resource) with \(patch)"
         case .setStrategy(let workload, nil): "pause automatic updates of \(workload) (updateStrategy: OnDelete)"
         case .setStrategy(let workload, _): "restore the updateStrategy of \(workload)"
+        case .pinConfiguration(let maps):
+            "give the pods a copy of ConfigMap \(Phrase.list(maps)), so that a crash can't start one with the new files"
         case .applyChange: "apply the changed objects"
         case .revertChange: "restore the changed objects"
         case .finishChange: "check that the objects have the change"
@@ -68,7 +71,7 @@ extension RolloutStep {
         case .note, .awaitStart, .awaitSync, .finishChange, .verify, .verifyWritable, .restoreSettings,
             .restoreCordons:
             nil
-        case .manual(let text, _): "you: \(text)"
+        case .manual(let text, _), .addWorkers(_, let text): "you: \(text)"
         case .promote: "check the lag, and run CLUSTER FAILOVER on"
         case .reassign(let pairs):
             "one at a time, with replica migration suspended, reassign "
@@ -80,7 +83,7 @@ extension RolloutStep {
                 + (keepsShards ? "" : " and reassign replicas")
         case .configure(_, let directive, let value, _): "CONFIG SET \(directive) \(value) on"
         case .raiseMaxmemory: "set maxmemory to 25 % more than used_memory on"
-        case .finishMigrations(let server): RolloutAction.fixSlots(from: server).summary
+        case .finishMigrations: "move the remaining keys of each open slot, and then change its owner"
         case .reconnect: "run CLUSTER MEET, and reconnect the replicas to their masters"
         case .cordon([]): "uncordon those workers"
         case .cordon(let workers): RolloutAction.cordon(workers, true).summary
@@ -90,6 +93,7 @@ extension RolloutStep {
         case .scale(let workload, let replicas): RolloutAction.scale(workload, replicas: replicas).summary
         case .scaleResource(let resource, let patch): RolloutAction.scaleResource(resource, patch: patch).summary
         case .hold: "set updateStrategy to OnDelete until all pods are replaced"
+        case .pinConfiguration(let maps): RolloutAction.pinConfiguration(maps).summary
         case .applyChange: RolloutAction.applyChange.summary
         case .replacePods(newVolumes: false):
             "replace one pod at a time; a master with a replica hands over first, and gets its role back"
@@ -113,6 +117,27 @@ extension RolloutStep {
                 + (leaving.isEmpty ? "" : " without \(names(leaving, "server")), which hand over any master role")
         case .finishRevert: RolloutAction.finishRevert.summary
         }
+    }
+}
+
+extension RolloutPlan {
+    package static func warning(aboutOldClaims names: [String]) -> String {
+        "WARNING: the new pods get the existing claims \(Phrase.list(names)). If those have the data of earlier pods, "
+            + "delete them first."
+    }
+
+    /// The warnings, and the effects on clients that the downtime does not show, as sentences.
+    package var cautions: [String] {
+        var sentences = warnings ?? []
+        if oneWay != nil { sentences.append("Make a backup first, because the old version can't read the new files.") }
+        if steps.contains(where: \.mayChangeRoles), change?.isInstallation != true {
+            sentences.append("A handover ends blocking commands, such as BLPOP, with the error UNBLOCKED.")
+        }
+        guard movesSlots else { return sentences }
+        return sentences + [
+            "Moving a slot ends its sharded subscriptions.",
+            "The forecast assumes small keys. Before a move key by key, apply looks for big ones.",
+        ]
     }
 }
 

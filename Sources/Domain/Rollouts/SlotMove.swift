@@ -1,7 +1,7 @@
 package import RedisCluster
 import SystemModel
 
-/// The way in which the servers move slots. Rehearse itself moves no key.
+/// The way in which the servers move slots.
 package enum MigrationMethod: String, Sendable, Codable {
     /// `redis-cli --cluster reshard`
     case keyByKey
@@ -25,13 +25,17 @@ package enum MigrationMethod: String, Sendable, Codable {
     }
 }
 
-/// The facts about a server that only a resharding needs.
+/// The facts about a server that a resharding and the audit need.
 package struct ShardContents: Sendable {
     package var method: MigrationMethod = .keyByKey
     /// The number of slots of each master, in this server's view.
     package var slotCounts: [NodeName: Int] = [:]
     /// The slots that it is migrating or importing key by key.
     package var openSlots: [Int] = []
+    /// The server to which each of those is moving.
+    package var destinations: [Int: NodeName] = [:]
+    /// The message of its last atomic migration that failed.
+    package var migrationError: String?
     package var hasAtomicMigration: Bool = false
     package var keys: Int64 = 0
     package var dataBytes: Int64 = 0
@@ -41,6 +45,9 @@ package struct ShardContents: Sendable {
     package var migrateCalls: Int64 = 0
     package var expiredKeys: Int64 = 0
     package var evictedKeys: Int64 = 0
+    /// The calls of commands that can delete a key, and those of CLUSTER FAILOVER.
+    package var removalCalls: Int64 = 0
+    package var handoverCalls: Int64 = 0
 
     package init() {}
 }
@@ -77,6 +84,7 @@ struct SlotMove: Sendable, Equatable, Codable {
     var source: Side
     var target: Side
     var count: Int
+    var method: MigrationMethod?
 
     /// Why the move may have lost keys; nil if the counts agree. Clients delete keys too, hence the tolerance.
     ///
@@ -88,7 +96,7 @@ struct SlotMove: Sendable, Equatable, Codable {
         // The successor of a target may lack the last keys that were moved.
         guard left - arrived > (now.master == target.master ? max(100, left / 10) : 0) else { return nil }
         return "\(source.master) has \(left) keys fewer after a move, but \(now.master) has only \(arrived) more; "
-            + "continue only if your clients have deleted the others"
+            + "the others are lost, unless your clients have deleted them"
     }
 }
 

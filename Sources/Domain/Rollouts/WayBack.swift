@@ -2,8 +2,9 @@ extension RolloutPlan {
     /// The steps of `--undo`. They depend only on facts that undoing does not change, so it can be resumed too.
     func wayBack(after progress: RolloutProgress) -> [Section] {
         let original = progress.original
-        var objects: [RolloutStep] = progress.hasBegunChange ? [.revertChange] : []
-        if steps.contains(.hold), progress.hasBegunChange || !original.strategies.isEmpty {
+        let mayHaveWritten = progress.hasBegunChange || !pinnedConfigMaps.isEmpty
+        var objects: [RolloutStep] = mayHaveWritten ? [.revertChange] : []
+        if steps.contains(.hold), mayHaveWritten || !original.strategies.isEmpty {
             objects = [.hold] + objects + [.replacePods(newVolumes: false)]
         } else if progress.hasBegunChange, let end = steps.firstIndex(of: .awaitRollout) {
             objects += steps[...end].drop { $0 != .applyChange }.dropFirst()
@@ -20,11 +21,23 @@ extension RolloutPlan {
         }
         return [
             Section("Restore the objects", objects),
-            Section("Restore the settings", original.settings.isEmpty ? [] : [.restoreSettings]),
+            Section(
+                "Restore the settings", original.settings.isEmpty ? [] : fileRestoration(original) + [.restoreSettings]),
             Section("Restore the roles", roles),
             Section("Restore the cordons", original.cordoned.isEmpty ? [] : [.restoreCordons]),
             Section("Clean up", change == nil ? [] : [.finishRevert]), Section("Verify the result", [.verify]),
         ].filter { !$0.steps.isEmpty }
+    }
+
+    /// A server prefers its AOF at the start, however old that is.
+    private func fileRestoration(_ original: RolloutProgress.Original) -> [RolloutStep] {
+        guard kubernetes == nil || change?.hasManualEdits == true,
+            original.settings.values.contains(where: { $0["appendonly"] == "no" })
+        else { return [] }
+        let text =
+            "give every server its old configuration file, with appendonly no; otherwise its next restart loads an "
+            + "outdated AOF, and loses all later writes"
+        return [.manual(text: text, details: [])]
     }
 
     /// The effects that `--undo` leaves in place, as sentences.
@@ -32,11 +45,11 @@ extension RolloutPlan {
         let scales = steps.contains { if case .scale = $0 { true } else { false } }
         let effects = steps.compactMap { step -> String? in
             switch step {
-            case .manual: "Manual steps, such as new workers, are yours to undo."
+            case .manual, .addWorkers: "Manual steps, such as new workers, are yours to undo."
             case .move, .replacePods, .awaitRollout: "Pods may stay on other workers than before."
             case .resize: "A pod that was resized in place keeps its memory until it is replaced."
             case .balanceSlots: "The old shards get as many slots back, but not the same ones, and roles may differ."
-            case .scale: "The claims of the added pods stay."
+            case .scale: "The claims of the added pods stay, unless the StatefulSet has whenScaled: Delete."
             case .attach where !scales, .scaleResource: "Added replicas stay in the cluster."
             case .raiseMaxmemory, .finishMigrations, .reconnect: "Repairs stay."
             default: nil

@@ -31,6 +31,11 @@ package struct Step: Sendable, Equatable {
         Step(shown: [comment(text)] + details, planned: [.manual(text: oneLine(text), details: details.map(oneLine))])
     }
 
+    /// A manual step that `apply` skips if the worker is Ready already.
+    package static func addWorker(_ name: String, _ text: String) -> Step {
+        Step(.addWorkers(names: [name], text: oneLine(text)), shown: comment(text))
+    }
+
     /// Information. `apply` prints it and goes on.
     package static func note(_ text: String) -> Step { Step(.note(text: oneLine(text)), shown: comment(text)) }
 

@@ -10,6 +10,8 @@ package struct ApplyRequest {
     package var isUndo: Bool = false
     package var isRecovery: Bool = false
     package var forecasts: Bool = true
+    /// The names of the differences and risks that must not stop it.
+    package var accepted: [String] = []
     /// The longest wait for any one condition, s.
     package var patience: Double = RolloutRunner.defaultPatience
     package var kubectl = KubectlOptions()

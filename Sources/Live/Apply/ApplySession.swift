@@ -9,7 +9,7 @@ package struct ApplySession {
     package enum Ending {
         /// The result is verified, or a dry run has found nothing wrong.
         case succeeded
-        /// All steps ran, but the forecast of the plan may not hold.
+        /// All steps ran, but data may be lost, or the forecast of the plan may not hold.
         case unverified
         case failed(String)
     }
@@ -98,7 +98,8 @@ package struct ApplySession {
             plan.oneWay.map { "Once a new server has started, there is no way back: \($0)." },
             plan.unverifiable.map { "The servers can't be checked, because \($0)." },
         ].compactMap(\.self)
-        return lines + (notes.isEmpty ? [] : [""] + notes)
+        let all = notes + plan.cautions + start.warnings.filter { !plan.cautions.contains($0) }
+        return lines + (all.isEmpty ? [] : [""] + all)
     }
 
     private func approve(_ start: Preflight.Start, _ driver: LiveDriver) throws(CallFailure) {
@@ -116,6 +117,8 @@ package struct ApplySession {
     // MARK: The rollout, and afterwards
 
     private func carryOut(_ record: ApplyRecord, _ driver: LiveDriver) -> Ending {
+        var record = record
+        record.progress.accepted = Set((record.progress.accepted ?? []) + request.accepted).sorted()
         driver.record = record
         var runner = RolloutRunner(
             RolloutController(plan, progress: record.progress), driver: driver, patience: request.patience)
@@ -124,31 +127,30 @@ package struct ApplySession {
         driver.journal.unlock()
         let progress = runner.controller.progress
         switch ending {
-        case .stopped(let reason): return .failed("error: \(reason)\n\(nextSteps(progress))")
-        case .interrupted: return .failed("Interrupted.\n\(nextSteps(progress))")
+        case .stopped(let reason):
+            let hint = runner.hasTimedOut ? "\nWAIT_SECONDS sets how long it waits without progress." : ""
+            return .failed("error: \(reason)\(hint)\n\(nextSteps(progress, driver.lastObservation))")
+        case .interrupted: return .failed("Interrupted.\n\(nextSteps(progress, driver.lastObservation))")
         case .finished: break
         }
-        var doubt = plan.unverifiable.map { "The steps are done, but the servers were not checked, because \($0)." }
-        if progress.isLayoutUnsafe {
-            doubt =
-                "SKIPPED: with the pods where they are now, no change of roles was found that makes the loss of each "
-                + "worker or zone safe. The forecast does not hold: run rehearse on the cluster again."
-        }
-        show(["", doubt ?? "The plan is \(request.isUndo ? "undone" : "applied"), and the result is verified."])
+        let report = ClosingReport(plan: plan, progress: progress, cluster: driver.lastObservation)
+        show([""] + report.lines)
         let manual = runner.controller.sections.flatMap(\.steps).count { if case .manual = $0 { true } else { false } }
         if manual > 0 { show(["For \(Phrase.count(manual, "manual step")), this relies on your confirmation."]) }
         if !request.isUndo, let reminder = plan.reminder { show([reminder]) }
         if request.forecasts { showForecast(driver) }
-        return doubt == nil ? .succeeded : .unverified
+        return report.isVerified ? .succeeded : .unverified
     }
 
-    private func nextSteps(_ progress: RolloutProgress) -> String {
+    private func nextSteps(_ progress: RolloutProgress, _ cluster: ObservedCluster) -> String {
         let paused = progress.isHolding ? progress.original.strategies.keys.sorted() : []
         var lines = paused.map { "Until then, \($0) keeps updateStrategy OnDelete." }
         if !progress.original.migrationBarriers.isEmpty { lines.append("Until then, replica migration is suspended.") }
-        lines += progress.barredReplicas.keys.sorted().map {
+        lines += Set(progress.barredReplicas.keys).union(progress.proofs?.barred ?? []).sorted().map {
             "Until then, \($0) has cluster-replica-no-failover yes, and does not replace a master that fails."
         }
+        let bare = cluster.serversByShard.filter { $0.allSatisfy { cluster[$0]?.status?.isInSync != true } }
+        lines += bare.map { "The master \($0[0]) has no replica in sync." }
         if progress.isMovingSlots { lines.append("Until then, a slot may be open, and clients may miss its keys.") }
         if !progress.cordoned.isEmpty { lines.append("Still cordoned: \(progress.cordoned.joined(separator: " "))") }
         let undo =

@@ -14,22 +14,44 @@ final class ClusterJournal: Journal {
     private let key: String
     private let lease: Lease
     private var object: Fragment?
+    private let terminal: any ApplyTerminal
+    /// The version of the ConfigMap whose lease was seen to end.
+    private var abandoned: String?
 
-    init(_ client: KubernetesClient, cluster: String, isRecovery: Bool) {
+    init(_ client: KubernetesClient, cluster: String, isRecovery: Bool, terminal: any ApplyTerminal) {
+        self.terminal = terminal
         (self.client, name) = (client, ObjectName(resource: "configmap/rehearse-apply-\(cluster)"))
         (key, lease) = (isRecovery ? "recovery" : "rollout", Lease(client: client, name: name))
     }
 
     func read() throws(CallFailure) -> ApplyRecord? {
         object = try client.get(name)
-        if let holder = object?.text("data", "holder"), Lease.isValid(holder, renewed: object?.text("data", "renewed"))
-        {
+        if let holder = object?.text("data", "holder"), !holder.isEmpty, try isActive(holder) {
             throw CallFailure(
-                "another rehearse apply is running on this cluster (\(holder.prefix { $0 != "," })); if it has died, "
-                    + "its lock ends within \(Int(Lease.seconds)) s", isFinal: true)
+                "another rehearse apply is running on this cluster (\(holder.prefix { $0 != "," })); wait until it has "
+                    + "ended", isFinal: true)
         }
         guard let json = object?.text("data", key), !json.isEmpty else { return nil }
         return try .parse(json, at: location)
+    }
+
+    /// The clocks of two machines may differ, so another machine's lease ends once it is seen not to be renewed.
+    private func isActive(_ holder: String) throws(CallFailure) -> Bool {
+        if let isValid = Lease.isValidOnThisMachine(holder, renewed: object?.text("data", "renewed")) { return isValid }
+        let version = object?.text("metadata", "resourceVersion")
+        guard version != abandoned else { return false }
+        terminal.show("waiting up to \(Int(Lease.seconds)) s to see whether \(holder.prefix { $0 != "," }) still runs")
+        let deadline = ContinuousClock.now + .seconds(Lease.seconds)
+        while .now < deadline {
+            if terminal.isInterrupted { throw CallFailure("interrupted", isFinal: true) }
+            sleep(2)
+            object = try client.get(name)
+            guard object?.text("metadata", "resourceVersion") == version else {
+                return object?.text("data", "holder")?.isEmpty == false
+            }
+        }
+        abandoned = version
+        return false
     }
 
     func lock() throws(CallFailure) {
@@ -84,14 +106,12 @@ private final class Lease: Sendable {
         return "process \(getpid()) on \(host), \(machine)"
     }()
 
-    /// The lease of a process that has died on this machine ends at once.
-    static func isValid(_ holder: String, renewed: String?) -> Bool {
-        guard !holder.isEmpty, let time = renewed.flatMap(Double.init), Double(now) < time + seconds else {
-            return false
-        }
+    /// Nil for a holder on another machine. The lease of a process that has died here ends at once.
+    static func isValidOnThisMachine(_ holder: String, renewed: String?) -> Bool? {
         guard holder.hasSuffix(machine), let pid = holder.split(separator: " ").compactMap({ pid_t($0) }).first else {
-            return true
+            return nil
         }
+        guard let time = renewed.flatMap(Double.init), Double(now) < time + seconds else { return false }
         return kill(pid, 0) == 0 || errno != ESRCH
     }
 

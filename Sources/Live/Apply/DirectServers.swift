@@ -30,15 +30,35 @@ final class DirectServers: ServerConnection {
     }
 
     private func send(_ commands: [[String]], to server: String) throws(CallFailure) -> [String] {
-        let (address, options, known) = (try address(of: server), request.connection, connections[server])
         let naming = holdsLock ? [["CLIENT", "SETNAME", Self.clientName]] : []
-        connections[server] = nil
-        let connection = try Self.wait {
+        let replies = try use(server) { try await $0.pipeline(naming + commands) }
+        return replies.dropFirst(naming.count).map(Self.text)
+    }
+
+    func query(_ commands: [ExactCommand], on server: String) throws(CallFailure) -> [ExactReply] {
+        var replies: [RESPValue] = []
+        // Each command's timeout runs from the moment when it is sent.
+        for first in stride(from: 0, to: commands.count, by: 500) {
+            let batch = commands[first...].prefix(500).map { RESPCommand(binary: $0.arguments) }
+            replies += try use(server) { try await $0.pipeline(encoded: batch) }
+        }
+        return replies.map { ExactReply($0) }
+    }
+
+    func password(on server: String) -> String? { request.connection.credentials?.password.secret }
+
+    /// A connection is kept only if the work on it succeeds.
+    private func use(_ server: String, _ work: @escaping @Sendable (RedisConnection) async throws -> [RESPValue])
+        throws(CallFailure) -> [RESPValue]
+    {
+        let address = try address(of: server)
+        let known = connections.removeValue(forKey: server)
+        let connection = try Self.wait { [options = request.connection] in
             if let known { known } else { try await RedisConnection.connect(to: address, options: options) }
         }
-        let replies = try Self.wait { try await connection.pipeline(naming + commands) }
+        let replies = try Self.wait { try await work(connection) }
         connections[server] = connection
-        return replies.dropFirst(naming.count).map(Self.text)
+        return replies
     }
 
     private static func text(of reply: RESPValue) -> String {

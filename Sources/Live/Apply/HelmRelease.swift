@@ -17,7 +17,10 @@ final class HelmRelease {
     private let folder: PlanFolder
     private let client: KubernetesClient
     private let prompts: Prompts
-    private let patience: Double
+    private let request: ApplyRequest
+    private var patience: Double { request.patience }
+    /// Those that the last rendering would run in an upgrade.
+    private(set) var hooks: [String] = []
     private let name: String
     private let mark: String
     private var plan: RolloutPlan { folder.plan }
@@ -27,12 +30,13 @@ final class HelmRelease {
 
     init(
         _ spec: ObjectChange.Release, in folder: PlanFolder, client: KubernetesClient, prompts: Prompts,
-        patience: Double
+        request: ApplyRequest
     ) throws(CallFailure) {
         guard client.options.cluster == nil else {
             throw CallFailure("Helm has no option --cluster; use --context", isFinal: true)
         }
-        (self.spec, self.folder, self.client, self.prompts, self.patience) = (spec, folder, client, prompts, patience)
+        (self.spec, self.folder, self.client, self.prompts) = (spec, folder, client, prompts)
+        self.request = request
         name =
             if let known = spec.name { known } else { try prompts.value(of: "RELEASE", "the name of the Helm release") }
         let patches = try? folder.text(of: "\(PostRenderer.folder)/kustomization.yaml")
@@ -41,13 +45,15 @@ final class HelmRelease {
     }
 
     @discardableResult
-    private func helm(_ arguments: [String], program: [String] = ["helm"], isSlow: Bool = false) throws(CallFailure)
+    private func helm(_ arguments: [String], program: [String] = ["helm"], input: String = "", isSlow: Bool = false)
+        throws(CallFailure)
         -> String
     {
         let command = program + arguments + ["--namespace=\(client.namespace)"] + client.options.forHelm
         // Helm's own timeout comes first, so that it can record a failure.
         let limit = isSlow ? ["--timeout=\(Int(max(patience, 1)))s"] : []
-        return try Subprocess(command + limit, timeout: client.timeout + (isSlow ? 2 * patience : 0)).output()
+        return try Subprocess(command + limit, input: input, timeout: client.timeout + (isSlow ? 2 * patience : 0))
+            .secretOutput()
     }
 
     // MARK: Reading
@@ -122,7 +128,43 @@ final class HelmRelease {
 
     func preview() throws(CallFailure) -> [ObjectEdit] {
         guard try !hasChange() else { return [] }
-        return try edits(from: isInstallation ? nil : manifest(), to: rendering())
+        return try edits(from: isInstallation ? nil : deployedManifest(), to: checkedRendering())
+    }
+
+    private func deployedManifest() throws(CallFailure) -> String {
+        try manifest(of: latest(skippingFailed: true)?.number)
+    }
+
+    /// The values of each Secret. They are only compared, in memory.
+    private func secrets(in manifest: String) throws(CallFailure) -> [String: [String: Data]] {
+        var found: [String: [String: Data]] = [:]
+        for object in try client.parse(manifest) where object.text("kind") == "Secret" {
+            var values: [String: Data] = [:]
+            for entry in object["data"]?.entries ?? [] {
+                values[entry.key] = Data(base64Encoded: entry.value.text ?? "", options: .ignoreUnknownCharacters)
+            }
+            for entry in object["stringData"]?.entries ?? [] { values[entry.key] = Data((entry.value.text ?? "").utf8) }
+            found[object.objectName.resource] = values
+        }
+        return found
+    }
+
+    /// Helm evaluates randAlphaNum again in each upgrade. Only a configuration file may change, and not at random.
+    private func checkedRendering() throws(CallFailure) -> String {
+        let rendered = try rendering()
+        guard !isInstallation else { return rendered }
+        let old = try secrets(in: deployedManifest()).filter { !request.accepted.contains($0.key) }
+        let new = old.isEmpty ? [:] : try secrets(in: rendered)
+        for secret in old.keys.sorted() {
+            for (key, value) in new[secret] ?? [:] where old[secret]?[key] ?? value != value {
+                if key.hasSuffix(".conf"), try secrets(in: rendering())[secret]?[key] == value { continue }
+                throw CallFailure(
+                    "the upgrade would replace \(key) in \(secret), so new servers and clients may be unable to log "
+                        + "in; put the current value in a values file, and name that file in HELM_VALUES (or add "
+                        + "--accept \(secret))", isFinal: true)
+            }
+        }
+        return rendered
     }
 
     /// The objects that an upgrade would change or delete even without the plan. Annotations often differ each time.
@@ -135,7 +177,7 @@ final class HelmRelease {
             return object.texts.filter { $0 != "null" }.flatMap { $0.split(whereSeparator: \.isWhitespace) }
         }
         let plain = try objects(in: rendering(.withoutPlan))
-        return try objects(in: manifest()).filter { old in
+        return try objects(in: deployedManifest()).filter { old in
             !plain.contains { $0.objectName == old.objectName && content($0) == content(old) }
         }.map(\.objectName.resource)
     }
@@ -143,7 +185,12 @@ final class HelmRelease {
     private func rendering(_ variant: PostRenderers.Variant = .planned) throws(CallFailure) -> String {
         let answer = try runUpgrade(["--dry-run=server", "-o", "json"], variant)
         // Helm prints its progress first if it pulls the chart from a registry.
-        guard let manifest = try Fragment(json: String(answer.drop { $0 != "{" })).text("manifest") else {
+        let release = try Fragment(json: String(answer.drop { $0 != "{" }))
+        hooks = (release["hooks"]?.items ?? []).filter {
+            $0["events"]?.texts.contains { $0.hasSuffix("upgrade") } == true
+        }
+        .map { "\($0.text("kind")?.lowercased() ?? "")/\($0.text("name") ?? "")" }
+        guard let manifest = release.text("manifest") else {
             throw CallFailure("the dry run of helm upgrade shows no manifest")
         }
         return manifest
@@ -153,7 +200,7 @@ final class HelmRelease {
 
     /// A chart that states its updateStrategy would end the hold, so a post-renderer sets OnDelete there too.
     func upgrade() throws(CallFailure) {
-        let rendered = try objects(in: rendering()).filter { plan.workloads.contains($0.objectName.resource) }
+        let rendered = try objects(in: checkedRendering()).filter { plan.workloads.contains($0.objectName.resource) }
         let recreated = plan.change?.recreated ?? []
         let endsHold = !recreated.isEmpty || rendered.contains { $0[at: ["spec", "updateStrategy"]] != nil }
         let holding = plan.steps.contains(.hold) && endsHold
@@ -179,17 +226,25 @@ final class HelmRelease {
         try PostRenderers(of: folder, manifest: isInstallation ? "" : manifest(), prompts: prompts)
     }
 
-    /// `--reuse-values` keeps the release's values. The user's files would override what was given with `--set`.
+    /// The release's own values. `--reuse-values` would keep the defaults of its old chart too, which the user's next
+    /// upgrade would then change.
+    private func deployedValues() throws(CallFailure) -> String {
+        guard !isInstallation, let revision = try latest(skippingFailed: true)?.number else { return "{}" }
+        return try helm(["get", "values", name, "--revision=\(revision)", "-o", "json"])
+    }
+
     @discardableResult
     private func runUpgrade(_ options: [String], _ variant: PostRenderers.Variant) throws(CallFailure) -> String {
         let prompt = "the chart as you install it: a folder, REPOSITORY/NAME, or an oci:// reference"
         let known = spec.chart.flatMap { FileManager.default.fileExists(atPath: $0) ? $0 : nil }
         let chart = if let known { known } else { try prompts.value(of: "CHART", prompt) }
-        var arguments = ["upgrade", name, chart, isInstallation ? "--install" : "--reuse-values"]
+        var arguments = ["upgrade", name, chart, isInstallation ? "--install" : "--reset-values", "-f", "-"]
+        let values = try deployedValues()
+        arguments += request.variables["HELM_VALUES"].map { ["-f", $0] } ?? []
         arguments += spec.version.map { ["--version", $0] } ?? []
         if variant != .withoutPlan { arguments += spec.valuesFiles.flatMap { ["-f", folder.path($0)] } }
         return try postRenderers().withProgram(variant) { program throws(CallFailure) in
-            try helm(arguments + options, program: program, isSlow: true)
+            try helm(arguments + options, program: program, input: values, isSlow: true)
         }
     }
 
@@ -201,7 +256,10 @@ final class HelmRelease {
         let isOwn = latest.description.hasPrefix(latest.status == "failed" ? "Rollback" : "rehearse apply")
         if isOwn { return false }
         // A later upgrade with the same values, such as the first sync, has changed nothing.
-        let (own, now) = (try client.parse(manifest(of: revision + 1)), try client.parse(manifest()))
+        let history = try Fragment(json: helm(["history", name, "-o", "json"])).items ?? []
+        let number = history.last { $0.text("description")?.hasPrefix(mark) == true }?.text("revision")
+        let own = try client.parse(manifest(of: number.flatMap { Int($0) } ?? revision + 1))
+        let now = try client.parse(manifest())
         let isSame = own.allSatisfy { object in
             now.contains {
                 ObjectEdit(from: object, to: $0).isEmpty

@@ -11,6 +11,8 @@ struct ApplyRecord: Codable {
     var folder: String
     var progress: RolloutProgress
     var objects = ObjectBackup()
+    /// The digest of the plan without its titles and its cost.
+    var content: String?
 
     var json: String {
         get throws(CallFailure) {

@@ -37,6 +37,9 @@ struct ObjectName: Sendable, Hashable, Codable {
     var resource: String
     /// Nil for the namespace of the servers.
     var namespace: String?
+
+    /// The resource without its API group.
+    var reference: String { String(resource.prefix { $0 != "." && $0 != "/" } + resource.drop { $0 != "/" }) }
 }
 
 /// kubectl, fixed to one context and namespace, so that a change of the current context does not redirect a rollout.
@@ -133,6 +136,17 @@ struct KubernetesClient: Sendable {
             arguments + ["--field-manager", Self.fieldManager] + options, in: name.namespace, input: patch
         )
         .first
+    }
+
+    func write(_ edit: ObjectEdit) throws(CallFailure) {
+        guard let old = edit.old else {
+            try run(["apply", "-f", "-"], in: edit.name.namespace, input: edit.new.json)
+            return
+        }
+        // The write fails if the object has changed since it was read, for example if its hold has ended.
+        var patch = edit.mergePatch
+        patch[at: ["metadata", "resourceVersion"]] = old[at: ["metadata", "resourceVersion"]]
+        try self.patch(edit.name, patch.json)
     }
 
     /// Gives up the ownership of fields, or Helm 4 and server-side apply would refuse to change them later.

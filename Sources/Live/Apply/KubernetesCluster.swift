@@ -4,7 +4,7 @@ import RedisClient
 import Rollouts
 import SystemModel
 
-/// The workloads, pods and workers of a plan. Commands run in the servers' containers, so the password stays there.
+/// The workloads, pods and workers of a plan. Commands run in the servers' containers, which have the password.
 final class KubernetesCluster: ServerConnection {
     let client: KubernetesClient
     private let plan: RolloutPlan
@@ -17,8 +17,8 @@ final class KubernetesCluster: ServerConnection {
     private var sessions: [String: ExecSession] = [:]
 
     private static let parallelCalls = 8
-    /// Each open session is a kubectl process.
-    private static let maxSessions = 32
+    /// Each open session is a kubectl process and four files, of the 1,024 that a process may usually have.
+    private static let maxSessions = 200
 
     init(_ plan: RolloutPlan, _ target: KubernetesTarget, _ client: KubernetesClient, patience: Double) {
         (self.plan, self.target, self.client, self.patience) = (plan, target, client, patience)
@@ -34,6 +34,7 @@ final class KubernetesCluster: ServerConnection {
             switch step {
             case .replacePods, .move: needs.insert(["delete", "pods"])
             case .cordon, .uncordon: needs.insert(["patch", "nodes"])
+            case .pinConfiguration: needs.insert(["delete", "configmaps"])
             case .hold, .scale, .shrink: needs.formUnion(plan.workloads.map { ["patch", $0] })
             case .scaleResource(let resource, _): needs.insert(["patch", resource])
             default: break
@@ -171,11 +172,57 @@ final class KubernetesCluster: ServerConnection {
             return calls.map { server, call in
                 Result { () throws(CallFailure) in
                     let session = try call.get()
-                    let replies = try session.replies()
+                    let replies = try replies(in: session, of: server)
                     if session.isReusable, sessions.count < Self.maxSessions { sessions[server] = session }
                     return replies
                 }
             }
+        }
+    }
+
+    private func replies(in session: ExecSession, of server: String) throws(CallFailure) -> [String] {
+        do { return try session.replies() } catch {
+            guard error.description.contains(/error dialing backend|error sending request/),
+                let worker = pods[server]?.text("spec", "nodeName"), let pod = pods[server]?.text("metadata", "name")
+            else { throw error }
+            throw CallFailure(
+                "its worker \(worker) can't be reached; bring it back, or make sure that it is off and run kubectl "
+                    + "delete pod -n \(client.namespace) \(pod) --force")
+        }
+    }
+
+    func query(_ commands: [ExactCommand], on server: String) throws(CallFailure) -> [ExactReply] {
+        let program = target(of: server).client
+        // The login to Redis 4 is a pipeline that takes no arguments.
+        let isPipeline = program.contains { $0.hasSuffix("| sed 1d") }
+        let command =
+            isPipeline ? program.map { $0.replacing("| sed 1d", with: "--csv | sed 1d") } : program + ["--csv"]
+        let input = commands.map(\.line).joined()
+        let call = client.start(try exec(in: server) + command, input: input, timeout: max(120, client.timeout))
+        let lines = try call.secretOutput().utf8.split(separator: 0x0A, omittingEmptySubsequences: false).dropLast()
+        guard lines.count == commands.count else {
+            throw CallFailure("\(server) does not answer: \(call.complaint ?? "some replies are missing")")
+        }
+        return lines.map { ExactReply(csv: Substring($0)) }
+    }
+
+    func password(on server: String) throws(CallFailure) -> String? {
+        let script = target(of: server).client.first { $0.contains("; exec ") } ?? ""
+        let login = script.ranges(of: "; exec ").last.map { String(script[..<$0.lowerBound]) } ?? ":"
+        let shell = ["sh", "-c", login + #"; printf %s "${REDISCLI_AUTH:-${VALKEYCLI_AUTH:-}}""#]
+        guard try missingPrograms([], in: server).isEmpty else { return try setting("requirepass", of: server) }
+        return try client.start(exec(in: server) + shell).secretOutput()
+    }
+
+    /// Those of `sh` and these programs that the server's image lacks.
+    func missingPrograms(_ names: [String], in server: String) throws(CallFailure) -> [String] {
+        let script = #"for name; do command -v "$name" >/dev/null || echo "$name"; done"#
+        do {
+            return try client.run(exec(in: server) + ["sh", "-c", script, "sh"] + names).split(separator: "\n")
+                .map(String.init)
+        } catch {
+            guard error.description.contains(/executable file .*not found/) else { throw error }
+            return ["sh"]
         }
     }
 
@@ -233,6 +280,27 @@ final class KubernetesCluster: ServerConnection {
     func setStrategy(of workload: String, to json: String?) throws(CallFailure) {
         let strategy = json ?? #"{"type": "OnDelete", "rollingUpdate": null}"#
         try client.patch(ObjectName(resource: workload), #"{"spec": {"updateStrategy": \#(strategy)}}"#)
+    }
+
+    /// Sentences about the claims of the pods that the plan adds or removes.
+    func claimWarnings() -> [String] {
+        var sentences: [String] = []
+        for workload in workloads {
+            let name = workload.objectName.resource
+            let shrinks = plan.steps.contains { if case .shrink(name, _) = $0 { true } else { false } }
+            if shrinks, workload.text("spec", "persistentVolumeClaimRetentionPolicy", "whenScaled") == "Delete" {
+                sentences.append("Kubernetes deletes the claims of the removed pods (whenScaled: Delete).")
+            }
+            let templates = workload[at: ["spec", "volumeClaimTemplates"]]?.items ?? []
+            let claims = plan.servers.filter { $0.isNew && $0.workload == name }.flatMap { server in
+                templates.map { "pvc/\($0.text("metadata", "name") ?? "")-\(server.name)" }
+            }
+            // A plan does not need the permission to read claims, and refuses a new server that is not empty.
+            guard !claims.isEmpty, let old = try? client.objects(["get", "--ignore-not-found"] + claims), !old.isEmpty
+            else { continue }
+            sentences.append(RolloutPlan.warning(aboutOldClaims: old.compactMap { $0.text("metadata", "name") }))
+        }
+        return sentences
     }
 
     /// Flux or Argo CD has written the workloads, and would take a change back while the rollout runs.

@@ -12,14 +12,21 @@ final class LiveDriver: RolloutDriver {
     var objects: ObjectWriter?
     /// Nil until the rollout begins.
     var record: ApplyRecord?
+    private(set) var lastObservation = ObservedCluster(servers: [])
+    private(set) lazy var inspector = ServerInspector(servers, folder)
+    private lazy var bigKeys = BigKeySearch(servers, terminal: prompts.terminal, nodeTimeout: plan.nodeTimeout)
 
     private let plan: RolloutPlan
     private let prompts: Prompts
-    private let isApproved: Bool
+    private let request: ApplyRequest
+    private let folder: PlanFolder
     private var log = ProgressLog()
 
     init(_ folder: PlanFolder, _ request: ApplyRequest, _ prompts: Prompts) throws(CallFailure) {
-        (plan, self.prompts, isApproved) = (folder.plan, prompts, request.isApproved)
+        plan = folder.plan
+        self.folder = folder
+        self.prompts = prompts
+        self.request = request
         guard let target = plan.kubernetes else {
             guard request.kubectl.forKubectl.isEmpty, request.kubectl.namespace == nil else {
                 throw CallFailure("this plan is for servers without Kubernetes; leave out the options for kubectl")
@@ -44,7 +51,8 @@ final class LiveDriver: RolloutDriver {
         let cluster = KubernetesCluster(plan, target, client, patience: request.patience)
         let name = plan.workloads.first?.split(separator: "/").last ?? "release"
         (servers, kubernetes) = (cluster, cluster)
-        journal = ClusterJournal(client, cluster: String(name), isRecovery: request.isRecovery)
+        journal = ClusterJournal(
+            client, cluster: String(name), isRecovery: request.isRecovery, terminal: prompts.terminal)
     }
 
     var now: Double { Date().timeIntervalSince1970 }
@@ -52,17 +60,66 @@ final class LiveDriver: RolloutDriver {
 
     func pause() { for _ in 0..<10 where !isInterrupted { usleep(100_000) } }
 
-    func report(_ event: RolloutRunner.Event) { log.line(for: event, at: now).map(prompts.terminal.show) }
+    func report(_ event: RolloutRunner.Event) {
+        if case .action(.pinConfiguration) = event, record?.objects.skipsCopies == true { return }
+        log.line(for: event, at: now).map(prompts.terminal.show)
+    }
 
     func observe(_ names: [String], withWorkers: Bool = false) throws(CallFailure) -> ObservedCluster {
         if kubernetes == nil { for name in names { _ = try servers.address(of: name) } }
         var cluster = try kubernetes?.read(withWorkers: withWorkers) ?? ObservedCluster(servers: [])
+        for (index, workload) in (kubernetes?.workloads ?? []).enumerated() {
+            cluster.workloads[index].hasForeignTemplate = record?.objects.revision?.isForeign(workload) == true
+        }
         guard plan.unverifiable == nil else { return cluster }
         let replies = servers.statuses(of: names, directives: plan.directives, withMigrations: plan.movesSlots)
         cluster.servers = zip(names, replies).map { name, reply in
             ObservedCluster.Server(name: name, pod: cluster[name]?.pod, reply: reply)
         }
+        lastObservation = cluster
         return cluster
+    }
+
+    func inspect(_ inspection: Inspection) throws(CallFailure) -> Inspection.Result {
+        switch inspection {
+        case .equality(let server, let reference):
+            // A line that the plan adds for a running user must match it, and an undo takes such lines away again.
+            let kept = (record?.objects.runtimeOnly ?? []).filter { request.isUndo || $0.hasPrefix("user:") }
+            return try inspector.compare(server, with: reference, keeping: kept)
+        case .bigKeys(let slots, let source, let target): return try bigKeys.inspect(slots, from: source, to: target)
+        case .foreignChanges:
+            guard let own = record?.objects.revision, let now = try currentRevision() else {
+                return Inspection.Result()
+            }
+            return Inspection.Result(own.changes(in: now).map { Objection($0, $0) })
+        }
+    }
+
+    /// Nil if the plan deletes no pod.
+    func currentRevision() throws(CallFailure) -> OwnRevision? {
+        guard let client = kubernetes?.client, plan.steps.contains(where: \.deletesPods) else { return nil }
+        return try OwnRevision(of: plan.workloads, client)
+    }
+
+    private func adoptRevision(isChanged: Bool) throws(CallFailure) {
+        guard var revision = try currentRevision() else { return }
+        revision.isChanged = isChanged
+        try remember { $0.revision = revision }
+    }
+
+    private func applyChange(_ backup: ObjectBackup) throws(CallFailure) {
+        let writer = try required(objects)
+        try writer.apply(backup, remember: remember)
+        if let own = backup.revision, own.isChanged, plan.steps.contains(.hold), folder.editedFiles.isEmpty {
+            for name in plan.workloads where !request.accepted.contains(name) {
+                try own.restoreTemplate(of: name, required(kubernetes).client)
+            }
+        }
+        try adoptRevision(isChanged: true)
+        // A deployment between the write and that reading must not pass for the plan's own revision.
+        guard backup.revision != nil, let undone = try writer.unwrittenPart() else { return }
+        try remember { $0.revision = backup.revision }
+        throw CallFailure("\(undone) after it was written")
     }
 
     func status(of server: String) throws(CallFailure) -> ServerStatus {
@@ -88,32 +145,36 @@ final class LiveDriver: RolloutDriver {
         return part
     }
 
+    private func confirm(_ text: String) throws(CallFailure) {
+        try request.isApproved ? prompts.terminal.show("WARNING: \(text)") : prompts.manualStep("confirm: \(text)")
+    }
+
     func perform(_ action: RolloutAction) throws(CallFailure) {
         try journal.confirmLock()
         let backup = record?.objects ?? ObjectBackup()
         func plain(_ address: ServerAddress) -> String { "\(address.host):\(address.port)" }
         switch action {
         case .tell: break
-        case .ask(let text, let details): try prompts.manualStep(text, details: details)
+        case .ask(let text, let details):
+            try prompts.manualStep(text, details: details)
+            // The step may be an edit of the objects.
+            if backup.revision?.isChanged == false { try adoptRevision(isChanged: false) }
         case .handOver(_, let replica): try servers.order(["CLUSTER", "FAILOVER"], on: [replica])
         case .replicate(let server, let master):
             try servers.order(["CLUSTER", "REPLICATE", status(of: master).id.text], on: [server])
-        case .meet(let names, let other):
-            let address = try servers.address(of: other)
-            try servers.order(["CLUSTER", "MEET", address.host, "\(address.port)"], on: names)
+        case .meet(let names, let other): try servers.meet(other, from: names)
         case .forget(let id, let names):
             // Since Redis 7.2 CLUSTER FORGET is gossiped, so some no longer know the ID.
             try servers.order(["CLUSTER", "FORGET", id.text], on: names, tolerating: "ERR Unknown node")
         case .configure(let names, let directive, let value):
             try servers.order(["CONFIG", "SET", directive, value], on: names)
-        case .fixSlots(let server):
-            try servers.manage(["fix", plain(servers.address(of: server)), "--cluster-yes"], from: server)
+        case .copyFunctions(let libraries, let source, let target):
+            try inspector.copyFunctions(libraries, from: source, to: target)
         case .moveSlots(let slots, let source, let target, let method):
             try SlotCommands(from: source, to: target, servers).move(slots, method)
         case .finishSlot(let slot, let source, let target):
-            try SlotCommands(from: source, to: target, servers).finish(slot) { text throws(CallFailure) in
-                try isApproved ? prompts.terminal.show("WARNING: \(text)") : prompts.manualStep("confirm: \(text)")
-            }
+            try SlotCommands(from: source, to: target, servers).finish(
+                slot, nodeTimeout: plan.nodeTimeout, confirm: confirm)
         case .createCluster(let replicas):
             let names = plan.servers.map(\.name)
             let options = ["--cluster-replicas", "\(replicas)", "--cluster-yes"]
@@ -130,9 +191,14 @@ final class LiveDriver: RolloutDriver {
         case .scaleResource(let resource, let patch):
             try required(kubernetes).client.patch(ObjectName(resource: resource), patch)
         case .setStrategy(let workload, let strategy): try required(kubernetes).setStrategy(of: workload, to: strategy)
-        case .applyChange: try required(objects).apply(backup, remember: remember)
+        case .pinConfiguration:
+            if backup.skipsCopies != true { try required(objects).copies.pin() }
+            try adoptRevision(isChanged: false)
+        case .applyChange: try applyChange(backup)
         case .finishChange: try required(objects).finish(backup)
-        case .revertChange: try required(objects).revert(backup, remember: remember)
+        case .revertChange:
+            try required(objects).revert(backup, remember: remember)
+            try adoptRevision(isChanged: false)
         case .finishRevert: try required(objects).finishRevert(backup)
         }
     }

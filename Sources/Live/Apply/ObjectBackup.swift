@@ -17,6 +17,12 @@ struct ObjectBackup: Codable {
     var helmRevision: Int?
     /// An undo has begun to restore objects, so the release's latest revision no longer shows their state.
     var isReverting: Bool = false
+    /// Nil if the plan deletes no pod.
+    var revision: OwnRevision?
+    /// The new ConfigMaps have only what the servers run already, so the pods get no copies of the old ones.
+    var skipsCopies: Bool?
+    /// The settings and users that only the running servers had at the start.
+    var runtimeOnly: [String]?
 }
 
 /// The old value of a field, in terms of its new value.

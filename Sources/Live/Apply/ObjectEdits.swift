@@ -10,7 +10,7 @@ struct ObjectEdit {
     let old: Fragment?
     var new: Fragment
 
-    private static let lastApplied = ["metadata", "annotations", "kubectl.kubernetes.io/last-applied-configuration"]
+    static let lastApplied: [String] = ["metadata", "annotations", "kubectl.kubernetes.io/last-applied-configuration"]
 
     /// The rollout itself sets a StatefulSet's strategy and size, and the API server sets the other fields here.
     init(from old: Fragment?, to new: Fragment) {
@@ -93,6 +93,12 @@ struct PendingEdits {
         if object[at: ["spec", "updateStrategy", "rollingUpdate"]]?.entries != nil {
             // Otherwise these settings would be merged with the OnDelete of the hold, which is invalid.
             object[at: ["spec", "updateStrategy", "type"]] = "RollingUpdate"
+        }
+        // kubectl apply removes only the fields that its annotation lists. Flux and kubectl create leave none.
+        if let live, live[at: ObjectEdit.lastApplied] == nil, let removals = change.removals?[name.reference] {
+            let patch = MergePatch.combining(object, removals: try Fragment(json: removals))
+            let result = try client.patch(name, type: "strategic", patch.json, options: ["--dry-run=server"])
+            return ObjectEdit(from: live, to: result ?? live)
         }
         do {
             let result = try client.objects(

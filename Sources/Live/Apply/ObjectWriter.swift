@@ -1,6 +1,7 @@
 import ModelFile
 import Patching
 import Rollouts
+import Runbook
 import SystemModel
 
 /// Makes a plan's change of objects, checks it, and takes it back. Each function may be called again after a failure.
@@ -13,6 +14,9 @@ final class ObjectWriter {
     private let change: ObjectChange
     private let pending: PendingEdits
     private let release: HelmRelease?
+    let copies: ConfigMapCopies
+    /// The programs that the new hooks and probes of the last preview run; nil if it has none.
+    private(set) var neededPrograms: [String]?
     /// The user says that the objects of a new cluster exist already.
     private let isInstalled: Bool
 
@@ -20,10 +24,11 @@ final class ObjectWriter {
         _ change: ObjectChange, in folder: PlanFolder, client: KubernetesClient, request: ApplyRequest, prompts: Prompts
     ) throws(CallFailure) {
         (self.client, plan, self.change) = (client, folder.plan, change)
+        copies = ConfigMapCopies(plan: folder.plan, client: client)
         isInstalled = change.isInstallation && request.variables["INSTALLED"] == "yes"
         var objects = try change.manifests.map(folder.text).map(client.parse).flatMap(\.self)
         var release = try change.release.map { spec throws(CallFailure) in
-            try HelmRelease(spec, in: folder, client: client, prompts: prompts, patience: request.patience)
+            try HelmRelease(spec, in: folder, client: client, prompts: prompts, request: request)
         }
         if let missing = release, !change.isInstallation, try missing.latest() == nil {
             release = nil
@@ -48,7 +53,11 @@ final class ObjectWriter {
     }
 
     /// Has the API server validate each change, and describes those that are left.
-    func preview(isResumed: Bool) throws(CallFailure) -> [String] {
+    ///
+    /// - Parameter wasWritten: an earlier run has made the change, so another image is somebody else's doing.
+    func preview(isResumed: Bool, hasOutdatedPods: Bool = false, wasWritten: Bool = false) throws(CallFailure)
+        -> [String]
+    {
         guard !isInstalled else { return [] }
         let edits = try pending.all()
         if change.isInstallation, !isResumed,
@@ -63,18 +72,41 @@ final class ObjectWriter {
         }
         let ofRelease = try release?.preview() ?? []
         for edit in ofRelease + edits where plan.workloads.contains(edit.name.resource) {
-            let isOtherImage = edit.changesImages && change.changesImages != true
+            let isOtherImage = edit.changesImages && change.changesImages != true && !wasWritten
             guard isOtherImage || edit.changesTemplate && !plan.restartsPods else { continue }
             let effect = isOtherImage ? "change the images" : "restart the pods"
             throw CallFailure(
                 "the files would \(effect) of \(edit.name.resource), which the plan does not intend; make a new plan "
                     + "from the manifests or the chart version that the cluster runs", isFinal: true)
         }
+        for name in change.newTemplates ?? [] where !isResumed && !hasOutdatedPods {
+            guard !(ofRelease + edits).contains(where: { $0.name.resource == name && $0.changesTemplate }) else {
+                continue
+            }
+            throw CallFailure(
+                "the plan restarts the pods of \(name), but its files would not change their template; if the change "
+                    + "only removes fields, make the plan with the old manifests", isFinal: true)
+        }
+        neededPrograms = Self.programs(ofNewScriptsIn: ofRelease + edits)
         func line(_ edit: ObjectEdit) -> String {
             if edit.needsRecreation { return "delete \(edit.name.resource) and create it again; its pods keep running" }
             return "\(edit.old == nil ? "create" : "change") \(edit.name.resource)"
         }
         return ofRelease.map { "\(line($0)) (with Helm)" } + edits.map(line)
+            + (release?.hooks ?? []).map { "run the chart's hook \($0)" }
+    }
+
+    /// Only the running image can be asked.
+    private static func programs(ofNewScriptsIn edits: [ObjectEdit]) -> [String]? {
+        var scripts: [String] = []
+        for edit in edits where edit.changesTemplate && !edit.changesImages {
+            let old: [String] = edit.old?.texts ?? []
+            scripts += edit.new[at: Fragment.templatePath]?.texts.filter { !old.contains($0) } ?? []
+        }
+        scripts.removeAll { !$0.contains(HookScript.markerPrefix) }
+        let words: [String] = scripts.joined().split { $0.isWhitespace || "(|;".contains($0) }.map { String($0) }
+        let programs = ["awk", "cut", "getent", "grep", "head", "sed", "seq", "sleep", "timeout", "tr"]
+        return scripts.isEmpty ? nil : programs.filter { words.contains($0) }
     }
 
     /// Risks that the user must confirm.
@@ -91,36 +123,34 @@ final class ObjectWriter {
     func apply(_ backup: ObjectBackup, remember: Remember) throws(CallFailure) {
         guard !isInstalled else { return }
         if let name = change.passwordSecret { try createPassword(name) }
+        try copies.unpin()
         if let release {
-            let revision = try release.latest()?.number
+            let revision = try release.latest(skippingFailed: true)?.number
             try remember { $0.helmRevision = $0.helmRevision ?? revision }
             if try !release.hasChange() || backup.isReverting { try release.upgrade() }
             if backup.isReverting { try remember { $0.isReverting = false } }
         }
         for edit in try pending.all() {
-            if plan.irreversible == nil {
-                let fields = edit.old == nil ? nil : try FieldBackup.all(from: edit.old, to: edit.new)
-                try remember { backup in
-                    guard !backup.entries.contains(where: { $0.name == edit.name }) else { return }
-                    backup.entries.append(.init(name: edit.name, fields: fields))
-                }
+            if plan.irreversible == nil, let entry = try Self.entry(for: edit, in: backup) {
+                try remember { $0.entries = $0.entries.filter { $0.name != edit.name } + [entry] }
             }
-            try edit.needsRecreation ? recreate(edit) : write(edit)
+            try edit.needsRecreation ? recreate(edit) : client.write(edit)
         }
         for set in change.recreated {
             try client.run(["delete", PendingEdits.copy(of: set).resource, "--ignore-not-found"])
         }
     }
 
-    private func write(_ edit: ObjectEdit) throws(CallFailure) {
-        guard let old = edit.old else {
-            try client.run(["apply", "-f", "-"], in: edit.name.namespace, input: edit.new.json)
-            return
+    /// Nil if the backup needs no change. A second write, of an edited file, must still lead back to the original.
+    private static func entry(for edit: ObjectEdit, in backup: ObjectBackup) throws(CallFailure) -> ObjectBackup.Entry?
+    {
+        var original = edit.old
+        if let earlier = backup.entries.first(where: { $0.name == edit.name }) {
+            guard let fields = earlier.fields else { return nil }
+            for field in fields { original = original.flatMap(field.restored) }
+            if original == nil { return nil }
         }
-        // The write fails if the object has changed since it was read, for example if its hold has ended.
-        var patch = edit.mergePatch
-        patch[at: ["metadata", "resourceVersion"]] = old[at: ["metadata", "resourceVersion"]]
-        try client.patch(edit.name, patch.json)
+        return .init(name: edit.name, fields: original == nil ? nil : try FieldBackup.all(from: original, to: edit.new))
     }
 
     /// The pods keep running.
@@ -141,10 +171,16 @@ final class ObjectWriter {
     }
 
     /// The part of the change that the cluster lacks; nil if it has all of it.
-    func missingPart() throws(CallFailure) -> String? {
+    func unwrittenPart() throws(CallFailure) -> String? {
         guard !isInstalled else { return nil }
         if let edit = try pending.all().first { return "\(edit.name.resource) does not have the change" }
         if try release?.hasChange() == false { return "the latest revision of the Helm release is not this plan's" }
+        return nil
+    }
+
+    /// The same, including the user's manual edits.
+    func missingPart() throws(CallFailure) -> String? {
+        if let part = try unwrittenPart() { return part }
         for name in plan.workloads where !change.manualMarkers.isEmpty {
             let template = try client.get(ObjectName(resource: name))?[at: ["spec", "template"]]?.json ?? ""
             if let marker = change.manualMarkers.first(where: { !template.contains($0) }) {
@@ -159,8 +195,9 @@ final class ObjectWriter {
         try disown(backup.entries.map(\.name))
         if let missing = try missingPart() {
             throw CallFailure(
-                "\(missing): something else may have undone it; use --undo, and start again", isFinal: true)
+                "\(missing): something else may have undone it; the next run writes it again", isFinal: true)
         }
+        try copies.delete()
     }
 
     private func disown(_ names: [ObjectName]) throws(CallFailure) {
@@ -201,8 +238,9 @@ final class ObjectWriter {
 
     func revert(_ backup: ObjectBackup, remember: Remember) throws(CallFailure) {
         try remember { $0.isReverting = true }
+        try copies.unpin()
         for edit in try reversals(backup) {
-            try write(edit)
+            try client.write(edit)
             try client.disown(edit.name)
         }
     }
@@ -214,6 +252,7 @@ final class ObjectWriter {
                 "\(edit.name.resource) has the change again: something else has applied it", isFinal: true)
         }
         try disown([])
+        try copies.delete()
         if let revision = backup.helmRevision { try release?.rollBack(to: revision) }
         // A claim or a namespace may hold data by now.
         let kept = ["persistentvolume", "namespace/"]

@@ -1,6 +1,7 @@
 import Foundation
 import JSON
 import ModelFile
+import Patching
 import Rollouts
 import SavedText
 import Wording
@@ -62,6 +63,11 @@ struct PlanFolder {
         guard plan.steps.last == .verify || plan.steps.last == .verifyWritable else {
             throw damage("its last step does not verify the result")
         }
+        let times = [plan.nodeTimeout, plan.cost?.seconds ?? 0, plan.cost?.downtime ?? 0]
+        let sizes = [plan.oldRoom ?? 0, plan.newRoom ?? 0]
+        guard times.allSatisfy({ $0 >= 0 && $0 < 1e9 }), sizes.allSatisfy({ $0 >= 0 && $0 < 1e18 }) else {
+            throw damage("a duration or a size is out of range")
+        }
         let names = plan.servers.map(\.name)
         if let stranger = plan.steps.flatMap(\.servers).first(where: { !names.contains($0) }) {
             throw damage("a step names \(stranger), which is not among its servers")
@@ -79,6 +85,26 @@ struct PlanFolder {
             }
         return path.isEmpty
             ? "format" : path.map { $0.intValue.map(String.init) ?? $0.stringValue }.joined(separator: ".")
+    }
+
+    /// A digest that stays the same if only the texts for people are edited.
+    var contentID: String {
+        var content = plan
+        content.sections = [.init("", plan.steps)]
+        content.cost = nil
+        content.reminder = nil
+        content.warnings = nil
+        let encoder = JSONEncoder()
+        encoder.outputFormatting = .sortedKeys
+        return (try? encoder.encode(content)).map { String(SHA256.digits(of: Array($0)).prefix(16)) } ?? id
+    }
+
+    /// The files that are not those with which the plan was simulated.
+    var editedFiles: [Objection] {
+        (plan.fileDigests ?? [:]).sorted(by: <).compactMap { file, digest in
+            guard let text = try? text(of: file) else { return Objection("file:\(file)", "\(file) is missing") }
+            return ObjectChange.digest(ofFile: text) == digest ? nil : Objection("file:\(file)", "\(file) was edited")
+        }
     }
 
     var name: String { URL(filePath: root).lastPathComponent }

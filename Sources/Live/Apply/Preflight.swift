@@ -12,6 +12,7 @@ struct Preflight {
         var objects: [String] = []
         /// Manual steps that only the live cluster shows.
         var preparations: [String] = []
+        var warnings: [String] = []
     }
 
     let request: ApplyRequest
@@ -23,6 +24,11 @@ struct Preflight {
     /// Nil if there is nothing to do.
     func start() throws(CallFailure) -> Start? {
         if driver.isInterrupted { throw CallFailure("interrupted", isFinal: true) }
+        if !request.isUndo {
+            try refuse(folder.editedFiles) {
+                $0.message("the forecast was made with other files", remedy: "Restore them, or make a new plan.")
+            }
+        }
         try driver.kubernetes?.checkAccess()
         let record = try ownRecord()
         if request.isUndo, record == nil {
@@ -45,7 +51,14 @@ struct Preflight {
             throw CallFailure(
                 "this plan is applied already, and the cluster has changed since (\(drift)); make a new plan")
         }
-        return record.progress.isLayoutUnsafe || plan.unverifiable != nil ? try resumed(record, on: cluster) : nil
+        let hasLosses = record.progress.audit?.losses.isEmpty == false
+        let isInDoubt = hasLosses || record.progress.isLayoutUnsafe || plan.unverifiable != nil
+        return isInDoubt ? try resumed(record, on: cluster) : nil
+    }
+
+    private func refuse(_ objections: [Objection], message: ([Objection]) -> String) throws(CallFailure) {
+        let open = objections.filter { !request.accepted.contains($0.name) }
+        if !open.isEmpty { throw CallFailure(message(open), isFinal: true) }
     }
 
     private func suspensionOfSync() throws(CallFailure) -> [String] {
@@ -62,23 +75,29 @@ struct Preflight {
         guard let record = try driver.journal.read(), !(record.progress.isUndoing && record.progress.isFinished) else {
             return nil
         }
-        guard record.plan != folder.id else { return record }
+        guard record.plan != folder.id, record.content != folder.contentID else { return record }
+        let origin =
+            record.folder == folder.name
+            ? "an earlier \(folder.file), which has changed since" : "another folder (\(record.folder))"
         if request.isUndo {
             throw CallFailure(
-                "only the latest plan can be undone, and that came from another folder (\(record.folder))",
+                "only the latest plan can be undone, and that came from \(origin)",
                 isFinal: true)
         }
         guard record.progress.needsEnding else { return nil }
         throw CallFailure(
-            "the rollout of another plan (folder \(record.folder)) is unfinished: finish or undo it first. If that "
-                + "folder is lost, see rehearse man apply", isFinal: true)
+            "the rollout of another plan is unfinished: finish or undo it first. It came from \(origin). If that "
+                + "plan is lost, see rehearse man apply", isFinal: true)
     }
 
     private func newRecord() throws(CallFailure) -> ApplyRecord {
         let cluster = try driver.observe(plan.servers.filter { !$0.isNew }.map(\.name))
         if let objection = plan.objection(to: cluster) { throw CallFailure(objection) }
         try driver.objects?.checkFingerprints()
-        return ApplyRecord(plan: folder.id, folder: folder.name, progress: RolloutProgress(plan, on: cluster))
+        var record = ApplyRecord(plan: folder.id, folder: folder.name, progress: RolloutProgress(plan, on: cluster))
+        record.content = folder.contentID
+        record.objects.revision = try driver.currentRevision()
+        return record
     }
 
     private func fresh() throws(CallFailure) -> Start {
@@ -90,10 +109,87 @@ struct Preflight {
             asksServers && plan.precondition == .healthy ? "health" : nil, plan.change.map { _ in "objects" },
             plan.kubernetes.map { _ in "permissions" },
         ]
-        return Start(
-            record: record, isResumed: false, checks: checks.compactMap(\.self),
-            objects: try driver.objects?.preview(isResumed: false) ?? [],
-            preparations: try suspensionOfSync() + (driver.objects?.cautions() ?? []))
+        var start = Start(record: record, isResumed: false, checks: checks.compactMap(\.self))
+        let cluster = driver.lastObservation
+        let hasOutdatedPods = cluster.servers.contains { $0.pod?.isOutdated == true }
+        start.objects = try driver.objects?.preview(isResumed: false, hasOutdatedPods: hasOutdatedPods) ?? []
+        start.preparations = try suspensionOfSync() + (driver.objects?.cautions() ?? [])
+        start.warnings = driver.kubernetes?.claimWarnings() ?? []
+        let running = cluster.servers.filter { $0.status != nil }.map(\.name)
+        if plan.startsServers, asksServers { try checkRestarts(of: running, &start) }
+        try checkKeySizes(in: cluster, &start)
+        if let programs = driver.objects?.neededPrograms, let server = running.first {
+            let missing = try driver.kubernetes?.missingPrograms(programs, in: server) ?? []
+            try refuse(missing.map { Objection("program:\($0)", "the image of \(server) has no \($0)") }) {
+                $0.message("the new hooks or probes would fail", remedy: "Use another image, or plan with --skip.")
+            }
+        }
+        return start
+    }
+
+    private func checkRestarts(of servers: [String], _ start: inout Start) throws(CallFailure) {
+        let effects = try driver.inspector.restartEffects(on: servers)
+        try refuse(effects?.losses ?? []) {
+            $0.message(
+                "a new or restarted server would lack what CONFIG SET or ACL SETUSER gave the running ones",
+                remedy: "Deploy those lines first (a ConfigMap alone restarts no pod), and make the plan again.")
+        }
+        start.record.objects.skipsCopies = effects?.filesOnlyCatchUp
+        start.record.objects.runtimeOnly = effects?.runtimeOnly
+        if effects?.isComplete == true {
+            start.checks.append("run-time settings")
+        } else {
+            start.warnings.append(
+                "Settings and users that exist only at run time can't be ruled out beforehand. Each new server is "
+                    + "compared with a running one.")
+        }
+    }
+
+    private func checkKeySizes(in cluster: ObservedCluster, _ start: inout Start) throws(CallFailure) {
+        let moving = plan.slotsToMoveKeyByKey(in: cluster)
+        guard !moving.isEmpty else { return }
+        var found: [Inspection.Result] = []
+        // The targets must prove that they have the same limits.
+        for master in moving.keys.sorted() {
+            found.append(try driver.inspect(.bigKeys(moving[master] ?? [], from: master, to: master)))
+        }
+        try refuse(found.flatMap(\.objections), message: \.bigKeyMessage)
+        let unchecked = Set(found.flatMap(\.unchecked)).sorted()
+        start.warnings += unchecked.map { "Not checked: \($0)." }
+        if unchecked.isEmpty { start.checks.append("key sizes") }
+    }
+
+    /// Goes back to the steps that somebody else has undone since the last run.
+    private func repeatUndoneSteps(_ start: inout Start, on cluster: ObservedCluster) throws(CallFailure) {
+        let progress = start.record.progress
+        guard !progress.isFinished else { return }
+        let controller = RolloutController(plan, progress: progress)
+        let own = start.record.objects.revision
+        let now = try driver.currentRevision()
+        let changed = now.flatMap { own?.changes(in: $0) } ?? []
+        let templates = changed.filter(plan.workloads.contains)
+        if own == nil || controller.lastWrite == nil {
+            if !progress.isUndoing, plan.change?.hasManualEdits != true {
+                try refuse(templates.map { Objection($0, "\($0) has another pod template") }) {
+                    $0.message("the objects have changed since the last run", remedy: "Take that change back.")
+                }
+            }
+            start.record.objects.revision = now
+        } else if own?.isChanged == true, !progress.isUndoing {
+            start.objects += templates.filter { !request.accepted.contains($0) }.map {
+                "overwrite the pod template that something else gave \($0) (--accept \($0) keeps its additions)"
+            }
+        }
+        var isUndone = !changed.isEmpty
+        if progress.hasBegunChange, !progress.isUndoing, !isUndone {
+            // A pod may have been created from a template that was taken back meanwhile.
+            let hasStrayPod = cluster.servers.contains { server in
+                server.pod?.isOutdated == true && (server.status == nil || !progress.isHolding)
+            }
+            let unwritten = try driver.objects?.unwrittenPart()
+            isUndone = unwritten != nil || hasStrayPod && plan.steps.contains(.hold)
+        }
+        start.record.progress = controller.resumed(on: cluster, hasForeignChanges: isUndone)
     }
 
     private func resumed(_ record: ApplyRecord, on cluster: ObservedCluster) throws(CallFailure) -> Start {
@@ -115,7 +211,9 @@ struct Preflight {
             if !record.progress.hasBegunChange, plan.change?.hasManualEdits == false {
                 try driver.objects?.checkFingerprints()
             }
-            start.objects = try driver.objects?.preview(isResumed: true) ?? []
+            let wasWritten = record.objects.revision?.isChanged == true
+            start.objects = try driver.objects?.preview(isResumed: true, wasWritten: wasWritten) ?? []
+            try repeatUndoneSteps(&start, on: cluster)
             return start
         }
         if !start.isResumed, let objection = record.progress.objectionToUndo(plan, on: cluster) {
@@ -125,9 +223,16 @@ struct Preflight {
         start.record.progress.beginUndo()
         start.objects = try driver.objects?.reversals(record.objects).map { "restore \($0.name.resource)" } ?? []
         start.objects += record.objects.entries.filter { $0.fields == nil }.map { "delete \($0.name.resource)" }
+        try repeatUndoneSteps(&start, on: cluster)
         return start
     }
 
     /// The record for the cluster as it is after the user's approval.
-    func repeated(_ start: Start) throws(CallFailure) -> ApplyRecord { request.isUndo ? start.record : try newRecord() }
+    func repeated(_ start: Start) throws(CallFailure) -> ApplyRecord {
+        guard !request.isUndo else { return start.record }
+        var record = try newRecord()
+        record.objects.skipsCopies = start.record.objects.skipsCopies
+        record.objects.runtimeOnly = start.record.objects.runtimeOnly
+        return record
+    }
 }

@@ -6,6 +6,10 @@ import Rollouts
 protocol ServerConnection: AnyObject {
     /// The reply to each command from each server, as redis-cli prints it. Error replies are text too.
     func send(_ commands: [[String]], to servers: [String]) -> [Result<[String], CallFailure>]
+    /// The same for one server, with exact bytes. Neither the commands nor the replies appear in an error.
+    func query(_ commands: [ExactCommand], on server: String) throws(CallFailure) -> [ExactReply]
+    /// The password with which this connection logs in, which MIGRATE needs too.
+    func password(on server: String) throws(CallFailure) -> String?
     /// The address at which the other servers meet this one.
     func address(of server: String) throws(CallFailure) -> ServerAddress
     /// Runs `redis-cli --cluster`.
@@ -16,20 +20,35 @@ extension ServerConnection {
     func statuses(of servers: [String], directives: [String], withMigrations: Bool = false) -> [Result<
         ServerStatus, CallFailure
     >] {
-        let migrations = withMigrations ? [["INFO", "commandstats"], ["CLUSTER", "GETSLOTMIGRATIONS"]] : []
+        let migrations = withMigrations ? [["CLUSTER", "GETSLOTMIGRATIONS"]] : []
         // The role comes last, so that it is as recent as it can be.
         let commands =
             directives.map { ["CONFIG", "GET", $0] } + migrations + [
-                ["CLUSTER", "INFO"], ["INFO"], ["CLUSTER", "NODES"],
+                ["INFO", "commandstats"], ["CLUSTER", "INFO"], ["INFO"], ["CLUSTER", "NODES"],
             ]
         return send(commands, to: servers).map { replies in
             Result { () throws(CallFailure) in try ServerStatus(replies: replies.get(), directives: directives) }
                 .mapError { failure in
                     // Waiting does not cure a refused login.
                     let isRefused = ["WRONGPASS", "NOAUTH", "NOPERM"].contains(where: failure.description.contains)
-                    return CallFailure(failure.description, isFinal: failure.isFinal || isRefused)
+                    return isRefused ? CallFailure(failure.description, isFinal: true) : failure
                 }
         }
+    }
+
+    func query(_ commands: [ExactCommand], on server: String, database: Int) throws(CallFailure) -> [ExactReply] {
+        guard database != 0 else { return try query(commands, on: server) }
+        let replies = try query([["SELECT", "\(database)"]] + commands + [["SELECT", "0"]], on: server)
+        try replies[0].checked(on: server)
+        return Array(replies.dropFirst().dropLast())
+    }
+
+    /// Without a third argument, CLUSTER MEET assumes that the bus has the port plus 10,000.
+    func meet(_ other: String, from servers: [String]) throws(CallFailure) {
+        let address = try address(of: other)
+        let settings = try statuses(of: [other], directives: ["cluster-port"])[0].get().settings
+        let bus = [settings["cluster-port"] ?? "0"].filter { $0 != "0" }
+        try order(["CLUSTER", "MEET", address.host, "\(address.port)"] + bus, on: servers)
     }
 
     /// Sends a command whose reply must be OK.
@@ -52,11 +71,16 @@ extension ServerStatus {
                 texts[index].isEmpty ? "an empty reply" : String(texts[index].prefix { !$0.isNewline }.prefix(200)))
         }
         let info = InfoReply(texts[1])
+        if info["loading"] == "1" {
+            var failure = CallFailure("it is loading its data")
+            failure.loadedBytes = info["loading_loaded_bytes"].flatMap { Int64($0) }
+            throw failure
+        }
         guard let state = InfoReply(texts[0])["cluster_state"] else { throw unexpected(0) }
-        guard let role = info["role"], let offset = info["master_repl_offset"].flatMap({ Int64($0) }),
+        guard info["loading"] == "0", let role = info["role"],
+            let offset = info["master_repl_offset"].flatMap({ Int64($0) }),
             let memory = info["used_memory"].flatMap({ Int64($0) })
         else { throw unexpected(1) }
-        guard info["loading"] == "0" else { throw CallFailure("it is loading its data") }
         guard let view = try? ClusterView(parsing: texts[2]), let own = view.myself.flatMap({ view[$0] }) else {
             throw unexpected(2)
         }
@@ -66,6 +90,11 @@ extension ServerStatus {
         }
         self.init(id: own.id, master: own.master, slots: own.slots, peers: peers)
         (isClusterOK, self.offset, usedMemory) = (state == "ok", offset, memory)
+        runID = info["run_id"] ?? ""
+        let growing = [
+            "master_sync_in_progress", "master_sync_read_bytes", "loading_loaded_bytes", "current_save_keys_processed",
+        ]
+        for name in growing { resyncCounters[name] = info[name].flatMap { Int64($0) } }
         ineligible = view.nodes.filter { $0.flags.has(.noFailover) }.map(\.id)
         isInSync = info["master_link_status"] == "up"
         if !isInSync, info["master_sync_in_progress"] == "0", let master = own.master.flatMap({ view[$0] }) {

@@ -7,10 +7,12 @@ struct SlotCommands {
     private let servers: any ServerConnection
     private let source: (name: String, id: String)
     private let target: (name: String, id: String)
+    private let sourceStatus: ServerStatus
 
     init(from source: String, to target: String, _ servers: any ServerConnection) throws(CallFailure) {
         let statuses = servers.statuses(of: [source, target], directives: [])
         self.servers = servers
+        sourceStatus = try statuses[0].get()
         self.source = (source, try statuses[0].get().id.text)
         self.target = (target, try statuses[1].get().id.text)
     }
@@ -36,18 +38,69 @@ struct SlotCommands {
         }
     }
 
-    /// After a failover only one side knows of the move, and `fix` would guess its direction. So both are told again.
+    /// Moves the remaining keys, and changes the owner only once the source has none. `--cluster fix` may do that in
+    /// the opposite order, and strand them.
     ///
     /// - Parameter confirm: is told if both have a key. Clients have then been using the source's copy.
-    func finish(_ slot: Int, confirm: (String) throws(CallFailure) -> Void) throws(CallFailure) {
-        try servers.order(["CLUSTER", "SETSLOT", "\(slot)", "IMPORTING", source.id], on: [target.name])
-        try servers.order(["CLUSTER", "SETSLOT", "\(slot)", "MIGRATING", target.id], on: [source.name])
-        try? manage("fix", [])
-        guard try servers.statuses(of: [source.name], directives: [])[0].get().isMigrating else { return }
-        try confirm(
-            "some keys of slot \(slot) may be on both \(source.name) and \(target.name) after a failure; the copies on "
-                + "\(source.name), which clients see now, will replace the others")
-        try manage("fix", ["--cluster-replace"])
+    func finish(_ slot: Int, nodeTimeout: Double, confirm: (String) throws(CallFailure) -> Void) throws(CallFailure) {
+        let setSlot = ["CLUSTER", "SETSLOT", "\(slot)"]
+        guard source.id != target.id else { return try servers.order(setSlot + ["STABLE"], on: [target.name]) }
+        if sourceStatus.owns(slot) {
+            // After a failover, only one side knows of the move.
+            try servers.order(setSlot + ["IMPORTING", source.id], on: [target.name])
+            try servers.order(setSlot + ["MIGRATING", target.id], on: [source.name])
+            try moveKeys(of: slot, nodeTimeout: nodeTimeout, confirm: confirm)
+        }
+        for database in try servers.info(of: source.name).databases {
+            guard try askSource(["CLUSTER", "COUNTKEYSINSLOT", "\(slot)"], database).number == 0 else {
+                throw CallFailure("\(source.name) still has keys of slot \(slot), so the slot stays open")
+            }
+        }
+        guard try servers.statuses(of: [source.name], directives: [])[0].get().runID == sourceStatus.runID else {
+            throw CallFailure("\(source.name) has restarted during the move of slot \(slot)")
+        }
+        try servers.order(setSlot + ["NODE", target.id], on: [target.name])
+        // A master that has lost its last slot is a replica by now.
+        try servers.order(setSlot + ["NODE", target.id], on: [source.name], tolerating: "ERR Please use SETSLOT only")
+    }
+
+    private func askSource(_ command: ExactCommand, _ database: Int) throws(CallFailure) -> ExactReply {
+        try servers.query([command], on: source.name, database: database)[0].checked(on: source.name)
+    }
+
+    private func moveKeys(of slot: Int, nodeTimeout: Double, confirm: (String) throws(CallFailure) -> Void)
+        throws(CallFailure)
+    {
+        let address = try servers.address(of: target.name)
+        let milliseconds = try servers.setting("cluster-node-timeout", of: source.name).flatMap { Int($0) }
+        // A source that waits for its target answers nobody, and would be failed over after the node timeout.
+        let timeout = (milliseconds ?? Int(nodeTimeout * 1000)) / 2
+        let listing: ExactCommand = ["CLUSTER", "GETKEYSINSLOT", "\(slot)", "10"]
+        let login = try loginOptions()
+        var replacing: [String] = []
+        for database in try servers.info(of: source.name).databases {
+            var keys = try askSource(listing, database).values
+            while !keys.isEmpty {
+                let words = ["MIGRATE", address.host, "\(address.port)", "", "\(database)", "\(timeout)"]
+                let migration = ExactCommand(words + replacing + login + ["KEYS"], then: keys)
+                let replies = try servers.query([migration, listing], on: source.name, database: database)
+                if replies[0].error?.contains("BUSYKEY") == true, replacing.isEmpty {
+                    try confirm(
+                        "some keys of slot \(slot) are on both \(source.name) and \(target.name) after a failure; the "
+                            + "copies on \(source.name), which clients see now, will replace the others")
+                    replacing = ["REPLACE"]
+                } else if let error = replies[0].error {
+                    throw CallFailure("MIGRATE of slot \(slot) failed, so it stays with \(source.name): \(error)")
+                }
+                keys = try replies[1].checked(on: source.name).values
+            }
+        }
+    }
+
+    private func loginOptions() throws(CallFailure) -> [String] {
+        guard let password = try servers.password(on: source.name), !password.isEmpty else { return [] }
+        let reply = try servers.query([["ACL", "WHOAMI"]], on: source.name)[0].ifAllowed(on: source.name)
+        return reply?.texts.first.map { ["AUTH2", $0, password] } ?? ["AUTH", password]
     }
 
     private func manage(_ command: String, _ options: [String]) throws(CallFailure) {
@@ -57,6 +110,13 @@ struct SlotCommands {
 }
 
 extension ShardContents {
+    private static let removingCommands: [String] = [
+        "del", "unlink", "getdel", "getex", "delex", "delifeq", "expire", "pexpire", "expireat", "pexpireat", "rename",
+        "lpop", "rpop", "blpop", "brpop", "lmpop", "blmpop", "lrem", "ltrim", "lmove", "blmove", "rpoplpush",
+        "brpoplpush", "spop", "srem", "smove", "hdel", "hgetdel", "hexpire", "hpexpire", "zrem", "zpopmin", "zpopmax",
+        "bzpopmin", "bzpopmax", "zmpop", "bzmpop", "zremrangebyscore", "zremrangebyrank", "zremrangebylex", "json.del",
+    ]
+
     /// - Parameter others: the replies to CLUSTER INFO, and to any of INFO commandstats and CLUSTER GETSLOTMIGRATIONS.
     init(info: InfoReply, view: ClusterView, others: String) {
         self.init()
@@ -67,8 +127,10 @@ extension ShardContents {
             slotCounts[node.id] = node.slots.reduce(0) { $0 + $1.count }
         }
         openSlots = view.myself.flatMap { view[$0] }?.moves.map(\.slot) ?? []
-        let databases = info.names.filter { $0.hasPrefix("db") && Int($0.dropFirst(2)) != nil }
-        keys = databases.reduce(0) { $0 + whole(info.part("keys", of: $1)) }
+        for move in view.myself.flatMap({ view[$0] })?.moves ?? [] {
+            destinations[move.slot] = move.direction == .migratingTo ? move.node : view.myself
+        }
+        keys = info.databases.reduce(0) { $0 + whole(info.part("keys", of: "db\($1)")) }
         // used_memory_dataset would leave out the tables that hold the keys.
         let overhead = ["used_memory_startup", "mem_replication_backlog", "mem_clients_normal"]
         dataBytes = max(0, overhead.reduce(whole(info.number("used_memory"))) { $0 - whole(info.number($1)) })
@@ -76,9 +138,14 @@ extension ShardContents {
         (expiredKeys, evictedKeys) = (whole(info.number("expired_keys")), whole(info.number("evicted_keys")))
         let fields = InfoReply(others)
         migrateCalls = whole(fields.part("calls", of: "cmdstat_migrate"))
+        handoverCalls = whole(fields.part("calls", of: "cmdstat_cluster|failover"))
+        removalCalls = Self.removingCommands.reduce(0) { $0 + whole(fields.part("calls", of: "cmdstat_\($1)")) }
         // Atomic slot migrations don't appear in CLUSTER NODES.
         let lines = others.split(whereSeparator: \.isNewline)
         let states = zip(lines, lines.dropFirst()).filter { $0.0 == "state" }.map(\.1)
+        let all = others.split(omittingEmptySubsequences: false, whereSeparator: \.isNewline)
+        let message = all.indices.dropFirst().first { all[$0 - 1] == "message" && !all[$0].isEmpty }
+        migrationError = message.map { String(all[$0]) }
         let signs = [
             fields.number("cluster_slot_migration_active_tasks"), info.number("mem_cluster_slot_import"),
             info.number("mem_cluster_slot_export"),

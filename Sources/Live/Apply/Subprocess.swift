@@ -14,6 +14,7 @@ final class Subprocess {
     private let streams: [FileHandle]
     private var pid: pid_t = 0
     private var launchError: Int32 = 0
+    private var isOutputSecret: Bool = false
 
     /// The pipe to its standard input, while that is open.
     private var pipe: FileHandle?
@@ -74,19 +75,39 @@ final class Subprocess {
             }
             usleep(5000)
         }
-        guard status == 0 else {
-            let lastLine = text(of: 1).split(whereSeparator: \.isNewline).last.map(String.init)
-            throw CallFailure(Self.shortened(Kubectl.reason(in: text(of: 2)) ?? lastLine ?? "\(name) failed"))
-        }
+        guard status == 0 else { throw CallFailure(failure) }
         return text(of: 1)
     }
 
-    /// The first message on its standard error.
-    var complaint: String? { Kubectl.reason(in: text(of: 2)).map(Self.shortened) }
+    /// The same for output that may have a password, so that no error quotes it.
+    func secretOutput() throws(CallFailure) -> String {
+        isOutputSecret = true
+        return try output()
+    }
+
+    /// redis-cli and `kubectl auth can-i` report on their standard output. kubectl exec then adds only the exit code.
+    private var failure: String {
+        let lines = isOutputSecret ? [] : text(of: 1).split(whereSeparator: \.isNewline).suffix(3)
+        if let complaint, lines.isEmpty || !complaint.hasPrefix("command terminated with exit code") {
+            return complaint
+        }
+        return lines.isEmpty ? "\(name) failed" : Self.shortened(lines.map { $0.suffix(250) }.joined(separator: " "))
+    }
+
+    /// The error on its standard error, without warnings and progress. Helm's may have several lines.
+    var complaint: String? {
+        let lines = text(of: 2).split(whereSeparator: \.isNewline).filter { line in
+            !["WARNING:", "Pulled:", "Digest:", "level=WARN", "level=INFO"].contains(where: line.hasPrefix)
+        }
+        guard let first = lines.firstIndex(where: { $0.hasPrefix("Error: ") }) else {
+            return Kubectl.reason(in: lines.joined(separator: "\n")).map(Self.shortened)
+        }
+        return Self.shortened(lines[first...].map { $0.trimmingCharacters(in: .whitespaces) }.joined(separator: " "))
+    }
 
     /// The API server may quote a whole object in an error, and with it a password.
     private static func shortened(_ message: String) -> String {
-        String(message.replacing(/(\{|map\[).{80,}[}\]]/, with: "...").prefix(600))
+        String(message.replacing(/(\{|map\[).{80,}[}\]]/, with: "...").prefix(1500))
     }
 
     private func text(of stream: Int) -> String { String(decoding: bytes(of: stream), as: UTF8.self) }

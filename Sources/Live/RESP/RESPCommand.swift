@@ -11,6 +11,14 @@ package struct RESPCommand: Sendable, CustomStringConvertible, CustomReflectable
         self.bytes = bytes
     }
 
+    /// For arguments that need not be UTF-8, such as keys.
+    package init(binary arguments: [[UInt8]]) {
+        name = String(decoding: arguments.first ?? [], as: UTF8.self)
+        var bytes = Array("*\(arguments.count)\r\n".utf8)
+        for argument in arguments { bytes += Array("$\(argument.count)\r\n".utf8) + argument + [0x0D, 0x0A] }
+        self.bytes = bytes
+    }
+
     package init(_ arguments: String...) { self.init(arguments) }
 
     package var description: String { name }

@@ -134,10 +134,14 @@ package final class RedisConnection: Sendable {
     /// Sends requests in one write, and returns their replies in order. Error replies are returned as values, because
     /// the other requests were still executed.
     package func pipeline(_ commands: [[String]]) async throws(RedisError) -> [RESPValue] {
+        try await pipeline(encoded: commands.map { RESPCommand($0) })
+    }
+
+    package func pipeline(encoded commands: [RESPCommand]) async throws(RedisError) -> [RESPValue] {
         guard !commands.isEmpty else { return [] }
         var values: [RESPValue] = []
         values.reserveCapacity(commands.count)
-        for reply in await RedisConnection.send(commands.map { RESPCommand($0) }, through: opened.requests) {
+        for reply in await RedisConnection.send(commands, through: opened.requests) {
             values.append(try reply.get().value)
         }
         return values

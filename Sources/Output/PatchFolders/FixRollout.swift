@@ -7,6 +7,7 @@ package import Rollouts
 import Runbook
 import Survival
 package import SystemModel
+import Wording
 
 /// Orders the steps of some fixes into one rollout. It needs no files, so its cost is known before they are written.
 package struct FixRollout {
@@ -34,8 +35,49 @@ package struct FixRollout {
 
     /// - Parameter restartDowntime: see `RolloutMethod.sentence`.
     package func sentence(cost: RolloutCost?, restartDowntime: Double? = nil) -> String? {
-        let parts = [cost?.sentence, method.sentence(restartDowntime: restartDowntime)].compactMap(\.self)
+        let keeping = "It first writes the running \(Phrase.list(keptSettings.map(\.spelling))) into the files."
+        let parts = [
+            cost?.sentence, method.sentence(restartDowntime: restartDowntime), keptSettings.isEmpty ? nil : keeping,
+        ].compactMap(\.self)
         return parts.isEmpty ? nil : parts.joined(separator: " ")
+    }
+
+    private var hasObjects: Bool {
+        loaded.model.kubernetes != nil && fixes.contains { !$0.files.isEmpty || !$0.filesAfterSteps.isEmpty }
+    }
+
+    /// The settings of CONFIG SET that the restarts would undo. `apply` asks the user to write those that differ
+    /// between servers, or that are not a single word.
+    private var keptSettings: [RuntimeChanges.Setting] {
+        guard method != .none, hasObjects else { return [] }
+        var edited: [String] = []
+        for case .directive(let name, _) in fixes.flatMap({ $0.files.edits + $0.filesAfterSteps.edits }) {
+            edited.append(name)
+        }
+        for case .configure(_, let name, _, _) in (recovery + fixes).flatMap(\.steps).flatMap(\.planned) {
+            edited.append(name)
+        }
+        return loaded.runtimeChanges.settings.filter { setting in
+            let isWord = (setting.running + setting.afterRestart).allSatisfy { $0.isLetter || $0.isNumber || $0 == "-" }
+            return setting.isOnAllServers && isWord && !setting.running.isEmpty
+                && !edited.map(TunableDirectives.currentName).contains(setting.name)
+        }
+    }
+
+    /// The edits that make a restarted server equal to the running one.
+    package var keptFiles: FileChange {
+        FileChange(keptSettings.map { .directive(name: $0.spelling, value: $0.running) })
+    }
+
+    /// The servers have these values already. The steps give them back to one that starts from the old files.
+    private var keeping: RolloutPlan.Section {
+        let steps = keptSettings.flatMap { setting in
+            (0..<loaded.model.shape.nodes).map(loaded.model.name(ofProcess:)).map {
+                RolloutStep.configure(
+                    server: $0, directive: setting.spelling, value: setting.running, needsResize: false)
+            }
+        }
+        return RolloutPlan.Section("Keep the settings that only the running servers have", steps)
     }
 
     var recoveryPlan: RolloutPlan? {
@@ -52,8 +94,10 @@ package struct FixRollout {
 
     /// The commands come first, because they name today's masters and cost no restart. The files come last.
     ///
-    /// - Parameter edits: changes of files that the user must make by hand.
-    package func plan(edits: [RolloutStep] = []) -> RolloutPlan {
+    /// - Parameters:
+    ///   - edits: changes of files that the user must make by hand.
+    ///   - patched: the cluster as it is read back from the changed files. A forecast does not need it.
+    package func plan(edits: [RolloutStep] = [], patched: LoadedModel? = nil) -> RolloutPlan {
         let isOfOperator = if case .resource = loaded.owner { true } else { false }
         var afterFiles: [RolloutStep] = []
         let commands = fixes.map { fix in
@@ -62,27 +106,22 @@ package struct FixRollout {
             afterFiles += steps[split...].flatMap(\.planned)
             return RolloutPlan.Section(fix.title, steps[..<split].flatMap(\.planned))
         }
-        let hasObjects =
-            loaded.model.kubernetes != nil && fixes.contains { !$0.files.isEmpty || !$0.filesAfterSteps.isEmpty }
         let finishesRollout = fixes.contains(where: \.finishesRollout)
-        var plan = RolloutPlan(
-            from: loaded.model, to: after,
-            sections: commands + [
+        var plan = RolloutBuilder(from: loaded, to: patched ?? loaded).plan(
+            [keeping] + commands + [
                 .init("Apply the changed files", hasObjects ? application(edits, then: afterFiles) : edits),
                 .init(
                     "Replace the outdated pods",
-                    finishesRollout && !hasObjects ? [.hold, .replacePods(newVolumes: false)] : []),
+                    finishesRollout && !hasObjects ? RolloutBuilder.replacement(around: [], newVolumes: false) : []),
                 .init("Check the roles", roles),
                 .init("Verify the result", (hasObjects ? [.finishChange] : []) + [.verify]),
-            ])
+            ], servers: after)
         plan.precondition = precondition
-        if finishesRollout {
-            plan.setStrategies(of: after.kubernetes?.roster.sets ?? [])
-            plan.changesVersion = loaded.model.outdatedPods.values.contains { $0.engine != after.engine }
-        }
+        if finishesRollout { plan.setStrategies(of: after.kubernetes?.roster.sets ?? []) }
         plan.curesResyncs = fixes.first?.kind == .moreMemory
         switch method {
-        case .replacingServers, .byHand: plan.irreversible = "without their claims, the servers would lose their data"
+        case .replacingServers, .byHand:
+            plan.irreversible = "the old pods have no claims, so they would come back without their data"
         case .losingFiles: plan.irreversible = "the pods would lose their files in another restart"
         case .none, .controlled, .byOperator, .uncontrolled: break
         }
@@ -101,7 +140,8 @@ package struct FixRollout {
         switch method {
         case .none: return edits + [.applyChange] + later
         case .controlled, .replacingServers:
-            return [.hold] + edits + [.applyChange] + later + [.replacePods(newVolumes: method == .replacingServers)]
+            return RolloutBuilder.replacement(
+                around: edits + [.applyChange] + later, newVolumes: method == .replacingServers)
         case .byHand: return edits + [.applyChange] + later + [.awaitRollout]
         case .losingFiles: return edits + [.manual(text: sentence, details: []), .applyChange] + later + waits
         case .byOperator, .uncontrolled: return edits + [.note(text: sentence), .applyChange] + later + waits

@@ -28,11 +28,14 @@ package struct PatchLayout {
     private(set) var manifests: [String] = []
     /// The edited redis.conf, if the user must put it in place.
     private(set) var configuration: String?
+    /// The kinds and names of the objects that the patch adds, and the images that they run.
+    private(set) var additions: [String] = []
     private var index: PatchIndex
     private let loaded: LoadedModel
 
     package init(_ changed: ChangedFiles, _ loaded: LoadedModel, outcome: PatchOutcome) {
         (self.loaded, index) = (loaded, PatchIndex(outcome: outcome))
+        additions = changed.addedObjects.map(Self.describe)
         addCopies(changed)
         addPatches(changed)
         if let values = changed.values {
@@ -47,6 +50,13 @@ package struct PatchLayout {
         index.unwritten = changed.omissions.map(\.what)
         index.equivalents = changed.equivalentsWithoutPasswords
         files.append(.init(path: PatchIndex.fileName, text: index.text))
+    }
+
+    private static func describe(_ object: Fragment) -> String {
+        let name = "\(object["kind"]?.text ?? "") \(object[at: ["metadata", "name"]]?.text ?? "")"
+        let pod = object[at: ["spec", "jobTemplate", "spec", "template", "spec"]]
+        let images = ["initContainers", "containers"].flatMap { pod?[$0]?.items ?? [] }.compactMap { $0["image"]?.text }
+        return images.isEmpty ? name : "\(name) (it runs \(images.joined(separator: " and ")))"
     }
 
     private mutating func add(_ text: String, at path: String, like original: String? = nil) {

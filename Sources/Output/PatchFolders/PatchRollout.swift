@@ -17,13 +17,16 @@ package struct PatchRollout {
     @Indirect private var changed: ChangedFiles
     @Indirect private(set) var layout: PatchLayout
     @Indirect private var loaded: LoadedModel
+    /// The cluster as it is read back from the changed files.
+    @Indirect private var patched: LoadedModel?
     private let chart: ChartSource?
     private let overrides: [String]
 
     package init(
         _ fixes: [Proposal], _ files: ChangedFiles, _ layout: PatchLayout, model: LoadedModel, chart: ChartSource?,
-        overrides: [String]
+        overrides: [String], patched: LoadedModel? = nil
     ) {
+        self.patched = patched
         (steps, changed, self.layout, loaded) = (FixRollout(fixes, of: model), files, layout, model)
         (self.chart, self.overrides) = (chart, overrides)
     }
@@ -31,7 +34,7 @@ package struct PatchRollout {
     package var recovery: RolloutPlan? { steps.recoveryPlan?.aimed(at: loaded, chart: chart, overrides: overrides) }
 
     package var plan: RolloutPlan {
-        var plan = steps.plan(edits: edits).aimed(at: loaded, chart: chart, overrides: overrides)
+        var plan = steps.plan(edits: edits, patched: patched).aimed(at: loaded, chart: chart, overrides: overrides)
         guard plan.steps.contains(.applyChange) else { return withoutPlaceholderNames(plan) }
         plan.change = change
         plan.reminder = reminder

@@ -15,6 +15,7 @@ package struct PlanReadme {
     private var changes: [String]
     package var cost: String?
     private var paths: [String]
+    private var additions: [String] = []
     private var commands: [String] = []
     private var hasPostRenderer: Bool = false
     private var hasRecovery: Bool = false
@@ -33,6 +34,7 @@ package struct PlanReadme {
             ["\(fix.title).", benefits.dropFirst(index).first, fix.condition].compactMap(\.self).joined(separator: " ")
         }
         (cost, paths) = (rollout.steps.sentence(cost: plan.cost), rollout.layout.changedPaths)
+        additions = rollout.layout.additions
         let steps = fixes.flatMap { $0.steps.prefix { $0.role != .applyingFiles } }.filter { $0.role != .afterRollout }
         commands = steps.flatMap { $0.planned.flatMap(precautions) + $0.shown }
         (hasPostRenderer, hasRecovery) = (rollout.layout.hasPostRenderer, !rollout.steps.recovery.isEmpty)
@@ -53,10 +55,11 @@ package struct PlanReadme {
             ["# Plan for \(text(name + namespace))"],
             changes.enumerated().map { "\($0.offset + 1). \(text($0.element))" },
             paths.isEmpty ? [] : ["Files to review: \(text(paths.joined(separator: ", ")))."],
-            ["## Cost"], [text(costText)],
+            additions.isEmpty ? [] : ["New objects: \(text(additions.joined(separator: ", ")))."],
+            ["## Cost"], [text(costText)], plan.cautions.filter { !costText.contains($0) }.map { "- \(text($0))" },
             ["## Apply and undo"], code(usage), [text(lead + limits.joined(separator: " "))],
             plan.reminder.map { ["## Afterwards", "", text($0)] } ?? [],
-            ["## By hand"], [text(caution)], code(commands + plan.steps.flatMap { byHand($0) + resizing($0) }),
+            ["## By hand"], [text(caution)], code(commands + stepsByHand),
         ]
         let page = blocks.filter { !$0.isEmpty }.map { $0.joined(separator: "\n") + "\n" }.joined(separator: "\n")
         return PatchFolder.File(path: PatchIndex.readmeName, text: page)
@@ -92,8 +95,15 @@ package struct PlanReadme {
         }
     }
 
+    private var stepsByHand: [String] {
+        let steps = plan.steps
+        return steps.indices.flatMap {
+            byHand(steps[$0], endsHold: !steps[$0...].contains(.applyChange)) + resizing(steps[$0])
+        }
+    }
+
     /// The commands for the steps that belong to no single fix.
-    private func byHand(_ step: RolloutStep) -> [String] {
+    private func byHand(_ step: RolloutStep, endsHold: Bool) -> [String] {
         func setStrategy(_ strategy: String) -> [String] {
             let patch = #"{"spec":{"updateStrategy":\#(strategy)}}"#
             return [shell.command("patch", plan.workloads + ["--type", "merge", "-p", patch])]
@@ -104,6 +114,8 @@ package struct PlanReadme {
         case .hold:
             return ["# if your manifests or values state updateStrategy, set OnDelete there too until the last step"]
                 + setStrategy(#"{"type":"OnDelete","rollingUpdate":null}"#)
+        case .pinConfiguration(let maps):
+            return ["# copy ConfigMap \(Phrase.list(maps)), and name the copy in the pod template until the next apply"]
         case .applyChange: return plan.change.map(application) ?? []
         case .replacePods(let newVolumes):
             let direction = newVolumes ? "first to last" : "last to first"
@@ -115,7 +127,7 @@ package struct PlanReadme {
                 shell.command("delete pod", ["POD"]),
             ] + (newVolumes ? [rejoin] : [])
                 + ["# wait until it is Ready and has master_link_status:up; on a former master, run CLUSTER FAILOVER"]
-                + setStrategy(#"{"type":"RollingUpdate"}"#)
+                + (endsHold ? setStrategy(#"{"type":"RollingUpdate"}"#) : [])
         case .createCluster(let replicas):
             return ["# in one pod: \(shell.cli.program) --cluster create IP:PORT... --cluster-replicas \(replicas)"]
         case .secureLayout, .assignRoles: return ["# run kubectl rehearse, for the roles that fit the new placement"]
@@ -151,7 +163,9 @@ package struct PlanReadme {
             ]
             words += release.version.map { ["--version", $0] } ?? []
             words += plan.kubernetes?.namespace.map { ["-n", $0] } ?? []
-            words += (change.isInstallation ? [] : ["--reuse-values"]) + release.valuesFiles.flatMap { ["-f", $0] }
+            words +=
+                (change.isInstallation ? [] : ["--reset-then-reuse-values"])
+                + release.valuesFiles.flatMap { ["-f", $0] }
             lines.append(words.map(Phrase.shellQuoted).joined(separator: " "))
         }
         return lines + change.manifests.map { shell.command("apply", ["-f", $0]) }

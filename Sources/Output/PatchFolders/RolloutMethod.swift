@@ -20,7 +20,7 @@ enum RolloutMethod: Equatable {
     case byOperator
     /// The pods belong to Deployments, or to a StatefulSet whose partition is the user's, or `apply` can't log in.
     case uncontrolled
-    /// The pods lose their files when they restart.
+    /// The pods lose their files when they restart, and `apply` can't replace them one by one.
     case losingFiles(canAddClaims: Bool)
 
     init(_ fixes: [Proposal], of loaded: LoadedModel) {
@@ -31,16 +31,19 @@ enum RolloutMethod: Equatable {
             return
         }
         let isSteerable = fixes.contains(where: \.finishesRollout) || deployment.roster.sets.allSatisfy(\.isSteerable)
+        let canReplace = isSteerable && (0..<loaded.model.shape.masters).allSatisfy(loaded.model.shape.hasReplicas)
+        let canHandOver = deployment.login.obstacle(toRunning: Proposal.Kind.handoverCommands) == nil
         if fixes.contains(where: { $0.kind == .ownClaims }) {
-            let canReplace = isSteerable && (0..<loaded.model.shape.masters).allSatisfy(loaded.model.shape.hasReplicas)
             self = canReplace ? .replacingServers : .byHand
         } else if deployment.clusterOperator?.rejoinsServers == true, loaded.model.shape.replicasPerMaster > 0 {
             self = .byOperator
         } else if deployment.files.contains(where: { $0.identity < .worker }) {
-            self = .losingFiles(canAddClaims: deployment.resource == nil)
+            let isOfOperator = if case .resource = loaded.owner { true } else { false }
+            let canRejoin = canReplace && canHandOver && !isOfOperator
+            self = canRejoin ? .replacingServers : .losingFiles(canAddClaims: deployment.resource == nil)
         } else if case .resource = loaded.owner {
             self = .byOperator
-        } else if isSteerable, deployment.login.obstacle(toRunning: Proposal.Kind.handoverCommands) == nil {
+        } else if isSteerable, canHandOver {
             self = .controlled
         } else {
             self = .uncontrolled

@@ -39,7 +39,8 @@ package struct ChangeFolder {
         let secrets = objects.filter { $0.key.kind == "Secret" }.map { secret in
             RolloutStep.manual(text: "apply \(secret.key.reference), because a plan holds no Secret", details: [])
         }
-        let safe = try SafeChange(for: study, shards: shards, edits: secrets, options.effort())
+        let pinned = manifests.editedConfigMaps.filter(study.today.uses).map(\.name)
+        let safe = try SafeChange(for: study, shards: shards, edits: secrets, pinned: pinned, options.effort())
         cost = safe.cost
         var change = ObjectChange()
         (change.changesImages, change.fingerprints) = (study.changesImages, study.today.fingerprints)
@@ -47,7 +48,9 @@ package struct ChangeFolder {
         if !documents.isEmpty {
             files.append(.init(path: Self.manifestName, text: Fragment.file(of: documents)))
             change.manifests = [Self.manifestName]
+            change.removals = Self.removals(in: objects, manifests)
         }
+        change.newTemplates = study.change.sets.filter { study.templates.contains($0.name) }.map(\.resource)
         if let chart { change.release = try release(of: chart, study.after, sides: sides) }
         try addRestart(to: &change, study, written: objects.map(\.key.reference))
         var plan = safe.plan.aimed(
@@ -55,7 +58,21 @@ package struct ChangeFolder {
         (plan.change, plan.reminder) = (change, Self.reminder(study.change))
         var readme = PlanReadme(plan: plan, model: study.today.model)
         readme.cost = cost.summary
-        files += [readme.file] + plan.files(isRecovery: false)
+        files = plan.folder(applying: files) + [readme.file]
+    }
+
+    /// A dump has the API server's defaults and other people's fields, so only old manifests show a removal.
+    private static func removals(in objects: [ListedObject], _ manifests: PlannedChange) -> [String: String] {
+        var patches: [String: String] = [:]
+        for object in objects where object.key.kind != "Secret" {
+            guard let old = manifests.oldVersion(of: object.key), old["metadata"]?["resourceVersion"] == nil else {
+                continue
+            }
+            var patch = MergePatch.removals(from: Fragment(old), to: Fragment(object.node))
+            patch[at: ["metadata", "namespace"]] = nil
+            patches[object.key.reference] = patch.json
+        }
+        return patches
     }
 
     /// Jobs, other workloads and other resources may do anything, so they are left to the user's own deployment.
@@ -101,7 +118,7 @@ package struct ChangeFolder {
         change.patches = sets.map { .init(resource: $0.resource, file: Self.restartName) }
     }
 
-    /// `apply` upgrades with `--reuse-values`, which can't remove a value.
+    /// `apply` keeps the release's values, so it can't remove one.
     private mutating func release(of chart: ChartSource, _ after: LoadedModel, sides: [String]) throws
         -> ObjectChange.Release
     {
@@ -131,6 +148,6 @@ package struct ChangeFolder {
     private static func reminder(_ change: ClusterChange) -> String {
         "Now merge your change, or the next deployment undoes it. That restarts none of these pods, and makes "
             + "the rest of the change, such as Jobs, other workloads and deletions."
-            + (change.removedPods.isEmpty ? "" : " Delete the claims of the removed pods before you add pods again.")
+            + (change.removedPods.isEmpty ? "" : " Delete any claims of the removed pods before you add pods again.")
     }
 }

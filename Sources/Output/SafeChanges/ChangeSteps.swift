@@ -13,14 +13,15 @@ struct ChangeSteps {
     var layout: RolloutStep?
     /// Manual steps before the objects change.
     var edits: [RolloutStep] = []
+    /// The servers' ConfigMaps that change in place.
+    var pinned: [String] = []
 
-    var plan: RolloutPlan {
+    func plan(with builder: RolloutBuilder) -> RolloutPlan {
         let roles = [layout].compactMap(\.self)
-        var plan = RolloutPlan(
-            from: change.today, to: change.model,
-            sections: shrinking + [.init("Apply the changed objects", objects)] + growing(roles) + [
+        var plan = builder.plan(
+            shrinking + [.init("Apply the changed objects", objects)] + growing(roles) + [
                 .init("Check the roles", roles), .init("Verify the result", [.finishChange, .verify]),
-            ])
+            ], servers: change.model)
         if !change.removedPods.isEmpty || shards < change.shards {
             plan.irreversible = "servers or shards are removed; make a plan for the opposite change instead"
         } else if losesFiles {
@@ -56,7 +57,8 @@ struct ChangeSteps {
     private var objects: [RolloutStep] {
         let growing = change.sets.filter { set in change.addedPods.contains { set.ordinal(ofPod: $0) != nil } }
         let steps = edits + [.applyChange] + growing.map { .scale(workload: $0.resource, replicas: $0.replicas) }
-        return change.replacedPods.isEmpty ? steps : [.hold] + steps + [.replacePods(newVolumes: losesFiles)]
+        guard !change.replacedPods.isEmpty else { return steps }
+        return RolloutBuilder.replacement(around: steps, newVolumes: losesFiles, pinned: pinned)
     }
 
     private func growing(_ roles: [RolloutStep]) -> [RolloutPlan.Section] {

@@ -17,16 +17,13 @@ struct DataFit {
 
     var isSizeKnown: Bool { before.workload.isSizeKnown }
 
-    /// For `apply` to compare with the live servers: the smaller room of the two.
-    var rooms: (old: Double?, new: Double?) {
-        (before.room < after.room ? before.room : nil, after.room < before.room ? after.room : nil)
-    }
+    var lowersRoom: Bool { after.room < before.room }
 
     private var lowersMaxmemory: Bool { after.maxmemory < before.maxmemory }
 
     /// A sentence if the servers get less room, and the input does not show how much they need.
     var doubt: String? {
-        guard !isSizeKnown, after.room < before.room else { return nil }
+        guard !isSizeKnown, lowersRoom else { return nil }
         return "A server has room for only \(Phrase.bytes(after.room)) of data afterwards (maxmemory and the memory "
             + "limit), and the input does not show how much it has: add --set demand.keys=N, or use rehearse import."
     }

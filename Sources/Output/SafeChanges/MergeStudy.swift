@@ -3,6 +3,7 @@ import ClusterModel
 package import Indirection
 import Kubernetes
 package import ModelFile
+import PatchFolders
 package import Results
 import RolloutSimulation
 import Rollouts
@@ -62,15 +63,15 @@ package struct MergeStudy {
         return images[0] != images[1]
     }
 
-    var changesVersion: Bool { oldRevisions.contains { $0.engine != after.model.engine } }
+    var builder: RolloutBuilder { RolloutBuilder(from: today, to: after) }
 
-    /// Why the old version can't be rolled out again; nil if it can.
-    var oneWay: String? {
-        let new = after.model.dataFormat
-        return oldRevisions.first { !$0.dataFormat.readsRDB(of: new) && new.start(after: $0.dataFormat) != .exits }.map
-        {
-            "\($0.container.image.prefix { $0 != "@" }) can't read the files of \(after.model.versionName)"
-        }
+    private var oneWay: String? { builder.oneWay }
+
+    /// A clause if new or restarted servers lack settings or users that the running ones have.
+    private var runtimeLoss: String? {
+        let lost = after.runtimeChanges.objections.map(\.text)
+        guard !lost.isEmpty, !(change.replacedPods + change.addedPods).isEmpty else { return nil }
+        return "\(lost.joined(separator: "; ")); add what the running servers have to the files first"
     }
 
     private var strandsReplicas: Bool { oldRevisions.contains { !$0.dataFormat.canSync(from: after.model.dataFormat) } }
@@ -95,14 +96,14 @@ package struct MergeStudy {
         }
         let unclear = [after.model, today.model].first { model in
             let image = ImageVersion(of: model.versionName)
-            return !image.agrees(with: model.engine) || image.written?.contains(".") != true && !changesVersion
+            return !image.agrees(with: model.engine) || image.written?.contains(".") != true && !builder.changesVersion
         }
         return unclear.map { "\($0.versionName) is simulated as \($0.engine.rawValue), which its tag does not confirm" }
     }
 
     /// The same as `doubts`, for a plan.
     package var doubtsAboutAnyOrder: [String] {
-        [unsimulatedSettings, unknownVersion].compactMap(\.self).map { "The rollout may do harm: \($0)." }
+        [unsimulatedSettings, unknownVersion, runtimeLoss].compactMap(\.self).map { "The rollout may do harm: \($0)." }
             + [DataFit(change)?.doubt].compactMap(\.self)
     }
 

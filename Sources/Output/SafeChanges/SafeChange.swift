@@ -3,6 +3,7 @@ import ClusterModel
 import Dataset
 import Kubernetes
 package import ModelFile
+import PatchFolders
 import Planning
 package import Results
 package import RolloutSimulation
@@ -25,7 +26,7 @@ package struct SafeChange {
     package let end: LoadedModel?
 
     /// Simulates a plan.
-    package init(_ plan: RolloutPlan, for study: MergeStudy, _ effort: Effort, warnings: [String] = [])
+    package init(_ plan: RolloutPlan, for study: MergeStudy, _ effort: Effort)
         throws(Interrupted)
     {
         let (change, after) = (study.change, study.after.model)
@@ -35,7 +36,7 @@ package struct SafeChange {
         var cost = RolloutResult(effects, restartedPods: change.replacedPods.count, shards: change.shards)
         if let damage = DataFit(change)?.damage { cost.harms.append(damage) }
         cost.canRollBack = study.unknownVersion == nil ? true : nil
-        if plan.oneWay != nil { cost.canRollBack = false }
+        if plan.oneWay != nil || plan.irreversible != nil { cost.canRollBack = false }
         let resharding = plan.movesSlots ? ["goes from \(change.shards) to \(effects.shards.count) shards"] : []
         let method = cost.reshardingSeconds.map { seconds in
             let version = (change.addedPods.isEmpty ? change.today : after).engine.version
@@ -44,9 +45,9 @@ package struct SafeChange {
         cost.summarize(
             "With rehearse apply, the plan", study.actions(restarting: cost.restartedPods) + resharding,
             isInDoubt: !study.doubtsAboutAnyOrder.isEmpty,
-            remarks: (method ?? []) + study.sizeRemark(cost) + warnings)
+            remarks: (method ?? []) + study.sizeRemark(cost) + Self.pinningRemark(plan) + (plan.warnings ?? []))
         (self.plan, self.cost) = (plan, cost)
-        self.plan.cost = effects.cost
+        self.plan.setCost(effects.cost)
         let names = (0..<after.shape.nodes).map(after.name(ofProcess:))
         let shards = effects.shards.map { $0.compactMap(names.firstIndex) }
         let situation = Situation(workers: names.map { effects.workers[$0] }, shards: shards)
@@ -57,18 +58,20 @@ package struct SafeChange {
     /// Finds the plan, and proves in the simulator that it does no harm.
     ///
     /// - Throws: `NoSafeWay` or `Interrupted`.
-    init(for study: MergeStudy, shards wanted: Int?, edits: [RolloutStep] = [], _ effort: Effort) throws {
-        var steps = ChangeSteps(change: study.change, shards: wanted ?? study.change.impliedShards, edits: edits)
+    init(for study: MergeStudy, shards wanted: Int?, edits: [RolloutStep] = [], pinned: [String] = [], _ effort: Effort)
+        throws
+    {
+        var steps = ChangeSteps(
+            change: study.change, shards: wanted ?? study.change.impliedShards, edits: edits, pinned: pinned)
         if let reason = Self.obstacle(to: study) ?? Self.obstacle(to: steps) { throw NoSafeWay(reason) }
         func simulated(surviving losses: [FaultKind], warnings: [String]) throws -> SafeChange {
             let secure = RolloutStep.secureLayout(coversZones: losses.contains(.loseZone), keepsShards: false)
             steps.layout = study.change.changesSize ? .separateReplicas : nil
             if losses.contains(.loseWorker) { steps.layout = secure }
-            var plan = steps.plan
-            (plan.changesVersion, plan.oneWay) = (study.changesVersion || study.unknownVersion != nil, study.oneWay)
-            (plan.oldRoom, plan.newRoom) = DataFit(study.change)?.rooms ?? (nil, nil)
-            plan.sections.insert(contentsOf: warnings.map { .init($0, [.note(text: $0)]) }, at: 0)
-            return try SafeChange(plan, for: study, effort, warnings: warnings)
+            var plan = steps.plan(with: study.builder)
+            if study.unknownVersion != nil { plan.changesVersion = true }
+            plan.warnings = warnings + Self.oldClaims(in: study.change)
+            return try SafeChange(plan, for: study, effort)
         }
         let today = Self.survivedLosses(of: study.today.model)
         var safe = try simulated(surviving: today, warnings: [])
@@ -82,6 +85,25 @@ package struct SafeChange {
         }
         if let damage = safe.cost.harms.first { throw NoSafeWay("even with handovers, the change \(damage.words)") }
         self = safe
+    }
+
+    private static func pinningRemark(_ plan: RolloutPlan) -> [String] {
+        guard !plan.pinnedConfigMaps.isEmpty else { return [] }
+        return [
+            "Each pod restarts twice, so that none can start with the new ConfigMap before its turn. A ConfigMap with "
+                + "a new name needs only one restart."
+        ]
+    }
+
+    private static func oldClaims(in change: ClusterChange) -> [String] {
+        let needed = change.sets.flatMap { set in
+            change.addedPods.compactMap { set.ordinal(ofPod: $0) }.flatMap(set.claims(ordinal:))
+        }
+        let existing = change.today.kubernetes?.objects.persistentVolumeClaims ?? []
+        let old = needed.filter { claim in
+            existing.contains { $0.name == claim.name && $0.namespace == claim.namespace }
+        }
+        return old.isEmpty ? [] : [RolloutPlan.warning(aboutOldClaims: old.map(\.name))]
     }
 
     private static func survivedLosses(of model: SystemModel) -> [FaultKind] {
@@ -103,7 +125,7 @@ package struct SafeChange {
         if let set = study.change.sets.first(where: { !$0.isSteerable }) {
             return "the rollout of \(set.resource) can't be steered, because it is a Deployment or has a partition"
         }
-        if !study.change.removedPods.isEmpty, study.changesImages || DataFit(study.change)?.rooms.new != nil {
+        if !study.change.removedPods.isEmpty, study.changesImages || DataFit(study.change)?.lowersRoom == true {
             return "removing pods can't be undone, so make the new image or the lower memory a change of its own"
         }
         if let defect = after.defect { return defect.rawValue }

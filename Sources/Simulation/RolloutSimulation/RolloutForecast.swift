@@ -1,4 +1,5 @@
 package import ClusterModel
+import DiscreteEvent
 import Kubernetes
 package import Rollouts
 package import SystemModel
@@ -41,7 +42,9 @@ package struct RolloutForecast: Sendable {
     package func effects(in simulation: ClusterSimulation, run: Int) -> RolloutEffects {
         let (driver, names) = (SimulatedDriver(plan, in: simulation, run: run), plan.servers.map(\.name))
         let progress = RolloutProgress(plan, on: driver.observe(names))
-        var runner = RolloutRunner(RolloutController(plan, progress: progress), driver: driver)
+        // A real run waits for as long as a resync advances. A new pod may load its own files before that.
+        let patience = RolloutRunner.defaultPatience + 2 * model.environment.process.fullCopy.quantile(0.99) / 1e9
+        var runner = RolloutRunner(RolloutController(plan, progress: progress), driver: driver, patience: patience)
         let failure: String? = if case .stopped(let reason) = runner.run() { reason } else { nil }
         let end = driver.snapshot(of: names)
         var effects = RolloutEffects(of: driver.control, failure: failure)

@@ -19,8 +19,8 @@ package final class SimulatedDriver: RolloutDriver {
     private let sets: [StatefulSet]
     private let nodes: [KubernetesNode]
     /// The settings in the files before and after the change, and those that running servers were given.
-    private let oldSettings: [String: String]
-    private let newSettings: [String: String]
+    private var oldSettings: [String: String]
+    private var newSettings: [String: String]
     private var running: [Int: (generation: UInt32, settings: [String: String])] = [:]
     private var memoryLimits: [Int: Int64] = [:]
     private var knownIDs: [NodeName: Int] = [:]
@@ -32,6 +32,10 @@ package final class SimulatedDriver: RolloutDriver {
     /// The next move of slots ends halfway, as if redis-cli had died. Key by key, that leaves a slot open.
     package var interruptsNextMove: Bool = false
     private var openSlot: (slot: Int, servers: [Int])?
+    /// Somebody else has changed the pod templates since the rollout last wrote them.
+    package private(set) var hasForeignChange: Bool = false
+    /// The pods that are outdated only because the templates name copies of their ConfigMaps.
+    private var unpinnedPods: Set<Int> = []
 
     /// The usual duration of a call of kubectl, and of a reading of all servers; s.
     private static let callSeconds: Double = 0.2
@@ -88,9 +92,11 @@ package final class SimulatedDriver: RolloutDriver {
     /// The cluster at this instant.
     package func snapshot(of servers: [String], withWorkers: Bool = true) -> ObservedCluster {
         let workloads = zip(sets, control.controllers).map { set, controller in
-            ObservedCluster.Workload(
+            var workload = ObservedCluster.Workload(
                 name: set.resource, replicas: controller.replicas,
                 strategy: controller.strategy == .onDelete ? nil : "RollingUpdate", isCurrent: true)
+            workload.hasForeignTemplate = hasForeignChange
+            return workload
         }
         let workers = zip(nodes, withWorkers ? control.workers : []).map {
             ObservedCluster.Worker(name: $0.name, zone: $0.zone, isCordoned: $1.isCordoned, isReady: $1.isReady)
@@ -106,7 +112,7 @@ package final class SimulatedDriver: RolloutDriver {
         guard let state = control.pod(p) else { return nil }
         var pod = ObservedCluster.Pod(worker: state.worker)
         (pod.isRunning, pod.isReady) = (state.isRunning, state.isReady)
-        (pod.isTerminating, pod.isOutdated) = (state.isTerminating, state.isOutdated)
+        (pod.isTerminating, pod.isOutdated) = (state.isTerminating, state.isOutdated || unpinnedPods.contains(p))
         (pod.memoryLimit, pod.canResize) = ((memoryLimits[p], memoryLimits[p]), true)
         return pod
     }
@@ -127,6 +133,7 @@ package final class SimulatedDriver: RolloutDriver {
         (status.isClusterOK, status.isInSync, status.offset) = (server.isClusterOK, server.isInSync, server.offset)
         status.followsOldAddress = server.followsOldAddress && !server.isInSync
         status.settings = running[p]?.settings ?? [:]
+        status.runID = String(server.generation)
         status.hasAOF = status.settings["appendonly"] == "yes"
         guard let resharding else { return status }
         let slots = Double(status.slots.reduce(0) { $0 + $1.count })
@@ -136,6 +143,33 @@ package final class SimulatedDriver: RolloutDriver {
         status.contents.dataBytes = Int64(slots * resharding.bytesPerSlot)
         if let openSlot, openSlot.servers.contains(p) { status.contents.openSlots = [openSlot.slot] }
         return status
+    }
+
+    package func inspect(_ inspection: Inspection) throws(CallFailure) -> Inspection.Result {
+        switch inspection {
+        case .bigKeys: return Inspection.Result()
+        case .foreignChanges: return Inspection.Result(hasForeignChange ? plan.workloads.map { Objection($0, $0) } : [])
+        case .equality(let server, let reference):
+            let own = try status(of: server).settings
+            let wanted = try status(of: reference).settings
+            let names = Set(own.keys).union(wanted.keys).filter { own[$0] != wanted[$0] }.subtracting(plan.directives)
+            return Inspection.Result(names.sorted().map { Objection($0, "\(server) has another \($0)") })
+        }
+    }
+
+    // MARK: Other people
+
+    /// A server that starts from now on has this setting.
+    package func addToFiles(_ directive: String, value: String) {
+        oldSettings[directive] = value
+        newSettings[directive] = value
+    }
+
+    package func deployOldTemplates() {
+        guard hasChangedObjects, plan.restartsPods else { return }
+        control.useTemplates(old: true)
+        hasChangedObjects = false
+        hasForeignChange = true
     }
 
     // MARK: Changing
@@ -151,7 +185,8 @@ package final class SimulatedDriver: RolloutDriver {
 
     package func perform(_ action: RolloutAction) throws(CallFailure) {
         switch action {
-        case .tell, .ask, .finishChange, .finishRevert: break
+        case .tell, .ask, .finishChange, .finishRevert, .copyFunctions: break
+        case .pinConfiguration: unpinnedPods = Set(numbers.values.filter { control.pod($0) != nil })
         case .handOver(_, let replica): control.perform(.failover(try target([replica]), .plain))
         case .replicate(let server, let master):
             control.perform(.replicate(try target([server]), of: try target([master])))
@@ -167,6 +202,7 @@ package final class SimulatedDriver: RolloutDriver {
             let p = try number(server)
             let getsVolume = control.pod(p)?.isOutdated == true && plan.steps.contains(.replacePods(newVolumes: true))
             control.perform(.deletePod(.process(p), graceSeconds: nil))
+            unpinnedPods.remove(p)
             if getsVolume { control.replaceVolume(of: p) }
         case .resize(let server, _, let limit):
             memoryLimits[try number(server)] = (try? ResourceQuantity(parsing: limit)).map { Int64($0.units) }
@@ -182,7 +218,9 @@ package final class SimulatedDriver: RolloutDriver {
         case .applyChange, .revertChange:
             if plan.restartsPods { control.useTemplates(old: action == .revertChange) }
             hasChangedObjects = action == .applyChange
-        case .fixSlots, .createCluster, .scaleResource:
+            hasForeignChange = false
+            unpinnedPods = []
+        case .createCluster, .scaleResource:
             throw CallFailure("this is not simulated: \(action.summary)", isFinal: true)
         }
         control.advance(seconds: Self.callSeconds)

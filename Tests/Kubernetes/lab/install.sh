@@ -22,6 +22,8 @@ micromamba create --yes --quiet --prefix "$tools/conda" --channel conda-forge "$
 # Valkey's package conflicts with that of Redis.
 micromamba create --yes --quiet --prefix "$tools/valkey" --channel conda-forge valkey-server=9.0.3
 micromamba create --yes --quiet --prefix "$tools/old-redis" --channel conda-forge redis-server=7.2.11
+micromamba create --yes --quiet --prefix "$tools/older-redis" --channel conda-forge redis-server=7.2.5
+micromamba create --yes --quiet --prefix "$tools/new-valkey" --channel conda-forge valkey-server=9.1.0
 # conda-forge has no containerd. The image of watch has Debian's kubectl.
 for package in containerd kubernetes-client prometheus; do
     (cd "$tools" && apt-get download -qq $package && dpkg -x "$package"_*.deb $package && rm "$package"_*.deb)
@@ -33,11 +35,15 @@ copy_programs "$tools/images/pause" /usr/bin/sleep
 pack_image "$tools/images/pause" lab/pause:1 '["sleep", "infinity"]'
 copy_programs "$tools/images/redis" "${basics[@]}" /usr/bin/bash "$tools"/conda/bin/redis-{server,cli}
 pack_image "$tools/images/redis" redis:8.8.0 '["redis-server"]'
-# Workers load these two images only if a case asks for them.
+# Workers load these four images only if a case asks for them.
 copy_programs "$tools/old-redis/image" "${basics[@]}" /usr/bin/bash "$tools"/old-redis/bin/redis-{server,cli}
 pack_image "$tools/old-redis/image" redis:7.2.11 '["redis-server"]'
 copy_programs "$tools/valkey/image" "${basics[@]}" /usr/bin/bash "$tools"/valkey/bin/valkey-{server,cli}
 pack_image "$tools/valkey/image" valkey/valkey:9.0.3 '["valkey-server"]'
+copy_programs "$tools/older-redis/image" "${basics[@]}" /usr/bin/bash "$tools"/older-redis/bin/redis-{server,cli}
+pack_image "$tools/older-redis/image" redis:7.2.5 '["redis-server"]'
+copy_programs "$tools/new-valkey/image" "${basics[@]}" /usr/bin/bash "$tools"/new-valkey/bin/valkey-{server,cli}
+pack_image "$tools/new-valkey/image" valkey/valkey:9.1.0 '["valkey-server"]'
 copy_programs "$tools/images/curl" "${basics[@]}" /usr/bin/curl
 pack_image "$tools/images/curl" curlimages/curl:8.11.1
 cat "$0" "$images" >"$tools/installed-by"

@@ -91,7 +91,7 @@ merge_upgrade() {
 # run_plan PODS SHARDS [DOWNTIME]: runs the plan to its end.
 run_plan() {
     start_apply "${apply_options[@]:?}"
-    finish_apply 0
+    finish_apply "${apply_status:-0}"
     echo "$fault: took $(seconds_since_fault) s, the plan forecasts $(plan .cost.seconds) s" | tee -a summary
     # shellcheck disable=SC2034 # is_healthy reads it.
     shards=$2
@@ -143,9 +143,10 @@ add_shard_under_trouble() {
     attend_until is_moving_slots
     sleep "$1"
     kill_master "$(sed -En 's/.* slots from ([^ ]*) .*/\1/p' apply.log | tail -n 1)"
-    finish_apply 0
+    # A crash may cost a master its last writes, so the result is not verified.
+    finish_apply 3
     # The crash itself stops writes, for at most the time of a failover.
-    finish_plan 8 4 9000
+    apply_status=3 finish_plan 8 4 9000
 }
 
 has_printed() { grep -q "$1" apply.log; }

@@ -18,6 +18,8 @@ password="it's \$ $(openssl rand -hex 8)"
 . "$tests/library/apply.sh"
 # shellcheck source=Tests/Kubernetes/library/changes.sh
 . "$tests/library/changes.sh"
+# shellcheck source=Tests/Kubernetes/library/life.sh
+. "$tests/library/life.sh"
 # shellcheck source=Tests/Kubernetes/library/faults.sh
 . "$tests/library/faults.sh"
 # shellcheck source=Tests/Kubernetes/library/monitoring.sh

@@ -20,12 +20,12 @@ extension ServerSet {
     }
 
     private var announces: Bool {
-        let names = ["cluster-announce-ip", "cluster-announce-hostname"]
-        let words = container.words
-        if words.contains(where: { word in names.contains { word.contains($0) } }) { return true }
-        return objects.configMaps.contains { map in
-            map.namespace == self.set.namespace
-                && map.data.entries.contains { entry in names.contains { entry.value.contains($0) } }
+        let maps = objects.configMaps.filter { $0.namespace == self.set.namespace }
+        let texts = [container.words.joined(separator: " ")] + maps.flatMap { $0.data.entries.map(\.value) }
+        return texts.contains { text in
+            // A client outside can't reach the pod's own IP, whether or not the server announces it.
+            text.contains("cluster-announce-")
+                && text.contains(/cluster-announce-(hostname|ip(?!\s+\S*(POD_IP|hostname -[iI])))/)
         }
     }
 }

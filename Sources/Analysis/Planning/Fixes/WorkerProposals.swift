@@ -60,7 +60,8 @@ extension Proposals {
 
     private func join(_ worker: String, _ zoneSuffix: String) -> Step {
         let label = zoneSuffix.isEmpty ? "" : "; cloud providers set the zone label, otherwise use kubectl label node"
-        return .manual(
+        return .addWorker(
+            worker,
             "add worker \(worker)\(zoneSuffix) and wait until it is Ready "
                 + "(kubeadm: kubeadm token create --print-join-command)\(label)"
         )

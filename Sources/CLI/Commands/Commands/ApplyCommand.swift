@@ -17,7 +17,8 @@ struct ApplyCommand: ParsableCommand {
             If it is interrupted, run it again.
 
             The exit status is 0 if the result is verified, 1 if it refused or stopped, and 3 if all steps ran but \
-            the plan's forecast may not hold. Each wait ends after WAIT_SECONDS (600). See rehearse man apply.
+            data may be lost or the plan's forecast may not hold. A wait without progress ends after WAIT_SECONDS \
+            (600). See rehearse man apply.
             """)
 
     @Argument(help: ArgumentHelp("The folder that --patch has written.", valueName: "folder"), completion: .directory)
@@ -34,6 +35,9 @@ struct ApplyCommand: ParsableCommand {
 
     @Flag(help: "End the outage that the cluster had when the plan was made.")
     var recover = false
+
+    @Option(help: ArgumentHelp("Go on despite a difference that apply has named. Repeatable.", valueName: "name"))
+    var accept: [String] = []
 
     @Flag(help: "Leave out the closing forecast.")
     var noForecast = false
@@ -69,6 +73,7 @@ struct ApplyCommand: ParsableCommand {
         var request = ApplyRequest(folder: folder)
         (request.isApproved, request.isDryRun, request.isUndo, request.isRecovery) = (yes, dryRun, undo, recover)
         (request.forecasts, request.kubectl) = (!noForecast, kubectl.options)
+        request.accepted = accept
         request.variables = ProcessInfo.processInfo.environment.filter { !$0.value.isEmpty }
         if let text = request.variables["WAIT_SECONDS"] {
             guard let seconds = UInt32(text) else { throw ValidationError("WAIT_SECONDS must be a whole number") }

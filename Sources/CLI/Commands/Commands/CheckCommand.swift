@@ -81,7 +81,8 @@ struct CheckCommand: ParsableCommand {
         let roster = deployment.roster
         let cli = RedisCLI(model)
         let access = [cli.options().map { "\($0) " }.joined(), cli.loginLine ?? ""]
-        let questions = [ServerReport.infoFields, ServerReport.directiveNames].map { $0.joined(separator: " ") }
+        let directives = Set(ServerReport.directiveNames + TunableDirectives.names).sorted()
+        let questions = [ServerReport.infoFields, directives].map { $0.joined(separator: " ") }
         let running = (0..<model.shape.nodes).filter { model.servers[$0].health.value != .down }
         return [roster.namespace] + access + questions
             + running.map { server in

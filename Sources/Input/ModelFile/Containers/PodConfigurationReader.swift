@@ -82,6 +82,7 @@ struct PodConfigurationReader {
         if let bitnami { readOptions(of: bitnami) } else { readOptions() }
         if !start.directory.isEmpty { conf.begin(in: start.directory) }
         showsAllSettings = !conf.hasUnreadDirectives
+        conf.written = WrittenConfiguration(conf, isComplete: showsAllSettings && isSeen)
         conf.read(choice.directory.reports)
         for override in overrides { conf.apply(override) }
         resolveClusterMode(isConfigKnown: isConfigKnown)

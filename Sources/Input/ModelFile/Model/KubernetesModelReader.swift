@@ -1,6 +1,7 @@
 import ContainerScripts
 import Indirection
 import Kubernetes
+import Rollouts
 import SavedText
 import SystemModel
 
@@ -313,6 +314,9 @@ struct KubernetesModelReader {
     /// The common configuration is that of a StatefulSet whose pods are masters.
     private mutating func resolveConf(_ pods: [PodConfigurationReader], leading: PodConfigurationReader) {
         conf = leading.conf
+        if pods.contains(where: { $0.conf.written?.startup != leading.conf.written?.startup }) {
+            conf.written?.isComplete = false
+        }
         var leadingNotes = leading.notes
         leadingNotes.findings = pods.flatMap(\.notes.findings)
         notes += leadingNotes

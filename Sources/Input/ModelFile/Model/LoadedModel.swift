@@ -1,4 +1,5 @@
 package import Indirection
+import RedisCluster
 package import SavedText
 package import SystemModel
 
@@ -55,6 +56,8 @@ package struct LoadedModel: Sendable {
     package let givenDirectives: [String]
     /// The directives' values in the files, regardless of what the running servers report.
     package let writtenDirectives: [String: String]
+    @Indirect package private(set) var writtenConfiguration: WrittenConfiguration?
+    package internal(set) var runtimeChanges = RuntimeChanges()
     package let editable: EditableObjects
 
     init(
@@ -94,12 +97,17 @@ package struct LoadedModel: Sendable {
         givenDirectives = conf.given.map(\.name)
         let written = conf.given.compactMap { given in given.writtenValue.map { (given.name, $0) } }
         writtenDirectives = conf.writtenOthers.merging(written) { $1 }
+        writtenConfiguration = conf.written
         self.editable = editable ?? EditableObjects(directory)
         locations = FindingLocations(directory, conf)
         understood = ModelInterpretation.lines(of: model, conf: conf)
         assumed = all.assumed + ModelInterpretation.defaults(of: model)
         guessed = ModelInterpretation.guesses(of: model)
         ignored = all.ignored + directory.unread
+        guard !directory.reports.isEmpty, let startup else { return }
+        runtimeChanges = RuntimeChanges(of: directory.reports, startingWith: startup, version: model.engine.version)
+        // The servers' answers are older than a patch.
+        if !directory.outcomes.isEmpty { runtimeChanges.settings = [] }
     }
 
     /// The same files after a plan has given every pod a role, and has removed the others from the cluster.

@@ -46,6 +46,64 @@ package enum MergePatch {
         return changed + removed.map { [key: $0[key] ?? .null, directive: "delete"] }
     }
 
+    /// The key by which a strategic patch merges this list; nil if it replaces the list as a whole.
+    private static func mergeKey(ofList name: String, _ items: [Fragment]) -> String? {
+        let others = ["imagePullSecrets": "name", "hostAliases": "ip", "volumeDevices": "devicePath"]
+        guard name == "ports" else { return mergeKeys[name] ?? others[name] }
+        return ["containerPort", "port"].first { items.first?[$0] != nil }
+    }
+
+    /// The strategic patch that deletes the fields that only the old version has. It has names, but no values.
+    package static func removals(from old: Fragment, to new: Fragment) -> Fragment {
+        var patch: Fragment = [:]
+        for entry in old.entries ?? [] where entry.value != .null {
+            // Other tools keep their own entries in these two.
+            let isShared = ["labels", "annotations"].contains(entry.key)
+            guard let kept = new[entry.key] ?? (isShared ? Fragment.map([]) : nil) else {
+                patch[at: [entry.key]] = .null
+                continue
+            }
+            var inner = removals(from: entry.value, to: kept)
+            if let items = entry.value.items, let key = mergeKey(ofList: entry.key, items) {
+                inner = .list(items.compactMap { removal(of: $0, from: kept.items ?? [], by: key) })
+            }
+            if !inner.texts.isEmpty { patch[at: [entry.key]] = inner }
+        }
+        return patch
+    }
+
+    private static func removal(of item: Fragment, from new: [Fragment], by key: String) -> Fragment? {
+        guard let name = item[key] else { return nil }
+        guard let kept = new.first(where: { $0[key]?.text == name.text }) else {
+            return [key: name, directive: "delete"]
+        }
+        let inner = removals(from: item, to: kept)
+        return inner.texts.isEmpty ? nil : inner.overlaid(with: [key: name])
+    }
+
+    /// The strategic patch that sets the fields of a manifest, and makes these removals.
+    package static func combining(_ manifest: Fragment, removals: Fragment) -> Fragment {
+        var patch = manifest
+        for entry in removals.entries ?? [] where manifest.entries != nil {
+            guard let own = manifest[entry.key] else {
+                patch[at: [entry.key]] = entry.value
+                continue
+            }
+            guard let items = own.items, let changes = entry.value.items,
+                let key = mergeKey(ofList: entry.key, changes)
+            else {
+                patch[at: [entry.key]] = combining(own, removals: entry.value)
+                continue
+            }
+            let kept = items.map { item in
+                let change = changes.first { $0[directive] == nil && $0[key]?.text == item[key]?.text }
+                return combining(item, removals: change ?? [:])
+            }
+            patch[at: [entry.key]] = .list(kept + changes.filter { $0[directive] != nil })
+        }
+        return patch
+    }
+
     /// Applies a patch to an object. Unchanged values keep their source locations.
     package static func apply(_ patch: YAMLNode, to object: YAMLNode) -> YAMLNode {
         let changes = identity.reduce(patch) { $0.setting($1, to: nil) }

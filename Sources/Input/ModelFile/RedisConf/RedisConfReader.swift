@@ -26,6 +26,8 @@ struct RedisConfReader {
     /// Their values in the files, even if a server's answer or `--set` overrides them.
     private(set) var writtenOthers: [String: String] = [:]
     var settings = ServerSettings()
+    /// Nil without Kubernetes.
+    var written: WrittenConfiguration?
     /// The directives with a value that the servers would not start with.
     private(set) var refusedValues: [(String, InputLocation)] = []
     /// Directives whose last value is known only inside the pods.
@@ -65,6 +67,7 @@ struct RedisConfReader {
     var origin: Origin { unread.isEmpty ? completeSource : .unknown }
     var hasUnreadDirectives: Bool { unread.contains { $0.directive == nil } }
 
+    var unreadDirectives: [String] { unread.compactMap(\.directive) }
     var unreadClauses: [String] { unread.map(\.clause) }
 
     /// Records that a source describes the whole configuration. A server's answer leaves nothing unread.

@@ -16,6 +16,10 @@ package struct ServerReport: Sendable {
     package private(set) var earlierInfo: [String: String] = [:]
     /// Values as CONFIG GET prints them, by the directives' current names. Nil if the command was refused or not sent.
     package var config: [String: String]?
+    /// The same for `TunableDirectives`.
+    private(set) var tunables: [String: String] = [:]
+    /// The answer to ACL USERS; empty if there is none.
+    package var users: [String] = []
     /// `config` has only the values that differ from the model's redis.conf.
     package var listsDifferences = false
     /// Why the server could not be queried.
@@ -85,6 +89,9 @@ package struct ServerReport: Sendable {
             kept[RedisDirective.named(name)?.name ?? name] = value
         }
         config = kept
+        for (name, value) in values where TunableDirectives.names.contains(name) {
+            tunables[TunableDirectives.currentName(of: name)] = value
+        }
     }
 
     /// Whether a field is `db0`, `slave1` or the like.
@@ -141,6 +148,7 @@ extension ServerReport {
             setConfig(values)
             listsDifferences = true
         }
+        users = (fields.text("users") ?? "").split(separator: " ").map(String.init)
         fields.finish()
         guard id != nil || address != nil || pod != nil else {
             log.error(

@@ -272,6 +272,9 @@ package struct ChangedFiles: Sendable {
         return (indirect.changed.map(\.patch), indirect.added)
     }
 
+    /// The new objects, in whichever form they are written.
+    package var addedObjects: [Fragment] { direct.added + indirect.added }
+
     /// The equivalents that may be written to a file.
     package var equivalentsWithoutPasswords: (patches: [Fragment], objects: [Fragment]) {
         (equivalents.patches.filter { !$0.hasLiteralPassword }, equivalents.objects)

@@ -41,7 +41,7 @@ struct DirectiveText {
         var end = text.startIndex
         for index in words.indices {
             let word = text[end...].drop { index > 0 && $0 == " " }.prefix {
-                $0.isASCII && ($0.isLetter || $0.isNumber)
+                $0.isASCII && ($0.isLetter || $0.isNumber || $0 == "-")
             }
             guard !word.isEmpty else { return text.prefix(0) }
             end = word.endIndex

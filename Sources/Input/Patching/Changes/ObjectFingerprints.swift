@@ -38,6 +38,14 @@ extension ObjectChange.Fingerprint {
     package static func digest(of text: String) -> String { String(SHA256.digits(of: Array(text.utf8)).prefix(4)) }
 }
 
+extension ObjectChange {
+    /// A checkout may change the line endings, so they don't count.
+    package static func digest(ofFile text: String) -> String {
+        let lines = text.trimmingPrefix("\u{FEFF}").split(whereSeparator: \.isNewline)
+        return String(SHA256.digits(of: Array(lines.joined(separator: "\n").utf8)).prefix(8))
+    }
+}
+
 extension Fragment {
     fileprivate var inThousandths: Fragment {
         if let entries { return .map(entries.map { Entry($0.key, $0.value.inThousandths) }) }

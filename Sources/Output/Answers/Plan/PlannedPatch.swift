@@ -47,17 +47,23 @@ package struct PlannedPatch {
 
     /// The files of the folder, and the lines that describe them.
     func contents(of folder: String) -> (files: [PatchFolder.File], summary: [String]) {
-        let files = reader.files(with: fixes)
+        let kept = Proposal(
+            kind: .connection, title: "Keep the running settings", files: FixRollout(fixes, of: reader.loaded).keptFiles
+        )
+        let files = reader.files(with: [kept] + fixes)
         let layout = PatchLayout(files, reader.loaded, outcome: reader.outcome(of: fixes))
         let rollout = PatchRollout(
-            fixes, files, layout, model: reader.loaded, chart: input.chart, overrides: input.absoluteOverrides)
+            fixes, files, layout, model: reader.loaded, chart: input.chart, overrides: input.absoluteOverrides,
+            patched: reader.loadedModel(with: fixes))
         var plan = rollout.plan
         plan.forecastOptions += acceptance
-        plan.cost = plan.servers.isEmpty ? nil : reader.cost(of: fixes)
+        plan.setCost(plan.servers.isEmpty ? nil : reader.cost(of: fixes))
         var readme = PlanReadme(plan: plan, model: reader.loaded.model)
         readme.describe(rollout, benefits: benefits)
-        let own = [readme.file] + plan.files(isRecovery: false) + (rollout.recovery?.files(isRecovery: true) ?? [])
-        return (layout.files + own, summary(of: folder, files, layout, rollout.steps))
+        let applied = layout.files.filter { layout.changedPaths.contains($0.path) }
+        let others = layout.files.filter { !layout.changedPaths.contains($0.path) } + [readme.file]
+        let all = plan.folder(applying: applied) + others + (rollout.recovery?.files(isRecovery: true) ?? [])
+        return (all, summary(of: folder, files, layout, rollout.steps))
     }
 
     private func summary(of folder: String, _ files: ChangedFiles, _ layout: PatchLayout, _ steps: FixRollout)

@@ -99,7 +99,23 @@ package struct PlannedChange {
     }
 
     package func after(overrides: [String]) throws(ModelError) -> LoadedModel {
-        try read(new, removing: removed, overrides: overrides)
+        var loaded = try read(new, removing: removed, overrides: overrides)
+        guard !loaded.runtimeChanges.objections.isEmpty, let new = loaded.writtenConfiguration,
+            let old = (try? before(overrides: overrides))?.writtenConfiguration
+        else { return loaded }
+        // The running servers are meant to differ from the lines that the change edits.
+        let edited = new.differences(from: old)
+        loaded.runtimeChanges.settings.removeAll { edited.contains($0.name) }
+        loaded.runtimeChanges.users.removeAll { edited.contains("user:\($0)") }
+        return loaded
+    }
+
+    /// A changed object as it is in the old manifests, or else in the dump.
+    package func oldVersion(of key: ObjectKey) -> YAMLNode? { changes.first { $0.key.matches(key) }?.live }
+
+    /// The ConfigMaps that keep their names, and get other contents.
+    package var editedConfigMaps: [ObjectKey] {
+        changes.filter { $0.key.kind == "ConfigMap" && $0.changesData }.map(\.key)
     }
 
     private func read(_ written: [String], removing removed: [ObjectKey], overrides: [String]) throws(ModelError)

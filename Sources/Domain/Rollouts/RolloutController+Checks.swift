@@ -1,0 +1,217 @@
+import Wording
+
+/// The servers that may serve clients, and those that have failed to prove that they are equal to the others.
+package struct ServerProofs: Sendable, Equatable, Codable {
+    /// The run IDs of the servers that ran at the start, or have passed a comparison since.
+    var trusted: [String: String] = [:]
+    package internal(set) var compared: [String] = []
+    /// The names of each server's differences.
+    var differing: [String: [String]] = [:]
+    /// The differing replicas that this rollout keeps from being elected.
+    package internal(set) var barred: [String] = []
+    package internal(set) var unchecked: [String] = []
+}
+
+/// The checks before a server gets a master role or a slot, and before a pod is deleted.
+extension RolloutController {
+    /// A check that a test switches off, to show that it notices the harm.
+    enum Safeguard: CaseIterable, Sendable {
+        case hold, release, health, handover, comparison, revisionCheck, audit
+    }
+
+    private var proofs: ServerProofs {
+        get { progress.proofs ?? ServerProofs() }
+        set { progress.proofs = newValue }
+    }
+
+    mutating func recordObservation() {
+        guard !progress.isFinished else { return }
+        if progress.proofs == nil {
+            // A Rehearse that compared no servers may have begun this rollout.
+            let isHalfway = progress.hasBegunChange && cluster.hasStartedRollout
+            for server in members where !isHalfway || server.pod?.isOutdated == true {
+                proofs.trusted[server.name] = server.status?.runID
+            }
+        }
+        var audit = progress.audit ?? RolloutAudit()
+        let controlsRoles = plan.precondition == .healthy && !steps.contains(.awaitRollout)
+        if disabledSafeguard != .audit { audit.record(cluster, controlsRoles: controlsRoles) }
+        audit.seconds += max(0, now - (lastObservation ?? now))
+        lastObservation = now
+        progress.audit = audit
+    }
+
+    /// Without the objections that the user has accepted; nil if the observation does not have it yet.
+    private mutating func result(of inspection: Inspection) -> Inspection.Result? {
+        guard var result = cluster.inspections[inspection] else { return nil }
+        let accepted = progress.accepted ?? []
+        result.objections.removeAll { accepted.contains($0.name) }
+        noteUnchecked(result.unchecked)
+        return result
+    }
+
+    private mutating func noteUnchecked(_ parts: [String]) { proofs.unchecked = Set(proofs.unchecked + parts).sorted() }
+
+    // MARK: Servers that have started during the rollout
+
+    /// Runs before every step, so that a replica that differs is barred from elections as soon as it could win one.
+    mutating func compareStartedServers() -> RolloutDecision? {
+        differences = []
+        guard plan.startsServers, !progress.isFinished, disabledSafeguard != .comparison else { return nil }
+        let leaving = progress.isUndoing ? plan.servers.filter(\.isNew).map(\.name) : []
+        for server in members where !leaving.contains(server.name) {
+            guard let status = server.status, !isTrusted(server), server.pod?.isTerminating != true,
+                status.ownsSlots || status.isInSync && cluster.roles[server.name] != nil
+            else { continue }
+            if let decision = repeatSettings(on: server) ?? compare(server.name, status) { return decision }
+        }
+        return nil
+    }
+
+    private func isTrusted(_ server: ObservedCluster.Server) -> Bool {
+        server.status.map { $0.runID == progress.proofs?.trusted[server.name] } == true
+    }
+
+    /// Its files may lack the values that the plan has set, or on the way back those that it has found.
+    private func repeatSettings(on server: ObservedCluster.Server) -> RolloutDecision? {
+        var values: [String: String] = [:]
+        for case .configure(server.name, let directive, let value, false) in steps.prefix(progress.step) {
+            values[directive] = value
+        }
+        if progress.isUndoing, server.pod?.isOutdated == false, steps.prefix(progress.step).contains(.revertChange) {
+            values = progress.original.settings[server.name] ?? [:]
+        }
+        return values.keys.sorted().compactMap { set($0, to: values[$0] ?? "", on: server.name) }.first
+    }
+
+    private mutating func compare(_ name: String, _ own: ServerStatus) -> RolloutDecision? {
+        let trusted = members.filter { isTrusted($0) && $0.pod?.isTerminating != true }
+        let partner = trusted.first { $0.status?.id == own.master || $0.status?.master == own.id }
+        guard let reference = partner ?? trusted.first else {
+            guard awaitAnswers() == nil else { return nil }
+            let lost = Set(proofs.differing.values.joined()).subtracting(progress.accepted ?? []).sorted()
+            if !lost.isEmpty { noteLoss("the restarts have changed \(Phrase.list(lost))") }
+            noteUnchecked(["the old settings and users, because all servers had restarted before a comparison"])
+            return trust(name, own)
+        }
+        let inspection = Inspection.equality(of: name, with: reference.name)
+        guard let found = result(of: inspection)?.objections else { return .inspect(inspection) }
+        proofs.compared = Set(proofs.compared + [name]).sorted()
+        guard !found.isEmpty else { return trust(name, own) }
+        proofs.differing[name] = found.map(\.name)
+        differences += found
+        // In a rollout that others control, its master is about to stop, and needs a successor.
+        guard own.master != nil, own.settings[Self.noFailover] == "no", !steps.contains(.awaitRollout) else {
+            return nil
+        }
+        proofs.barred = Set(proofs.barred + [name]).sorted()
+        return .perform(.configure([name], directive: Self.noFailover, value: "yes"))
+    }
+
+    private mutating func trust(_ name: String, _ own: ServerStatus) -> RolloutDecision? {
+        if proofs.barred.contains(name), own.settings[Self.noFailover] == "yes" {
+            return .perform(.configure([name], directive: Self.noFailover, value: "no"))
+        }
+        forgetDifferences(of: name)
+        proofs.trusted[name] = own.runID
+        return nil
+    }
+
+    mutating func forgetDifferences(of name: String) {
+        proofs.barred.removeAll { $0 == name }
+        proofs.differing[name] = nil
+    }
+
+    func differs(_ server: String) -> Bool { progress.proofs?.differing[server] != nil }
+
+    mutating func noteLoss(_ clause: String) {
+        if progress.audit?.noticedLosses.contains(clause) == false { progress.audit?.noticedLosses.append(clause) }
+    }
+
+    func stopForDifferences(_ others: [Objection] = []) -> RolloutDecision? {
+        let all = differences.isEmpty ? others : differences
+        guard !all.isEmpty else { return nil }
+        let remedy =
+            "Once the files are right, restart each of these servers that owns no slots, or correct it with CONFIG "
+            + "SET or ACL SETUSER. If the plan's folder has a copy of those files, edit that too."
+        return .stop(all.message("the servers are not equal, and the plan does not intend that", remedy: remedy))
+    }
+
+    // MARK: Before an action
+
+    /// Old servers are compared too, because CONFIG SET and ACL SETUSER may have been run on the master alone.
+    mutating func requireEqual(_ servers: [String], to master: String) -> RolloutDecision? {
+        guard disabledSafeguard != .comparison else { return nil }
+        var found: [Objection] = []
+        for server in servers {
+            let inspection = Inspection.equality(of: server, with: master)
+            guard let result = result(of: inspection) else { return .inspect(inspection) }
+            found += result.objections
+            if !result.missingLibraries.isEmpty, status(of: server)?.master == nil {
+                return .perform(.copyFunctions(result.missingLibraries, from: master, to: server))
+            }
+        }
+        return stopForDifferences(found)
+    }
+
+    mutating func requireSmallKeys(in slots: [ClosedRange<Int>], from source: String, to target: String)
+        -> RolloutDecision?
+    {
+        let inspection = Inspection.bigKeys(slots, from: source, to: target)
+        guard let found = result(of: inspection)?.objections else { return .inspect(inspection) }
+        return found.isEmpty ? nil : .stop(found.bigKeyMessage)
+    }
+
+    func requireOwnRevision() -> RolloutDecision? {
+        guard disabledSafeguard != .revisionCheck else { return nil }
+        guard let found = cluster.inspections[.foreignChanges]?.objections else { return .inspect(.foreignChanges) }
+        return found.isEmpty ? nil : Self.stop(forForeignChangeOf: Phrase.list(found.map(\.text)))
+    }
+
+    static func stop(forForeignChangeOf subject: String) -> RolloutDecision {
+        .stop(
+            "something else has changed \(subject) during the rollout; stop that deployment or sync, because the "
+                + "next run writes the plan's version again")
+    }
+
+    /// A pod that is broken, or that differs, may be replaced whatever state the others are in.
+    mutating func objection(toDeleting server: String) -> RolloutDecision? {
+        if let decision = requireOwnRevision() { return decision }
+        guard !differs(server), cluster[server]?.problem == nil else { return nil }
+        if let evictions = progress.audit?.unexpectedEvictions, progress.audit?.hasStoppedForEvictions == false {
+            progress.audit?.hasStoppedForEvictions = true
+            return .stop("\(evictions); check maxmemory before you continue")
+        }
+        return stopForDifferences()
+    }
+
+    // MARK: After somebody else's change
+
+    /// The first finished step whose number of pods no longer holds.
+    func undoneScaling(in observed: ObservedCluster) -> (step: Int, workload: String)? {
+        for (index, step) in steps.prefix(progress.step).enumerated() {
+            for workload in observed.workloads {
+                switch step {
+                case .scale(workload.name, let count) where workload.replicas < count,
+                    .shrink(workload.name, let count) where workload.replicas > count:
+                    return (index, workload.name)
+                default: break
+                }
+            }
+        }
+        return nil
+    }
+
+    /// The latest step so far that writes the objects.
+    package var lastWrite: Int? { steps.prefix(progress.step + 1).lastIndex(where: \.writesObjects) }
+
+    /// The progress for a new run, which repeats the steps that somebody else has undone.
+    package func resumed(on observed: ObservedCluster, hasForeignChanges: Bool) -> RolloutProgress {
+        let undone: [Int?] = [undoneScaling(in: observed)?.step, hasForeignChanges ? lastWrite : nil]
+        guard !progress.isFinished, let first = undone.compactMap(\.self).min() else { return progress }
+        var rewound = progress
+        rewound.step = first
+        rewound.isRepeating = true
+        return rewound
+    }
+}

@@ -1,0 +1,119 @@
+import RedisCluster
+import Rollouts
+import SavedText
+import Wording
+
+/// Finds the keys for which MIGRATE would block both masters for too long, or that the target would refuse.
+final class BigKeySearch {
+    private struct Key {
+        let name: [UInt8]
+        let bytes: Int64
+    }
+
+    private let servers: any ServerConnection
+    private let terminal: any ApplyTerminal
+    private let plannedTimeout: Double
+    /// The largest keys of each slot that this run has searched.
+    private var largest: [Int: [Key]] = [:]
+    private var unchecked: Set<String> = []
+    private var mentioned: Set<Int> = []
+
+    /// A sorted set of 177 MB blocked two servers on a busy machine for 19 s. Strings move faster.
+    private static let bytesPerSecond: Double = 10e6
+    /// redis-cli moves this many keys with one MIGRATE, and gives up after 60 s.
+    private static let keysPerCall: Int = 10
+    private static let longestCall: Double = 60
+    /// GETKEYSINSLOT has no cursor, so a longer list would block the server itself.
+    private static let keysPerQuery: Int64 = 100_000
+
+    init(_ servers: any ServerConnection, terminal: any ApplyTerminal, nodeTimeout: Double) {
+        self.servers = servers
+        self.terminal = terminal
+        plannedTimeout = nodeTimeout
+    }
+
+    func inspect(_ ranges: [ClosedRange<Int>], from source: String, to target: String) throws(CallFailure)
+        -> Inspection.Result
+    {
+        let limits = ["cluster-node-timeout", "proto-max-bulk-len", "client-query-buffer-limit"]
+        let settings = try servers.statuses(of: [target], directives: limits)[0].get().settings
+        let values = limits.map { settings[$0].flatMap(Double.init) }
+        let timeout = min(Self.longestCall, values[0].map { $0 / 1000 } ?? plannedTimeout)
+        let mostBytes = min(values[1] ?? 512 * 1024 * 1024, values[2] ?? .infinity)
+        let info = try servers.info(of: source)
+        var result = Inspection.Result()
+        guard info.number("used_memory") ?? .infinity > min(mostBytes, Self.bytesPerSecond) else { return result }
+        let slots = ranges.flatMap(\.self)
+        try search(slots.filter { largest[$0] == nil }, on: source, databases: info.databases)
+        result.unchecked = unchecked.sorted()
+        for slot in slots {
+            guard let keys = largest[slot], let key = keys.first else { continue }
+            let seconds = Double(keys.reduce(0) { $0 + $1.bytes }) / Self.bytesPerSecond
+            guard seconds >= min(1, timeout) || Double(key.bytes) > mostBytes else { continue }
+            let name = PrintableText.line(of: String(decoding: key.name.prefix(100), as: UTF8.self))
+            let subject = "the key \(name) (\(Phrase.bytes(Double(key.bytes))), slot \(slot))"
+            let blocking = "\(subject) may block \(source) for \(Int(seconds.rounded(.up))) s"
+            if Double(key.bytes) > mostBytes {
+                let text = "\(subject) may exceed \(limits[1]) or \(limits[2]) of \(target)"
+                result.objections.append(Objection("slot:\(slot)", text))
+            } else if seconds > timeout {
+                let text = "\(blocking), and the limit is \(Int(timeout)) s (cluster-node-timeout, at most 60 s)"
+                result.objections.append(Objection("slot:\(slot)", text))
+            } else if mentioned.insert(slot).inserted {
+                terminal.show("WARNING: \(blocking) while it moves, which the forecast does not include")
+            }
+        }
+        return result
+    }
+
+    private func search(_ slots: [Int], on server: String, databases: [Int]) throws(CallFailure) {
+        var found: [Int: [Key]] = [:]
+        for database in databases where !slots.isEmpty {
+            let counts = try ask(slots.map { ["CLUSTER", "COUNTKEYSINSLOT", "\($0)"] }, on: server, database: database)
+            var groups: [[Int]] = []
+            var room: Int64 = 0
+            for (slot, count) in zip(slots, counts.map { $0.number ?? 0 }) where count > 0 {
+                if count > Self.keysPerQuery {
+                    unchecked.insert("the sizes of all but \(Self.keysPerQuery) keys of slot \(slot)")
+                }
+                if count > room {
+                    groups.append([])
+                    room = Self.keysPerQuery / 2
+                }
+                groups[groups.count - 1].append(slot)
+                room -= count
+            }
+            for group in groups { found.merge(try measure(group, on: server, database: database), uniquingKeysWith: +) }
+        }
+        for slot in slots { largest[slot] = Self.top(of: found[slot] ?? []) }
+    }
+
+    private func measure(_ slots: [Int], on server: String, database: Int) throws(CallFailure) -> [Int: [Key]] {
+        let listing: [ExactCommand] = slots.map { ["CLUSTER", "GETKEYSINSLOT", "\($0)", "\(Self.keysPerQuery)"] }
+        let names = try ask(listing, on: server, database: database).map(\.values)
+        let questions = names.joined().map { ExactCommand(["MEMORY", "USAGE"], then: [$0]) }
+        var sizes = try ask(questions, on: server, database: database)[...]
+        var found: [Int: [Key]] = [:]
+        for (slot, keys) in zip(slots, names) {
+            found[slot] = Self.top(of: keys.map { Key(name: $0, bytes: sizes.popFirst()?.number ?? 0) })
+        }
+        return found
+    }
+
+    private static func top(of keys: [Key]) -> [Key] {
+        Array(keys.filter { $0.bytes > 100_000 }.sorted { $0.bytes > $1.bytes }.prefix(keysPerCall))
+    }
+
+    /// Empty if the server forbids the commands.
+    private func ask(_ commands: [ExactCommand], on server: String, database: Int) throws(CallFailure) -> [ExactReply] {
+        if terminal.isInterrupted { throw CallFailure("interrupted", isFinal: true) }
+        let replies = try servers.query(commands, on: server, database: database)
+        // In an open slot, ASK is the answer for a key that is gone.
+        for reply in replies where reply.error?.hasPrefix("ASK") == false {
+            guard try reply.ifAllowed(on: server) == nil else { continue }
+            unchecked.insert("the sizes of the keys, because GETKEYSINSLOT or MEMORY USAGE is refused")
+            return []
+        }
+        return replies
+    }
+}

@@ -1,0 +1,72 @@
+import Rollouts
+import Wording
+
+/// The last lines of a finished rollout: whether its result is verified, and the figures that this rests on.
+struct ClosingReport {
+    let plan: RolloutPlan
+    let progress: RolloutProgress
+    let cluster: ObservedCluster
+
+    var isVerified: Bool { doubts.isEmpty }
+
+    var lines: [String] {
+        let success = "The plan is \(progress.isUndoing ? "undone" : "applied"), and the result is verified."
+        return (isVerified ? [success] : doubts) + figures + comparisons + crowdedShards
+    }
+
+    private var doubts: [String] {
+        var lines: [String] = []
+        if let losses = progress.audit?.losses, !losses.isEmpty {
+            lines = ["The steps are done, but data may have been LOST:"] + losses.map { "  - \($0)" }
+        }
+        if let reason = plan.unverifiable {
+            lines.append("The steps are done, but the servers were not checked, because \(reason).")
+        }
+        if progress.isLayoutUnsafe {
+            lines.append(
+                "SKIPPED: with the pods where they are now, no change of roles was found that makes the loss of each "
+                    + "worker or zone safe. The forecast does not hold: run rehearse on the cluster again.")
+        }
+        return lines
+    }
+
+    private var figures: [String] {
+        guard let audit = progress.audit, let before = audit.keysBefore, let after = audit.keysAfter else { return [] }
+        let isHealthy = plan.precondition == .healthy
+        let start = isHealthy ? "before" : "once all masters answered"
+        let countsFailovers = isHealthy && !plan.steps.contains(.awaitRollout)
+        let failovers =
+            countsFailovers ? "\(audit.failovers.count) unplanned" : "not counted, as this plan expects some"
+        let full = audit.wasFull && audit.evictedKeys > 0 ? " (a master was full from the start)" : ""
+        let forecast = progress.isUndoing ? nil : plan.cost.map { ", forecast \(Int($0.seconds)) s" }
+        return [
+            "Keys:        \(before) \(start), \(after) after; \(audit.expiredKeys) expired",
+            "Evictions:   \(audit.evictedKeys)\(full)", "Failovers:   \(failovers)",
+            "Time:        \(Digits.fixed(audit.seconds, 0)) s\(forecast ?? "")",
+        ]
+    }
+
+    private var comparisons: [String] {
+        var lines: [String] = []
+        if let count = progress.proofs?.compared.count, count > 0 {
+            lines.append(
+                "Compared:    settings, users, functions, modules, indexes and key counts of "
+                    + Phrase.count(count, "new server"))
+        }
+        lines += (progress.proofs?.unchecked ?? []).map { "Not checked: \($0)" }
+        if let names = progress.accepted, !names.isEmpty {
+            lines.append("Accepted:    \(names.joined(separator: ", "))")
+        }
+        return lines
+    }
+
+    private var crowdedShards: [String] {
+        cluster.serversByShard.compactMap { shard in
+            guard shard.count > 1, let worker = cluster[shard[0]]?.pod?.worker,
+                shard.allSatisfy({ cluster[$0]?.pod?.worker == worker })
+            else { return nil }
+            return "WARNING: a whole shard (\(Phrase.list(shard))) is on \(worker), and would be lost with it. "
+                + "Run rehearse on the cluster."
+        }
+    }
+}

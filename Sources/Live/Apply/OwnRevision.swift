@@ -1,0 +1,95 @@
+import ModelFile
+import Patching
+import Rollouts
+import SystemModel
+
+/// The pod templates and their ConfigMaps as the rollout has found or written them. It deletes pods only while they
+/// are unchanged.
+struct OwnRevision: Codable {
+    /// By resource.
+    private var digests: [String: String] = [:]
+    /// The templates have the plan's change.
+    var isChanged: Bool = false
+
+    /// Reads them from the cluster.
+    init(of workloads: [String], _ client: KubernetesClient) throws(CallFailure) {
+        let objects = try client.objects(["get", "--ignore-not-found"] + workloads)
+        for object in objects { digests[object.objectName.resource] = Self.digest(object[at: Fragment.templatePath]) }
+        let maps = Set(objects.flatMap(\.configMapNames)).sorted().map { "configmap/\($0)" }
+        guard !maps.isEmpty else { return }
+        for map in try client.objects(["get", "--ignore-not-found"] + maps) {
+            digests[map.objectName.resource] = Self.digest(["data": map["data"] ?? [:]])
+        }
+    }
+
+    private static func digest(_ content: Fragment?) -> String {
+        var content = content ?? [:]
+        content[at: ["$patch"]] = nil
+        content[at: ["metadata", "creationTimestamp"]] = nil
+        return ObjectChange.Fingerprint.digest(of: content.json)
+    }
+
+    func changes(in now: OwnRevision) -> [String] { digests.filter { now.digests[$0.key] != $0.value }.keys.sorted() }
+
+    func isForeign(_ workload: Fragment) -> Bool {
+        digests[workload.objectName.resource].map { $0 != Self.digest(workload[at: Fragment.templatePath]) } == true
+    }
+
+    /// Writing the plan's files again leaves the fields that somebody else has added. Kubernetes has kept the whole
+    /// template, in a ControllerRevision.
+    func restoreTemplate(of name: String, _ client: KubernetesClient) throws(CallFailure) {
+        guard let live = try client.get(ObjectName(resource: name)), isForeign(live) else { return }
+        let revisions = try client.objects(["get", "controllerrevisions"]).filter {
+            $0[at: ["metadata", "ownerReferences"]]?.items?.first?.text("uid") == live.text("metadata", "uid")
+        }
+        let templates = revisions.compactMap { $0[at: ["data"] + Fragment.templatePath] }
+        guard var template = templates.last(where: { Self.digest($0) == digests[name] }) else {
+            throw CallFailure(
+                "\(name) has somebody else's change of its pod template; take that back, or add --accept \(name) to "
+                    + "roll it out too", isFinal: true)
+        }
+        template[at: ["$patch"]] = nil
+        try client.setTemplate(of: live, to: template)
+    }
+}
+
+extension KubernetesClient {
+    /// Without the hold, a new template would start a rollout without handovers.
+    func setTemplate(of live: Fragment, to template: Fragment) throws(CallFailure) {
+        var changed = live
+        changed[at: Fragment.templatePath] = template
+        let edit = ObjectEdit(from: live, to: changed)
+        guard !edit.isEmpty else { return }
+        guard live.text("spec", "updateStrategy", "type") == "OnDelete" else {
+            throw CallFailure("\(edit.name.resource) no longer has updateStrategy OnDelete")
+        }
+        try write(edit)
+        try disown(edit.name)
+    }
+}
+
+extension Fragment {
+    static let templatePath: [String] = ["spec", "template"]
+    private static let configMapFields: Set<String> = ["configMap", "configMapRef", "configMapKeyRef"]
+
+    /// Those that volumes and variables refer to.
+    var configMapNames: [String] {
+        guard let entries else { return (items ?? []).flatMap(\.configMapNames) }
+        return entries.flatMap { entry -> [String] in
+            Self.configMapFields.contains(entry.key) ? entry.value["name"]?.texts ?? [] : entry.value.configMapNames
+        }
+    }
+
+    func renamingConfigMaps(_ names: [String: String]) -> Fragment {
+        if let items { return .list(items.map { $0.renamingConfigMaps(names) }) }
+        var result = self
+        for entry in entries ?? [] {
+            if Self.configMapFields.contains(entry.key), let new = names[entry.value.text("name") ?? ""] {
+                result[at: [entry.key, "name"]] = .string(new)
+            } else {
+                result[at: [entry.key]] = entry.value.renamingConfigMaps(names)
+            }
+        }
+        return result
+    }
+}

@@ -1,0 +1,159 @@
+import LiveModel
+import ModelFile
+import RedisCluster
+import Rollouts
+import Wording
+
+/// The differences between a server and a reference, apart from planned ones, those that each server has, and the
+/// defaults of another version.
+struct ServerComparison {
+    private(set) var result = Inspection.Result()
+
+    private let server: ServerProfile
+    private let reference: ServerProfile
+    private let isPlanned: (String) -> Bool
+
+    /// These name a server, its place or its files, or follow from its role or its product.
+    private static let ownDirectives: Set<String> = [
+        "bind", "bind-source-addr", "port", "tls-port", "cluster-port", "rdma-bind", "rdma-port", "unixsocket", "dir",
+        "pidfile", "logfile", "dbfilename", "appendfilename", "appenddirname", "aclfile", "cluster-config-file",
+        "tls-cert-file", "tls-key-file", "tls-key-file-pass", "tls-client-cert-file", "tls-client-key-file",
+        "tls-client-key-file-pass", "tls-ca-cert-file", "tls-ca-cert-dir", "tls-dh-params-file", "availability-zone",
+        "replicaof", "slaveof", "replica-priority", "cluster-replica-no-failover", "syslog-ident", "daemonize",
+        "supervised", "databases",
+    ]
+    /// Versions differ in whether they print these rules.
+    private static let impliedRules: Set<String> = ["sanitize-payload", "resetchannels", "alldbs"]
+    /// The least that adding or deleting a key adds to the replication stream.
+    private static let bytesPerKey: Double = 7
+
+    init(_ server: ServerProfile, with reference: ServerProfile, isPlanned: @escaping (String) -> Bool) {
+        self.server = server
+        self.reference = reference
+        self.isPlanned = isPlanned
+        compareSettings()
+        compareUsers()
+        compareLibraries()
+        if let both = read(\.modules, "modules", by: "MODULE LIST"), !isPlanned("loadmodule") {
+            for name in both.wanted.subtracting(both.own).sorted() { addMissing("module", name) }
+        }
+        if let both = read(\.indexes, "search indexes", by: "FT._LIST") {
+            for name in both.wanted.subtracting(both.own).sorted() { addMissing("index", name) }
+        }
+    }
+
+    private mutating func read<Part>(_ part: (ServerProfile) -> Part?, _ noun: String, by command: String)
+        -> (own: Part, wanted: Part)?
+    {
+        if let own = part(server), let wanted = part(reference) { return (own, wanted) }
+        result.unchecked.append("\(noun), because \(command) is refused")
+        return nil
+    }
+
+    private mutating func addMissing(_ kind: String, _ name: String, line: String? = nil) {
+        let text = "\(server.name) lacks the \(kind) \(name), which \(reference.name) has"
+        result.objections.append(Objection("\(kind):\(name)", text, line: line))
+    }
+
+    // MARK: Settings
+
+    private mutating func compareSettings() {
+        _ = read(\.settings, "settings other than maxmemory, its policy and appendonly", by: "CONFIG GET")
+        let settings = server.knownSettings
+        for (name, wanted) in reference.knownSettings.sorted(by: <) {
+            guard let own = settings[name], !isAllowed(name, own: own, wanted: wanted) else { continue }
+            let directive = RedisDirective.named(name)
+            if directive == nil, server.version != reference.version {
+                result.unchecked.append("\(name), which differs, and whose defaults Rehearse does not know")
+                continue
+            }
+            let spelling = server.version.flatMap { directive?.names(knownTo: $0).first } ?? name
+            guard !(directive?.isSecret ?? SecretNames.isSecret(name)) else {
+                result.objections.append(
+                    Objection(name, "\(server.name) has another \(spelling) than \(reference.name)"))
+                continue
+            }
+            let shown = [own, wanted].map { $0.isEmpty ? "\"\"" : $0 }
+            let text = "\(server.name) has \(spelling) \(shown[0]), and \(reference.name) has \(shown[1])"
+            result.objections.append(Objection(name, text, line: "\(spelling) \(shown[1])"))
+        }
+    }
+
+    private func isAllowed(_ name: String, own: String, wanted: String) -> Bool {
+        if own == wanted || TunableDirectives.isSame(name, own, wanted) { return true }
+        if Self.ownDirectives.contains(name) || name.contains("-announce-") || name.hasSuffix("cpulist") { return true }
+        if name == RolloutController.migrationBarrier, [own, wanted].contains(RolloutController.highBarrier) {
+            return true
+        }
+        // No plan intends a limit that is too low for the data.
+        if name == "maxmemory", let limit = Double(own), limit > 0, wanted == "0" || limit < Double(wanted) ?? 0,
+            limit < reference.info.number("used_memory") ?? 0
+        {
+            return false
+        }
+        func usual(_ profile: ServerProfile) -> String? {
+            profile.version.flatMap { TunableDirectives.defaultValue(of: name, in: $0) }
+        }
+        return isPlanned(name) || own == usual(server) && wanted == usual(reference)
+    }
+
+    // MARK: Users and functions
+
+    private mutating func compareUsers() {
+        guard let both = read(\.users, "users", by: "ACL LIST") else { return }
+        // Before 7.2, a server rewrites the rules in terms of its own set of commands.
+        let isOld = [server, reference].contains { $0.version?.isOlder(than: ServerVersion(.redis, 7, 1)) == true }
+        let ignoresCommands = isOld && server.version != reference.version
+        if ignoresCommands { result.unchecked.append("the users' commands, which these versions list differently") }
+        func rights(_ rules: [String]) -> [String] {
+            let stated = rules.filter { !Self.impliedRules.contains($0) }
+            let commands = stated.filter { $0.hasPrefix("+") || $0.hasPrefix("-") }
+            return stated.filter { !commands.contains($0) }.sorted() + (ignoresCommands ? [] : commands)
+        }
+        for user in Set(both.own.keys).union(both.wanted.keys).sorted() where !isPlanned("user:\(user)") {
+            let line = reference.line(ofUser: user)
+            switch (both.own[user], both.wanted[user]) {
+            case (nil, _): addMissing("user", user, line: line)
+            case (_, nil) where user != "default":
+                let text = "\(server.name) has the user \(user), which \(reference.name) lacks"
+                result.objections.append(Objection("user:\(user)", text))
+            case (let own?, let wanted?) where rights(own) != rights(wanted):
+                let text = "the user \(user) has other rights or passwords on \(server.name) than on \(reference.name)"
+                result.objections.append(Objection("user:\(user)", text, line: line))
+            default: break
+            }
+        }
+    }
+
+    private mutating func compareLibraries() {
+        guard let both = read(\.libraries, "functions", by: "FUNCTION LIST") else { return }
+        for name in both.wanted.keys.sorted() where both.own[name] != both.wanted[name] {
+            if both.own[name] == nil {
+                result.missingLibraries.append(name)
+                addMissing("library", name)
+            } else {
+                let text = "the library \(name) has other code on \(server.name) than on \(reference.name)"
+                result.objections.append(Objection("library:\(name)", text))
+            }
+        }
+    }
+
+    // MARK: Keys
+
+    /// INFO has the keys and the replication offset of one instant, so the offsets limit the difference.
+    static func keyDifferences(of replica: ServerProfile, from master: ServerProfile) -> [Objection] {
+        let offsets = [replica, master].map { $0.info.number("master_repl_offset") ?? 0 }
+        let inFlight = abs(offsets[0] - offsets[1]) / bytesPerKey
+        return Set(replica.info.databases + master.info.databases).sorted().compactMap { database in
+            let keys = [replica, master].map { $0.info.part("keys", of: "db\(database)") ?? 0 }
+            let expiring = [replica, master].map { $0.info.part("expires", of: "db\(database)") ?? 0 }
+            let lasting = abs(keys[0] - expiring[0] - (keys[1] - expiring[1]))
+            // A master may keep a quarter of its expiring keys past their time, which a restart drops.
+            guard lasting > inFlight || expiring[1] * 0.75 - expiring[0] > inFlight else { return nil }
+            return Objection(
+                "keys",
+                "\(replica.name) has \(Phrase.count(Int(keys[0]), "key")) in database \(database), and its master "
+                    + "\(master.name) has \(Int(keys[1])); give it a full resync")
+        }
+    }
+}

@@ -1,0 +1,111 @@
+import ModelFile
+import RedisCluster
+import Rollouts
+
+/// Everything besides the keys that clients may rely on. It has passwords, so it is never printed or saved.
+/// A part is nil if the server refuses to show it.
+struct ServerProfile {
+    let name: String
+    var info: InfoReply
+    /// By the directives' current names.
+    var settings: [String: String]?
+    /// The rules of each user.
+    var users: [String: [String]]?
+    /// The code of each library of functions.
+    var libraries: [String: [UInt8]]?
+    /// Without those that are a part of the server.
+    var modules: Set<String>?
+    var indexes: Set<String>?
+
+    var version: ServerVersion? { ServerVersion(product: info.program.name, version: info.program.version) }
+
+    /// INFO shows the settings that decide whether keys stay, even if CONFIG is refused.
+    var knownSettings: [String: String] {
+        let ofInfo: [String: String?] = [
+            "maxmemory": info["maxmemory"], "maxmemory-policy": info["maxmemory_policy"],
+            "appendonly": info["aof_enabled"].map { $0 == "0" ? "no" : "yes" },
+        ]
+        return settings ?? ofInfo.compactMapValues(\.self)
+    }
+
+    var report: ServerReport {
+        var report = ServerReport()
+        report.setInfo(info.names.map { ($0, info[$0] ?? "") })
+        report.setConfig(knownSettings.map { ($0.key, $0.value) })
+        report.users = users?.keys.sorted() ?? []
+        return report
+    }
+
+    /// The user as a line of redis.conf, with a placeholder for each password.
+    func line(ofUser user: String) -> String? {
+        users?[user].map { rules in
+            (["user", user] + rules.map { $0.hasPrefix("#") ? ">PASSWORD" : $0 }).joined(separator: " ")
+        }
+    }
+}
+
+extension ServerConnection {
+    func info(of server: String) throws(CallFailure) -> InfoReply {
+        let info = InfoReply(try send([["INFO", "all"]], to: [server])[0].get()[0])
+        guard info["loading"] == "0" else { throw CallFailure("\(server) is loading its data, or refuses INFO") }
+        return info
+    }
+
+    func profile(of server: String) throws(CallFailure) -> ServerProfile {
+        let commands: [ExactCommand] = [
+            ["CONFIG", "GET", "*"], ["ACL", "LIST"], ["FUNCTION", "LIST", "WITHCODE"], ["MODULE", "LIST"], ["FT._LIST"],
+        ]
+        let replies = try query(commands, on: server)
+        let allowed = try replies.map { reply throws(CallFailure) in try reply.ifAllowed(on: server) }
+        var profile = ServerProfile(name: server, info: try info(of: server))
+        let major = profile.version?.major ?? .max
+        profile.settings = allowed[0].map { TunableDirectives.byCurrentName($0.pairs) }
+        profile.users = major < 6 ? [:] : allowed[1]?.users
+        profile.libraries = major < 7 ? [:] : allowed[2]?.libraries
+        profile.modules = allowed[3]?.modules
+        profile.indexes = replies[4].error?.hasPrefix("NOPERM") == true ? nil : Set(allowed[4]?.texts ?? [])
+        return profile
+    }
+
+    /// Nil if the server lacks the directive or refuses CONFIG.
+    func setting(_ name: String, of server: String) throws(CallFailure) -> String? {
+        try query([["CONFIG", "GET", name]], on: server)[0].ifAllowed(on: server)?.pairs[name]
+    }
+}
+
+extension InfoReply {
+    /// The numbers of the databases that have keys.
+    var databases: [Int] { names.filter { $0.hasPrefix("db") }.compactMap { Int($0.dropFirst(2)) }.sorted() }
+}
+
+extension ExactReply {
+    fileprivate var pairs: [String: String] {
+        let words = texts
+        return Dictionary(stride(from: 1, to: words.count, by: 2).map { (words[$0 - 1], words[$0]) }) { $1 }
+    }
+
+    fileprivate var users: [String: [String]] {
+        let lines = texts.map { $0.split(separator: " ").map(String.init) }.filter { $0.count > 1 }
+        return Dictionary(lines.map { ($0[1], Array($0.dropFirst(2))) }) { $1 }
+    }
+
+    /// Each library begins with its name, and ends with its code.
+    fileprivate var libraries: [String: [UInt8]] {
+        let words = texts
+        var found: [String: [UInt8]] = [:]
+        var start: Int = 0
+        for index in words.indices.dropFirst() where words[index - 1] == "library_code" && words[index].hasPrefix("#!")
+        {
+            found[words[start + 1]] = values[index]
+            start = index + 1
+        }
+        return found
+    }
+
+    /// Each module has the fields name, ver and, since Redis 7, path.
+    fileprivate var modules: Set<String> {
+        let words = texts
+        let starts = words.indices.dropLast(3).filter { words[$0] == "name" && words[$0 + 2] == "ver" }
+        return Set(starts.filter { !words.dropFirst($0 + 4).starts(with: ["path", ""]) }.map { words[$0 + 1] })
+    }
+}

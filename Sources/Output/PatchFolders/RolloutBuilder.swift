@@ -1,0 +1,94 @@
+import Capacity
+import Indirection
+import Kubernetes
+package import ModelFile
+import Patching
+import RedisCluster
+package import Rollouts
+package import SystemModel
+
+/// Makes the plan of every rollout, for fixes and for a user's own change alike, so that both have all safeguards.
+/// `FixRollout` and `ChangeSteps` only choose the steps.
+package struct RolloutBuilder {
+    @Indirect private var today: LoadedModel
+    /// The cluster as it is read back from the changed files.
+    @Indirect private var after: LoadedModel
+
+    package init(from today: LoadedModel, to after: LoadedModel) {
+        self.today = today
+        self.after = after
+    }
+
+    /// The steps that change the objects and replace the pods, with handovers.
+    ///
+    /// - Parameter pinned: the ConfigMaps that change in place. The pods are first replaced with ones that use copies.
+    package static func replacement(around change: [RolloutStep], newVolumes: Bool, pinned: [String] = [])
+        -> [RolloutStep]
+    {
+        let replacing = RolloutStep.replacePods(newVolumes: newVolumes)
+        let pinning: [RolloutStep] = pinned.isEmpty ? [] : [.pinConfiguration(configMaps: pinned), replacing]
+        return [.hold] + pinning + change + [replacing]
+    }
+
+    /// - Parameter servers: a cluster with every server that exists at some time.
+    package func plan(_ sections: [RolloutPlan.Section], servers: SystemModel) -> RolloutPlan {
+        var plan = RolloutPlan(from: today.model, to: servers, sections: sections)
+        plan.plannedDifferences = plannedDifferences
+        if plan.startsServers { plan.startup = today.startup }
+        if plan.restartsPods {
+            plan.changesVersion = changesVersion
+            plan.oneWay = oneWay
+        }
+        if let old = WorkloadModel(today.model)?.room, let new = WorkloadModel(after.model)?.room {
+            plan.oldRoom = old < new ? old : nil
+            plan.newRoom = new < old ? new : nil
+        }
+        return plan
+    }
+
+    private var oldRevisions: [PodRevision] {
+        guard let roster = today.model.kubernetes?.roster else { return [] }
+        let revisions = today.model.revisions(forPodsOf: roster)
+        return roster.names.compactMap { revisions[$0] }
+    }
+
+    package var changesVersion: Bool { oldRevisions.contains { $0.engine != after.model.engine } }
+
+    /// Why the old version can't be rolled out again; nil if it can.
+    package var oneWay: String? {
+        let new = after.model.dataFormat
+        let old = oldRevisions.first { !$0.dataFormat.readsRDB(of: new) && new.start(after: $0.dataFormat) != .exits }
+        return old.map {
+            "\($0.container.image.prefix { $0 != "@" }) can't read the files of \(after.model.versionName)"
+        }
+    }
+
+    private var plannedDifferences: [String] {
+        guard let old = today.writtenConfiguration, let new = after.writtenConfiguration else { return [] }
+        let ofPausedRollout = RedisConf.directives.filter { directive in
+            today.model.outdatedPods.values.contains { directive.text($0.conf) != directive.text(today.model.conf) }
+        }
+        return Set(new.differences(from: old) + ofPausedRollout.map(\.name)).sorted()
+    }
+}
+
+extension RolloutPlan {
+    /// A plan that does harm in the simulator is never carried out.
+    package mutating func setCost(_ simulated: RolloutCost?) {
+        cost = simulated
+        guard let simulated, refusal == nil else { return }
+        if let failure = simulated.failure {
+            refusal = "in the simulation, this plan does not finish (\(failure)); remove that cause, and plan again"
+        } else if simulated.losesKeys {
+            refusal = "in the simulation, this plan loses keys; give every master a replica first, and plan again"
+        }
+    }
+
+    /// The whole folder: the files that the plan applies, and the plan with their digests.
+    package func folder(applying applied: [PatchFolder.File]) -> [PatchFolder.File] {
+        var plan = self
+        let digests = applied.map { ($0.path, ObjectChange.digest(ofFile: $0.text)) }
+        plan.fileDigests = Dictionary(digests) { _, last in last }
+        return applied + plan.files(isRecovery: false)
+    }
+}
