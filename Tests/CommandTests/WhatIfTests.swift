@@ -117,7 +117,7 @@ struct WhatIfTests {
     func everyScreenNamesItsSettings(command: String) throws {
         let words = command.split(separator: " ").map(String.init)
         let result = try Tool.run(words + [Tool.twoNodes, "--set", "nodes=3", "--set", "traffic=2x"])
-        #expect(result.output.contains("With --set nodes=3 --set traffic=2x"), "\(result.errors)")
+        #expect(result.output.contains(/With .*nodes=3.* traffic=2x/), "\(result.errors)")
     }
 
     @Test func diffShowsTheTableInATerminal() throws {

@@ -22,7 +22,8 @@ extension RolloutPlan {
         return [
             Section("Restore the objects", objects),
             Section(
-                "Restore the settings", original.settings.isEmpty ? [] : fileRestoration(original) + [.restoreSettings]),
+                "Restore the settings",
+                original.settings.isEmpty ? [] : fileRestoration(original) + [.restoreSettings]),
             Section("Restore the roles", roles),
             Section("Restore the cordons", original.cordoned.isEmpty ? [] : [.restoreCordons]),
             Section("Clean up", change == nil ? [] : [.finishRevert]), Section("Verify the result", [.verify]),

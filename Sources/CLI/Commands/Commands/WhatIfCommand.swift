@@ -101,7 +101,8 @@ struct WhatIfCommand: ParsableCommand {
         var system = options.system
         system.words = options.system.words.filter(Self.isPath)
         let values = try options.values(for: system.input(isQuiet: options.progress.isQuiet))
-        var survey = WhatIfSurvey(values, words: options.system.words.filter { !Self.isPath($0) })
+        let words = options.system.words.filter { !Self.isPath($0) }
+        var survey = WhatIfSurvey(values, words: words)
         survey.gate = try DiffGate(failOn: [failOn].compactMap(\.self), accept: accept, policy: policy).forEndStates
         survey.isStrict = strict
         survey.arguments = arguments
@@ -112,8 +113,10 @@ struct WhatIfCommand: ParsableCommand {
         } catch let error as QuestionError {
             let message = "\(YAMLNode.shortened(Self.withoutSecret(error.word))): \(error.reason)"
             Phrase.lines(of: message, width: min(100, Console.width)).forEach(Console.error)
-            Console.error(
-                "Try: \(survey.command(survey.corrected(after: error).filter { Self.withoutSecret($0) == $0 }))")
+            let corrected = survey.corrected(after: error).filter { Self.withoutSecret($0) == $0 }
+            // A gate or a plan for only a part of the question would mislead, or lack a change.
+            if corrected.count < words.count { survey.arguments = [] }
+            Console.error("Try: \(survey.command(corrected))")
             throw ExitCode.validationFailure
         } catch is Interrupted {
             Console.error("interrupted before all alternatives were simulated: there is nothing to compare")

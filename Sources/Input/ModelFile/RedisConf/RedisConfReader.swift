@@ -337,25 +337,9 @@ struct RedisConfReader {
         let (why, instead) =
             isHidden
             ? ("\(release.server) would not start with it", "check the line (its text is not shown here)")
-            : refusal(of: name, release)
+            : RedisDirectives.refusal(of: name, release)
         let what = isHidden ? quoted("") : "\"\(YAMLNode.shortened(written))\""
         log.error(at: location, "unknown directive \(what)", why, instead: instead)
-    }
-
-    /// Why a version rejects a directive: it is unknown, has another name there, or exists only in other versions.
-    private func refusal(of name: String, _ release: ServerVersion) -> (why: String, instead: String) {
-        let why = "\(release.server) would not start with it"
-        guard let directive = RedisDirective.named(name) else {
-            let known = RedisDirectives.allNames(of: release)
-            return (why, Suggestion.sentence(for: name, among: known, noun: "directive"))
-        }
-        if let former = directive.names(knownTo: release).first {
-            return (why, "write \(former), its name in that version")
-        }
-        return (
-            "\(why): \(directive.lifetime.displayName(to: release))",
-            "delete the line, or run a version that supports it and set that as engine in environment.yaml"
-        )
     }
 
     private mutating func remark(at location: InputLocation, _ what: String, _ why: String, instead: String) {

@@ -1,4 +1,5 @@
 import RedisCluster
+import SavedText
 import SystemModel
 
 /// Lookups in the table of directives for one engine.
@@ -22,5 +23,21 @@ enum RedisDirectives {
 
     static func isKnown(_ name: String, _ version: ServerVersion) -> Bool {
         RedisDirective.named(name)?.names(knownTo: version).contains(name) ?? false
+    }
+
+    /// Why a version rejects a directive: it is unknown, has another name there, or exists only in other versions.
+    static func refusal(of name: String, _ release: ServerVersion) -> (why: String, instead: String) {
+        let why = "\(release.server) would not start with it"
+        guard let directive = RedisDirective.named(name) else {
+            let known = allNames(of: release)
+            return (why, Suggestion.sentence(for: name, among: known, noun: "directive"))
+        }
+        if let former = directive.names(knownTo: release).first {
+            return (why, "write \(former), its name in that version")
+        }
+        return (
+            "\(why): \(directive.lifetime.displayName(to: release))",
+            "delete the line, or run a version that supports it and set that as engine in environment.yaml"
+        )
     }
 }
