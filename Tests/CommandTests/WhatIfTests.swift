@@ -20,6 +20,7 @@ struct WhatIfTests {
         ("hook probe pdb drain", ["pdb: add a PodDisruptionBudget", "better drain"]),
         ("appendonly=no nfs-stall for=2m", ["other events get worse", "Also WORSE", "keys are lost"]),
         ("require-full-coverage=no freeze-master", ["better shards down at the peak 3 of 3 1 of 3"]),
+        ("require-full-coverage=no lose-worker", ["shards down at the peak 3 of 3 3 of 3"]),
         ("reboot node2", ["reboot-worker node=node2 stops writes"]),
         ("nfs-stall for=20m", ["stops writes for 20 min"]),
         ("storage=local nfs-stall for=1m", ["better nfs-stall for=1m 58 s can't happen"]),
@@ -70,6 +71,11 @@ struct WhatIfTests {
     func gate(words: String, status: Int32) throws {
         let result = try ask("\(words) --fail-on worse")
         #expect(result.status == status, "\(result.output)\(result.errors)")
+    }
+
+    @Test func aGainFromSaferRolesIsNotCreditedToTheChange() throws {
+        let result = try ask("zones=2 lose-zone", of: "models/valkey-three-zones", runs: 1)
+        #expect(result.output.contains("with zones=2 and safer roles (which you can have today too)"))
     }
 
     @Test func lostKeysMakeAnEventWorseThatIsDownAlready() throws {

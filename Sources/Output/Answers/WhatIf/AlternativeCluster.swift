@@ -24,6 +24,8 @@ struct AlternativeCluster {
     private(set) var notes: [String] = []
     /// The words of a similar question whose cluster can run.
     private(set) var nextWords: [String]?
+    /// Whether it has got safer roles, although today's cluster could have them too.
+    private(set) var hasSaferRoles: Bool = false
     private let input: ClusterInput
 
     init(
@@ -67,7 +69,8 @@ struct AlternativeCluster {
             if case .option(let text) = warning.location { notes.append("\(text): \(warning.what): \(warning.why).") }
         }
         findObstacle(question, today: today)
-        if description.obstacle == nil, let note = noteOnRoles(today: today.model) { notes.append(note) }
+        hasSaferRoles = description.obstacle == nil && repairsRoles(of: today.model)
+        if hasSaferRoles { notes.append("To see the gain of safer roles alone, ask for the steps: replicate failover") }
     }
 
     private static func draft(of settings: [Setting], _ question: WhatIfQuestion, _ today: LoadedModel) throws
@@ -115,20 +118,16 @@ struct AlternativeCluster {
         description.next = CommandText.followUp("capacity", input.arguments, input.overrides)
     }
 
-    /// A note if the alternative has got safer roles, although today's cluster could have them too.
-    private func noteOnRoles(today: SystemModel) -> String? {
+    private func repairsRoles(of today: SystemModel) -> Bool {
         func shards(_ model: SystemModel) -> [[String]] {
             Situation(workers: [], shape: model.shape).shards.map { $0.map(model.name(ofProcess:)) }
         }
         let after = shards(loaded.model)
         guard let now = today.placedPods, !shards(today).allSatisfy({ old in after.contains { $0.starts(with: old) } })
-        else { return nil }
+        else { return false }
         let domains = today.faultDomains
-        guard now.fatalLosses(domains: domains) > 0,
-            now.withSafeRoles(domains: domains, keepsShards: today.hasFixedShards).fatalLosses(domains: domains) == 0
-        else { return nil }
-        return
-            "Some of any gain comes from safer roles, which the steps replicate and failover give today's cluster too."
+        let safest = now.withSafeRoles(domains: domains, keepsShards: today.hasFixedShards)
+        return now.fatalLosses(domains: domains) > 0 && safest.fatalLosses(domains: domains) == 0
     }
 
     /// Makes the steps for the cluster with the settings, and reads their patch back as the planner does.

@@ -108,12 +108,12 @@ struct TradeOffs {
         return [figures.max { rank($0).lexicographicallyPrecedes(rank($1)) }].compactMap(\.self)
     }
 
-    /// Tells a partial outage from a total one. One run is too few to call that better or worse, unless a setting
-    /// explains it.
+    /// Tells a partial outage from a total one. One run is too few to show a difference, unless a setting explains it.
     private func shardsDown(with other: WhatIfSide.Results) -> [Figure] {
         guard let before = today.shardsDown, let after = other.shardsDown else { return [] }
         let models = [today, other].map(\.report.loaded.model)
         let differs = before != after && models[0].conf.requireFullCoverage != models[1].conf.requireFullCoverage
+        guard differs || before == after else { return [] }
         var figure = Self.figure(
             "shardsDown", "shards down at the peak", from: Double(before), to: Double(after), differs: differs)
         figure.before.text += " of \(models[0].shape.masters)"

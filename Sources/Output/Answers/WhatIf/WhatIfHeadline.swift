@@ -11,6 +11,8 @@ struct WhatIfHeadline {
     private var headlineOfToday: String = ""
     /// Set if the workload fits today, but not in the alternative.
     private var overload: String?
+    /// The alternative's gain may come from roles that need no change of the cluster.
+    var hasSaferRoles: Bool = false
 
     /// For an alternative that was not simulated.
     init() {}
@@ -29,14 +31,15 @@ struct WhatIfHeadline {
             return events.prefix(3).map { "\($0.id) \($0.after.effect ?? $0.after.text)" }.joined(separator: "; ")
         }
         if let overload { return "with \(alternative.label), \(overload)" }
+        let change = alternative.label + (hasSaferRoles ? " and safer roles (which you can have today too)" : "")
         if alternative.events.count == 1, let event = events.first {
             var today = event.before.text == event.after.text ? ", as today" : ", much as today"
             if event.differs { today = " (today: \(event.before.text))" }
             let costs = clauses(.worse, in: cluster, hasEvents: false)
-            return "with \(alternative.label), \(event.id) \(event.after.effect ?? event.after.text)\(today)"
+            return "with \(change), \(event.id) \(event.after.effect ?? event.after.text)\(today)"
                 + (costs.isEmpty ? "" : ", \(event.verdict == .worse ? "and" : "but") \(Phrase.list(costs))")
         }
-        return "with \(alternative.label), \(balance(of: cluster))"
+        return "with \(change), \(balance(of: cluster))"
     }
 
     private func balance(of cluster: DiffResult.Cluster) -> String {

@@ -22,12 +22,12 @@ struct WhatIfSide {
         /// The runs of each event, by its ID.
         var outcomes: [String: [Outcome]] = [:]
         /// The most shards that refuse writes at once, in the median run of the only event or else of a hung master.
+        /// An event that can hit several workers or zones counts with the worst of them.
         var shardsDown: Int?
 
-        fileprivate mutating func countShards(in result: FaultResult?) {
-            guard let result else { return }
-            let median = report.study.assessment.medianRun(of: result)
-            shardsDown = median.simulation.mostShardsDown(inRun: median.run)
+        fileprivate mutating func countShards(in faults: [FaultResult]) {
+            let medians = faults.map { report.study.assessment.medianRun(of: $0) }
+            shardsDown = medians.map { $0.simulation.mostShardsDown(inRun: $0.run) }.max()
         }
     }
 
@@ -65,11 +65,10 @@ struct WhatIfSide {
         for event in report.study.events.reversed() {
             results.outcomes[event.kind.rawValue] = event.result.runs.map(\.outcome)
         }
-        if question.chains.count < 2 {
-            results.countShards(
-                in: report.study.events.first { !question.chains.isEmpty || $0.kind == .freeze }?.result)
+        guard !question.chains.isEmpty else {
+            results.countShards(in: report.study.events.filter { $0.kind == .freeze }.map(\.result))
+            return results
         }
-        guard !question.chains.isEmpty else { return results }
         results.diffSide.overview.verdicts?.removeAll { kind in !question.chains.contains { $0.text == kind.id } }
         try survey.options.study(total: nil) { _ in
             for case (let chain, .success(let simulation)) in zip(question.chains, simulations) {
@@ -84,10 +83,15 @@ struct WhatIfSide {
         var study = OverviewStudy(assessment)
         switch simulation {
         case .kind(let kind):
+            let faults = try assessment.results(of: kind)
+            if question.chains.count == 1 { results.countShards(in: faults) }
             // The overview leaves out some events, such as spot interruptions of a cluster without spot workers.
             guard results.outcomes[id] == nil else { return }
-            study.addEvents(of: try assessment.results(of: kind))
-        case .fault(let fault): study.addEvents(of: [try assessment.result(of: fault)])
+            study.addEvents(of: faults)
+        case .fault(let fault):
+            let faults = [try assessment.result(of: fault)]
+            if question.chains.count == 1 { results.countShards(in: faults) }
+            study.addEvents(of: faults)
         case .scenario(let scenario, let model):
             let runs = try ScenarioEvent(scenario, on: model, assessment)
             results.diffSide.overview.events.append(runs.event)
@@ -98,7 +102,6 @@ struct WhatIfSide {
         guard let worst = study.events.first else { return }
         var event = results.report.event(worst)
         event.id = id
-        if question.chains.count == 1 { results.countShards(in: worst.result) }
         results.diffSide.overview.events.append(event)
         results.outcomes[id] = worst.result.runs.map(\.outcome)
     }

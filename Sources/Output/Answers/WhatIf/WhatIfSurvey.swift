@@ -130,6 +130,7 @@ package struct WhatIfSurvey {
                     }
                 }
                 headline = WhatIfHeadline(today: tradeOffs.today.report, alternative: results.report)
+                headline.hasSaferRoles = alternative.hasSaferRoles
             }
             if let words = alternative.nextWords { cluster.alternative?.next = command(words) }
             cluster.headline = "\(cluster.name): \(headline.text(of: cluster))."
