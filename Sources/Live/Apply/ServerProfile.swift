@@ -106,6 +106,10 @@ extension ExactReply {
     fileprivate var modules: Set<String> {
         let words = texts
         let starts = words.indices.dropLast(3).filter { words[$0] == "name" && words[$0 + 2] == "ver" }
-        return Set(starts.filter { !words.dropFirst($0 + 4).starts(with: ["path", ""]) }.map { words[$0 + 1] })
+        // Redis gives a built-in module no path, and Valkey gives it its name.
+        let loaded = starts.filter { start in
+            !["", words[start + 1]].contains { words.dropFirst(start + 4).starts(with: ["path", $0]) }
+        }
+        return Set(loaded.map { words[$0 + 1] })
     }
 }
