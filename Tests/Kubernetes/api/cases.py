@@ -78,7 +78,9 @@ def helm(version, cluster):
     (cluster.programs / "helm").symlink_to(cluster.pods.plane.tools / f"helm{version}/bin/helm")
     secret = "apiVersion: v1\nkind: Secret\nmetadata: {name: app}\nstringData:\n  password: "
     cluster.write("chart/templates/secret.yaml", secret + "{{ .Values.password | default (randAlpha 12) }}\n")
-    cluster.edit("chart/templates/statefulset.yaml", "  replicas:", "  updateStrategy: {type: RollingUpdate}\n  replicas:")
+    cluster.edit(
+        "chart/templates/statefulset.yaml", "  replicas:", "  updateStrategy: {type: RollingUpdate}\n  replicas:"
+    )
     cluster.write("old.yaml", "existingSecret: cache\n")
     cluster.write("new.yaml", "existingSecret: cache\npodAnnotations: {colour: red}\n")
     cluster.deploy("helm install cache ./chart -f old.yaml")

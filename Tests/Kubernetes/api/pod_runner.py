@@ -26,7 +26,13 @@ exec "$@"
 """
 SERVER = 'exec "$PROGRAM-server" "$@" --bind "$POD_IP" --bind-source-addr "$POD_IP"\n'
 CLIENT = 'exec "$PROGRAM-cli" -h "$POD_IP" "$@"\n'
-SCRIPTS = {"kubectl": KUBECTL, "redis-server": SERVER, "valkey-server": SERVER, "redis-cli": CLIENT, "valkey-cli": CLIENT}
+SCRIPTS = {
+    "kubectl": KUBECTL,
+    "redis-server": SERVER,
+    "valkey-server": SERVER,
+    "redis-cli": CLIENT,
+    "valkey-cli": CLIENT,
+}
 
 
 class PodRunner(threading.Thread):
@@ -133,7 +139,9 @@ class PodRunner(threading.Thread):
         }
         for entry in container["env"]:
             source = entry.get("valueFrom", {}).get("secretKeyRef")
-            variables[entry["name"]] = self.secret(source["name"])[source["key"]] if source else relocate(entry["value"])
+            variables[entry["name"]] = (
+                self.secret(source["name"])[source["key"]] if source else relocate(entry["value"])
+            )
         lines = [f"export {name}={shlex.quote(value)}\n" for name, value in variables.items()]
         (root / "next").write_text("".join(lines))
         (root / "next").replace(root / "environment")
