@@ -115,7 +115,8 @@ final class FaultyDriver: RolloutDriver {
         if case .deletePod(let server, _) = action, truth[server]?.status?.ownsSlots == true {
             violations.append("\(server) was stopped without a handover")
         }
-        if case .handOver(let master, let replica) = action, plan.changesVersion == true,
+        // Old manifests that arrive during this very call make the new pods count as outdated.
+        if case .handOver(let master, let replica) = action, plan.changesVersion == true, kind != .foreignChange,
             truth[replica]?.pod?.isOutdated == true, truth[master]?.pod?.isOutdated == false
         {
             violations.append("the old server \(replica) took over from a new one")
