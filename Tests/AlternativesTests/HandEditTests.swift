@@ -62,7 +62,7 @@ struct HandEditTests {
             [
                 Edit(nodes, "# The three machines", thirdWorker), Edit(environment, "app-2: node2", "app-2: node3"),
                 Edit(environment, "app-5: node1", "app-5: node3"),
-                Edit(environment, "    masters: 3", "    masters: 3\n    follows: [2, 0, 1]"),
+                Edit(environment, "    masters: 3", "    masters: 3\n    follows: [1, 2, 0]"),
             ]),
         Case(
             "zones=3",

@@ -66,8 +66,8 @@ struct AvailabilityCommandTests {
     }
 
     @Test(arguments: [
-        (["--set", "environment.rates.workerFailure=3"], "write 0.76/year"),
-        (["--set", "environment.rates.workerFailure=-1/year"], "write 0.76/year"),
+        (["--set", "environment.rates.workerFailure=3"], "=0.76/year"),
+        (["--set", "environment.rates.workerFailure=-1/year"], "=0.76/year"),
         (["--set", "environment.rates.workerUpgrade=100/day"], "more than one event an hour"),
         (["--set", "environment.rates.workerFalure=1/year"], "workerFailure"),
         (["--slo", "100%"], "a percentage"), (["--fail-on", "availability"], "write availability:99.95%"),

@@ -23,7 +23,7 @@ struct OptionEffectTests {
     /// Commands that need servers, recordings or parts. List an option here once its effect has a test, or its lack of
     /// one a rule in `OptionIgnoring`.
     private static let reviewed: [String: String] = [
-        "apply": "yes dry-run undo recover no-forecast namespace context kubeconfig cluster as as-group",
+        "apply": "accept yes dry-run undo recover no-forecast namespace context kubeconfig cluster as as-group",
         "import": "output force watch probes sample kubernetes namespace",
         "watch": "output calm keep-for keep-size web.listen-address web.config.file textfile once nice log.level "
             + "log.format kubernetes namespace",

@@ -26,7 +26,7 @@ struct WhatIfTests {
         ("storage=local nfs-stall for=1m", ["better nfs-stall for=1m 58 s can't happen"]),
         ("zones=3 lose-zone", ["better lose-zone", "each zone needs one"]),
         ("anti-affinity=required", ["needs six workers, and you have two", "anti-affinity=required workers=6"]),
-        ("data=20GB memory=4Gi", ["can't run: the memory limit", "rehearse capacity"]),
+        ("data=20GB memory=4Gi", ["can't run: the memory of node1", "rehearse capacity"]),
         ("workers=4 storage=none replicas=2 version=valkey:9 timeout=1s cpu=1 traffic=2x", ["WORSE", "-o wide shows"]),
     ])
     func answersOnOneScreen(words: String, phrases: [String]) throws {

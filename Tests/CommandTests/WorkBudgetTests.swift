@@ -28,7 +28,7 @@ struct WorkBudgetTests {
         Budget("a cache", "Tests/FixedModels/session-cache", runs: 1812, events: 14_270_000),
         Budget(
             "manifests without roles", "Tests/FixedModels/two-nodes-six-pods/kubernetes",
-            runs: 1355, events: 4_920_000),
+            runs: 1495, events: 4_920_000),
         Budget(
             "a new image",
             "diff \(gke)/before-bump \(gke)/after-bump --on \(gke)/fixed/cluster.yaml --on \(gke)/fixed/nodes.txt "

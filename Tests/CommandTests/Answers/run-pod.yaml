@@ -1079,11 +1079,11 @@ keys:
   shards: 3
 command: "rehearse run models/two-nodes-six-pods --scenario delete-pod --runs 40 --seed 1"
 inputs:
-  digest: "c3d0ddbcfc1f729253c9d5ee1392c9a0ebc5f07e38cf9d57191735550322b561"
+  digest: "14b9cb9120bd5516a60c2c31340becbbe1f3bbece68d66773f810200e902e86a"
   files:
     -
       path: "demand.yaml"
-      sha256: "e349df059539f6943463dae6f0df0f7ec2334f4636c0f1910a9a85fed9072e1d"
+      sha256: "9d7f752049685095b187b76641fd1a319d72e2936c004be71ddf5c351cd70bc4"
     -
       path: "environment.yaml"
       sha256: "320d4170c11db8be78deac8b81deade4b17be8442d5606debbca00190d48dc04"
@@ -1280,6 +1280,11 @@ assumptions:
   -
     subject: "environment.network.linearSynTimeouts"
     value: "4"
+    source: "default"
+    kind: "default"
+  -
+    subject: "environment.nfs.server"
+    value: "auto"
     source: "default"
     kind: "default"
   -

@@ -11,12 +11,25 @@ extension InputDraft {
 
     private var demand: Demand { today.model.workload?.demand ?? Demand() }
 
+    /// Such a number of keys is never stated, so that it still grows with the new keys.
+    private var keysFollowNewKeys: Bool { demand.statedAmount(behind: "keys") == "newKeys" }
+
+    /// An amount that followed from another one has no growth of its own once it is stated.
+    private mutating func state(_ key: String, _ value: String, growth: Demand.Growth) {
+        overrides.removeAll { $0.hasPrefix("demand.\(key)=") }
+        overrides.append("demand.\(key)=\(value)")
+        guard demand.statedAmount(behind: key) != key, growth != .none else { return }
+        assumptions.append("\(key) don't grow, unless you add growth=5%/month or the like")
+    }
+
     /// The number of keys of a cache follows from its new keys, so they are left to the word `data`.
     mutating func setTraffic(_ requests: Double) {
         let writeFraction = today.model.traffic.map { demand.writes.value / $0 } ?? Self.usualWriteFraction
         overrides.append("demand.reads=\(AmountUnit.rate.text(requests * (1 - writeFraction)))")
-        overrides.append("demand.writes=\(AmountUnit.rate.text(requests * writeFraction))")
-        if demand.keys.value > 0 { overrides.append("demand.keys=\(AmountUnit.count.text(demand.keys.value))") }
+        state("writes", AmountUnit.rate.text(requests * writeFraction), growth: demand.writes.growth)
+        if demand.keys.value > 0, !keysFollowNewKeys {
+            state("keys", AmountUnit.count.text(demand.keys.value), growth: demand.keys.growth)
+        }
         assumptions.append("\(Phrase.use(writeFraction)) of requests are writes, and traffic adds no data")
     }
 
@@ -24,8 +37,10 @@ extension InputDraft {
         // Hash tables grow in steps, so the size of a key is taken at today's number, which makes `data=2x` exact.
         let keys = max(1, bytes / today.model.bytesPerKey)
         let factor = demand.wantedKeys > 0 ? keys / demand.wantedKeys : nil
-        overrides.removeAll { $0.hasPrefix("demand.keys=") }
-        overrides.append("demand.keys=\(AmountUnit.count.text(factor.map { $0 * demand.keys.value } ?? keys))")
+        if !keysFollowNewKeys {
+            let count = factor.map { $0 * demand.keys.value } ?? keys
+            state("keys", AmountUnit.count.text(count), growth: demand.keys.growth)
+        }
         if let factor, demand.newKeys.value > 0 {
             overrides.append("demand.newKeys=\(AmountUnit.rate.text(factor * demand.newKeys.value))")
         }

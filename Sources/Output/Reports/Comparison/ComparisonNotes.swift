@@ -70,8 +70,8 @@ struct ComparisonNotes {
         let labels = alternatives.filter { !$0.otherRegressions.isEmpty }.map(\.label)
         let condition = alternatives.count > 1 ? " with \(Phrase.list(labels, "or"))" : ""
         return [
-            "Also WORSE\(condition): \(ids[0]), from \(first.before) to \(first.after)"
-                + (ids.count > 1 ? "; and \(ids.dropFirst().joined(separator: ", "))" : "")
+            "Also WORSE\(condition): \(ids[0]) (\(first.after))"
+                + (ids.count > 1 ? ", \(ids.dropFirst().joined(separator: ", "))" : "")
                 + ". Ask without an event to see all."
         ]
     }

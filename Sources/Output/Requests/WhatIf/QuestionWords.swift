@@ -41,7 +41,7 @@ struct QuestionWords {
     private static func parts(of argument: String) -> [String] {
         let isOneSetting = argument.count { $0 == "=" } == 1 && !argument.prefix { $0 != "=" }.trimmed.contains(" ")
         if isOneSetting { return [argument.trimmed] }
-        return argument.replacing(/,(?=[a-zA-Z][\w.-]*=)|^[^=]*$/) { $0.output.replacing(",", with: " ") }
+        return argument.replacing(/,(?=[a-zA-Z][\w.-]*=)|^[^=\d+][^=]*$/) { $0.output.replacing(",", with: " ") }
             .split(whereSeparator: \.isWhitespace).map(String.init)
     }
 
