@@ -66,7 +66,7 @@ struct AvailabilityCommandTests {
     }
 
     @Test(arguments: [
-        (["--set", "environment.rates.workerFailure=3"], "=0.76/year"),
+        (["--set", "environment.rates.workerFailure=3"], "write 0.76/year"),
         (["--set", "environment.rates.workerFailure=-1/year"], "=0.76/year"),
         (["--set", "environment.rates.workerUpgrade=100/day"], "more than one event an hour"),
         (["--set", "environment.rates.workerFalure=1/year"], "workerFailure"),

@@ -117,7 +117,7 @@ struct WhatIfTests {
     }
 
     @Test(arguments: [
-        "overview --no-advice --fail-on kill-master --runs 2", "run --runs 2", "check", "capacity --runs 1", "timeline",
+        "overview --no-advice --fail-on kill-master --runs 2", "run --runs 2", "check", "capacity --runs 2", "timeline",
         "place", "what-if kill-master --runs 2",
     ])
     func everyScreenNamesItsSettings(command: String) throws {

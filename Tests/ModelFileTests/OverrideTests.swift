@@ -105,22 +105,20 @@ struct OverrideTests {
         #expect(host.timeline.map(\.action) == [.cutNode(.node("a"), duration: 60_000_000_000)])
     }
 
+    static let keyList: String =
+        "a key is a word of rehearse help what-if, a directive of redis.conf, demand.NAME, environment.PATH, "
+        + "scenario.NAME or one of engine, kubernetes, cluster.masters, cluster.replicas-per-master, cluster.zones, "
+        + "cluster.racks-per-zone, cluster.addresses, cluster.workers"
+
     @Test(arguments: [
         (
             "cluster-node-timeot=5",
-            "--set cluster-node-timeot=5: unknown key \"cluster-node-timeot\": a key is engine, "
-                + "kubernetes, cluster.masters, cluster.replicas-per-master, cluster.zones, cluster.racks-per-zone, "
-                + "cluster.addresses, "
-                + "cluster.workers, environment.PATH, scenario.NAME or a directive of "
-                + "redis.conf; did you mean \"cluster-node-timeout\"?"
+            "--set cluster-node-timeot=5: unknown key \"cluster-node-timeot\": \(keyList); "
+                + "did you mean \"cluster-node-timeout\"?"
         ),
         (
             "replicas=2",
-            "--set replicas=2: unknown key \"replicas\": a key is engine, kubernetes, cluster.masters, "
-                + "cluster.replicas-per-master, cluster.zones, cluster.racks-per-zone, cluster.addresses, "
-                + "cluster.workers, "
-                + "environment.PATH, scenario.NAME or a directive of redis.conf; "
-                + "did you mean \"cluster.replicas-per-master\"?"
+            "--set replicas=2: unknown key \"replicas\": \(keyList); did you mean \"cluster.replicas-per-master\"?"
         ),
         (
             "cluster-node-timeout=5s",

@@ -25,7 +25,6 @@ enum MainHelp {
 
     private static let short = """
         Forecast which failures stop writes in a Redis Cluster or Valkey, and the fixes.
-
         Usage: rehearse CLUSTER [OPTIONS]          Show every failure, and the fixes
                rehearse COMMAND CLUSTER [OPTIONS]
 
