@@ -38,7 +38,11 @@ struct WhatIfPage {
             return [Card(notes.clusters[0].name, [table] + remarks(notes).map(Markup.note))]
                 + rows.compactMap { chart(of: $0, in: notes.table) }
         }
-        return Dashboard(tone: tone, verdict: result.answer, explanation: comparisons.flatMap(\.changes), cards: cards)
+        // An answer that is too long for a headline follows it.
+        let fits = result.answer.count <= 120
+        let verdict = fits ? result.answer : "Today's cluster, and what would change"
+        let explanation = (fits ? [] : [result.answer]) + comparisons.flatMap(\.changes)
+        return Dashboard(tone: tone, verdict: verdict, explanation: explanation, cards: cards)
             .gated(by: result.gate?.conditions)
     }
 
