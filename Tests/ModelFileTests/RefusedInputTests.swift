@@ -58,8 +58,8 @@ struct RefusedInputTests {
         BadModel(
             "storage beside manifests", "two-nodes-six-pods", "environment.yaml", "  engine: redis:7.0",
             "  engine: redis:7.0\n  storage: nfs",
-            "environment.yaml:10:12: storage in a model with manifests: the manifests define the volumes; delete "
-                + "the line"),
+            "environment.yaml:10:12: storage in a model with manifests: the manifests define the volumes; to try "
+                + "other volumes, write --set storage=nfs in its place"),
         BadModel(
             "a release without manifests", "six-processes", "environment.yaml", "  engine: redis:7.0",
             "  engine: redis:7.0\n  kubernetes: {version: \"1.17\"}",

@@ -59,7 +59,8 @@ struct BarChart {
             return Markup.element("li", class: row.tone.rawValue, [label, track, Markup.text("b", row.value)])
         }
         let axis = hasTimeAxis ? Markup.group("li", [Self.axis(to: scale / 1e3, unit: " s")]) : ""
-        let hasLongTexts = rows.contains { $0.label.count + $0.value.count > 24 }
+        // Each column is as wide as its longest text.
+        let hasLongTexts = (rows.map(\.label.count).max() ?? 0) + (rows.map(\.value.count).max() ?? 0) > 24
         return Markup.element("ul", class: hasLongTexts ? "bars long" : "bars", items + [axis]) + Markup.note(note)
     }
 
