@@ -41,7 +41,7 @@ struct WhatIfPage {
         // An answer that is too long for a headline follows it.
         let fits = result.answer.count <= 120
         let verdict = fits ? result.answer : "Today's cluster, and what would change"
-        let explanation = (fits ? [] : [result.answer]) + comparisons.flatMap(\.changes)
+        let explanation = (fits ? [] : [result.answer]) + comparisons.flatMap(\.changes).map { "\($0)." }
         return Dashboard(tone: tone, verdict: verdict, explanation: explanation, cards: cards)
             .gated(by: result.gate?.conditions)
     }
