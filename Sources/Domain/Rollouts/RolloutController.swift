@@ -21,7 +21,7 @@ package struct RolloutController: Sendable {
     /// A number that changes while slots move, and when it last did.
     var lastActivity: (count: Int64, time: Double)?
     var lastObservation: Double?
-    /// Those of the servers that have started during the rollout, in the current observation.
+    /// The differences that the current observation shows in servers that have started during the rollout.
     var differences: [Objection] = []
     /// The atomic migrations in a row that have moved no slot.
     var failedAtomicMoves: Int = 0

@@ -19,7 +19,7 @@ final class HelmRelease {
     private let prompts: Prompts
     private let request: ApplyRequest
     private var patience: Double { request.patience }
-    /// Those that the last rendering would run in an upgrade.
+    /// The chart's hooks that an upgrade would run, according to the last rendering.
     private(set) var hooks: [String] = []
     private let name: String
     private let mark: String

@@ -214,7 +214,7 @@ final class KubernetesCluster: ServerConnection {
         return try client.start(exec(in: server) + shell).secretOutput()
     }
 
-    /// Those of `sh` and these programs that the server's image lacks.
+    /// The named programs that the server's image lacks, or only `sh` if it has no shell.
     func missingPrograms(_ names: [String], in server: String) throws(CallFailure) -> [String] {
         let script = #"for name; do command -v "$name" >/dev/null || echo "$name"; done"#
         do {

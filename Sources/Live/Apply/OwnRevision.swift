@@ -72,7 +72,7 @@ extension Fragment {
     static let templatePath: [String] = ["spec", "template"]
     private static let configMapFields: Set<String> = ["configMap", "configMapRef", "configMapKeyRef"]
 
-    /// Those that volumes and variables refer to.
+    /// The names of the ConfigMaps that volumes and environment variables refer to.
     var configMapNames: [String] {
         guard let entries else { return (items ?? []).flatMap(\.configMapNames) }
         return entries.flatMap { entry -> [String] in

@@ -12,7 +12,7 @@ struct TypedArguments {
     }
 
     private(set) var positionals: [String] = []
-    /// Those that the command does not declare are left out.
+    /// The typed options that the command declares.
     private(set) var options: [TypedOption] = []
 
     /// - Parameter words: the arguments after the command's name.

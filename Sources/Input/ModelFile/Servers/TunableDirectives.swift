@@ -2,7 +2,7 @@ package import RedisCluster
 
 /// The directives that people change with CONFIG SET, and their defaults as CONFIG GET prints them. None is a secret.
 package enum TunableDirectives {
-    /// Those of Redis 7.2, which Redis 8.8 still has.
+    /// The defaults of Redis 7.2, which Redis 8.8 still has.
     private static let defaults: [String: String] = byCurrentName([
         "acl-pubsub-default": "resetchannels", "acllog-max-len": "128", "active-defrag-cycle-max": "25",
         "active-defrag-cycle-min": "1", "active-defrag-ignore-bytes": "104857600",

@@ -27,7 +27,7 @@ package enum DerivedEvent: String, CaseIterable, Sendable {
 
     package var hitsReplicas: Bool { [.killReplica, .deleteReplica, .freezeReplica].contains(self) }
 
-    /// What happens, as a clause, if the name leaves that open.
+    /// A clause that describes the simulated fault; nil if the event's name is clear enough.
     package var explanation: String? {
         switch self {
         case .loseVolume: "the server is killed, and starts again without its files"

@@ -18,7 +18,7 @@ package struct WhatIfQuestion: Sendable {
         package var settings: [Setting] = []
         /// The settings as the user typed them.
         package var typed: [String] = []
-        /// Those of them that differ between the alternatives.
+        /// The typed settings that differ between the alternatives.
         package var varied: [String] = []
     }
 
