@@ -103,7 +103,7 @@ answers: test-build
 
 ## Simulates with one seed after another, until one fails or you press Ctrl-C.
 soak: dependencies
-	swift build --product rehearse $(CHECKED) $(BUILD_FLAGS)
+	CHECK_EXCLUSIVITY=1 swift build --product rehearse $(CHECKED) $(BUILD_FLAGS)
 	.ci/soak
 
 ## Builds the reports under reports/ and their index. An existing result is rendered without simulating it again.

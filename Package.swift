@@ -15,7 +15,7 @@ let layers: [String: [String]] = [
     "Simulation": ["ClusterModel", "Clients", "Experiments", "RolloutSimulation"],
     "Analysis": [
         "Assessment", "Availability", "Studies", "Planning", "Findings", "Capacity", "Dataset", "Design", "Replay",
-        "Alternatives",
+        "Alternatives", "FieldChanges",
     ],
     "Output": [
         "Results", "Requests", "SceneCapture", "PatchFolders", "DesignFolders", "SafeChanges", "Answers", "Reports",
@@ -42,7 +42,7 @@ let settings: [SwiftSetting] = [
     .enableUpcomingFeature("MemberImportVisibility"),
     .enableUpcomingFeature("ExistentialAny"),
     .treatAllWarnings(as: .error),
-    // Run-time exclusivity checks cost a third of an event's time. Debug builds, and so the tests, keep them.
+    // Run-time exclusivity checks cost a third of an event's time, so only unoptimised debug code keeps them.
     .unsafeFlags(["-enforce-exclusivity=unchecked"], .when(configuration: .release)),
     // A module is written by the job that compiles it, so its declarations are checked only once.
     .unsafeFlags(["-no-emit-module-separately-wmo"]),
@@ -67,11 +67,12 @@ func busy(_ name: String, _ dependencies: [Target.Dependency] = []) -> Target {
 }
 
 /// Code that runs for every event. It gets whole-module optimisation in debug builds too, because the tests run
-/// millions of events. Assertions stay on.
+/// millions of events. Assertions stay on. `make soak` turns the exclusivity checks on too.
 func hot(_ name: String, _ dependencies: [Target.Dependency] = []) -> Target {
     // With more than one thread, whole-module optimisation writes one object file per source, as a debug build expects.
     let whole = ["-O", "-whole-module-optimization", "-num-threads", "2", "-disable-batch-mode"]
-    let optimised: [SwiftSetting] = [.unsafeFlags(whole, .when(configuration: .debug))]
+    let unchecked = Context.environment["CHECK_EXCLUSIVITY"] == nil ? ["-enforce-exclusivity=unchecked"] : []
+    let optimised: [SwiftSetting] = [.unsafeFlags(whole + unchecked, .when(configuration: .debug))]
     return .target(name: name, dependencies: dependencies, path: path(name), swiftSettings: settings + optimised)
 }
 
@@ -171,6 +172,8 @@ let package = Package(
                 "DiscreteEvent", "Kubernetes", "ModelFile", "Randomness", "RedisCluster", "SavedText", "Scenarios",
                 "Survival", "SystemModel", "Wording",
             ]),
+        // Lists the fields that differ between two versions of a cluster, and classifies each.
+        seldom("FieldChanges", ["Kubernetes", "ModelFile", "RedisCluster", "SavedText", "SystemModel", "Wording"]),
         // Measures a workload from the servers' replies, and derives the times to load and copy its dataset.
         seldom("Dataset", ["Capacity", "DiscreteEvent", "ModelFile", "RedisCluster", "SystemModel"]),
         // Turns words such as `workers=3` into edits of the input, for `what-if` and `--set`.
@@ -312,8 +315,9 @@ let package = Package(
         seldom(
             "SafeChanges",
             [
-                "Assessment", "Capacity", "ClusterModel", "Dataset", "HelmCharts", "Indirection", "Kubernetes",
-                "ModelFile", "PatchFolders", "Patching", "Planning", "RedisCluster", "Requests", "Results",
+                "Assessment", "Capacity", "ClusterModel", "Dataset", "FieldChanges", "HelmCharts", "Indirection",
+                "Kubernetes", "ModelFile", "PatchFolders", "Patching", "Planning", "RedisCluster", "Requests",
+                "Results",
                 "RolloutSimulation", "Rollouts", "SavedText", "Survival", "SystemModel", "Wording",
             ]),
         // The answer of each command: a function from a request to a result.
@@ -321,8 +325,8 @@ let package = Package(
             "Answers",
             [
                 "Alternatives", "Assessment", "Availability", "Capacity", "Clients", "ClusterModel", "Dataset",
-                "Design",
-                "DesignFolders", "DiscreteEvent", "Experiments", "Findings", "HelmCharts", "Indirection", "JSON",
+                "Design", "DesignFolders", "DiscreteEvent", "Experiments", "FieldChanges", "Findings", "HelmCharts",
+                "Indirection", "JSON",
                 "Kubernetes", "ModelFile", "Parallelism", "PatchFolders", "Patching", "Planning", "Quantities",
                 "Randomness", "Recording", "RedisCluster", "Replay", "Requests", "Results", "RolloutSimulation",
                 "Rollouts", "Runbook", "SafeChanges", "SavedText", "Scenarios", "SceneCapture", "Statistics", "Studies",
@@ -414,9 +418,10 @@ let package = Package(
         tests("IncidentTests", ["Experiments", "Scenarios"]),
         tests("ReportTests", ["Reports"], resources: [.copy("OldResults")]),
         tests("AlternativesTests", ["Requests", "ScratchModels"]),
+        tests("FieldChangesTests", ["FieldChanges", "Findings", "ScratchModels"]),
         tests("DesignTests", ["Design"]),
         tests(
-            "CommandTests", ["Commands"],
+            "CommandTests", ["Commands", "ScratchModels"],
             resources: [.copy("Answers")]),
     ]
 )

@@ -143,6 +143,6 @@ struct AccessTests {
         ])
     func images(old: String, new: String, isWorse: Bool) throws {
         let changes = try FindingChanges(from: Ledger(image: old).read(), to: Ledger(image: new).read())
-        #expect(changes.added.contains { $0.rule == "unreadable-files" } == isWorse)
+        #expect(changes.added.contains { $0.rule.id == "unreadable-files" } == isWorse)
     }
 }

@@ -58,6 +58,6 @@ struct PasswordEvidenceTests {
     func aVariableThatNothingExpands(ledger: Ledger, isFound: Bool) throws {
         var ledger = ledger
         ledger.container = [Self.variable]
-        #expect(try ledger.read().findings.contains { $0.rule == "unexpanded-password" } == isFound)
+        #expect(try ledger.read().findings.contains { $0.rule.id == "unexpanded-password" } == isFound)
     }
 }

@@ -50,7 +50,7 @@ struct ChartUpgradeTests {
         let loaded = try Ring(workers: workers, pod: Self.apart, objects: [Self.job()], isInOrder: true).files()
             .read()
         #expect(try loaded.model.worst(.rollingRestart).hangs == hangs)
-        #expect(loaded.findings.contains { $0.rule == (hangs ? "job-without-worker" : "counted-job") })
+        #expect(loaded.findings.contains { $0.rule.id == (hangs ? "job-without-worker" : "counted-job") })
     }
 
     @Test func anInstallThatDeadlocksPassesNoGate() throws {
@@ -67,7 +67,7 @@ struct ChartUpgradeTests {
             "kind: Node\nmetadata: {name: w5}\n", Self.jobPod("Running").replacing("app: redis", with: "app: cache"),
         ]
         let findings = try manifests.model().read().findings
-        #expect(findings.first { $0.rule == "blocked-by-job" }?.advice.contains("kubectl delete job init") == true)
+        #expect(findings.first { $0.rule.id == "blocked-by-job" }?.advice.contains("kubectl delete job init") == true)
     }
 
     @Test func thePlanTakesTheJobOutOfTheRules() throws {

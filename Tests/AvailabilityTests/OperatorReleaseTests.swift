@@ -52,7 +52,7 @@ struct OperatorReleaseTests {
     func earlyReleasesFlushTheServers(tag: String, flushes: Bool) throws {
         let loaded = try redis(tag).read()
         #expect((ClusterState(loaded.model).verdict(of: Fault.restartAll) == .fails(.keysLost)) == flushes)
-        #expect(loaded.findings.contains { $0.rule == "flushing-operator" } == flushes)
+        #expect(loaded.findings.contains { $0.rule.id == "flushing-operator" } == flushes)
     }
 
     @Test func onlyClusterVersion7IsRepaired() throws {
@@ -140,6 +140,6 @@ struct OperatorReleaseTests {
         let crossed = try valkey("v0.5.0", follows: [1, 2, 0])
         let (loaded, fixes) = (try crossed.read(), try WrittenFixes(.dataBeforeNext, of: crossed))
         #expect(try loaded.model.worst(.rollingRestart).verdict == .fails(.hangs))
-        #expect(loaded.findings.contains { $0.rule == "crossed-shards" } && fixes.kinds.isEmpty)
+        #expect(loaded.findings.contains { $0.rule.id == "crossed-shards" } && fixes.kinds.isEmpty)
     }
 }

@@ -1,4 +1,5 @@
 import Foundation
+import ScratchModels
 import Testing
 
 /// Six pods on six workers. The masters are the last three pods, so a rolling update restarts them first.
@@ -97,10 +98,46 @@ struct ChangeTests {
         #expect(try cluster.diff().output.contains(words))
     }
 
-    @Test("Another folder for the data is undecided, and gets no plan")
+    @Test("Another folder for the data loses it, unless the plan replaces the servers")
     func movedData() throws {
         let cluster = try Cluster(edit: ["mountPath: /data": "mountPath: /data, subPath: new"])
-        #expect(try cluster.diff("--fail-on worse --patch safe").status == 3 && !cluster.hasPlan)
+        #expect(try cluster.diff("--fail-on worse --patch safe").status == 2 && cluster.hasPlan)
+    }
+
+    @Test("An immutable field fails without a dump too, and its plan passes")
+    func immutableField() throws {
+        let cluster = try Cluster(edit: ["replicas: 6": "replicas: 6\n  podManagementPolicy: Parallel"])
+        let plain = try cluster.run("diff main.yaml pr.yaml --runs 1 --fail-on worse -o wide")
+        #expect(
+            plain.status == 2 && plain.output.contains("| harmful | statefulset/redis | spec.podManagementPolicy"),
+            "\(plain)")
+        #expect(try cluster.diff("--patch safe").output.contains("recreates statefulset/redis around its running pods"))
+        #expect(try cluster.diff("--fail-on rollout:1s", new: "safe").status == 0)
+    }
+
+    @Test("Events that are only undecided are not called worse, and get no plan")
+    func undecided() throws {
+        let cluster = try Cluster(["appendonly yes", "maxclients 500"], edit: ["maxclients 500": "maxclients 5"])
+        let result = try cluster.diff("--fail-on worse --patch safe")
+        #expect(result.status == 3 && !result.output.contains("WORSE") && !cluster.hasPlan, "\(result)")
+    }
+
+    @Test("Old operators can't change the shards", arguments: [false, true])
+    func oldOperators(isValkey: Bool) throws {
+        let cluster = try Cluster(edit: [:])
+        let image = isValkey ? "valkey-operator:v0.3.0" : "redis-operator:v0.15.1"
+        for (file, shards) in [("main.yaml", 4), ("pr.yaml", isValkey ? 5 : 3)] {
+            let resource =
+                isValkey
+                ? OperatorManifests.valkeyCluster(shards: shards)
+                : OperatorManifests.redisCluster(OperatorManifests.storage).replacing(
+                    "clusterSize: 3", with: "clusterSize: \(shards)")
+            try cluster.scratch.write(file, resource + "\n---\n" + OperatorManifests.operatorPod(image: image, on: "a"))
+        }
+        let result = try cluster.run("diff main.yaml pr.yaml --runs 1 --fail-on worse")
+        #expect(
+            result.status == 2 && result.output.contains(isValkey ? "may not move keys" : "breaks a cluster"),
+            "\(result)")
     }
 
     @Test("A server that restarts with a new AOF ignores its snapshot")
@@ -116,6 +153,7 @@ struct ChangeTests {
         let result = try cluster.diff("--fail-on worse --patch safe")
         #expect(result.status == 2 && result.output.contains("slots without an owner") && cluster.hasPlan, "\(result)")
         #expect(result.output.contains("WARNING: the cluster survives the loss of a worker today"))
+        #expect(result.output.contains("loses no key, and can't be rolled back"))
     }
 
     @Test("Two more pods become a shard, unless --shards says otherwise", arguments: ["", "--shards 3", "--shards 6"])

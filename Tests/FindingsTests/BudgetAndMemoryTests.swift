@@ -6,7 +6,7 @@ import Testing
 
 struct BudgetAndMemoryTests {
     private func finding(_ rule: String, _ model: ScratchModel, _ overrides: [String] = []) throws -> Finding? {
-        try model.read(overrides).findings.first { $0.rule == rule }
+        try model.read(overrides).findings.first { $0.rule.id == rule }
     }
 
     private func model(budget rule: String) throws -> ScratchModel {

@@ -280,7 +280,7 @@ struct FindingTests {
         let findings = try findings(ScratchModel(copyOf: "three-shards"))
         let budget = findings.filter { $0.sentence.hasPrefix("no PodDisruptionBudget") }
         #expect(budget.map(\.object) == ["statefulset/redis-shard-0, redis-shard-1, redis-shard-2"])
-        let alike = (0..<7).map { Finding(.note, "statefulset/s\($0)", "x", advice: "y") }
+        let alike = (0..<7).map { Finding(.movingTag, .note, "statefulset/s\($0)", "x", advice: "y") }
         #expect(alike.worstFirst.map(\.object) == ["statefulset/s0, s1, s2, ... (7 in all)"])
     }
 

@@ -185,7 +185,7 @@ struct OperatorResourceTests {
 
     @Test func findingsPointToTheResource() throws {
         let loaded = try read("# The cache.\n" + Resource.redisCluster()).loaded
-        let finding = try #require(loaded.findings.first { $0.rule == "lost-identity" })
+        let finding = try #require(loaded.findings.first { $0.rule.id == "lost-identity" })
         #expect(loaded.locations.location(of: finding).description.hasSuffix("kubernetes/resource.yaml:2:1"))
     }
 

@@ -23,7 +23,7 @@ struct ServerFilesTests {
     ) throws {
         let model = try SmallManifests.model(
             container: "\(Self.server)], volumeMounts: [\(mount)]", pod: volume.isEmpty ? "" : "volumes: [\(volume)]")
-        #expect(try model.deployment().files == [ServerFiles(identity: identity, dataset: dataset)])
+        #expect(try model.deployment().files.flatMap { [$0.identity, $0.dataset] } == [identity, dataset])
         let said = try model.read().findings.first { $0.sentence.contains("with a new node ID") }
         #expect(said?.severity == (identity < .worker ? .problem : identity < .volume ? .warning : nil))
     }
@@ -34,10 +34,9 @@ struct ServerFilesTests {
             container: "\(Self.server), --cluster-config-file, /run/nodes.conf], "
                 + "volumeMounts: [{name: data, mountPath: /data}, {name: run, mountPath: /run}]",
             pod: "volumes: [{name: run, emptyDir: {}}]")
-        #expect(
-            try model.deployment().files == [
-                ServerFiles(identity: .pod, dataset: .volume, identityFile: "/run/nodes.conf")
-            ])
+        var files = ServerFiles(identity: .pod, dataset: .volume, identityFile: "/run/nodes.conf")
+        files.datasetLocation = "claim data:/"
+        #expect(try model.deployment().files == [files])
     }
 
     @Test(arguments: [

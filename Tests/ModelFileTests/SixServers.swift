@@ -97,5 +97,5 @@ extension LoadedModel {
 
     func warns(_ text: String) -> Bool { warnings.contains { $0.description.contains(text) } }
 
-    func finding(_ rule: String) -> Finding? { findings.first { $0.rule == rule } }
+    func finding(_ rule: String) -> Finding? { findings.first { $0.rule.id == rule } }
 }

@@ -90,6 +90,9 @@ final class FaultyDriver: RolloutDriver {
         case .handOver(_, let server), .moveSlots(_, _, let server, _):
             guard hasRuntimeSetting, truth[server]?.status?.settings[Self.runtimeDirective] == nil else { return }
             violations.append("\(server) serves without the setting of the others")
+        case .replicate(let server, _) where plan.replacesClaims && truth[server]?.status?.master == nil:
+            guard truth[server]?.status?.settings[RolloutController.noFailover] == "no" else { return }
+            violations.append("the empty server \(server) could be elected")
         case .deletePod(let server, _) where base.hasForeignChange:
             violations.append("\(server) was replaced with somebody else's revision")
         default: break

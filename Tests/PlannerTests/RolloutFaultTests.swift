@@ -1,6 +1,7 @@
 import Assessment
 import ClusterModel
 import Dataset
+import FieldChanges
 import Foundation
 import ModelFile
 import Randomness
@@ -10,6 +11,7 @@ import SystemModel
 import Testing
 
 @testable import Answers
+@testable import PatchFolders
 @testable import Planning
 @testable import Requests
 @testable import Rollouts
@@ -33,6 +35,20 @@ struct RolloutFaultTests {
     /// Any three consecutive seeds have an upgrade, a new shard and the removal of one.
     @Test(arguments: seeds.count == 3 ? [3, 4, 5] : seeds)
     func everyFaultInChange(seed: Int) throws { try injectEveryFault(into: DrawnRollout(changeWithSeed: seed)) }
+
+    @Test("Volumes are replaced or expanded", arguments: [false, true])
+    func everyFaultInVolumes(expands: Bool) throws {
+        let drawn = try DrawnRollout(expandingVolumes: expands)
+        #expect(drawn.forecast.plan.replacesClaims != expands)
+        try injectEveryFault(into: drawn)
+    }
+
+    @Test("A plan that fails or loses keys in the simulator is refused", arguments: [false, true], [nil, "it hangs"])
+    func refusal(losesKeys: Bool, failure: String?) {
+        var plan = RolloutPlan(servers: [], nodeTimeout: 5, sections: [])
+        plan.setCost(RolloutCost(seconds: 1, downtime: 0, losesKeys: losesKeys, failure: failure))
+        #expect((plan.objection(to: ObservedCluster(servers: [])) != nil) == (losesKeys || failure != nil))
+    }
 
     private func injectEveryFault(into drawn: DrawnRollout) throws {
         let baseline = try RolloutTrial(drawn, run: 0)
@@ -117,14 +133,34 @@ private struct DrawnRollout: CustomStringConvertible {
         (cluster.form, cluster.isOrdered) = (.dump, seed.isMultiple(of: 2))
         let newer = cluster.image.hasPrefix("redis") ? "redis:8.8" : "valkey/valkey:9.1"
         let edit = [(cluster.image, newer), ("replicas: 6", "replicas: 8"), ("replicas: 8", "replicas: 6")][seed % 3]
+        try self.init(cluster, edit: edit)
+    }
+
+    init(expandingVolumes expands: Bool) throws {
+        let storage = """
+            kind: StorageClass
+            metadata: {name: disk, annotations: {storageclass.kubernetes.io/is-default-class: "true"}}
+            provisioner: example.com
+            allowVolumeExpansion: \(expands)
+            """
+        try self.init(DrawnCluster(seed: 3), edit: ("20Gi", "30Gi"), storage: storage)
+    }
+
+    private init(_ cluster: DrawnCluster, edit: (String, String), storage: String? = nil) throws {
         let folder = try Self.newFolder()
         defer { try? FileManager.default.removeItem(at: folder) }
         let new = folder.appending(path: "new.yaml")
         try Data(cluster.statefulSet.replacing(edit.0, with: edit.1).utf8).write(to: new)
+        var live = try cluster.write(into: folder)
+        if let storage {
+            live.append(folder.appending(path: "storage.yaml").path)
+            try Data(storage.utf8).write(to: folder.appending(path: "storage.yaml"))
+        }
         let change = try #require(
-            try PlannedChange(on: ModelInput(cluster.write(into: folder)), old: [], new: [new.path]))
+            try PlannedChange(on: ModelInput(live), old: [], new: [new.path]))
         let sides = try [change.before(overrides: []), change.after(overrides: [])].map(\.withDataset)
-        let study = try #require(MergeStudy(from: sides[0], to: sides[1]))
+        let study = try #require(
+            MergeStudy(from: sides[0], to: sides[1], fields: FieldAccount(from: sides[0], to: sides[1])))
         let plan = try SafeChange(for: study, shards: nil, Effort(runCount: 1, seed: 1, threads: 1)).plan
         forecast = RolloutForecast(plan, on: study.change.model.underLoad)
         simulation = ClusterSimulation(model: forecast.model, scenario: RemoteControl.scenario, seed: 1)

@@ -26,7 +26,7 @@ struct RestartTests {
         let alone = try #require(loaded.model.shape.master(of: 5))
         let result = try outcome(loaded, kill(alone))
         #expect(result.recovered == !waitsForNames && (result.obstacle == .awaitsNames) == waitsForNames)
-        #expect(loaded.findings.contains { $0.rule == "blocked-restarts" } == waitsForNames)
+        #expect(loaded.findings.contains { $0.rule.id == "blocked-restarts" } == waitsForNames)
         let state = ClusterState(loaded.model)
         #expect(state.likeliestHarm(of: .master(.crash, nil)) == (waitsForNames ? .shardLost : nil))
         #expect((state.verdict(of: .restartAll) == .fails(.noRecovery)) == waitsForNames)

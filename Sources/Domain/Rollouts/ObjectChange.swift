@@ -50,7 +50,7 @@ package struct ObjectChange: Sendable, Equatable, Codable {
     /// The workloads whose pod template must change.
     package var newTemplates: [String]?
     package var release: Release?
-    /// StatefulSets that are deleted and created again while their pods keep running, because they get claims.
+    /// StatefulSets that are deleted and created again while their pods keep running, for an immutable field.
     package var recreated: [String] = []
     package var fingerprints: [Fingerprint] = []
     /// Otherwise another image shows that the files are not those that the cluster runs.

@@ -34,14 +34,25 @@ package struct ObservedCluster: Sendable {
         package var isRunning: Bool = false
         package var isReady: Bool = false
         package var isTerminating: Bool = false
-        /// It was not created from its workload's current template.
+        /// It was not created from its workload's current template, or it has a claim that must be replaced.
         package var isOutdated: Bool = false
         /// The memory limit in its spec, and that of its running container; bytes.
         package var memoryLimit: (wanted: Int64?, actual: Int64?)
         /// Its memory can be raised without a restart.
         package var canResize: Bool = false
+        package var claims: ClaimState = .ready
 
         package init(worker: String?) { self.worker = worker }
+    }
+
+    /// The state of a pod's claims, as far as the plan changes them.
+    package enum ClaimState: Sendable {
+        case ready
+        /// The pod waits for a claim or a volume that it gets only if it is created again.
+        case missing
+        case tooSmall
+        /// The storage system, and then the kubelet, are expanding a volume.
+        case growingVolume, growingFileSystem
     }
 
     package struct Workload: Sendable {
@@ -132,6 +143,8 @@ package struct ServerStatus: Sendable {
     package var isMigrating: Bool { contents.hasAtomicMigration || !contents.openSlots.isEmpty }
 
     var hasKeys: Bool { contents.keys > 0 }
+    /// For a server that has started empty: a full resync has ended, even if its master has died since.
+    var hasReceivedData: Bool { isInSync || ownsSlots || master != nil && hasKeys }
 
     package var ownsSlots: Bool { !slots.isEmpty }
 

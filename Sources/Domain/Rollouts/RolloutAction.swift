@@ -37,6 +37,7 @@ package enum RolloutAction: Sendable, Hashable {
 
     case deletePod(String, if: DeletionCondition)
     case resize(String, request: String, limit: String)
+    case expandClaims(of: String)
     case cordon([String], Bool)
     case scale(String, replicas: Int)
     case scaleResource(String, patch: String)

@@ -12,6 +12,7 @@ package struct RolloutAudit: Sendable, Equatable, Codable {
         var removals: Int64
         /// The calls of CLUSTER FAILOVER before its current role.
         var handovers: Int64
+        var keys: Int64?
     }
 
     /// Nil until all masters have answered at once.
@@ -55,7 +56,7 @@ package struct RolloutAudit: Sendable, Equatable, Codable {
         var new = Sample(
             runID: status.runID, ownsSlots: status.ownsSlots, isReplica: status.master != nil,
             evicted: contents.evictedKeys, expired: contents.expiredKeys, removals: contents.removalCalls,
-            handovers: contents.handoverCalls)
+            handovers: contents.handoverCalls, keys: contents.keys)
         defer { samples[name] = new }
         guard let old = samples[name] else { return }
         let hasRestarted = old.runID != new.runID
@@ -66,6 +67,10 @@ package struct RolloutAudit: Sendable, Equatable, Codable {
         if old.ownsSlots || new.ownsSlots {
             expiredKeys += growth(\.expired)
             removals += growth(\.removals)
+        }
+        // New keys on other shards could hide this in the total.
+        if hasRestarted, old.ownsSlots, new.ownsSlots, let keys = old.keys, 2 * contents.keys < keys {
+            noticedLosses.append("the master \(name) restarted with \(contents.keys) of its \(keys) keys")
         }
         if old.isReplica, new.isReplica, !hasRestarted { new.handovers = old.handovers }
         guard controlsRoles, new.ownsSlots, old.isReplica || old.ownsSlots && hasRestarted else { return }

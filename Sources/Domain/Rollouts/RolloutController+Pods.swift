@@ -1,5 +1,4 @@
 import Kubernetes
-import RedisCluster
 
 /// The steps that concern pods, workloads and workers.
 extension RolloutController {
@@ -57,7 +56,7 @@ extension RolloutController {
     }
 
     /// Deletes a pod once the cluster is healthy, and its server is no master.
-    private mutating func restart(_ server: String, mayLoseData: Bool = false) -> RolloutDecision {
+    mutating func restart(_ server: String, mayLoseData: Bool = false) -> RolloutDecision {
         if let decision = reachRoles(exceptMasterOf: progress.roles[server]?.shard) { return decision }
         if status(of: server)?.ownsSlots == true {
             if disabledSafeguard == .handover { return .perform(.deletePod(server, if: .always)) }
@@ -99,22 +98,6 @@ extension RolloutController {
             if status(of: server)?.isInSync == false { return .perform(.deletePod(server, if: .withoutSlots)) }
             // It exits on the file that it has downloaded.
             if cluster[server]?.pod?.isRunning == false { return .perform(.deletePod(server, if: .always)) }
-        }
-        return nil
-    }
-
-    /// A server with a new volume has a new node ID, and knows no other server.
-    private mutating func rejoinEmptyServer() -> RolloutDecision? {
-        for server in members {
-            guard let id = server.status?.id, let old = progress.nodeIDs[server.name].flatMap(NodeName.init), old != id
-            else { continue }
-            guard let master = progress.roles[server.name].flatMap({ Self.master(of: $0.shard, cluster.roles) }) else {
-                return .wait("the shard of \(server.name) has no master")
-            }
-            if let decision = awaitAnswers() ?? forget(old) ?? attach(server.name, toShardOf: master) {
-                return decision
-            }
-            progress.nodeIDs[server.name] = id.text
         }
         return nil
     }

@@ -136,6 +136,10 @@ extension RolloutController {
                 progress.barredReplicas[replica] = nil
                 continue
             }
+            if progress.emptied?.contains(replica) == true {
+                guard status.hasReceivedData else { continue }
+                return .perform(.configure([replica], directive: Self.noFailover, value: "no"))
+            }
             let hasMoved = (status.master ?? status.id).text != oldMaster
             // Until its shard has given up its last slot, the cluster may look unhealthy although nothing has failed.
             if !hasMoved, progress.draining.contains(replica), awaitAnswers() == nil { continue }

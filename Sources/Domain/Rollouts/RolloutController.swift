@@ -21,6 +21,8 @@ package struct RolloutController: Sendable {
     /// A number that changes while slots move, and when it last did.
     var lastActivity: (count: Int64, time: Double)?
     var lastObservation: Double?
+    /// When a file system was first seen waiting to grow.
+    var expansionStart: Double?
     /// The differences that the current observation shows in servers that have started during the rollout.
     var differences: [Objection] = []
     /// The atomic migrations in a row that have moved no slot.
@@ -118,6 +120,7 @@ package struct RolloutController: Sendable {
         case .uncordon(let worker): uncordon(worker)
         case .move(let server): move(server)
         case .resize(let server, let request, let limit): resize(server, request: request, limit: limit)
+        case .expandClaims: expandClaims()
         case .scale(let workload, let replicas): scale(workload, to: replicas)
         case .scaleResource(let resource, let patch): once(.scaleResource(resource, patch: patch))
         case .shrink(let workload, let replicas): shrink(workload, to: replicas)

@@ -29,6 +29,27 @@ package struct RolloutPlan: Sendable, Equatable, Codable {
         package init(_ title: String, _ steps: [RolloutStep]) { (self.title, self.steps) = (title, steps) }
     }
 
+    /// The change of the claims that one template of a StatefulSet has created.
+    package struct ClaimChange: Sendable, Equatable, Codable {
+        package enum Method: Sendable, Equatable, Codable {
+            case expand(bytes: Int)
+            /// Each claim is deleted with its pod, and its volume is retained.
+            case replace
+            /// The new pods no longer use the claims.
+            case abandon
+        }
+
+        package var workload: String
+        package var template: String
+        package var method: Method
+
+        package init(workload: String, template: String, method: Method) {
+            self.workload = workload
+            self.template = template
+            self.method = method
+        }
+    }
+
     /// The state that the cluster must be in before the first change.
     package enum Precondition: String, Sendable, Codable {
         case healthy
@@ -57,7 +78,7 @@ package struct RolloutPlan: Sendable, Equatable, Codable {
     package var irreversible: String?
     /// The pods get another version. An old replica may be unable to sync from a new master, so replicas go first.
     package var changesVersion: Bool?
-    /// Why there is no way back once a server of the new version has started.
+    /// Why there is no way back once a server has started with the new version or a new volume.
     package var oneWay: String?
     /// The most `used_memory` that a server may have afterwards, if the plan lowers its limits; bytes.
     package var newRoom: Double?
@@ -74,6 +95,7 @@ package struct RolloutPlan: Sendable, Equatable, Codable {
     package var warnings: [String]?
     package var sections: [Section]
     package var change: ObjectChange?
+    package var claims: [ClaimChange]?
     /// What the user must do afterwards, so that the next deployment keeps the change.
     package var reminder: String?
     /// Nil if the rollout was not simulated.
@@ -119,6 +141,8 @@ package struct RolloutPlan: Sendable, Equatable, Codable {
         return []
     }
 
+    package var replacesClaims: Bool { claims?.contains { $0.method == .replace } == true }
+
     package var movesSlots: Bool { steps.contains(where: \.movesSlots) }
 
     /// A server takes slots only up to this fraction of its memory, because slots differ in size.
@@ -137,6 +161,8 @@ package struct RolloutCost: Sendable, Equatable, Codable {
     package var losesKeys: Bool
     /// Why some run did not end in the planned state.
     package var failure: String?
+    /// The mean time for which a shard has one copy, if servers are replaced with empty ones.
+    package var singleCopySeconds: Double?
 
     package init(seconds: Double, downtime: Double, losesKeys: Bool, failure: String?) {
         (self.seconds, self.downtime, self.losesKeys, self.failure) = (seconds, downtime, losesKeys, failure)

@@ -36,6 +36,10 @@ package struct RolloutProgress: Sendable, Equatable, Codable {
     var joined: [String] = []
     /// The new servers that were found empty, and may have met the cluster since.
     var introduced: [String] = []
+    /// The servers that have come back empty, and have not finished their first sync.
+    var emptied: [String]?
+    /// The servers that have a new node ID, which proves that they no longer use their old files.
+    package internal(set) var rejoined: [String]?
     /// The servers of the shards that are giving up their slots, and those whose pods are gone.
     var draining: [String] = []
     var removed: [String] = []

@@ -55,6 +55,8 @@ package enum RolloutStep: Sendable, Hashable, Codable {
     /// Moves a pod away from the workers of the last `cordon`.
     case move(server: String)
     case resize(server: String, request: String, limit: String)
+    /// Gives the claims the sizes of `RolloutPlan.claims`.
+    case expandClaims
     case scale(workload: String, replicas: Int)
     /// Adds replicas through an operator's resource, with a merge patch.
     case scaleResource(resource: String, patch: String)

@@ -25,6 +25,7 @@ extension RolloutAction {
         case .createCluster: "create the cluster (--cluster create)"
         case .deletePod(let server, _): "replace pod \(server)"
         case .resize(let server, _, let limit): "raise the memory limit of \(server) to \(limit), in place"
+        case .expandClaims(let server): "expand the volume of \(server)"
         case .cordon(let workers, let isOn): "\(isOn ? "cordon" : "uncordon") \(names(workers, "worker"))"
         case .scale(let workload, let replicas): "scale \(workload) to \(replicas) replicas"
         case .scaleResource(let resource, let patch): "patch \(resource) with \(patch)"
@@ -85,6 +86,7 @@ extension RolloutStep {
         case .raiseMaxmemory: "set maxmemory to 25 % more than used_memory on"
         case .finishMigrations: "move the remaining keys of each open slot, and then change its owner"
         case .reconnect: "run CLUSTER MEET, and reconnect the replicas to their masters"
+        case .expandClaims: "expand each claim; restart a pod only if its file system can't grow while it runs"
         case .cordon([]): "uncordon those workers"
         case .cordon(let workers): RolloutAction.cordon(workers, true).summary
         case .uncordon(let worker): "uncordon \(worker)"
@@ -128,8 +130,11 @@ extension RolloutPlan {
 
     /// The warnings, and the effects on clients that the downtime does not show, as sentences.
     package var cautions: [String] {
-        var sentences = warnings ?? []
-        if oneWay != nil { sentences.append("Make a backup first, because the old version can't read the new files.") }
+        var sentences = (warnings ?? []) + [cost?.singleCopySentence].compactMap(\.self)
+        if oneWay != nil { sentences.append("Make a backup first, because --undo ends with the first new server.") }
+        if replacesClaims {
+            sentences.append("No old volume is deleted. The last lines of apply say how to free them.")
+        }
         if steps.contains(where: \.mayChangeRoles), change?.isInstallation != true {
             sentences.append("A handover ends blocking commands, such as BLPOP, with the error UNBLOCKED.")
         }
@@ -142,6 +147,10 @@ extension RolloutPlan {
 }
 
 extension RolloutCost {
+    package var singleCopySentence: String? {
+        singleCopySeconds.map { "Each shard has only one copy for about \(Phrase.workingTime($0 * 1e9))." }
+    }
+
     package var sentence: String {
         if let failure { return "WARNING: in the simulation, applying this did not succeed (\(failure))." }
         let minutes = Int((seconds / 60).rounded(.up))

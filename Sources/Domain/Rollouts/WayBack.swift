@@ -5,7 +5,7 @@ extension RolloutPlan {
         let mayHaveWritten = progress.hasBegunChange || !pinnedConfigMaps.isEmpty
         var objects: [RolloutStep] = mayHaveWritten ? [.revertChange] : []
         if steps.contains(.hold), mayHaveWritten || !original.strategies.isEmpty {
-            objects = [.hold] + objects + [.replacePods(newVolumes: false)]
+            objects = [.hold] + objects + [.replacePods(newVolumes: replacesClaims)]
         } else if progress.hasBegunChange, let end = steps.firstIndex(of: .awaitRollout) {
             objects += steps[...end].drop { $0 != .applyChange }.dropFirst()
         }
@@ -48,6 +48,7 @@ extension RolloutPlan {
             switch step {
             case .manual, .addWorkers: "Manual steps, such as new workers, are yours to undo."
             case .move, .replacePods, .awaitRollout: "Pods may stay on other workers than before."
+            case .expandClaims: "Expanded volumes keep their size."
             case .resize: "A pod that was resized in place keeps its memory until it is replaced."
             case .balanceSlots: "The old shards get as many slots back, but not the same ones, and roles may differ."
             case .scale: "The claims of the added pods stay, unless the StatefulSet has whenScaled: Delete."
@@ -68,7 +69,7 @@ extension RolloutProgress {
     /// Why the way back would harm this cluster; nil if it would not.
     package func objectionToUndo(_ plan: RolloutPlan, on cluster: ObservedCluster) -> String? {
         if let reason = plan.oneWay, hasStartedNewPod || hasBegunChange && cluster.hasStartedRollout {
-            return "a server of the new version has started, and \(reason)"
+            return "a new server has started, and \(reason)"
         }
         let (added, shards) = (plan.servers.filter(\.isNew).map(\.name), original.roles.values.count(where: \.isMaster))
         let share = plan.movesSlots ? Double(shards) / Double(max(1, cluster.shards.count)) : 1

@@ -10,9 +10,14 @@ package struct RejoinScript {
 
     private let cli: RedisCLI
     private let service: String
+    private let clusterPort: Int?
 
     /// - Parameter service: a headless Service that selects the servers' pods, including those that are not Ready.
-    package init(_ model: SystemModel, service: String) { (cli, self.service) = (RedisCLI(model), service) }
+    package init(_ model: SystemModel, service: String) {
+        cli = RedisCLI(model)
+        self.service = service
+        clusterPort = model.kubernetes?.login.clusterPort
+    }
 
     package var hook: HookScript {
         let connection = [
@@ -20,7 +25,7 @@ package struct RejoinScript {
             "own() { \(cli.call("\"$@\"")); }",
             "id_at() { \(cli.call("CLUSTER MYID", peer: "-h \"$1\"")); }",
         ]
-        let body = [cli.loginLine].compactMap(\.self) + connection + Self.loop
+        let body = [cli.loginLine].compactMap(\.self) + connection + Self.loop(meetingAt: clusterPort)
         return HookScript(
             marker: Self.marker, definition: ["keep_rejoining() ("] + body.map { "  \($0)" } + [")", Self.launcher],
             function: "rejoin")
@@ -35,11 +40,27 @@ package struct RejoinScript {
         let markers = all.filter { $0.hasPrefix(HookScript.markerPrefix + "rejoin ") }
         guard markers.allSatisfy({ $0 == HookScript.markerPrefix + marker }) else { return nil }
         let lines = all.filter { !$0.hasPrefix("#") }
-        let expected = loop.map { String($0.drop { $0 == " " }) }.filter { !$0.hasPrefix("#") } + [")", launcher]
+        let expected =
+            loop(meetingAt: clusterPort(in: command)).map { String($0.drop { $0 == " " }) }.filter {
+                !$0.hasPrefix("#")
+            } + [")", launcher]
         guard let end = lines.firstRange(of: expected)?.upperBound, lines.indices.contains(end),
             lines[end] == "rejoin" || lines[end].hasPrefix("rejoin;")
         else { return nil }
         return lines.lazy.compactMap { $0.prefixMatch(of: #/service=([a-z0-9-]+) /#) }.first.map { String($0.1) }
+    }
+
+    /// The port of the cluster bus that a hook names; nil if it relies on the default.
+    package static func clusterPort(in command: [String]) -> Int? {
+        let text = command.joined()
+        return text.firstRange(of: meeting).flatMap { Int(text[$0.upperBound...].prefix(while: \.isNumber)) }
+    }
+
+    private static let meeting: String = #"CLUSTER MEET "$ip" "$port" "#
+
+    private static func loop(meetingAt clusterPort: Int?) -> [String] {
+        guard let clusterPort else { return loop }
+        return loop.map { $0.replacing(meeting, with: "\(meeting)\(clusterPort) ") }
     }
 
     /// The user's own part of a postStart command: all of it, or the command that runs after this hook.

@@ -75,12 +75,17 @@ extension ServerShell {
     /// Finishes the slot migrations that are open.
     package func finishMigrations(from server: Int) -> Step {
         guard !cli.isRedis4 else { return .manual("run redis-trib.rb fix with the address of \(name(of: server))") }
-        let phrase = "--cluster fix \(address(of: server)) --cluster-yes"
-        return Step(.finishMigrations(server: name(of: server)), shown: manage(from: server, phrase))
+        let hints = [
+            "for each open slot, MIGRATE the keys of CLUSTER GETKEYSINSLOT until the source has none,",
+            "and only then run CLUSTER SETSLOT NODE on both masters; --cluster fix can strand keys",
+        ]
+        return Step(
+            shown: hints.flatMap { Step.hint($0).shown }, planned: [.finishMigrations(server: name(of: server))])
     }
 
     private func meet(_ server: Int, with other: Int) -> String {
-        redis(server, "CLUSTER MEET \(host(of: other)) \(busPort(of: other))")
+        let clusterPort = model.kubernetes?.login.clusterPort.map { " \($0)" } ?? ""
+        return redis(server, "CLUSTER MEET \(host(of: other)) \(busPort(of: other))\(clusterPort)")
     }
 
     /// Reconnects pods that all have new addresses. CLUSTER MEET often leaves a replica that still tries its master's

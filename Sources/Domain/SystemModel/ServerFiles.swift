@@ -23,6 +23,9 @@ package struct ServerFiles: Sendable, Equatable {
     /// `dir` and `cluster-config-file`, as these servers have them.
     package var directory: String
     package var identityFile: String
+    /// The volume and the path within it, of nodes.conf and of the dataset. Nil if the files end with their pod.
+    package var identityLocation: String?
+    package var datasetLocation: String?
 
     package init(
         identity: Survival = .volume, dataset: Survival = .volume, directory: String = ".",
@@ -32,5 +35,16 @@ package struct ServerFiles: Sendable, Equatable {
         self.dataset = dataset
         self.directory = directory
         self.identityFile = identityFile
+    }
+}
+
+extension ServerFiles {
+    /// Whether a server with these files reads the nodes.conf that one with the old files has written.
+    package func findsIdentity(of old: ServerFiles) -> Bool {
+        identity == old.identity && identityLocation == old.identityLocation
+    }
+
+    package func findsDataset(of old: ServerFiles) -> Bool {
+        dataset == old.dataset && datasetLocation == old.datasetLocation
     }
 }

@@ -35,6 +35,8 @@ package struct ServerLogin: Sendable, Equatable {
     /// `--tls`, and the certificates that go with it; empty if the server has a plain port.
     package var tlsOptions: [String] = []
     package var secondPort: SecondPort?
+    /// `cluster-port`, which CLUSTER MEET must name if it is set.
+    package var clusterPort: Int?
     /// Why a script in the container would not know how to log in, as a clause; nil if it would.
     package var obstacle: String?
     /// The commands that this login can't be relied on to run, such as `cluster|failover`, each with the reason.

@@ -20,6 +20,8 @@ package struct SystemModel: Sendable {
     package var formatOptions = DataFormat.Options()
     /// The pods that don't have their workload's current template, by name.
     package var outdatedPods: [String: PodRevision] = [:]
+    /// The values in the files of the directives that CONFIG SET has changed. A server gets them when it restarts.
+    package var restartDirectives: [String: String] = [:]
     /// Nil if the user describes the dataset only by its loading time.
     @Indirect package var workload: Workload?
     package var shardLoad = ShardLoad()

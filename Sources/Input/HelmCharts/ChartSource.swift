@@ -90,6 +90,12 @@ package struct ChartSource: Sendable {
             + companions.map { "\n---\n\($0.valuesText)" }.joined()
     }
 
+    /// The objects of a new rendering. The values in which two renderings differ are generated.
+    package func objects(extraValues: String? = nil) throws -> [ListedObject] {
+        let file = SourceFile(path: name, text: try render(extraValues: extraValues))
+        return ListedObject.all(in: (try? YAMLReader.documents(of: file)) ?? [])
+    }
+
     func render(_ values: [Helm.Values]) throws -> String {
         guard FileManager.default.fileExists(atPath: chart) else {
             throw error(

@@ -129,8 +129,8 @@ package struct ApplySession {
         switch ending {
         case .stopped(let reason):
             let hint = runner.hasTimedOut ? "\nWAIT_SECONDS sets how long it waits without progress." : ""
-            return .failed("error: \(reason)\(hint)\n\(nextSteps(progress, driver.lastObservation))")
-        case .interrupted: return .failed("Interrupted.\n\(nextSteps(progress, driver.lastObservation))")
+            return .failed("error: \(reason)\(hint)\n\(nextSteps(progress, driver))")
+        case .interrupted: return .failed("Interrupted.\n\(nextSteps(progress, driver))")
         case .finished: break
         }
         let report = ClosingReport(plan: plan, progress: progress, cluster: driver.lastObservation)
@@ -139,10 +139,12 @@ package struct ApplySession {
         if manual > 0 { show(["For \(Phrase.count(manual, "manual step")), this relies on your confirmation."]) }
         if !request.isUndo, let reminder = plan.reminder { show([reminder]) }
         if request.forecasts { showForecast(driver) }
+        if !request.isUndo { show(driver.claims?.closingLines(driver.record?.objects.volumes, progress) ?? []) }
         return report.isVerified ? .succeeded : .unverified
     }
 
-    private func nextSteps(_ progress: RolloutProgress, _ cluster: ObservedCluster) -> String {
+    private func nextSteps(_ progress: RolloutProgress, _ driver: LiveDriver) -> String {
+        let cluster = driver.lastObservation
         let paused = progress.isHolding ? progress.original.strategies.keys.sorted() : []
         var lines = paused.map { "Until then, \($0) keeps updateStrategy OnDelete." }
         if !progress.original.migrationBarriers.isEmpty { lines.append("Until then, replica migration is suspended.") }
@@ -151,6 +153,9 @@ package struct ApplySession {
         }
         let bare = cluster.serversByShard.filter { $0.allSatisfy { cluster[$0]?.status?.isInSync != true } }
         lines += bare.map { "The master \($0[0]) has no replica in sync." }
+        if let claim = driver.claims?.claimInTransit {
+            lines.append("The claim \(claim) is being deleted, so its next pod starts empty. Its volume is retained.")
+        }
         if progress.isMovingSlots { lines.append("Until then, a slot may be open, and clients may miss its keys.") }
         if !progress.cordoned.isEmpty { lines.append("Still cordoned: \(progress.cordoned.joined(separator: " "))") }
         let undo =

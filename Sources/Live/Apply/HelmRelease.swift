@@ -75,10 +75,11 @@ final class HelmRelease {
             guard status.hasPrefix("pending") else {
                 return Revision(number: number, status: status, description: entry.text("description") ?? "")
             }
+            let urgency = plan.change?.recreated.first.map { "; until then, \($0) may not exist" } ?? ""
             guard .now < deadline, !prompts.terminal.isInterrupted else {
                 throw CallFailure(
                     "release \(name) stays \(status); if no helm is running, delete the Secret "
-                        + "sh.helm.release.v1.\(name).v\(number), and run this again", isFinal: true)
+                        + "sh.helm.release.v1.\(name).v\(number), and run this again" + urgency, isFinal: true)
             }
             prompts.terminal.show("waiting: revision \(number) of release \(name) is \(status)")
             sleep(5)
@@ -115,7 +116,15 @@ final class HelmRelease {
         for object in try objects(in: new) {
             let edit = ObjectEdit(from: before.first { $0.objectName == object.objectName }, to: object)
             guard !edit.isEmpty else { continue }
-            guard edit.old?.claimCount == object.claimCount, let live = try client.get(edit.name),
+            let live = try client.get(edit.name)
+            if let live, live.needsRecreation(toBecome: object),
+                plan.change?.recreated.contains(edit.name.resource) == true
+            {
+                edits.append(
+                    try SetRecreation(client: client, resource: edit.name.resource).edit(from: live, to: object))
+                continue
+            }
+            guard let live,
                 let result = try client.patch(edit.name, edit.mergePatch.json, options: ["--dry-run=server"])
             else {
                 edits.append(edit)
@@ -206,8 +215,8 @@ final class HelmRelease {
         let holding = plan.steps.contains(.hold) && endsHold
         if !isInstallation { try postRenderers().keepEarlier() }
         for set in rendered where recreated.contains(set.objectName.resource) {
-            guard let live = try client.get(set.objectName), live.claimCount != set.claimCount else { continue }
-            try client.run(["delete", set.objectName.resource, "--cascade=orphan"])
+            guard let live = try client.get(set.objectName), live.needsRecreation(toBecome: set) else { continue }
+            try SetRecreation(client: client, resource: set.objectName.resource).delete(live)
         }
         try runUpgrade(
             ["--description", mark + (holding ? Self.heldSuffix : "")], holding ? .holding(plan.workloads) : .planned)

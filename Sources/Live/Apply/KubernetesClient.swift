@@ -49,7 +49,7 @@ struct KubernetesClient: Sendable {
     let server: String
     let timeout: Double
 
-    private static let fieldManager = "rehearse"
+    static let fieldManager = "rehearse"
 
     init(_ options: KubectlOptions, timeout: Double) throws(CallFailure) {
         let arguments = ["kubectl"] + options.forKubectl + ["config", "view", "-o", "json"]
@@ -143,10 +143,24 @@ struct KubernetesClient: Sendable {
             try run(["apply", "-f", "-"], in: edit.name.namespace, input: edit.new.json)
             return
         }
+        if edit.needsRecreation {
+            return try SetRecreation(client: self, resource: edit.name.resource).replace(with: edit.new)
+        }
         // The write fails if the object has changed since it was read, for example if its hold has ended.
         var patch = edit.mergePatch
         patch[at: ["metadata", "resourceVersion"]] = old[at: ["metadata", "resourceVersion"]]
         try self.patch(edit.name, patch.json)
+    }
+
+    /// Deletes only that very object, and never a successor with the same name. It does not wait.
+    func delete(_ object: Fragment, in collection: String) throws(CallFailure) {
+        guard let name = object.text("metadata", "name"), let uid = object[at: ["metadata", "uid"]] else {
+            throw CallFailure("an object lacks its name or its UID")
+        }
+        let options: Fragment = ["apiVersion": "v1", "kind": "DeleteOptions", "preconditions": ["uid": uid]]
+        try run(
+            ["delete", "--raw", "/api/v1/namespaces/\(namespace)/\(collection)/\(name)", "-f", "-"], input: options.json
+        )
     }
 
     /// Gives up the ownership of fields, or Helm 4 and server-side apply would refuse to change them later.

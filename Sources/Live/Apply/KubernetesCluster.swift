@@ -41,7 +41,13 @@ final class KubernetesCluster: ServerConnection {
             }
         }
         for set in plan.change?.recreated ?? [] {
-            needs.formUnion([["delete", set], ["create", "statefulsets"], ["create", "secrets"]])
+            needs.formUnion(
+                [["delete", set], ["create", "statefulsets"]] + ["create", "get", "delete"].map { [$0, "secrets"] })
+        }
+        if plan.replacesClaims {
+            needs.formUnion([
+                ["delete", "persistentvolumeclaims"], ["get", "persistentvolumes"], ["patch", "persistentvolumes"],
+            ])
         }
         for need in needs.sorted(by: { $0.lexicographicallyPrecedes($1) }) { try client.require(need[0], need[1]) }
         guard steps.contains(where: { if case .resize = $0 { true } else { false } }) else { return }
@@ -254,14 +260,9 @@ final class KubernetesCluster: ServerConnection {
 
     // MARK: Changes
 
-    /// Only the pod that was observed is deleted, never a successor with the same name.
     func deletePod(of server: String) throws(CallFailure) {
-        guard let name = pods[server]?.text("metadata", "name"), let uid = pods[server]?[at: ["metadata", "uid"]] else {
-            throw CallFailure("the pod of \(server) does not exist")
-        }
-        let options: Fragment = ["apiVersion": "v1", "kind": "DeleteOptions", "preconditions": ["uid": uid]]
-        let path = "/api/v1/namespaces/\(client.namespace)/pods/\(name)"
-        try client.run(["delete", "--raw", path, "-f", "-"], input: options.json)
+        guard let pod = pods[server] else { throw CallFailure("the pod of \(server) does not exist") }
+        try client.delete(pod, in: "pods")
     }
 
     func resize(_ server: String, request: String, limit: String) throws(CallFailure) {

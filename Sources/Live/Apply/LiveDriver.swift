@@ -10,6 +10,7 @@ final class LiveDriver: RolloutDriver {
     /// Nil without Kubernetes.
     let kubernetes: KubernetesCluster?
     var objects: ObjectWriter?
+    private(set) lazy var claims: ServerClaims? = kubernetes.flatMap { ServerClaims(plan, $0.client) }
     /// Nil until the rollout begins.
     var record: ApplyRecord?
     private(set) var lastObservation = ObservedCluster(servers: [])
@@ -66,11 +67,18 @@ final class LiveDriver: RolloutDriver {
     }
 
     func observe(_ names: [String], withWorkers: Bool = false) throws(CallFailure) -> ObservedCluster {
+        try observe(names, withWorkers: withWorkers, volumes: record?.objects.volumes)
+    }
+
+    func observe(_ names: [String], withWorkers: Bool = false, volumes: VolumeRecord?) throws(CallFailure)
+        -> ObservedCluster
+    {
         if kubernetes == nil { for name in names { _ = try servers.address(of: name) } }
         var cluster = try kubernetes?.read(withWorkers: withWorkers) ?? ObservedCluster(servers: [])
         for (index, workload) in (kubernetes?.workloads ?? []).enumerated() {
             cluster.workloads[index].hasForeignTemplate = record?.objects.revision?.isForeign(workload) == true
         }
+        try claims?.observe(&cluster, volumes)
         guard plan.unverifiable == nil else { return cluster }
         let replies = servers.statuses(of: names, directives: plan.directives, withMigrations: plan.movesSlots)
         cluster.servers = zip(names, replies).map { name, reply in
@@ -109,7 +117,10 @@ final class LiveDriver: RolloutDriver {
 
     private func applyChange(_ backup: ObjectBackup) throws(CallFailure) {
         let writer = try required(objects)
-        try writer.apply(backup, remember: remember)
+        let foreign = backup.revision?.isChanged == true ? try inspect(.foreignChanges).objections.map(\.name) : []
+        let isOverwritten = foreign.contains { $0.hasPrefix("configmap/") && !request.accepted.contains($0) }
+        try writer.apply(backup, isOverwritten: isOverwritten, remember: remember)
+        if let volumes = try claims?.afterChange(backup.volumes) { try remember { $0.volumes = volumes } }
         if let own = backup.revision, own.isChanged, plan.steps.contains(.hold), folder.editedFiles.isEmpty {
             for name in plan.workloads where !request.accepted.contains(name) {
                 try own.restoreTemplate(of: name, required(kubernetes).client)
@@ -120,6 +131,36 @@ final class LiveDriver: RolloutDriver {
         guard backup.revision != nil, let undone = try writer.unwrittenPart() else { return }
         try remember { $0.revision = backup.revision }
         throw CallFailure("\(undone) after it was written")
+    }
+
+    private func revertChange(_ backup: ObjectBackup) throws(CallFailure) {
+        try required(objects).revert(backup, remember: remember)
+        if let earlier = backup.volumes, let volumes = try claims?.afterUndo(earlier) {
+            try remember { $0.volumes = volumes }
+        }
+        try adoptRevision(isChanged: false)
+    }
+
+    private func deletePod(of server: String, if condition: RolloutAction.DeletionCondition, _ backup: ObjectBackup)
+        throws(CallFailure)
+    {
+        if condition == .inSync { try requireMaster(of: server) }
+        if let claims, let volumes = backup.volumes, plan.replacesClaims {
+            if condition == .inSync { try remember { $0.volumes?.leftAsReplicas.insert(server) } }
+            try claims.deleteOutdated(of: server, volumes)
+            if condition == .inSync { try requireMaster(of: server) }
+        }
+        try required(kubernetes).deletePod(of: server)
+    }
+
+    /// A replica's link stays up for a while after its master's worker has lost power.
+    private func requireMaster(of replica: String) throws(CallFailure) {
+        let id = lastObservation[replica]?.status?.master
+        guard let master = lastObservation.servers.first(where: { $0.status?.id == id }),
+            try status(of: master.name).ownsSlots
+        else {
+            throw CallFailure("the master of \(replica) has changed")
+        }
     }
 
     func status(of server: String) throws(CallFailure) -> ServerStatus {
@@ -180,7 +221,8 @@ final class LiveDriver: RolloutDriver {
             let options = ["--cluster-replicas", "\(replicas)", "--cluster-yes"]
             try servers.manage(
                 ["create"] + names.map(servers.address).map(plain) + options, from: required(names.first))
-        case .deletePod(let server, _): try required(kubernetes).deletePod(of: server)
+        case .deletePod(let server, let condition): try deletePod(of: server, if: condition, backup)
+        case .expandClaims(let server): try required(claims).expand(of: server)
         case .resize(let server, let request, let limit):
             try required(kubernetes).resize(server, request: request, limit: limit)
         case .cordon(let workers, let isOn):
@@ -196,10 +238,10 @@ final class LiveDriver: RolloutDriver {
             try adoptRevision(isChanged: false)
         case .applyChange: try applyChange(backup)
         case .finishChange: try required(objects).finish(backup)
-        case .revertChange:
-            try required(objects).revert(backup, remember: remember)
-            try adoptRevision(isChanged: false)
-        case .finishRevert: try required(objects).finishRevert(backup)
+        case .revertChange: try revertChange(backup)
+        case .finishRevert:
+            if let volumes = backup.volumes { try claims?.restorePolicies(volumes) }
+            try required(objects).finishRevert(backup)
         }
     }
 }

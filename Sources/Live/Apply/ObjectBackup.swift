@@ -23,6 +23,8 @@ struct ObjectBackup: Codable {
     var skipsCopies: Bool?
     /// The settings and users that only the running servers had at the start.
     var runtimeOnly: [String]?
+    /// Nil until the plan begins to replace claims.
+    var volumes: VolumeRecord?
 }
 
 /// The old value of a field, in terms of its new value.

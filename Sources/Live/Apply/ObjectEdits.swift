@@ -32,7 +32,7 @@ struct ObjectEdit {
         return sides[0].isSame(as: sides[1])
     }
 
-    var needsRecreation: Bool { old != nil && old?.claimCount != new.claimCount }
+    var needsRecreation: Bool { old?.needsRecreation(toBecome: new) == true }
 
     var changesTemplate: Bool { old != nil && mergePatch[at: ["spec", "template"]] != nil }
 
@@ -52,11 +52,6 @@ struct PendingEdits {
     let change: ObjectChange
     /// The objects of the manifests.
     let objects: [Fragment]
-
-    /// The Secret that has a StatefulSet for the moment between its deletion and its creation.
-    static func copy(of set: String) -> ObjectName {
-        ObjectName(resource: "secret/rehearse-copy-\(set.trimmingPrefix("statefulset/"))")
-    }
 
     /// The workloads come last, so that a pod that restarts finds everything that it needs.
     func all() throws(CallFailure) -> [ObjectEdit] {
@@ -89,7 +84,12 @@ struct PendingEdits {
         var object = manifest
         let name = object.objectName
         let live = try client.get(name)
-        if let edit = try recreating(live, as: object) { return edit }
+        if var edit = try recreating(live, as: object) {
+            if live?[at: ObjectEdit.lastApplied] != nil {
+                edit.new[at: ObjectEdit.lastApplied] = .string(manifest.json)
+            }
+            return edit
+        }
         if object[at: ["spec", "updateStrategy", "rollingUpdate"]]?.entries != nil {
             // Otherwise these settings would be merged with the OnDelete of the hold, which is invalid.
             object[at: ["spec", "updateStrategy", "type"]] = "RollingUpdate"
@@ -118,10 +118,9 @@ struct PendingEdits {
             // Once the change is in the repository, a sync prunes the old ConfigMap.
             if isGenerated { return nil }
             if change.recreated.contains(patch.resource),
-                let text = try client.get(Self.copy(of: patch.resource))?.text("data", "object"),
-                let json = Data(base64Encoded: text)
+                let copy = try SetRecreation(client: client, resource: patch.resource).savedCopy()
             {
-                return ObjectEdit(from: nil, to: try Fragment(json: String(decoding: json, as: UTF8.self)))
+                return ObjectEdit(from: nil, to: copy)
             }
             throw CallFailure("\(patch.resource) does not exist")
         }
@@ -139,23 +138,23 @@ struct PendingEdits {
         return result.map { ObjectEdit(from: live, to: $0) }
     }
 
-    /// Nil unless a StatefulSet gets more claims, which no update can do. It is validated under a name that is free.
+    /// Nil unless the plan recreates this StatefulSet, and has yet to.
     private func recreating(_ live: Fragment?, as object: Fragment) throws(CallFailure) -> ObjectEdit? {
-        guard change.recreated.contains(object.objectName.resource), object.claimCount != live?.claimCount else {
-            return nil
+        let resource = object.objectName.resource
+        guard change.recreated.contains(resource) else { return nil }
+        guard let live else {
+            var held = object
+            held[at: ["spec", "updateStrategy"]] = ["type": "OnDelete"]
+            return ObjectEdit(from: nil, to: held)
         }
-        var edit = ObjectEdit(from: live, to: object)
-        edit.new[at: ["spec", "updateStrategy"]] = live?[at: ["spec", "updateStrategy"]] ?? ["type": "OnDelete"]
-        for key in ["resourceVersion", "uid"] { edit.new[at: ["metadata", key]] = nil }
-        var candidate = edit.new
-        candidate[at: ["metadata", "name"]] = "rehearse-dry-run"
-        try client.run(["create", "--dry-run=server", "-f", "-"], input: candidate.json)
-        return edit
+        guard live.needsRecreation(toBecome: object) else { return nil }
+        // A merge would keep the fields that only the live template has, and restart no pod.
+        var wanted = object
+        if change.newTemplates?.contains(resource) == false {
+            wanted[at: Fragment.templatePath] = live[at: Fragment.templatePath]
+        }
+        return try SetRecreation(client: client, resource: resource).edit(from: live, to: wanted)
     }
-}
-
-extension Fragment {
-    var claimCount: Int { self[at: ["spec", "volumeClaimTemplates"]]?.items?.count ?? 0 }
 }
 
 /// A ConfigMap from kustomize's configMapGenerator, under the name that kustomize gives its new content.

@@ -120,25 +120,35 @@ final class ObjectWriter {
 
     // MARK: Forward
 
-    func apply(_ backup: ObjectBackup, remember: Remember) throws(CallFailure) {
+    /// - Parameter isOverwritten: something other than Helm has changed the ConfigMaps since an earlier call.
+    func apply(_ backup: ObjectBackup, isOverwritten: Bool, remember: Remember) throws(CallFailure) {
         guard !isInstalled else { return }
         if let name = change.passwordSecret { try createPassword(name) }
+        try finishRecreations()
         try copies.unpin()
         if let release {
             let revision = try release.latest(skippingFailed: true)?.number
             try remember { $0.helmRevision = $0.helmRevision ?? revision }
-            if try !release.hasChange() || backup.isReverting { try release.upgrade() }
+            do {
+                if try !release.hasChange() || backup.isReverting || isOverwritten { try release.upgrade() }
+            } catch {
+                // Without their StatefulSet, lost pods would not be created again.
+                try? finishRecreations()
+                throw error
+            }
+            try finishRecreations()
             if backup.isReverting { try remember { $0.isReverting = false } }
         }
         for edit in try pending.all() {
             if plan.irreversible == nil, let entry = try Self.entry(for: edit, in: backup) {
                 try remember { $0.entries = $0.entries.filter { $0.name != edit.name } + [entry] }
             }
-            try edit.needsRecreation ? recreate(edit) : client.write(edit)
+            try client.write(edit)
         }
-        for set in change.recreated {
-            try client.run(["delete", PendingEdits.copy(of: set).resource, "--ignore-not-found"])
-        }
+    }
+
+    private func finishRecreations() throws(CallFailure) {
+        for set in change.recreated { try SetRecreation(client: client, resource: set).finish() }
     }
 
     /// Nil if the backup needs no change. A second write, of an edited file, must still lead back to the original.
@@ -151,17 +161,6 @@ final class ObjectWriter {
             if original == nil { return nil }
         }
         return .init(name: edit.name, fields: original == nil ? nil : try FieldBackup.all(from: original, to: edit.new))
-    }
-
-    /// The pods keep running.
-    private func recreate(_ edit: ObjectEdit) throws(CallFailure) {
-        let copy = PendingEdits.copy(of: edit.name.resource)
-        if try client.get(copy) == nil {
-            let name = String(copy.resource.trimmingPrefix("secret/"))
-            try client.run(
-                ["create", "secret", "generic", name, "--from-file=object=/dev/stdin"], input: edit.new.json)
-        }
-        try client.run(["replace", "--force", "--cascade=orphan", "-f", "-"], input: edit.new.json)
     }
 
     private func createPassword(_ name: String) throws(CallFailure) {
@@ -227,7 +226,9 @@ final class ObjectWriter {
             edits.append(ObjectEdit(from: live, to: object))
         }
         edits.removeAll(where: \.isEmpty)
-        for edit in edits { try client.patch(edit.name, edit.mergePatch.json, options: ["--dry-run=server"]) }
+        for edit in edits where !edit.needsRecreation {
+            try client.patch(edit.name, edit.mergePatch.json, options: ["--dry-run=server"])
+        }
         // The old pods need the old generated ConfigMap, which a sync may have pruned.
         for patch in change.patches where !edits.isEmpty {
             guard try client.get(ObjectName(resource: patch.resource)) == nil else { continue }
@@ -238,6 +239,7 @@ final class ObjectWriter {
 
     func revert(_ backup: ObjectBackup, remember: Remember) throws(CallFailure) {
         try remember { $0.isReverting = true }
+        try finishRecreations()
         try copies.unpin()
         for edit in try reversals(backup) {
             try client.write(edit)

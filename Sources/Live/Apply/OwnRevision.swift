@@ -14,7 +14,11 @@ struct OwnRevision: Codable {
     /// Reads them from the cluster.
     init(of workloads: [String], _ client: KubernetesClient) throws(CallFailure) {
         let objects = try client.objects(["get", "--ignore-not-found"] + workloads)
-        for object in objects { digests[object.objectName.resource] = Self.digest(object[at: Fragment.templatePath]) }
+        for object in objects {
+            digests[object.objectName.resource] = Self.digest(object[at: Fragment.templatePath])
+            let claims: Fragment = ["claims": object[at: ["spec", "volumeClaimTemplates"]] ?? []]
+            digests["the claim templates of \(object.objectName.resource)"] = Self.digest(claims)
+        }
         let maps = Set(objects.flatMap(\.configMapNames)).sorted().map { "configmap/\($0)" }
         guard !maps.isEmpty else { return }
         for map in try client.objects(["get", "--ignore-not-found"] + maps) {

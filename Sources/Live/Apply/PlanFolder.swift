@@ -63,7 +63,9 @@ struct PlanFolder {
         guard plan.steps.last == .verify || plan.steps.last == .verifyWritable else {
             throw damage("its last step does not verify the result")
         }
-        let times = [plan.nodeTimeout, plan.cost?.seconds ?? 0, plan.cost?.downtime ?? 0]
+        let times = [
+            plan.nodeTimeout, plan.cost?.seconds ?? 0, plan.cost?.downtime ?? 0, plan.cost?.singleCopySeconds ?? 0,
+        ]
         let sizes = [plan.oldRoom ?? 0, plan.newRoom ?? 0]
         guard times.allSatisfy({ $0 >= 0 && $0 < 1e9 }), sizes.allSatisfy({ $0 >= 0 && $0 < 1e18 }) else {
             throw damage("a duration or a size is out of range")

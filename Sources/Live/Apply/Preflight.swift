@@ -42,7 +42,7 @@ struct Preflight {
         }
         guard let record else { return try fresh() }
         let controller = RolloutController(plan, progress: record.progress)
-        let cluster = try driver.observe(controller.serversToObserve)
+        let cluster = try driver.observe(controller.serversToObserve, volumes: record.objects.volumes)
         guard record.progress.isFinished, !request.isUndo else { return try resumed(record, on: cluster) }
         // The same plan may be needed again, after a deployment has undone it or roles have drifted.
         if try driver.objects?.missingPart() != nil { return try fresh() }
@@ -117,6 +117,7 @@ struct Preflight {
         start.warnings = driver.kubernetes?.claimWarnings() ?? []
         let running = cluster.servers.filter { $0.status != nil }.map(\.name)
         if plan.startsServers, asksServers { try checkRestarts(of: running, &start) }
+        for server in running { try driver.claims?.expand(of: server, isDryRun: true) }
         try checkKeySizes(in: cluster, &start)
         if let programs = driver.objects?.neededPrograms, let server = running.first {
             let missing = try driver.kubernetes?.missingPrograms(programs, in: server) ?? []
@@ -218,6 +219,10 @@ struct Preflight {
         }
         if !start.isResumed, let objection = record.progress.objectionToUndo(plan, on: cluster) {
             throw CallFailure(objection, isFinal: true)
+        }
+        let missingSet = plan.change?.recreated.first { name in !cluster.workloads.contains { $0.name == name } }
+        if !start.isResumed, let object = missingSet ?? driver.claims?.claimInTransit.map({ "the claim \($0)" }) {
+            throw CallFailure("\(object) is being replaced; run this without --undo until that is done")
         }
         if !start.isResumed { start.preparations = try suspensionOfSync() }
         start.record.progress.beginUndo()

@@ -18,11 +18,14 @@ package struct FixRollout {
     @Indirect private var loaded: LoadedModel
     /// The cluster after the commands.
     private let after: SystemModel
+    /// Nil unless a fix enlarges the volumes.
+    private let volumes: VolumeChange?
 
     package init(_ all: [Proposal], of loaded: LoadedModel) {
         self.loaded = loaded
         after = all.compactMap(\.layout).last ?? loaded.model
-        method = RolloutMethod(all, of: loaded)
+        volumes = all.compactMap(\.volumeBytes).max().map { LargerVolumes(of: loaded, bytes: $0).change }
+        method = RolloutMethod(all, of: loaded, volumes: volumes)
         // The repairs come first in a plan. Those that follow the end of the outage can wait.
         var count = 0
         while count < all.count, all[count].kind == .connection, all[count].files.isEmpty, !all[count].finishesRollout,
@@ -40,6 +43,11 @@ package struct FixRollout {
             cost?.sentence, method.sentence(restartDowntime: restartDowntime), keptSettings.isEmpty ? nil : keeping,
         ].compactMap(\.self)
         return parts.isEmpty ? nil : parts.joined(separator: " ")
+    }
+
+    /// It only recreates the StatefulSets around their running pods.
+    package var keepsPods: Bool {
+        volumes?.replacedWorkloads.isEmpty == true && RolloutMethod(fixes, of: loaded) == .none
     }
 
     private var hasObjects: Bool {
@@ -107,7 +115,7 @@ package struct FixRollout {
             return RolloutPlan.Section(fix.title, steps[..<split].flatMap(\.planned))
         }
         let finishesRollout = fixes.contains(where: \.finishesRollout)
-        var plan = RolloutBuilder(from: loaded, to: patched ?? loaded).plan(
+        var plan = RolloutBuilder(from: loaded, to: patched ?? loaded, volumes: volumes).plan(
             [keeping] + commands + [
                 .init("Apply the changed files", hasObjects ? application(edits, then: afterFiles) : edits),
                 .init(
@@ -120,6 +128,7 @@ package struct FixRollout {
         if finishesRollout { plan.setStrategies(of: after.kubernetes?.roster.sets ?? []) }
         plan.curesResyncs = fixes.first?.kind == .moreMemory
         switch method {
+        case .replacingServers where volumes != nil: break
         case .replacingServers, .byHand:
             plan.irreversible = "the old pods have no claims, so they would come back without their data"
         case .losingFiles: plan.irreversible = "the pods would lose their files in another restart"

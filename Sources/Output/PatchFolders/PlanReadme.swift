@@ -110,7 +110,15 @@ package struct PlanReadme {
         }
         switch step {
         case .hold where plan.change?.recreated.isEmpty == false:
-            return ["# the new StatefulSet must have updateStrategy OnDelete: set that in its manifest or values first"]
+            let hint =
+                "# the new StatefulSet must have updateStrategy OnDelete: set that in its manifest or values first"
+            let names = (plan.change?.recreated ?? []).map { String($0.trimmingPrefix("statefulset/")) }
+            return [hint]
+                + names.map { shell.command("delete statefulset", [$0, "--cascade=orphan"]) }.filter {
+                    !commands.contains($0)
+                }
+        case .expandClaims:
+            return ["# raise spec.resources.requests.storage in each claim, and wait until status.capacity has grown"]
         case .hold:
             return ["# if your manifests or values state updateStrategy, set OnDelete there too until the last step"]
                 + setStrategy(#"{"type":"OnDelete","rollingUpdate":null}"#)
@@ -120,14 +128,21 @@ package struct PlanReadme {
         case .replacePods(let newVolumes):
             let direction = newVolumes ? "first to last" : "last to first"
             let order = plan.changesVersion == true ? "replicas first" : direction
-            let rejoin = "# it returns empty: CLUSTER FORGET its old ID on every server, and add it as a replica"
-            return [
+            var lines = [
                 "# for each POD, \(order): if it is a master, run CLUSTER "
-                    + "FAILOVER on its replica and wait for ROLE to change",
-                shell.command("delete pod", ["POD"]),
-            ] + (newVolumes ? [rejoin] : [])
-                + ["# wait until it is Ready and has master_link_status:up; on a former master, run CLUSTER FAILOVER"]
-                + (endsHold ? setStrategy(#"{"type":"RollingUpdate"}"#) : [])
+                    + "FAILOVER on its replica and wait for ROLE to change"
+            ]
+            if plan.replacesClaims {
+                lines.append("# give its volumes the reclaim policy Retain, and delete its claims with --wait=false")
+            }
+            lines.append(shell.command("delete pod", ["POD"]))
+            if newVolumes {
+                lines.append("# it returns empty: CLUSTER FORGET its old ID on every server, and add it as a replica,")
+                lines.append("# with cluster-replica-no-failover yes until it is in sync")
+            }
+            lines.append(
+                "# wait until it is Ready and has master_link_status:up; on a former master, run CLUSTER FAILOVER")
+            return lines + (endsHold ? setStrategy(#"{"type":"RollingUpdate"}"#) : [])
         case .createCluster(let replicas):
             return ["# in one pod: \(shell.cli.program) --cluster create IP:PORT... --cluster-replicas \(replicas)"]
         case .secureLayout, .assignRoles: return ["# run kubectl rehearse, for the roles that fit the new placement"]

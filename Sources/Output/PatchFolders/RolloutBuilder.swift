@@ -14,7 +14,11 @@ package struct RolloutBuilder {
     /// The cluster as it is read back from the changed files.
     @Indirect private var after: LoadedModel
 
-    package init(from today: LoadedModel, to after: LoadedModel) {
+    package let volumes: VolumeChange
+
+    /// - Parameter volumes: by default, they follow from the claim templates of the two versions.
+    package init(from today: LoadedModel, to after: LoadedModel, volumes: VolumeChange? = nil) {
+        self.volumes = volumes ?? VolumeChange(from: today, to: after)
         self.today = today
         self.after = after
     }
@@ -43,7 +47,22 @@ package struct RolloutBuilder {
             plan.oldRoom = old < new ? old : nil
             plan.newRoom = new < old ? new : nil
         }
+        addVolumes(to: &plan)
         return plan
+    }
+
+    /// Claims grow before the objects change, so that a storage system that refuses leaves those as they are.
+    private func addVolumes(to plan: inout RolloutPlan) {
+        guard !volumes.claims.isEmpty else { return }
+        plan.claims = volumes.claims
+        if plan.replacesClaims {
+            plan.oneWay =
+                plan.oneWay ?? "the old volumes lack later writes, so only a plan for the opposite change is safe"
+        }
+        guard volumes.expands else { return }
+        let index = plan.sections.firstIndex { $0.steps.contains(.hold) } ?? 0
+        plan.sections.insert(.init("Expand the volumes", [.expandClaims]), at: index)
+
     }
 
     private var oldRevisions: [PodRevision] {

@@ -23,7 +23,11 @@ enum RolloutMethod: Equatable {
     /// The pods lose their files when they restart, and `apply` can't replace them one by one.
     case losingFiles(canAddClaims: Bool)
 
-    init(_ fixes: [Proposal], of loaded: LoadedModel) {
+    init(_ fixes: [Proposal], of loaded: LoadedModel, volumes: VolumeChange? = nil) {
+        if let volumes {
+            self = volumes.replacedWorkloads.isEmpty ? .controlled : .replacingServers
+            return
+        }
         guard case .kubernetes(let deployment) = loaded.model.deployment,
             fixes.contains(where: { $0.finishesRollout || loaded.mayRestartPods(for: $0.files + $0.filesAfterSteps) })
         else {

@@ -1,3 +1,4 @@
+import FieldChanges
 import Foundation
 package import HelmCharts
 import Kubernetes
@@ -27,10 +28,7 @@ package struct ChangeFolder {
         _ study: MergeStudy, _ manifests: PlannedChange, chart: ChartSource?, sides: [String], shards: Int?,
         _ options: StudyOptions
     ) throws {
-        for set in study.change.sets where !manifests.immutableFields(changedIn: set).isEmpty {
-            throw NoSafeWay("Kubernetes refuses to update \(Phrase.list(manifests.immutableFields(changedIn: set)))")
-        }
-        if let secret = manifests.changedSecret(of: study.after) { throw NoSafeWay(secret) }
+        if let obstacle = study.fields.obstacleToPlan { throw NoSafeWay(obstacle) }
         let objects = chart == nil ? manifests.changedObjects.filter { Self.isNeeded($0.key, study) } : []
         let sets = manifests.changedObjects.map(\.key).filter { $0.kind == "StatefulSet" }
         if chart != nil, let other = sets.first(where: { !Self.isNeeded($0, study) }) {
@@ -50,6 +48,7 @@ package struct ChangeFolder {
             change.manifests = [Self.manifestName]
             change.removals = Self.removals(in: objects, manifests)
         }
+        change.recreated = study.recreated.keys.sorted().map { "statefulset/\($0)" }
         change.newTemplates = study.change.sets.filter { study.templates.contains($0.name) }.map(\.resource)
         if let chart { change.release = try release(of: chart, study.after, sides: sides) }
         try addRestart(to: &change, study, written: objects.map(\.key.reference))
@@ -81,6 +80,7 @@ package struct ChangeFolder {
         case "StatefulSet": study.change.sets.contains { $0.name == key.name }
         case "ConfigMap", "Secret", "ServiceAccount", "PriorityClass", "PersistentVolumeClaim": study.after.uses(key)
         case "Service", "PodDisruptionBudget", "PersistentVolume": true
+        case "StorageClass": study.after.uses(key)
         default: false
         }
     }
@@ -102,7 +102,8 @@ package struct ChangeFolder {
     private mutating func addRestart(to change: inout ObjectChange, _ study: MergeStudy, written: [String]) throws {
         let pods = study.change.replacedPods.filter { study.today.model.outdatedPods[$0] == nil }
         let sets = study.change.sets.filter { set in
-            !study.templates.contains(set.name) && pods.contains { set.ordinal(ofPod: $0) != nil }
+            !study.templates.contains(set.name) && !study.builder.volumes.replacedWorkloads.contains(set.resource)
+                && pods.contains { set.ordinal(ofPod: $0) != nil }
         }
         guard !sets.isEmpty else { return }
         guard !sets.contains(where: { written.contains($0.resource) }) else {

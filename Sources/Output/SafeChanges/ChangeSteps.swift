@@ -1,4 +1,5 @@
 import Kubernetes
+import ModelFile
 import PatchFolders
 import Rollouts
 import SystemModel
@@ -15,16 +16,18 @@ struct ChangeSteps {
     var edits: [RolloutStep] = []
     /// The servers' ConfigMaps that change in place.
     var pinned: [String] = []
+    /// Some StatefulSet is deleted and created again.
+    var recreates: Bool = false
 
     func plan(with builder: RolloutBuilder) -> RolloutPlan {
         let roles = [layout].compactMap(\.self)
         var plan = builder.plan(
-            shrinking + [.init("Apply the changed objects", objects)] + growing(roles) + [
+            shrinking + [.init("Apply the changed objects", objects(builder.volumes))] + growing(roles) + [
                 .init("Check the roles", roles), .init("Verify the result", [.finishChange, .verify]),
             ], servers: change.model)
         if !change.removedPods.isEmpty || shards < change.shards {
             plan.irreversible = "servers or shards are removed; make a plan for the opposite change instead"
-        } else if losesFiles {
+        } else if losesFiles || builder.volumes.addsClaims {
             plan.irreversible = "the pods lose their files; make a plan for the opposite change instead"
         }
         let old = change.today.kubernetes?.roster.sets ?? []
@@ -37,7 +40,7 @@ struct ChangeSteps {
     /// A replaced server comes back with a new node ID.
     private var losesFiles: Bool {
         !change.replacedPods.isEmpty
-            && [change.today, change.after].contains { $0.kubernetes?.files.contains { $0.identity < .worker } == true }
+            && change.files.contains { old, new in old.identity < .worker || !new.findsIdentity(of: old) }
     }
 
     private var shrinking: [RolloutPlan.Section] {
@@ -54,11 +57,12 @@ struct ChangeSteps {
     }
 
     /// A restarted server's start script may wait for the new pods, so they are created first.
-    private var objects: [RolloutStep] {
+    private func objects(_ volumes: VolumeChange) -> [RolloutStep] {
         let growing = change.sets.filter { set in change.addedPods.contains { set.ordinal(ofPod: $0) != nil } }
         let steps = edits + [.applyChange] + growing.map { .scale(workload: $0.resource, replicas: $0.replicas) }
-        guard !change.replacedPods.isEmpty else { return steps }
-        return RolloutBuilder.replacement(around: steps, newVolumes: losesFiles, pinned: pinned)
+        guard !change.replacedPods.isEmpty || recreates else { return steps }
+        let newVolumes = losesFiles || volumes.addsClaims || !volumes.replacedWorkloads.isEmpty
+        return RolloutBuilder.replacement(around: steps, newVolumes: newVolumes, pinned: pinned)
     }
 
     private func growing(_ roles: [RolloutStep]) -> [RolloutPlan.Section] {
@@ -75,5 +79,15 @@ struct ChangeSteps {
             .init("Join the new servers", steps + [.spreadServers(without: [])] + (count > 0 ? roles : [])),
             .init("Move the slots to \(shards) shards", count > 0 ? [.balanceSlots] : []),
         ]
+    }
+}
+
+extension ClusterChange {
+    /// For each workload that both versions have.
+    var files: [(old: ServerFiles, new: ServerFiles)] {
+        guard let old = today.kubernetes, let new = after.kubernetes else { return [] }
+        return zip(old.roster.sets, old.files).compactMap { set, files in
+            new.roster.sets.firstIndex { $0.name == set.name }.map { (files, new.files[$0]) }
+        }
     }
 }

@@ -1,5 +1,6 @@
 package import Assessment
 import ClusterModel
+package import FieldChanges
 package import Indirection
 import Kubernetes
 package import ModelFile
@@ -22,23 +23,29 @@ package struct MergeStudy {
     /// The pods that Kubernetes or the operator replaces without being asked.
     let restartedPods: Int
 
-    /// Old and new servers may be unable to connect, or to find each other's files, if these differ.
-    private static let sharedDirectives: [String] = [
-        "requirepass", "masterauth", "primaryauth", "masteruser", "primaryuser", "port", "cluster-port", "tls-port",
-        "tls-cluster", "tls-replication", "dir", "dbfilename", "appendfilename", "appenddirname",
-    ]
+    /// The sets that must be deleted and created again, with their immutable fields that change.
+    let recreated: [String: [String]]
+    let builder: RolloutBuilder
+    let fields: FieldAccount
 
     /// Nil if no server is affected, or if there is no working cluster on Kubernetes to begin with.
-    package init?(from today: LoadedModel, to after: LoadedModel) {
+    package init?(from today: LoadedModel, to after: LoadedModel, fields: FieldAccount) {
         guard let old = today.model.kubernetes, let new = after.model.kubernetes, today.model.defect == nil else {
             return nil
         }
         let changesSettings =
-            today.writtenDirectives != after.writtenDirectives || after.model.defect != nil
+            today.writtenDirectives != after.writtenDirectives
+            || today.writtenConfiguration?.lines != after.writtenConfiguration?.lines
+            || after.model.defect != nil
             || old.stops.first != new.stops.first
         let all = Set(new.roster.sets.map(\.name))
         let templates = changesSettings && after.model.hasFixedShards ? all : after.changedTemplates(since: today)
-        let replaced = changesSettings ? all : templates
+        self.fields = fields
+        builder = RolloutBuilder(from: today, to: after)
+        recreated = after.changedImmutableFields(since: today)
+        let withNewVolumes = builder.volumes.replacedWorkloads
+        var replaced = templates.union(new.roster.sets.filter { withNewVolumes.contains($0.resource) }.map(\.name))
+        if changesSettings || builder.volumes.addsClaims { replaced = all }
         guard let change = ClusterChange(from: today.model, to: after.model, replacing: replaced) else { return nil }
         restartedPods = change.replacedPods.count { name in
             guard let pod = new.roster.number(ofPod: name) else { return false }
@@ -46,7 +53,7 @@ package struct MergeStudy {
             guard templates.contains(set.name) || today.model.outdatedPods[name] != nil else { return false }
             return set.replacedOrdinals.contains(new.roster.seats[pod].ordinal)
         }
-        guard restartedPods > 0 || !replaced.isEmpty || change.changesSize else { return nil }
+        guard restartedPods > 0 || !replaced.isEmpty || !recreated.isEmpty || change.changesSize else { return nil }
         (self.templates, mover) = (templates, SlotMover(from: today, to: after))
         (self.today, self.after, self.change) = (today, after, change)
     }
@@ -63,8 +70,6 @@ package struct MergeStudy {
         return images[0] != images[1]
     }
 
-    var builder: RolloutBuilder { RolloutBuilder(from: today, to: after) }
-
     private var oneWay: String? { builder.oneWay }
 
     /// A clause if new or restarted servers lack settings or users that the running ones have.
@@ -75,19 +80,6 @@ package struct MergeStudy {
     }
 
     private var strandsReplicas: Bool { oldRevisions.contains { !$0.dataFormat.canSync(from: after.model.dataFormat) } }
-
-    /// A clause if the change alters how the servers connect or where their data is, which is not simulated.
-    var unsimulatedSettings: String? {
-        if after.movesVolumes(since: today) {
-            return "a volume or its mount changes, so a new server may not find its files"
-        }
-        guard ![today, after].contains(where: { ClusterState($0.model).hasUnknownConfiguration }) else { return nil }
-        let names = Self.sharedDirectives.filter { today.writtenDirectives[$0] != after.writtenDirectives[$0] }
-        guard !names.isEmpty else { return nil }
-        return
-            "\(Phrase.list(names)) \(names.count == 1 ? "changes" : "change"), so a new server may not "
-            + "reach the old ones or find their files"
-    }
 
     /// A clause if the image changes, and the simulated versions may not be the real ones.
     var unknownVersion: String? {
@@ -103,7 +95,7 @@ package struct MergeStudy {
 
     /// The same as `doubts`, for a plan.
     package var doubtsAboutAnyOrder: [String] {
-        [unsimulatedSettings, unknownVersion, runtimeLoss].compactMap(\.self).map { "The rollout may do harm: \($0)." }
+        [unknownVersion, runtimeLoss].compactMap(\.self).map { "The rollout may do harm: \($0)." }
             + [DataFit(change)?.doubt].compactMap(\.self)
     }
 
@@ -153,7 +145,8 @@ package struct MergeStudy {
         let deferred = "Merging this restarts no pod: it takes effect at the next restart. A rolling restart then"
         result.summarize(
             result.atNextRestart ? deferred : "Merging this",
-            actions(restarting: result.seconds == nil ? 0 : restartedPods), isInDoubt: !doubts.isEmpty,
+            actions(restarting: result.seconds == nil ? 0 : restartedPods),
+            isInDoubt: !(doubts + fields.doubts).isEmpty,
             remarks: remarks + sizeRemark(result))
         return result
     }

@@ -1,6 +1,7 @@
 package import Assessment
 import ClusterModel
 import Dataset
+import FieldChanges
 import Kubernetes
 package import ModelFile
 import PatchFolders
@@ -43,9 +44,13 @@ package struct SafeChange {
             return ["Moving the slots \(MigrationMethod(version).phrase) takes \(RolloutResult.time(seconds)) of that."]
         }
         cost.summarize(
-            "With rehearse apply, the plan", study.actions(restarting: cost.restartedPods) + resharding,
+            "With rehearse apply, the plan",
+            Self.storageActions(plan, study) + study.actions(restarting: cost.restartedPods) + resharding,
             isInDoubt: !study.doubtsAboutAnyOrder.isEmpty,
-            remarks: (method ?? []) + study.sizeRemark(cost) + Self.pinningRemark(plan) + (plan.warnings ?? []))
+            remarks: [
+                method ?? [], study.sizeRemark(cost), Self.pinningRemark(plan), Self.copyRemark(effects.cost, change),
+                plan.warnings ?? [],
+            ].flatMap(\.self))
         (self.plan, self.cost) = (plan, cost)
         self.plan.setCost(effects.cost)
         let names = (0..<after.shape.nodes).map(after.name(ofProcess:))
@@ -62,7 +67,8 @@ package struct SafeChange {
         throws
     {
         var steps = ChangeSteps(
-            change: study.change, shards: wanted ?? study.change.impliedShards, edits: edits, pinned: pinned)
+            change: study.change, shards: wanted ?? study.change.impliedShards, edits: edits, pinned: pinned,
+            recreates: !study.recreated.isEmpty)
         if let reason = Self.obstacle(to: study) ?? Self.obstacle(to: steps) { throw NoSafeWay(reason) }
         func simulated(surviving losses: [FaultKind], warnings: [String]) throws -> SafeChange {
             let secure = RolloutStep.secureLayout(coversZones: losses.contains(.loseZone), keepsShards: false)
@@ -70,7 +76,9 @@ package struct SafeChange {
             if losses.contains(.loseWorker) { steps.layout = secure }
             var plan = steps.plan(with: study.builder)
             if study.unknownVersion != nil { plan.changesVersion = true }
-            plan.warnings = warnings + Self.oldClaims(in: study.change)
+            plan.warnings =
+                warnings + Self.oldClaims(in: study.change)
+                + study.fields.findings.filter { $0.severity == .note }.map { "WARNING: \($0.sentence); \($0.advice)." }
             return try SafeChange(plan, for: study, effort)
         }
         let today = Self.survivedLosses(of: study.today.model)
@@ -85,6 +93,19 @@ package struct SafeChange {
         }
         if let damage = safe.cost.harms.first { throw NoSafeWay("even with handovers, the change \(damage.words)") }
         self = safe
+    }
+
+    private static func storageActions(_ plan: RolloutPlan, _ study: MergeStudy) -> [String] {
+        var actions = study.recreated.keys.sorted().map { "recreates statefulset/\($0) around its running pods" }
+        if plan.steps.contains(.expandClaims) { actions.append("expands the volumes") }
+        if plan.replacesClaims { actions.append("replaces one volume at a time") }
+        return actions
+    }
+
+    private static func copyRemark(_ cost: RolloutCost, _ change: ClusterChange) -> [String] {
+        guard let sentence = cost.singleCopySentence else { return [] }
+        if DataFit(change)?.isSizeKnown == true { return [sentence] }
+        return [sentence, "That is for empty servers, because the input does not show the number of keys."]
     }
 
     private static func pinningRemark(_ plan: RolloutPlan) -> [String] {
@@ -134,7 +155,7 @@ package struct SafeChange {
         }
         let resizing = ["cluster|replicate", "cluster|meet", "cluster|forget", "cluster|setslot", "migrate"]
         let commands = Proposal.Kind.handoverCommands + (study.change.changesSize ? resizing : [])
-        return study.unsimulatedSettings
+        return study.obstacleToRecreation ?? study.obstacleToVolumes
             ?? [today, after].compactMap { $0.kubernetes?.login.obstacle(toRunning: commands) }.first
     }
 
@@ -157,7 +178,11 @@ package struct SafeChange {
 extension RolloutForecast {
     /// Nil after an interruption. Each run has a handover for every shard, so a large cluster needs only one.
     package func effects(_ effort: Effort) -> RolloutEffects? {
-        effort.map(model, RemoteControl.scenario, count: model.shape.nodes > 12 ? 1 : 3, effects(in:run:))
-            .flatMap(RolloutEffects.init(ofRuns:))
+        let runs = effort.map(model, RemoteControl.scenario, count: model.shape.nodes > 12 ? 1 : 3, effects(in:run:))
+        guard var worst = runs.flatMap(RolloutEffects.init(ofRuns:)) else { return nil }
+        if plan.steps.contains(.replacePods(newVolumes: true)), (1..<Double.infinity).contains(worst.exposure) {
+            worst.cost.singleCopySeconds = (worst.exposure / Double(model.shape.masters)).rounded(.up)
+        }
+        return worst
     }
 }

@@ -43,6 +43,13 @@ package struct SlotMover {
         if method == .atomicExport, MigrationMethod(change.after.engine.version) != method {
             result.add(.neverFinishes, "never finishes (the operator needs Valkey 9 to move slots)")
         }
+        let release = change.after.kubernetes?.resource?.release
+        if release?.has(.lacksMigrationRights) == true {
+            result.add(.neverFinishes, "never finishes (the replication user of valkey-operator 0.3 may not move keys)")
+        }
+        if to < from, release?.kind == .redisOperator, release?.has(.removesShards) == false {
+            result.add(.neverFinishes, "never finishes (before 0.17, redis-operator breaks a cluster that shrinks)")
+        }
         if let deadline, seconds > deadline {
             result.add(.neverFinishes, "never finishes (\(name) is ended after \(RolloutResult.time(deadline)))")
         }

@@ -12,7 +12,9 @@ package struct RolloutForecast: Sendable {
 
     /// Nil if the plan's duration depends on people or an operator: it repairs servers, adds servers without a
     /// StatefulSet, or leaves the restarts to others.
-    package init?(_ plan: RolloutPlan, from today: SystemModel, to after: SystemModel) {
+    ///
+    /// - Parameter keepsPods: the changed objects make no pod outdated.
+    package init?(_ plan: RolloutPlan, from today: SystemModel, to after: SystemModel, keepsPods: Bool = false) {
         let scales = plan.steps.contains { if case .scale = $0 { true } else { false } }
         let names = (0..<after.shape.nodes).map(after.name(ofProcess:))
         guard plan.precondition == .healthy, plan.unverifiable == nil, !plan.steps.contains(.awaitRollout),
@@ -26,17 +28,23 @@ package struct RolloutForecast: Sendable {
         if let deployment = model.kubernetes {
             let known = Set(deployment.objects.nodes.map(\.name))
             guard now.workers.allSatisfy({ $0.map(known.contains) == true }) else { return nil }
-            let replacesAll = plan.restartsPods && plan.steps.contains(.applyChange)
+            let replacesAll = plan.restartsPods && plan.steps.contains(.applyChange) && !keepsPods
             model.outdatedPods = replacesAll ? today.revisions(forPodsOf: deployment.roster) : today.outdatedPods
             for case .configure(_, let directive, let value, _) in plan.steps {
                 model.setOnOutdatedPods(directive, to: value)
             }
         }
-        (self.plan, self.model) = (plan, model)
+        self.init(plan, on: model)
     }
 
     /// - Parameter model: that of a `ClusterChange`.
-    package init(_ plan: RolloutPlan, on model: SystemModel) { (self.plan, self.model) = (plan, model) }
+    package init(_ plan: RolloutPlan, on model: SystemModel) {
+        // `apply` keeps the settings of CONFIG SET, or does not begin.
+        var kept = model
+        kept.restartDirectives = [:]
+        self.plan = plan
+        self.model = kept
+    }
 
     /// - Parameter simulation: of `model` and `RemoteControl.scenario`.
     package func effects(in simulation: ClusterSimulation, run: Int) -> RolloutEffects {

@@ -23,6 +23,7 @@ package final class SimulatedDriver: RolloutDriver {
     private var newSettings: [String: String]
     private var running: [Int: (generation: UInt32, settings: [String: String])] = [:]
     private var memoryLimits: [Int: Int64] = [:]
+    private var expandedPods: Set<Int> = []
     private var knownIDs: [NodeName: Int] = [:]
     /// Nil if the plan moves no slots.
     private let resharding: ReshardingTime?
@@ -114,6 +115,7 @@ package final class SimulatedDriver: RolloutDriver {
         (pod.isRunning, pod.isReady) = (state.isRunning, state.isReady)
         (pod.isTerminating, pod.isOutdated) = (state.isTerminating, state.isOutdated || unpinnedPods.contains(p))
         (pod.memoryLimit, pod.canResize) = ((memoryLimits[p], memoryLimits[p]), true)
+        if plan.claims != nil, !expandedPods.contains(p), plan.steps.contains(.expandClaims) { pod.claims = .tooSmall }
         return pod
     }
 
@@ -206,6 +208,7 @@ package final class SimulatedDriver: RolloutDriver {
             if getsVolume { control.replaceVolume(of: p) }
         case .resize(let server, _, let limit):
             memoryLimits[try number(server)] = (try? ResourceQuantity(parsing: limit)).map { Int64($0.units) }
+        case .expandClaims(let server): expandedPods.insert(try number(server))
         case .cordon(let workers, let isOn):
             if isOn { control.cordon(workers) } else { control.perform(.uncordon(.union(workers.map(Target.node)))) }
         case .scale(let workload, let replicas): change(workload) { $0.replicas = replicas }

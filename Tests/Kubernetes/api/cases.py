@@ -7,6 +7,7 @@ from functools import partial
 import contents
 from cluster import CONFIG, SET, TESTS
 from control_plane import wait_until
+from rejections import rejected_updates
 
 VERIFIED = "the result is verified"
 ENV = "          env:\n"
@@ -168,6 +169,50 @@ def open_slot(cluster):
     cluster.expect_same_contents()
 
 
+def new_volumes(cluster):
+    """At first the new volumes are taken, so the undo must give a replica its old one back."""
+    for kind in ("old", "new"):
+        for name in (f"{kind}-{number}" for number in range(6)):
+            spec = {"storageClassName": kind, "capacity": {"storage": "1Gi"}, "accessModes": ["ReadWriteOnce"]}
+            spec |= {"csi": {"driver": "example.com", "volumeHandle": name}, "persistentVolumeReclaimPolicy": "Delete"}
+            metadata = {"name": name, "labels": {"kind": kind}}
+            cluster.pods.plane.call("POST", "persistentvolumes", {"metadata": metadata, "spec": spec})
+    cluster.pods.uses_volumes = True
+    cluster.edit(SET, "        accessModes:", "        storageClassName: old\n        accessModes:")
+    cluster.deploy()
+    original, node_id = cluster.spec(), cluster.server(0)("CLUSTER", "MYID")
+    cluster.edit(SET, "storageClassName: old", "storageClassName: new")
+    cluster.plan()
+    set_class = """kubectl patch $(kubectl get pv -l kind=new -o name) -p '{"spec": {"storageClassName": "%s"}}'"""
+    cluster.run(set_class % "taken")
+    cluster.run("WAIT_SECONDS=20 rehearse apply fix --yes", "cache-0 does not answer: its pod is Pending", status=1)
+    cluster.apply("--undo", VERIFIED)
+    assert cluster.spec() == original and cluster.server(0)("CLUSTER", "MYID") == node_id
+    assert "Retain" not in cluster.run("kubectl get pv")
+    cluster.run(set_class % "new")
+    cluster.apply("", VERIFIED, "3000 before, 3000 after", "patch pv old-")
+    volumes = cluster.run("kubectl get pv -l kind=old")
+    assert volumes.count("Retain") == volumes.count("Released") == 6
+    cluster.apply("--undo", "the old volumes lack later writes", status=1)
+    cluster.expect_no_change("kubectl apply -f manifests")
+    cluster.expect_same_contents()
+
+
+def recreated_release(cluster):
+    """An immutable field of a chart, there and back, without a restart."""
+    (cluster.programs / "helm").symlink_to(cluster.pods.plane.tools / "helm3/bin/helm")
+    cluster.edit("chart/templates/statefulset.yaml", "Parallel", "{{ .Values.policy }}")
+    cluster.write("old.yaml", "existingSecret: cache\npolicy: Parallel\n")
+    cluster.write("new.yaml", "existingSecret: cache\npolicy: OrderedReady\n")
+    cluster.deploy("helm install cache ./chart -f old.yaml")
+    cluster.plan("--chart ./chart old.yaml new.yaml")
+    cluster.apply("", "create it again", VERIFIED)
+    cluster.expect_no_change("helm upgrade cache ./chart -f new.yaml")
+    cluster.apply("--undo", VERIFIED)
+    cluster.expect_no_change("helm upgrade cache ./chart -f old.yaml")
+    assert cluster.spec()["podManagementPolicy"] == "Parallel" and not cluster.pods.started
+
+
 def refused_atomic_move(cluster):
     """Valkey's atomic migration needs more rights than replication. A second database must arrive too."""
     cluster.edit(SET, "redis:7.2.11", "valkey/valkey:9.0.3")
@@ -231,6 +276,7 @@ def count_calls(pods, cluster):
 # The longest come first.
 USUAL = {
     "released": released,
+    "new-volumes": new_volumes,
     "helm3": partial(helm, 3),
     "helm4": partial(helm, 4),
     "crash-during-aof": crash_during_aof,
@@ -239,9 +285,12 @@ USUAL = {
     "runtime-settings": runtime_settings,
     "new-shard": new_shard,
     "open-slot": open_slot,
+    "recreated-release": recreated_release,
+    "rejected-updates": partial(rejected_updates, 6),
 }
 ON_REQUEST = {
     "refused-atomic-move": refused_atomic_move,
+    "all-rejected-updates": partial(rejected_updates, None),
     "calls-6": partial(count_calls, 6),
     "calls-60": partial(count_calls, 60),
 }

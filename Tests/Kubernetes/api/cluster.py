@@ -133,7 +133,8 @@ class Cluster:
 
     def plan(self, sides="old manifests"):
         self.write("nodes.txt", self.server(0)("CLUSTER", "NODES").decode())
-        self.run("rm -rf fix; kubectl get nodes,pods,statefulsets,services,configmaps -o yaml >state.yaml")
+        kinds = "nodes,pods,statefulsets,services,configmaps" + (",pv,pvc" if self.pods.uses_volumes else "")
+        self.run(f"rm -rf fix; kubectl get {kinds} -o yaml >state.yaml")
         self.run(f"rehearse diff {sides} --on state.yaml --on nodes.txt --runs 1 --quiet --patch fix")
 
     def apply(self, options="", *expected, status=0):

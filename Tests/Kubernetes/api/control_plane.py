@@ -1,4 +1,4 @@
-"""etcd, kube-apiserver and the StatefulSet controller, on a loopback address of their own."""
+"""etcd, kube-apiserver and the controllers of StatefulSets and claims, on a loopback address of their own."""
 
 import http.client
 import json
@@ -77,7 +77,8 @@ class ControlPlane:
         wait_until(lambda: subprocess.run(probe, capture_output=True, check=False).returncode == 0)
         self.launch(
             "kube-controller-manager",
-            "--kubeconfig kubeconfig --controllers statefulset --leader-elect=false --secure-port 0",
+            "--kubeconfig kubeconfig --leader-elect=false --secure-port 0 "
+            "--controllers statefulset,garbagecollector,persistentvolume-binder,pvc-protection",
         )
         room = {"cpu": "16", "memory": "64Gi", "pods": "110"}
         for name in ("node0", "node1", "node2", "node3"):
@@ -93,7 +94,7 @@ class ControlPlane:
         connection = vars(self.idle).pop("connection", None)
         if connection is None or time.monotonic() > self.idle.until:
             connection = http.client.HTTPSConnection(self.address, 6443, timeout=60, context=self.context)
-        connection.request(method, f"/api/v1/{path}", data, headers)
+        connection.request(method, path if path.startswith("/") else f"/api/v1/{path}", data, headers)
         response = connection.getresponse()
         answer = response.read()
         self.idle.connection = connection

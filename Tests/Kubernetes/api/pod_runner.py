@@ -44,6 +44,8 @@ class PodRunner(threading.Thread):
         self.folder = plane.folder / namespace
         self.processes = {}
         self.started = []
+        # Pods wait for their claims, and keep their files on those volumes.
+        self.uses_volumes = False
         # Functions that run once, just before the server of that pod starts.
         self.before_start = {}
         self.stopping = threading.Event()
@@ -85,6 +87,8 @@ class PodRunner(threading.Thread):
             else:
                 self.call("DELETE", f"pods/{name}?gracePeriodSeconds=0")
         elif "nodeName" not in pod["spec"]:
+            if self.uses_volumes and not self.mount_volume(name):
+                return
             target = {"kind": "Node", "name": f"node{ordinal % 4}"}
             self.call("POST", f"pods/{name}/binding", {"metadata": {"name": name}, "target": target})
         elif pod["spec"]["containers"][0]["image"].endswith(":broken"):
@@ -94,6 +98,17 @@ class PodRunner(threading.Thread):
             process = self.processes[ordinal] = self.launch(pod, ordinal)
             self.started.append(ordinal)
             self.report(pod, ordinal, {"state": {"running": {}}, "ready": True, "containerID": f"pid://{process.pid}"})
+
+    def mount_volume(self, pod):
+        claims = self.call("GET", f"persistentvolumeclaims?fieldSelector=metadata.name%3Ddata-{pod}")["items"]
+        if not claims or "deletionTimestamp" in claims[0]["metadata"] or "volumeName" not in claims[0]["spec"]:
+            return False
+        volume, link = self.folder / claims[0]["spec"]["volumeName"], self.folder / pod / "data"
+        for folder in (volume, link.parent):
+            folder.mkdir(parents=True, exist_ok=True)
+        link.unlink(missing_ok=True)
+        link.symlink_to(volume)
+        return True
 
     def report(self, pod, ordinal, container):
         status = {
@@ -127,7 +142,7 @@ class PodRunner(threading.Thread):
             folder.mkdir(parents=True, exist_ok=True)
             for name, text in self.files_of(volume).items():
                 (folder / name).write_text(relocate(text))
-        if not (root / "data/nodes.conf").exists():
+        if not self.uses_volumes and not (root / "data/nodes.conf").exists():
             # Saved plans name the node IDs.
             node = hashlib.sha1(root.name.encode()).hexdigest()
             (root / "data/nodes.conf").write_text(f"{node} :0@0 myself,master - 0 0 0 connected\n")

@@ -1,11 +1,6 @@
 # shellcheck shell=bash
 # The reference deployment gets a third worker. rehearse apply is killed ten times, finishes, and is undone.
-# shellcheck disable=SC2034 # The library reads them.
-statefulset=redis-app selector='app=redis,!job-name' password=
-rm manifests/*
-cp "${tests:?}"/../../models/two-nodes-six-pods/kubernetes/redis*.yaml manifests
-# The lab has a default StorageClass, which the reference's volumes don't belong to.
-sed -i -e 's/image: redis$/image: redis:8.8.0/' -e '/^        accessModes:/a\        storageClassName: ""' manifests/redis.yaml
+use_reference
 add_workers node1 node2
 start_pods "node1 node2 node2 node1 node2 node1" kube apply -f manifests >>setup.log
 form_cluster 6 >>setup.log

@@ -1,5 +1,6 @@
 image: redis:8.8.0
 replicaCount: 6
+volumeSize: 1Gi
 # A Secret with the key "password". It is mounted as a file.
 existingSecret: ""
 resources: {}

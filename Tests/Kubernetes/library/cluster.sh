@@ -62,7 +62,7 @@ form_cluster() {
     redis 0 CLUSTER ADDSLOTSRANGE 0 5460
     redis 1 CLUSTER ADDSLOTSRANGE 5461 10922
     redis 2 CLUSTER ADDSLOTSRANGE 10923 16383
-    for ((pod = 1; pod < $1; pod++)); do redis 0 CLUSTER MEET "$(address_of "$pod")" 6379; done
+    for ((pod = 1; pod < $1; pod++)); do redis 0 CLUSTER MEET "$(address_of "$pod")" 6379 "${bus_port:-16379}"; done
     for ((pod = 3; pod < $1; pod++)); do
         wait_until "$statefulset-$pod is a replica" redis "$pod" CLUSTER REPLICATE "$(redis $((pod % 3)) CLUSTER MYID)"
     done
@@ -179,4 +179,13 @@ is_healthy() {
             agreed = links == count * count && replicas == count * synced && !broken
             exit !(agreed && ok == count && synced == count - shards)
         }'
+}
+
+# Replaces the manifests with those of the reference deployment.
+use_reference() {
+    statefulset=redis-app selector='app=redis,!job-name' password=
+    rm manifests/*
+    cp "${tests:?}"/../../models/two-nodes-six-pods/kubernetes/redis*.yaml manifests
+    # The lab has a default StorageClass, which the reference's volumes don't belong to.
+    sed -i -e 's/image: redis$/image: redis:8.8.0/' -e '/^        accessModes:/a\        storageClassName: ""' manifests/redis.yaml
 }

@@ -33,7 +33,8 @@ class Server:
     def __init__(self, address, password):
         self.socket = socket.create_connection((address, 6379), timeout=120)
         self.stream = self.socket.makefile("rb")
-        self("AUTH", password)
+        if password:
+            self("AUTH", password)
 
     def __call__(self, *words):
         return self.pipeline([words])[0]

@@ -1,10 +1,10 @@
 # shellcheck shell=bash
 # Takes one cluster through fixes, a new version, a fourth shard and back. It has functions, a big key, and a user and a
 # maxmemory that are in no file. After each stage, contents.py compares all of that with the start.
-: "${tests:?}" "${password:?}"
+: "${tests:?}" "${password?}"
 
 contents() {
-    ADDRESSES=$(list_pods | cut -d' ' -f3) REDISCLI_AUTH=$password IGNORED_KEYS="a b c $MORE_KEYS" \
+    ADDRESSES=$(list_pods | cut -d' ' -f3) REDISCLI_AUTH=$password IGNORED_KEYS="a b c ${MORE_KEYS:-}" \
         python3 -B "$tests/library/contents.py" "$@"
 }
 

@@ -123,7 +123,7 @@ package struct InputDraft: Sendable {
         }
         for (name, templates) in claimTemplates.sorted(by: { $0.key < $1.key }) {
             workloads.edits.append(.only(name, .workload([.init("volumeClaimTemplates", .list(templates))])))
-            unwritable = "Kubernetes refuses to update the volumeClaimTemplates of a StatefulSet"
+
         }
         finishResources()
         finishLayout()

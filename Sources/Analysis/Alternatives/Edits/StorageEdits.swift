@@ -34,6 +34,15 @@ enum Storage: String, WordChoice {
         }
     }
 
+    fileprivate init?(provisionedBy storage: StorageClass) {
+        switch StorageKind(driver: storage.provisioner, parameters: storage.parameters, isShared: false) {
+        case .nfs: self = .nfs
+        case .disk where storage.reach == .node: self = .local
+        case .disk where storage.reach != .everywhere: self = .block
+        default: return nil
+        }
+    }
+
     /// A driver whose volumes have the properties of this kind; nil if there are no volumes.
     fileprivate var provisioner: String? {
         switch self {
@@ -68,14 +77,22 @@ extension InputDraft {
         }
         objects.removed.formUnion(today.claimsAndVolumes.map(\.key))
         assumptions.append(storage.assumption)
-        let className = "what-if-\(storage.rawValue)"
-        if let provisioner = storage.provisioner {
+        let existing = existingClass(for: storage, in: deployment)
+        let className = existing ?? "what-if-\(storage.rawValue)"
+        if let existing {
+            assumptions.append("the claims use your StorageClass \(PrintableText.line(of: existing))")
+        } else if let provisioner = storage.provisioner {
+            unwritable =
+                "the input has no StorageClass for \(storage.rawValue) volumes; "
+                + "create one that provisions them, or one "
+                + "with \(deployment.roster.count) free PersistentVolumes on the pods' workers, and save a new dump"
             objects.added.append([
                 "apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "metadata": ["name": .string(className)],
                 "provisioner": .string(provisioner), "volumeBindingMode": "WaitForFirstConsumer",
             ])
         }
-        let size = today.dataVolumeBytes.map { AmountUnit.bytes.text(Double($0)) } ?? Self.firstVolumeSize
+        if storage == .ephemeral { unwritable = "without volumes, a restart of all pods would lose every key" }
+        let size = today.dataVolumeBytes.map { AmountUnit.bytes.manifestText(Double($0)) } ?? Self.firstVolumeSize
         let spec: Fragment = [
             "accessModes": ["ReadWriteOnce"], "storageClassName": .string(className),
             "resources": ["requests": ["storage": .string(size)]],
@@ -92,6 +109,26 @@ extension InputDraft {
                 }
             }
         }
+    }
+
+    /// A StorageClass of the input that can give every pod such a volume.
+    /// Static volumes don't suit more pods or workers.
+    private func existingClass(for storage: Storage, in deployment: KubernetesDeployment) -> String? {
+        let objects = deployment.objects
+        let listed = Set(today.editable.listed.filter { $0.key.kind == "StorageClass" }.map(\.key.name))
+        let suitable = objects.storageClasses.filter { candidate in
+            guard listed.contains(candidate.name) else { return false }
+            if candidate.provisions { return Storage(provisionedBy: candidate) == storage }
+            guard storage == .local, Set(names).isSubset(of: ["storage", "volume"]) else { return false }
+            let free = objects.persistentVolumes.filter {
+                $0.storageClass == candidate.name && $0.claim == nil && $0.capacityBytes >= today.dataVolumeBytes ?? 0
+            }
+            return free.count >= deployment.roster.count
+                && objects.nodes.allSatisfy { node in
+                    free.count { $0.isLocal(to: node) } >= (deployment.placement ?? []).count { $0 == node.name }
+                }
+        }
+        return (suitable.first(where: \.isDefault) ?? suitable.first)?.name
     }
 
     /// The names of the volumes that hold a server's files. If there is none, a mount is added.

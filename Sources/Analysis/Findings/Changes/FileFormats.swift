@@ -17,7 +17,7 @@ enum FileFormats {
             ? "it can sync from an old master unless a hash field has a TTL" : "it can't sync from an old master"
         return [
             Finding(
-                .problem, "image",
+                .unreadableFiles, .problem, "image",
                 "\(new.versionName) can't read the data of \(old.versionName) (RDB version \(writer.rdbVersion)): a "
                     + "restarted server \(start), and \(sync)",
                 advice: "keep the version, or copy the keys into a new cluster", isFundamental: true)

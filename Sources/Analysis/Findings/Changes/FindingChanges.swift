@@ -38,5 +38,5 @@ package struct FindingChanges {
     }
 
     /// A PodDisruptionBudget is gone, or no longer protects the cluster.
-    package var losesPDB: Bool { added.contains { ["no-budget", "loose-budget"].contains($0.rule) } }
+    package var losesPDB: Bool { added.contains { [.noBudget, .looseBudget].contains($0.rule) } }
 }

@@ -95,7 +95,7 @@ package struct Rollout {
         let others = nodes.map { $0.map(Placement.node) ?? .notCreated }
         let reason = deployment.placementStudy.recreate(pod: pod, given: others).unschedulableReason
         return Finding(
-            .problem, "pod/\(deployment.roster.name(of: pod))",
+            .stuckRollout, .problem, "pod/\(deployment.roster.name(of: pod))",
             "the rollout stops here: the pod is deleted, and its replacement stays Pending"
                 + (reason.map { " (\($0))" } ?? ""),
             advice: "lower its requests, relax its placement rules, or add a worker that its volume can reach",

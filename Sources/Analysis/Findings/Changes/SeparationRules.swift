@@ -63,7 +63,7 @@ enum SeparationRules {
             case .antiAffinity: "anti-affinity keeps"
             }
         return Finding(
-            .warning, set.reference,
+            .weakerSeparation, .warning, set.reference,
             "\(rule) its pods apart by \(key): a master and its replica may share a \(domainNoun) after their "
                 + "next restart",
             advice: "keep the stricter rule")

@@ -20,7 +20,8 @@ extension ClusterState {
             : "a master refuses writes, because of min-replicas-to-write, maxmemory or an open slot migration"
         return [
             Finding(
-                .problem, "cluster", "after the loss of \(names), \(result)", advice: "run rehearse advise for the fix")
+                .fatalLoss, .problem, "cluster", "after the loss of \(names), \(result)",
+                advice: "run rehearse advise for the fix")
         ]
     }
 }

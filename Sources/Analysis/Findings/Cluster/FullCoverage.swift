@@ -7,7 +7,7 @@ extension ConfiguredCluster {
         guard conf.requireFullCoverage, shape.masters > 1 else { return [] }
         return [
             Finding(
-                .note, "redis.conf",
+                .fullCoverage, .note, "redis.conf",
                 "cluster-require-full-coverage yes\(origin("cluster-require-full-coverage")): while one shard has no "
                     + "master, every server refuses commands on keys",
                 advice: "set it to no if the other shards should keep serving", isCommon: true)

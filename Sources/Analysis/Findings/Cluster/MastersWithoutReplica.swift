@@ -8,7 +8,8 @@ extension ConfiguredCluster {
         let whose = alone == shape.masters ? "no master has a replica" : "\(alone) of the masters have no replica"
         return [
             Finding(
-                .problem, "cluster", "\(whose): if such a master is lost, its slots are down until it returns",
+                .mastersWithoutReplica, .problem, "cluster",
+                "\(whose): if such a master is lost, its slots are down until it returns",
                 advice: "give each master a replica")
         ]
     }

@@ -10,7 +10,7 @@ extension ConfiguredCluster {
         guard replicasForWrites > shape.replicasPerMaster else { return [] }
         return [
             Finding(
-                .problem, "redis.conf",
+                .refusedWrites, .problem, "redis.conf",
                 "min-replicas-to-write \(replicasForWrites) with \(shape.replicasPerMaster) replicas per master: every "
                     + "write is refused",
                 advice: "set it to \(shape.replicasPerMaster) or less")

@@ -6,7 +6,7 @@ extension ConfiguredCluster {
         guard conf.hz < 10 else { return [] }
         return [
             Finding(
-                .warning, "redis.conf",
+                .slowTimer, .warning, "redis.conf",
                 "hz \(conf.hz) runs the cluster's timer every \(1000 / max(conf.hz, 1)) ms instead of every 100 ms",
                 advice: "leave hz at 10")
         ]

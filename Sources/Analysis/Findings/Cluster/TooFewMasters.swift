@@ -6,7 +6,7 @@ extension ConfiguredCluster {
         guard shape.masters < 3 else { return [] }
         return [
             Finding(
-                .problem, "cluster",
+                .tooFewMasters, .problem, "cluster",
                 "\(shape.masters == 1 ? "one master" : "two masters"): if one fails, there is no majority to promote a "
                     + "replica",
                 advice: "use at least three masters")

@@ -18,7 +18,7 @@ extension ServerSet {
         if deployment.clusterOperator?.rejoinsServers == true {
             return [
                 Finding(
-                    .warning, object,
+                    .rejoinedWithoutIdentity, .warning, object,
                     "\(data.identityPath), which holds a server's identity, is \(when). The operator rejoins a new pod "
                         + "with a full resync, once all pods are Ready, but a shard that loses all its pods at once "
                         + "loses its keys",
@@ -31,7 +31,7 @@ extension ServerSet {
         return [
             Finding(
                 // Only a warning for a worker's directory: the pod may be pinned to that worker.
-                data.files.identity == .worker ? .warning : .problem, object,
+                .lostIdentity, data.files.identity == .worker ? .warning : .problem, object,
                 "\(data.identityPath), which holds a server's identity, is \(when). Without it, a server starts with "
                     + "a new node ID and never rejoins by itself: its shard stays one server short, and the next "
                     + "failure in that shard causes permanent downtime\(kept)",

@@ -6,7 +6,7 @@ extension ServerSet {
         guard case .unknown(let name) = data.kind else { return [] }
         return [
             Finding(
-                .warning, object,
+                .unknownStorage, .warning, object,
                 "its files are on \(name), whose latency and locking are not modelled: forecasts treat it as a disk "
                     + "with the latencies in environment.yaml",
                 advice:

@@ -7,7 +7,8 @@ extension ClusterState {
         guard workers.count == 1 else { return [] }
         return [
             Finding(
-                .note, "host/\(workers[0])", "all servers run on this host: losing it takes down the whole cluster",
+                .everythingOnOneHost, .note, "host/\(workers[0])",
+                "all servers run on this host: losing it takes down the whole cluster",
                 advice: "use several hosts to survive a host failure")
         ]
     }

@@ -10,7 +10,7 @@ extension ClusterState {
                 situation.workers[$0].map { fault.workers?.contains($0) == true } ?? false
             }
             return Finding(
-                .problem, object,
+                .majorityOnOneHost, .problem, object,
                 "it holds \(held) of \(situation.shards.count) masters: if it is lost, there is no quorum and no "
                     + "replica is promoted",
                 advice: "spread the masters over at least three \(fault.kind == .loseZone ? "zones" : "hosts")")

@@ -18,7 +18,7 @@ extension ClusterState {
             }
             let which = copies.count == shard.count ? "" : " that can take over"
             return Finding(
-                .problem, domain.object,
+                .shardOnOneHost, .problem, domain.object,
                 "it holds master \(shard[0]) and all its replicas\(which): their slots are lost with it",
                 advice: "move a replica to another \(domain.hosts.count > 1 ? "zone" : "host")")
         }

@@ -9,7 +9,7 @@ extension PossiblePlacements {
         guard deployment.version == .v117 else { return [] }
         return roster.sets.filter { !$0.template.spec.topologySpreadConstraints.isEmpty }.map { set in
             Finding(
-                .warning, set.reference,
+                .ignoredSpread, .warning, set.reference,
                 "topologySpreadConstraints are ignored: Kubernetes v1.17 is simulated, which has their feature gate "
                     + "off",
                 advice: "use anti-affinity, or simulate a newer version with --set kubernetes=current")

@@ -10,7 +10,7 @@ extension SameKindDomains {
         if domains.count < 3 {
             return [
                 Finding(
-                    .problem, "cluster",
+                    .majorityInOneDomain, .problem, "cluster",
                     "one of the \(domains.count) \(kind)s always holds at least \((masters + 1) / 2) of the \(masters) "
                         + "masters: if it is lost, there is no quorum and no replica is promoted",
                     advice: "add a third \(kind) with a master in it, or practise CLUSTER FAILOVER TAKEOVER")
@@ -18,7 +18,7 @@ extension SameKindDomains {
         }
         return [
             Finding(
-                .warning, "cluster",
+                .majorityInOneDomain, .warning, "cluster",
                 "\(odds.likelihood(chance)) one \(kind) holds so many masters that its loss leaves no quorum",
                 advice: "spread the pods evenly: topologySpreadConstraints on \(domains[0].key), maxSkew 1")
         ]

@@ -9,7 +9,7 @@ extension CurrentPlacement {
         return fatalDomains.map { domain in
             let lost = domain.verdict.mastersLost.count
             return Finding(
-                .problem, domain.object,
+                .majorityInOnePlace, .problem, domain.object,
                 "it holds too many masters: if it is lost, no replica is promoted (it has "
                     + "\(lost - down) of the \(lost + domain.verdict.votersLeft)"
                     + (down > 0 ? ", with \(down) down already)" : ")"),

@@ -14,7 +14,7 @@ extension PossiblePlacements {
                 : "one of the \(workers) workers always holds at least \(largest) of the \(masters) masters"
             return [
                 Finding(
-                    .problem, "cluster",
+                    .majorityOnOneWorker, .problem, "cluster",
                     "\(whole): if it is lost, there is no quorum and no replica is promoted",
                     advice: "spread the masters over at least three workers")
             ]
@@ -23,7 +23,7 @@ extension PossiblePlacements {
         guard chance > 0 else { return [] }
         return [
             Finding(
-                .warning, "cluster",
+                .majorityOnOneWorker, .warning, "cluster",
                 "\(likelihood(chance)) one worker holds so many masters that its loss leaves no quorum",
                 advice: "prevent this with topologySpreadConstraints or required anti-affinity")
         ]

@@ -19,7 +19,7 @@ extension PossiblePlacements {
                 ? ", and under OrderedReady \(set.podName(ordinal: next)) and all later pods are never created" : ""
             return [
                 Finding(
-                    .problem, "pod/\(roster.name(of: pod))",
+                    .pendingPod, .problem, "pod/\(roster.name(of: pod))",
                     "\(isPending > 0.999 ? "it stays Pending" : "it may stay Pending")\(rest): "
                         + "\(reason ?? "no node accepts it")",
                     advice: "give it a node and a volume that fit, or lower its requests")

@@ -8,7 +8,7 @@ extension PossiblePlacements {
         guard distribution.trials == 0 else { return [] }
         return [
             Finding(
-                .warning, "statefulset/\(roster.sets[0].name)",
+                .placementsNotTried, .warning, "statefulset/\(roster.sets[0].name)",
                 "\(roster.count) pods on \(deployment.objects.nodes.count) nodes are too many to simulate scheduling: "
                     + "Rehearse did not check whether the pods fit, or whether a master can share a worker with its "
                     + "replicas",

@@ -12,7 +12,7 @@ extension SameKindDomains {
         let sets = odds.roster.sets.count
         return [
             Finding(
-                .problem, "cluster",
+                .shardInOneDomain, .problem, "cluster",
                 "a master can share a \(kind) with \(odds.replicas)\(pair): \(odds.likelihood(chance)) at least one "
                     + "does, and its slots are lost with that \(kind)",
                 advice: sets >= odds.shape.masters && sets > 2

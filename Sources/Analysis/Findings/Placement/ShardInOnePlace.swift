@@ -23,7 +23,7 @@ extension CurrentPlacement {
         let idle = ([master] + replicas).filter(idleServers.contains).map(roster.name).joined(separator: ", ")
         guard idle.isEmpty, !replicas.isEmpty else {
             return Finding(
-                .problem, domain.object,
+                .noSuccessorElsewhere, .problem, domain.object,
                 "no server outside this \(domain.kind) can take over for \(roster.name(of: master)): "
                     + "\(slots(of: master)) lost with it",
                 advice: idle.isEmpty ? "give it a replica" : "first get \(idle) running as a replica, and in sync")
@@ -31,7 +31,7 @@ extension CurrentPlacement {
         let whom = replicas.count == 1 ? "its only replica" : "all its replicas"
         let names = replicas.map(roster.name).joined(separator: ", ")
         return Finding(
-            .problem, domain.object,
+            .shardInOnePlace, .problem, domain.object,
             "it holds \(roster.name(of: master)) and \(whom), \(names): \(slots(of: master)) lost with it",
             advice: separationAdvice(domain))
     }

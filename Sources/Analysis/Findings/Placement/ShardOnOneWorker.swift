@@ -11,7 +11,7 @@ extension PossiblePlacements {
         let cause = overfullPreference.map { "; \($0)" } ?? ""
         return [
             Finding(
-                .problem, "cluster",
+                .shardOnOneWorker, .problem, "cluster",
                 "a master can share a worker with \(replicas)\(pair): \(likelihood(chance)) at least one does, and "
                     + "its slots are lost with that worker\(cause)",
                 advice: separationAdvice)

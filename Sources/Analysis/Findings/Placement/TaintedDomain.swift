@@ -19,7 +19,7 @@ extension PossiblePlacements {
         where constraint.whenUnsatisfiable == .doNotSchedule && constraint.nodeTaintsPolicy == .ignore {
             guard let node = tainted.first(where: { $0.labels[constraint.topologyKey] != nil }) else { continue }
             return Finding(
-                .problem, set.reference,
+                .taintedDomain, .problem, set.reference,
                 "node \(node.name), which is tainted, counts as an empty domain of \(constraint.topologyKey): "
                     + "maxSkew \(constraint.maxSkew) then allows \(constraint.maxSkew) pods in each other domain",
                 advice: "exclude the node with a node affinity, or add nodeTaintsPolicy: Honor to the constraint")

@@ -17,7 +17,7 @@ extension PossiblePlacements {
         let known = labels[0..<min(1, labels.count)].flatMap { $0.entries.map(\.key) }
         return keys.map { key in
             Finding(
-                .warning, set.reference,
+                .unknownTopologies, .warning, set.reference,
                 "anti-affinity on \(PrintableText.line(of: key)) does not keep any pods apart: no worker has this "
                     + "label",
                 advice: Suggestion.nearest(to: key, among: known).map { "did you mean \($0)?" }

@@ -10,7 +10,7 @@ extension ServerSet {
         let names = Phrase.list(pods.prefix(4).map(deployment.roster.name(of:)))
         return [
             Finding(
-                .problem, object,
+                .blockedRestarts, .problem, object,
                 "no server can restart: the start script waits for the DNS name of every pod, and that of \(names) "
                     + "does not resolve",
                 advice: "get \(names) running before you restart or evict any other pod", isFundamental: true)
@@ -23,7 +23,7 @@ extension ServerSet {
         }
         return [
             Finding(
-                .problem, "service/\(self.set.serviceName)",
+                .unpublishedNames, .problem, "service/\(self.set.serviceName)",
                 "it publishes Ready pods only: the start script waits for the pod's own DNS name, so a server that "
                     + "restarts never becomes Ready",
                 advice: "set publishNotReadyAddresses: true", isFundamental: true)

@@ -15,7 +15,8 @@ extension ServerSet {
         guard allowsNone else { return [] }
         return [
             Finding(
-                .warning, "poddisruptionbudget/\(budget.name)", "it never allows an eviction: kubectl drain will hang",
+                .budgetForNobody, .warning, "poddisruptionbudget/\(budget.name)",
+                "it never allows an eviction: kubectl drain will hang",
                 advice: "set maxUnavailable: 1")
         ]
     }

@@ -12,7 +12,7 @@ extension ServerSet {
         guard let open, deployment.announced[index] == .podAddress, !announces else { return [] }
         return [
             Finding(
-                .warning, "service/\(open.name)",
+                .clientsFromOutside, .warning, "service/\(open.name)",
                 "a client outside Kubernetes reaches one pod, and MOVED then redirects it to pod addresses that it "
                     + "can't reach",
                 advice: "run cluster clients inside Kubernetes, or announce reachable addresses (cluster-announce-ip)")

@@ -9,7 +9,7 @@ extension ServerSet {
         let names = Phrase.list(replicas.prefix(4).map(deployment.roster.name(of:)))
         return [
             Finding(
-                .problem, object,
+                .crossedShards, .problem, object,
                 "replicas follow masters of other shards than their labels name (\(names)): after a failover, the "
                     + "operator stops its rollouts and its repairs",
                 advice:

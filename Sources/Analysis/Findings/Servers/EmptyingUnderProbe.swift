@@ -16,7 +16,7 @@ extension ServerSet {
         guard seconds > probe.failureWindow else { return [] }
         return [
             Finding(
-                .problem, object,
+                .emptyingUnderProbe, .problem, object,
                 "before a full resync, a replica frees its old keys and does not respond for \(Self.text(seconds)); "
                     + "its liveness probe restarts it after \(Self.text(probe.failureWindow)), again and again",
                 advice: "set replica-lazy-flush yes in redis.conf")

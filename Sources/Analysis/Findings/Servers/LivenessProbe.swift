@@ -14,6 +14,7 @@ extension ServerSet {
                 : "waits forever for an answer, which does not count as a failure before Kubernetes 1.20"
             return [
                 note(
+                    .weakLivenessProbe,
                     "its liveness probe \(why): a server that hangs is not restarted",
                     advice:
                         "rely on the cluster's failover alone, or make the probe run redis-cli ping with the timeout "
@@ -23,6 +24,7 @@ extension ServerSet {
         }
         return [
             note(
+                .livenessProbe,
                 "if a server does not answer for \(Self.text(probe.failureWindow)), the kubelet restarts its container",
                 advice: "make that longer than a failover takes, so that a replica is master by then")
         ]

@@ -14,7 +14,8 @@ extension ServerSet {
         guard !model.environment.isDatasetUnknown else {
             return [
                 Finding(
-                    .note, object, "\(allowed): a server that needs longer to load its dataset never comes up",
+                    .loadingUnderProbe, .note, object,
+                    "\(allowed): a server that needs longer to load its dataset never comes up",
                     advice: remedy(name, probe, seconds: nil))
             ]
         }
@@ -24,7 +25,7 @@ extension ServerSet {
         let isUsual = process.typicalStart / 1e9 > probe.startupWindow + Double(probe.periodSeconds)
         return [
             Finding(
-                isUsual ? .problem : .warning, object,
+                .loadingUnderProbe, isUsual ? .problem : .warning, object,
                 "\(allowed), and loading the dataset takes up to \(Self.text(rare)): a restarted server "
                     + (isUsual ? "never comes up" : "may have to start over several times"),
                 advice: remedy(name, probe, seconds: rare))

@@ -29,7 +29,8 @@ extension ServerSet {
         let isOne = covering.count == 1
         return [
             Finding(
-                .warning, covering.map { "poddisruptionbudget/\($0.budget.name)" }.joined(separator: ", "),
+                .looseBudget, .warning,
+                covering.map { "poddisruptionbudget/\($0.budget.name)" }.joined(separator: ", "),
                 "\(isOne ? "it allows" : "together they allow") \(allowed) of \(model.shape.nodes) pods to be evicted "
                     + "at once: a drain may evict \(lost)",
                 advice: isOne

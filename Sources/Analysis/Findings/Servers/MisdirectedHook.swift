@@ -10,7 +10,7 @@ extension ServerSet {
         guard isMisdirected else { return [] }
         return [
             Finding(
-                .problem, object,
+                .misdirectedHook, .problem, object,
                 "its preStop hook sends CLUSTER FAILOVER to the pod's own server: a master refuses it, and a replica "
                     + "becomes master just before it is stopped",
                 advice: "send it to a replica of the pod's master: redis-cli -h REPLICA cluster failover")

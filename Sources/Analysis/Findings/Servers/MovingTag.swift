@@ -7,6 +7,7 @@ extension ServerSet {
         guard !container.image.isEmpty, container.usesLatestTag, ImagePull(of: container) == .always else { return [] }
         return [
             note(
+                .movingTag,
                 "image \(container.image) has no fixed tag: each start contacts the registry, fails while the registry "
                     + "is down, and may run another version",
                 advice: tagAdvice)

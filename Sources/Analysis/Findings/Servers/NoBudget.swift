@@ -5,7 +5,7 @@ extension ServerSet {
         guard budgets.isEmpty else { return [] }
         return [
             Finding(
-                .warning, object,
+                .noBudget, .warning, object,
                 "no PodDisruptionBudget covers its pods: a drain evicts all pods of a worker at once",
                 advice:
                     "add one with maxUnavailable: 1; a drain then waits for pods whose volumes tie them to the worker")

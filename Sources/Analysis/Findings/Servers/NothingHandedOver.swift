@@ -10,6 +10,7 @@ extension ServerSet {
         }
         return [
             note(
+                .noHandover,
                 "no preStop hook: \(model.engine.version.product.displayName) does not hand over to a replica "
                     + "on SIGTERM, so stopping a "
                     + "master for longer than the node timeout causes a failover",

@@ -6,6 +6,7 @@ extension ServerSet {
         guard self.set.podManagementPolicy == .orderedReady, self.set.replicas > 1 else { return [] }
         return [
             note(
+                .orderedReady,
                 "OrderedReady: a pod that is stuck on a dead worker keeps every pod of a higher ordinal from being "
                     + "recreated",
                 advice:

@@ -11,7 +11,7 @@ extension ServerSet {
         let (nearest, isExact) = ImageVersion.engine(product, written)
         return [
             Finding(
-                .warning, object,
+                .otherVersion, .warning, object,
                 "its image contains \(product.rawValue) \(written), but the forecasts simulate "
                     + "\(model.engine.rawValue)",
                 advice: "set engine: \(nearest.rawValue) under spec in environment.yaml"

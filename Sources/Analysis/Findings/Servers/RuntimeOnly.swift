@@ -8,8 +8,8 @@ extension RuntimeChanges {
         let risksKeys = settings.contains { ["maxmemory", "maxmemory-policy", "appendonly"].contains($0.name) }
         return [
             Finding(
-                risksKeys ? .problem : .warning, "redis.conf",
-                "any restart undoes settings of CONFIG SET, although the forecasts assume that they stay: "
+                .runtimeSettings, risksKeys ? .problem : .warning, "redis.conf",
+                "any restart undoes settings of CONFIG SET: "
                     + settings.map(\.clause).joined(separator: "; "),
                 advice: "add to the end of the servers' configuration: \(settings.map(\.line).joined(separator: "; "))",
                 isFundamental: true)
@@ -20,7 +20,7 @@ extension RuntimeChanges {
         guard !users.isEmpty else { return [] }
         return [
             Finding(
-                .problem, "redis.conf",
+                .runtimeUsers, .problem, "redis.conf",
                 "any restart removes the users of ACL SETUSER: \(PrintableText.line(of: Phrase.list(users)))",
                 advice: "add their lines of ACL LIST to the servers' configuration", isFundamental: true)
         ]

@@ -6,7 +6,7 @@ extension ServerSet {
         guard budgets.count > 1 else { return [] }
         return [
             Finding(
-                .problem, "poddisruptionbudget/\(budgets[0].name)",
+                .severalBudgets, .problem, "poddisruptionbudget/\(budgets[0].name)",
                 "\(budgets.count) PodDisruptionBudgets cover the same pods: the eviction API refuses every eviction",
                 advice: "keep only one")
         ]

@@ -7,7 +7,7 @@ extension ServerSet {
         guard !stop.signalReachesServer else { return [] }
         return [
             Finding(
-                .warning, object,
+                .shellInFront, .warning, object,
                 "a shell remains PID 1 of the container while the server runs: SIGTERM never reaches the server, "
                     + "and each stop takes the whole grace period and ends with SIGKILL",
                 advice: "put exec before the server's command")

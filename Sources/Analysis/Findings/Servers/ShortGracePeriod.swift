@@ -11,7 +11,7 @@ extension ServerSet {
         let slept = sleep > 0 ? ", of which its preStop hook sleeps \(sleep) s," : ""
         return [
             Finding(
-                .warning, object,
+                .shortGracePeriod, .warning, object,
                 "terminationGracePeriodSeconds is \(grace)\(slept) and shutdown-timeout is "
                     + "\(model.conf.shutdownTimeoutSeconds): a server that waits for a lagging replica is killed "
                     + "before it has flushed its AOF",

@@ -11,7 +11,7 @@ extension ServerSet {
         let isOfState = probe.requirement == .state
         return [
             Finding(
-                isOfState ? .problem : .warning, object,
+                .stateUnderProbe, isOfState ? .problem : .warning, object,
                 isOfState
                     ? "its liveness probe checks cluster_state: if the cluster is down for \(wait), the kubelet "
                         + "stops every server, including those that would bring it back"

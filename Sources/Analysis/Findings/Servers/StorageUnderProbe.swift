@@ -17,7 +17,7 @@ extension ServerSet {
         let failures = Int((longest / Double(probe.periodSeconds)).rounded(.up)) + 1
         return [
             Finding(
-                .warning, object,
+                .storageUnderProbe, .warning, object,
                 "NFS may block its servers for \(Self.text(longest)) while it waits for a lost NFS client, but their "
                     + "liveness probe tolerates only \(Self.text(probe.failureWindow)): "
                     + "the kubelet stops servers that are "

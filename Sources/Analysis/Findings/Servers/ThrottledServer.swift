@@ -10,6 +10,7 @@ extension ServerSet {
         let factor = tenths % 10 == 0 ? "\(tenths / 10)" : "\(tenths / 10).\(tenths % 10)"
         return [
             note(
+                .throttledServer,
                 "limits.cpu is \(limit)m: while a server loads its data or copies it to a replica, it is throttled for "
                     + "\(100 - limit / 10) ms of each 100 ms, and takes \(factor) times as long",
                 advice: "raise the limit to at least one core, or remove limits.cpu and set requests.cpu")

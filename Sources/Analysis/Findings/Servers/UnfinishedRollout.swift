@@ -14,7 +14,7 @@ extension ServerSet {
             }
         return [
             Finding(
-                .warning, object,
+                .unfinishedRollout, .warning, object,
                 "its rollout is \(state): \(count) of \(self.set.replicas) pods still have the image, hooks and "
                     + "probes of an older revision",
                 advice: "finish the rollout; the plan of rehearse CLUSTER does that with handovers",

@@ -6,7 +6,7 @@ extension ConfiguredCluster {
         guard isOnNFS, conf.appendOnly, conf.appendFsync == .everysec else { return [] }
         return [
             Finding(
-                .warning, "redis.conf",
+                .appendOnlyOnNFS, .warning, "redis.conf",
                 "appendonly on NFS: if an fsync hangs, the next write freezes the whole server after about 2 s, and "
                     + "it does not respond until the storage is back",
                 advice: "keep the AOF on a local disk, or simulate an NFS stall under load")

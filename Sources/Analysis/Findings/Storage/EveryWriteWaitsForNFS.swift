@@ -6,7 +6,7 @@ extension ConfiguredCluster {
         guard isOnNFS, conf.appendOnly, conf.appendFsync == .always else { return [] }
         return [
             Finding(
-                .problem, "redis.conf",
+                .everyWriteWaitsForNFS, .problem, "redis.conf",
                 "appendfsync always on NFS: every write waits for a round trip and a commit on the main thread",
                 advice: "use appendfsync everysec, or a local disk")
         ]

@@ -7,7 +7,8 @@ extension ConfiguredCluster {
         guard isOnNFS, !conf.appendOnly || conf.appendFsync == .no else { return [] }
         return [
             Finding(
-                .note, "redis.conf", "nodes.conf is on NFS: every failover waits while the main thread saves it",
+                .identityOnNFS, .note, "redis.conf",
+                "nodes.conf is on NFS: every failover waits while the main thread saves it",
                 advice: "keep NFS latency far below the node timeout")
         ]
     }

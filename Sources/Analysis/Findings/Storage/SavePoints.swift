@@ -7,7 +7,7 @@ extension ConfiguredCluster {
         let also = conf.appendOnly ? " in addition to the AOF" : ""
         return [
             Finding(
-                .note, "redis.conf",
+                .savePoints, .note, "redis.conf",
                 "save points are on\(also)\(origin("save")): the server forks for snapshots, and SIGTERM writes a "
                     + "whole RDB before it exits",
                 advice: "set save \"\" if you don't need the snapshots", isCommon: true)

@@ -15,7 +15,7 @@ extension ConfiguredCluster {
         if save > timeout {
             return [
                 Finding(
-                    .problem, "redis.conf",
+                    .slowStorage, .problem, "redis.conf",
                     "the node timeout is below the storage's tail latency: \(said): healthy masters will be failed "
                         + "over",
                     advice: "raise cluster-node-timeout well above it, or use faster storage")
@@ -23,7 +23,7 @@ extension ConfiguredCluster {
         }
         return [
             Finding(
-                .warning, "redis.conf",
+                .slowStorage, .warning, "redis.conf",
                 "the storage's tail latency reaches half the node timeout: \(said); cluster bus links are dropped "
                     + "after half the timeout",
                 advice: "raise cluster-node-timeout, or use faster storage")

@@ -35,8 +35,8 @@ struct ServerSet {
     }
 
     /// A note on how servers are run. It counts as common unless it names this set's image.
-    func note(_ sentence: String, advice: String) -> Finding {
+    func note(_ rule: Rule, _ sentence: String, advice: String) -> Finding {
         let isOfImage = !container.image.isEmpty && sentence.contains(container.image)
-        return Finding(.note, object, sentence, advice: advice, isCommon: !isOfImage)
+        return Finding(rule, .note, object, sentence, advice: advice, isCommon: !isOfImage)
     }
 }

@@ -15,7 +15,7 @@ extension ClusterVolumes {
             else { return nil }
             let names = users.prefix(3).map(\.name).joined(separator: ", ")
             return Finding(
-                .problem, "persistentvolumeclaim/\(claim.name)",
+                .claimOfSeveralPods, .problem, "persistentvolumeclaim/\(claim.name)",
                 "\(users.count) pods use this one claim (\(names)): two servers in one directory damage each other's "
                     + "files",
                 advice: "give each pod its own claim")

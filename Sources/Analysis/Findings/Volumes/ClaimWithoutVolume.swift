@@ -54,7 +54,8 @@ extension ClusterVolumes {
             reason = "\(classed.count) volumes are too few, or are already bound"
         }
         return Finding(
-            .problem, "persistentvolumeclaim/\(claim.name)", "it matches no PersistentVolume: \(reason)",
+            .claimWithoutVolume, .problem, "persistentvolumeclaim/\(claim.name)",
+            "it matches no PersistentVolume: \(reason)",
             advice: "add a matching volume (200M and 200Mi differ), or change the claim")
     }
 }

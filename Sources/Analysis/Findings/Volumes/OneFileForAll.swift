@@ -7,7 +7,7 @@ extension ClusterVolumes {
         DataVolume.shared(by: Array(zip(sets, data))).map { claim, sets, pods in
             let kind = claim.hasPrefix("volume") ? "volume" : "claim"
             return Finding(
-                .problem, claim,
+                .oneFileForAll, .problem, claim,
                 "all \(pods) pods of \(sets.names) keep nodes.conf and the AOF on this one \(kind): the first locks "
                     + "nodes.conf, and the others exit",
                 advice: "use volumeClaimTemplates, which give each pod its own claim", causing: .oneDirectory)

@@ -10,7 +10,7 @@ extension ClusterVolumes {
         guard let host = deployment.nfsServerNode, let node = objects.nodes.first(where: { $0.name == host }) else {
             return [
                 Finding(
-                    .note, "nfs/\(first)",
+                    .oneServerForAll, .note, "nfs/\(first)",
                     "all volumes are on this one server: when it stalls, all pods stall together",
                     advice: "see the events nfs-stall and lose-nfs")
             ]
@@ -21,7 +21,8 @@ extension ClusterVolumes {
             : "a worker: losing it takes down its pods and the storage of all pods"
         return [
             Finding(
-                .warning, "nfs/\(first)", "the only NFS server for all volumes is node \(host), \(also)",
+                .nfsServerOnNode, .warning, "nfs/\(first)",
+                "the only NFS server for all volumes is node \(host), \(also)",
                 advice: "move the NFS exports to a dedicated host")
         ]
     }

@@ -19,7 +19,7 @@ extension ClusterVolumes {
         let names = alone.prefix(3).joined(separator: ", ") + (alone.count > 3 ? ", ..." : "")
         return [
             Finding(
-                .warning, set.reference,
+                .tiedToOneWorker, .warning, set.reference,
                 "volumes tie pods to \(alone.count == 1 ? "one worker" : "single workers") (\(names)): while such a "
                     + "worker is drained or lost, its pods stay Pending",
                 advice: "have replicas on other workers before you drain one; zonal volumes need two workers in their "

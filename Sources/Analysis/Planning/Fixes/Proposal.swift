@@ -32,6 +32,8 @@ package struct Proposal: Sendable {
     package var settings: [String] = []
     /// It replaces the pods that a paused rollout has left.
     package var finishesRollout: Bool = false
+    /// The new size of the data volumes, if `filesAfterSteps` raises it.
+    package var volumeBytes: Int?
     /// The servers' names in `layout`; nil if they are not renumbered.
     package let names: [String]?
     /// A condition or a side effect, in sentences; nil if there is none.

@@ -14,7 +14,7 @@ struct DiffCommand: ParsableCommand {
         usage: "rehearse diff <old> <new> [--on <file> ...] [<options>]",
         discussion: """
             Shows what merging costs, and then the findings, events, sizes and the year that change, as a table in a
-            terminal, and otherwise as Markdown for a pull request.
+            terminal, and otherwise as Markdown for a pull request. -o wide lists each changed field.
             With --on, both versions of the manifests are applied to a dump of the running cluster, and
             --patch writes a plan that makes the change safely. With --chart, OLD and NEW are values files.
 
@@ -110,7 +110,7 @@ struct DiffCommand: ParsableCommand {
         let format = options.output.output.format
         if format == .markdown || format.isText && !StandardStream.output.isTerminal {
             let stream = ResultStream()
-            for line in result.markdown { stream.line(line) }
+            for line in result.comment(isWide: format == .wide) { stream.line(line) }
             stream.flush()
             try options.output.reporting.writer()?.write(result)
         } else {

@@ -102,6 +102,7 @@ extension SystemModel {
     package mutating func setEverywhere(_ directive: String, to value: String) {
         _ = RedisDirective.named(directive)?.take(&conf, value)
         for server in 0..<shape.nodes { servers[server].directives[directive] = nil }
+        restartDirectives[directive] = nil
         setOnOutdatedPods(directive, to: value)
     }
 

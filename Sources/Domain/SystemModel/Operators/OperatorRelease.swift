@@ -37,9 +37,11 @@ package struct OperatorRelease: Sendable, Equatable {
         case flushesServers, meetsMasters, meetsAllServers, followersWait, preStopHook, probeNeedsPong, probeCommands
         case roleResources, roleSpread, dynamicConfig, losesDynamicConfig, longAgentTimeout, optionalAuthority
         case clusterLabel, nodeConfVolume, minReadySeconds, podManagementPolicy, pausedByAnyValue, agentReadsConfig
+        case removesShards
         // valkey-operator
         case budget, validityFactor, rolloutHandover, retriesHandover, shutdownHandover, takeover, healsAddresses
         case operatorLogin, roleCommand, dataVolume, gracePeriod, schedulingSection, zoneRules, spreadsByShard
+        case lacksMigrationRights
     }
 }
 
@@ -66,6 +68,8 @@ extension OperatorRelease.Feature {
         case .minReadySeconds: (.redisOperator, [0, 18, 1], nil)
         case .podManagementPolicy: (.redisOperator, [0, 26], nil)
         case .pausedByAnyValue: (.redisOperator, [0], [0, 19, 1])  // the annotation skip-reconcile
+        case .removesShards: (.redisOperator, [0, 17], nil)  // issues 846 and 860
+        case .lacksMigrationRights: (.valkeyOperator, [0, 3], [0, 4])  // issue 305
         case .budget: (.valkeyOperator, [0, 2], nil)  // reconcilePodDisruptionBudget
         case .validityFactor: (.valkeyOperator, [0, 2], nil)  // getBaseConfig
         case .rolloutHandover: (.valkeyOperator, [0, 2], nil)  // in 0.1 its user may not send CLUSTER FAILOVER

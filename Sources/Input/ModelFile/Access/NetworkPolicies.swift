@@ -61,8 +61,9 @@ struct NetworkPolicies {
                 }
                 notes.findings.append(
                     Finding(
-                        .problem, policy.key.reference, "it blocks \(name): no NetworkPolicy allows \(traffic)",
-                        advice: "allow \(traffic) in a NetworkPolicy", causing: defect, "closedPort"))
+                        .closedPort, .problem, policy.key.reference,
+                        "it blocks \(name): no NetworkPolicy allows \(traffic)",
+                        advice: "allow \(traffic) in a NetworkPolicy", causing: defect))
             }
         }
         if deployment.clusterOperator != nil, let port = access.clusterClientPort,

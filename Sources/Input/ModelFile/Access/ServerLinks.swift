@@ -20,25 +20,29 @@ struct ServerLinks {
     /// - Parameter masters: the servers that these replicate, if they may have another configuration.
     func notes(replicating masters: [ServerAccess]) -> Notes {
         var notes = Notes()
-        func add(_ result: AccessResult, _ id: String, _ defect: Defect, _ subject: String, at names: [String]) {
+        func add(
+            _ result: AccessResult, _ id: String, _ rule: Rule, _ defect: Defect, _ subject: String, at names: [String]
+        ) {
             let location = names.lazy.compactMap { settings[$0]?.location }.first ?? location
             switch isComplete ? result : result.doubted {
             case .works: break
             case .fails(let reason, let advice):
-                // The rule's ID is older than the item's.
-                let rule = defect == .refusedReplicas ? "refused" : id
                 notes.findings.append(
-                    Finding(.problem, object, "\(subject): \(reason)", advice: advice, causing: defect, rule))
+                    Finding(rule, .problem, object, "\(subject): \(reason)", advice: advice, causing: defect))
             case .unknown(let reason):
                 notes.doubt(
                     id, "it may be that \(subject): \(reason)", of: object, at: location, settledBy: .replicasInSync)
             }
         }
-        add(start, "start", .refusedConfiguration, "no server starts", at: ["aclfile", "tls-port"])
-        add(bus, "bus", .closedPort, "the cluster never forms", at: ["cluster-announce-bus-port", "tls-cluster"])
+        add(
+            start, "start", .refusedConfiguration, .refusedConfiguration, "no server starts",
+            at: ["aclfile", "tls-port"])
+        add(
+            bus, "bus", .unreachableBus, .closedPort, "the cluster never forms",
+            at: ["cluster-announce-bus-port", "tls-cluster"])
         guard !masters.isEmpty else { return notes }
         add(
-            .all([replicationLink] + masters.map(replicationLogin)), "replication", .refusedReplicas,
+            .all([replicationLink] + masters.map(replicationLogin)), "replication", .refusedReplicas, .refusedReplicas,
             "replicas never sync and are never promoted", at: ["primaryauth", "aclfile", "requirepass", "user"])
         return notes
     }

@@ -15,7 +15,7 @@ extension PodConfigurationReader {
         guard line != nil || rules.contains(where: { ShellText.isKnown($0) && isVariable($0) }) else { return nil }
         let location = line?.name.replacing("primary", with: "master") ?? "the ACL file"
         return Finding(
-            .problem, self.set.reference,
+            .unexpandedPassword, .problem, self.set.reference,
             "the password in \(location) is the literal name of a variable: the server expands no variables, so "
                 + "clients with the real password can't log in, and anybody can guess this one",
             advice: "define the variable under env and pass it in args, as in --requirepass $(NAME) --masterauth "

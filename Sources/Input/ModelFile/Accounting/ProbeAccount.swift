@@ -23,8 +23,8 @@ struct ProbeAccount {
             let defect: Defect? = isReadiness ? ofReadiness : .failingProbe
             notes.findings.append(
                 Finding(
-                    .problem, pods.set.reference, "its \(name) can never pass: \(reason)",
-                    advice: "in the \(name), \(advice)", causing: defect, "failingProbe"))
+                    .failingProbe, .problem, pods.set.reference, "its \(name) can never pass: \(reason)",
+                    advice: "in the \(name), \(advice)", causing: defect))
             if defect == nil {
                 doubt("keeps the pods from becoming Ready", affecting: .everything, settledBy: .readyPods)
             }

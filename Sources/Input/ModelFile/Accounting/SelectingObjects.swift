@@ -1,6 +1,6 @@
-import Kubernetes
+package import Kubernetes
 package import SavedText
-import SystemModel
+package import SystemModel
 
 /// Finds the objects that select the servers and are not understood, and the selectors that miss the servers.
 struct SelectingObjects {
@@ -20,14 +20,14 @@ struct SelectingObjects {
         "PodLogs", "Telemetry",
     ]
     /// These apply to all pods if they have no selector, or have selectors that are not read.
-    private static let broadKinds = ["NetworkPolicy", "PeerAuthentication", "AuthorizationPolicy", "Sidecar"]
-    private static let selectorKeys = ["selector", "podSelector", "endpointSelector", "workloadSelector"]
+    fileprivate static let broadKinds = ["NetworkPolicy", "PeerAuthentication", "AuthorizationPolicy", "Sidecar"]
+    fileprivate static let selectorKeys = ["selector", "podSelector", "endpointSelector", "workloadSelector"]
 
     init(_ objects: [ListedObject], _ deployment: KubernetesDeployment) {
         self.deployment = deployment
         labels = deployment.serverLabels
         for object in objects where !Self.modelledKinds.contains(object.key.kind) && !NetworkPolicies.isOne(object) {
-            guard !Self.isHarmless(object), selectsServers(object) else { continue }
+            guard !Self.isHarmless(object), object.selectsServers(of: deployment, labels: labels) else { continue }
             notes.doubt(
                 object.key.reference,
                 "\(object.key.kind) \(object.key.name) may apply to the servers, and is not modelled",
@@ -36,31 +36,9 @@ struct SelectingObjects {
         warnOfIdleSelectors(objects)
     }
 
-    private static func isHarmless(_ object: ListedObject) -> Bool {
+    fileprivate static func isHarmless(_ object: ListedObject) -> Bool {
         // In this mode a VerticalPodAutoscaler only makes recommendations.
         harmlessKinds.contains(object.key.kind) || object.node["spec"]?["updatePolicy"]?["updateMode"]?.text == "Off"
-    }
-
-    private func selectsServers(_ object: ListedObject) -> Bool {
-        let (spec, namespace) = (object.node["spec"], deployment.roster.namespace)
-        let reach =
-            spec?["selector"]?["namespaces"]?.elements?.compactMap(\.text) ?? [object.key.namespace ?? namespace]
-        guard reach.contains(namespace) else { return false }
-        if let target = (spec?["scaleTargetRef"] ?? spec?["targetRef"] ?? spec?["workloadRef"])?["name"]?.text {
-            return deployment.roster.sets.contains { $0.name == target }
-        }
-        guard let node = Self.selectorKeys.lazy.compactMap({ spec?[$0] }).first else {
-            return Self.broadKinds.contains(where: object.key.kind.hasSuffix)
-        }
-        let plain = (node["labelSelectors"] ?? node["labels"] ?? node["matchLabels"] ?? node).entries ?? []
-        // Cilium puts a label's source before its key.
-        let pairs = plain.compactMap { entry in
-            entry.value.text.map { (String(entry.key.split(separator: ":").last ?? ""), $0) }
-        }
-        var selector = LabelSelector(node)
-        selector.matchLabels = Labels(
-            pairs.filter { !$0.0.hasPrefix("io.kubernetes.") && !$0.0.hasPrefix("io.cilium.") })
-        return labels.contains(where: selector.matches)
     }
 
     // MARK: Selectors that select nothing
@@ -75,8 +53,8 @@ struct SelectingObjects {
             notes.warn(at: node.location, "\(what) selects no pod in the input", "it has no effect", instead: advice)
             notes.findings.append(
                 Finding(
-                    .warning, object.key.reference, "\(what) selects no pod in the input", advice: advice,
-                    "idleSelector"))
+                    .idleSelector, .warning, object.key.reference, "\(what) selects no pod in the input", advice: advice
+                ))
         }
         for object in objects where object.key.namespace ?? deployment.roster.namespace == deployment.roster.namespace {
             if object.key.kind == "PodDisruptionBudget" {
@@ -98,11 +76,11 @@ struct SelectingObjects {
 
 extension KubernetesDeployment {
     /// The labels of each server's pod.
-    var serverLabels: [Labels] { roster.seats.indices.map { roster.pod($0, version: version).labels } }
+    package var serverLabels: [Labels] { roster.seats.indices.map { roster.pod($0, version: version).labels } }
 }
 
 extension Labels {
-    init(node: YAMLNode) { self.init((node.entries ?? []).map { ($0.key, $0.value.text ?? "") }) }
+    package init(node: YAMLNode) { self.init((node.entries ?? []).map { ($0.key, $0.value.text ?? "") }) }
 }
 
 extension LabelSelector {
@@ -117,4 +95,32 @@ extension LabelSelector {
         }
         self.init(matchLabels: node["matchLabels"].map(Labels.init(node:)) ?? [:], matchExpressions: requirements)
     }
+}
+
+extension ListedObject {
+    /// Whether it applies to the servers, whose pods have these labels.
+    package func selectsServers(of deployment: KubernetesDeployment, labels: [Labels]) -> Bool {
+        let (spec, namespace) = (self.node["spec"], deployment.roster.namespace)
+        let reach =
+            spec?["selector"]?["namespaces"]?.elements?.compactMap(\.text) ?? [self.key.namespace ?? namespace]
+        guard reach.contains(namespace) else { return false }
+        if let target = (spec?["scaleTargetRef"] ?? spec?["targetRef"] ?? spec?["workloadRef"])?["name"]?.text {
+            return deployment.roster.sets.contains { $0.name == target }
+        }
+        guard let node = SelectingObjects.selectorKeys.lazy.compactMap({ spec?[$0] }).first else {
+            return SelectingObjects.broadKinds.contains(where: self.key.kind.hasSuffix)
+        }
+        let plain = (node["labelSelectors"] ?? node["labels"] ?? node["matchLabels"] ?? node).entries ?? []
+        // Cilium puts a label's source before its key.
+        let pairs = plain.compactMap { entry in
+            entry.value.text.map { (String(entry.key.split(separator: ":").last ?? ""), $0) }
+        }
+        var selector = LabelSelector(node)
+        selector.matchLabels = Labels(
+            pairs.filter { !$0.0.hasPrefix("io.kubernetes.") && !$0.0.hasPrefix("io.cilium.") })
+        return labels.contains(where: selector.matches)
+    }
+
+    /// It only collects metrics or logs, or makes recommendations.
+    package var onlyObserves: Bool { SelectingObjects.isHarmless(self) }
 }

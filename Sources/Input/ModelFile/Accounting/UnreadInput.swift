@@ -56,7 +56,8 @@ struct InputAccount {
             }
             // The servers may have been changed at run time, or have connections that are older than the change.
             notes.doubt(
-                "running/\(finding.rule)", "the cluster runs, but by its files \(finding.sentence)", of: finding.object,
+                "running/\(finding.rule.id)", "the cluster runs, but by its files \(finding.sentence)",
+                of: finding.object,
                 at: location, affecting: defect == .refusedReplicas ? .restarts : .everything)
         }
         model.defect = Defect.allCases.first { defect in
@@ -89,7 +90,7 @@ struct InputAccount {
             case .stops: "each event that stops a pod"
             }
         return Finding(
-            .note, input.object, "\(input.item.clause), so \(events) is undecided",
+            .notUnderstood, .note, input.object, "\(input.item.clause), so \(events) is undecided",
             advice: "see \(input.item.location); "
                 + "if it is harmless, write \"vouch \(input.item.id): REASON\" in the policy file",
             isFundamental: true)

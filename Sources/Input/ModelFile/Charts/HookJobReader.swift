@@ -97,7 +97,7 @@ package struct HookJobReader {
     private mutating func countedJob(_ job: Job) {
         notes.findings.append(
             Finding(
-                .warning, job.reference,
+                .countedJob, .warning, job.reference,
                 "the chart's Job is placed like another server: while it runs, it can keep a server from its worker",
                 advice: Self.remedy))
     }
@@ -108,7 +108,7 @@ package struct HookJobReader {
         let clause = "the chart's Job fits on no worker beside the servers"
         notes.findings.append(
             Finding(
-                .problem, job.reference,
+                .jobWithoutWorker, .problem, job.reference,
                 "\(clause): helm \(isNew ? "install" : "upgrade") fails, with the Job or a server Pending",
                 advice: Self.remedy, isFundamental: true))
         if isNew {
@@ -128,7 +128,7 @@ package struct HookJobReader {
         guard !fits(deployment), fits(without) else { return nil }
         let name = PrintableText.line(of: pod.controller?.name ?? pod.name)
         return Finding(
-            .problem, "job/\(name)",
+            .blockedByJob, .problem, "job/\(name)",
             "its pod has taken the worker that \(deployment.roster.name(of: server)) needs: that server stays Pending",
             advice: "run kubectl delete job \(ShellArgument.quoted(name)) -n \(ShellArgument.quoted(pod.namespace)); "
                 + "then \(Self.remedy)", isFundamental: true)

@@ -95,7 +95,7 @@ struct AnnouncedAddressReader {
         else { return }
         notes.findings.append(
             Finding(
-                .problem, object,
+                .undeclaredHostPort, .problem, object,
                 "its pods use their workers' network, and the container does not declare port \(port): two may land on "
                     + "one worker, where the second can't start",
                 advice: "list containerPort \(port) and \(port + 10_000) among its ports"))
@@ -110,7 +110,7 @@ struct AnnouncedAddressReader {
         }
         notes.findings.append(
             Finding(
-                .problem, object,
+                .oneAnnouncedAddress, .problem, object,
                 "all its \(set.replicas) pods announce the address \(PrintableText.line(of: known)): the other servers "
                     + "can reach at most one of them there",
                 advice: "announce each pod's own IP: --cluster-announce-ip $(POD_IP), from fieldRef status.podIP",
@@ -142,7 +142,7 @@ struct AnnouncedAddressReader {
         guard name.count <= Self.longestAddress else {
             return notes.findings.append(
                 Finding(
-                    .problem, object,
+                    .announcedNameTooLong, .problem, object,
                     "its servers announce names such as \(PrintableText.line(of: name)), but cluster-announce-ip "
                         + "holds only \(Self.longestAddress) characters: the other servers can't reach them",
                     advice: "announce a shorter name, or the pod's IP", causing: .unreachableAddress))
@@ -158,7 +158,7 @@ struct AnnouncedAddressReader {
 
     private func literal(_ text: String) -> Finding {
         Finding(
-            .problem, object,
+            .announcedVariable, .problem, object,
             "its servers announce the text \(PrintableText.line(of: text)), because redis-server does not expand "
                 + "variables: the other servers can't reach them",
             advice: "pass it on the command line: --cluster-announce-ip $(POD_IP)", causing: .unreachableAddress)
@@ -170,7 +170,7 @@ struct AnnouncedAddressReader {
         guard let closed = [announcedPort, busPort].first(where: { !isOpen($0) }) else { return }
         notes.findings.append(
             Finding(
-                .problem, object,
+                .unforwardedPort, .problem, object,
                 "its pods announce their worker's address, but nothing forwards its port \(closed) to them"
                     + (closed == busPort ? ", where the cluster bus is expected" : "")
                     + ": the other servers can't reach them",

@@ -129,6 +129,7 @@ struct ClientAccess {
     // MARK: TLS
 
     private mutating func takePorts(_ directives: [String: String], hasPlainPort: Bool) {
+        login.clusterPort = directives["cluster-port"].flatMap { Int($0) }.flatMap { $0 > 0 ? $0 : nil }
         guard let text = directives["tls-port"], text != "0" else { return }
         guard hasPlainPort else {
             (login.tlsPort, login.tlsOptions) = (Int(text), Self.tls(directives))

@@ -26,7 +26,7 @@ struct ConnectionFindings {
     private var daemon: Finding? {
         guard arguments(of: "daemonize")?.first?.lowercased() == "yes", pods.start.pid1Shell == nil else { return nil }
         return Finding(
-            .problem, object,
+            .daemon, .problem, object,
             "daemonize yes: the server forks into the background, so the container's first process exits and the "
                 + "container stops",
             advice: "write daemonize no", causing: .daemon)
@@ -41,7 +41,7 @@ struct ConnectionFindings {
             addresses.allSatisfy({ own.contains($0.hasPrefix("-") ? String($0.dropFirst()) : $0) })
         else { return nil }
         return Finding(
-            .problem, object,
+            .loopback, .problem, object,
             "bind \(addresses.joined(separator: " ")): other pods can't reach its servers, so they never form a "
                 + "cluster",
             advice: "write bind 0.0.0.0, or delete the line", causing: .loopback)
@@ -55,7 +55,7 @@ struct ConnectionFindings {
         let server = ContainerServer(of: pods.container, in: pods.choice.manifests)
         if !server.engine.engine.rules.protectsBoundServers, arguments(of: "bind") != nil { return nil }
         return Finding(
-            .problem, object,
+            .protectedMode, .problem, object,
             "protected-mode yes without a password: its servers refuse clients outside their own pod, so the cluster "
                 + "can't be created",
             advice: "set requirepass and masterauth; use protected-mode no only if nothing else can reach the pods",

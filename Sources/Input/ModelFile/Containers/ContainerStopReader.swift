@@ -20,7 +20,7 @@ struct ContainerStopReader {
         if runsInBackground {
             notes.findings.append(
                 Finding(
-                    .problem, object,
+                    .serverInBackground, .problem, object,
                     "the server runs in the background of a container that keeps running without it: a server that "
                         + "crashes is never restarted",
                     advice: "make exec redis-server the script's last command"))
@@ -29,20 +29,20 @@ struct ContainerStopReader {
             let login = ClientAccess(pods).login.loginLine.map { "; to log in, \($0)" } ?? ""
             notes.findings.append(
                 Finding(
-                    .problem, object, "its preStop hook can't trigger a failover: \(reason)",
-                    advice: "in the hook, \(advice)\(login)", "finding"))
+                    .hookWithoutFailover, .problem, object, "its preStop hook can't trigger a failover: \(reason)",
+                    advice: "in the hook, \(advice)\(login)"))
         }
         if hook.sendsShutdown, pods.conf.conf.failoverAtShutdown, !hook.actions.contains(where: \.isFailover) {
             notes.findings.append(
                 Finding(
-                    .problem, object,
+                    .shutdownInHook, .problem, object,
                     "its preStop hook sends SHUTDOWN: the server exits before SIGTERM, so shutdown-on-sigterm failover "
-                        + "hands nothing over", advice: "remove SHUTDOWN from the hook", "shutdownInHook"))
+                        + "hands nothing over", advice: "remove SHUTDOWN from the hook"))
         }
         if let denied = hook.denied {
             notes.findings.append(
                 Finding(
-                    .problem, object,
+                    .hookNotExecutable, .problem, object,
                     "its preStop hook does nothing: \(PrintableText.line(of: denied.program)) can't be run "
                         + "(\(denied.why))",
                     advice: "run it with sh, or give its volume defaultMode: 0755"))

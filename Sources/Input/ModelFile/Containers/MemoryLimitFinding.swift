@@ -12,7 +12,7 @@ extension PodConfigurationReader {
         func mebibytes(_ bytes: Double) -> Int { Int(bytes / 1_048_576) }
         return [
             Finding(
-                .problem, self.set.reference,
+                .maxmemoryAboveLimit, .problem, self.set.reference,
                 "maxmemory is \(mebibytes(maxMemory)) MiB, and the container's memory limit is \(mebibytes(limit)) "
                     + "MiB: a server that fills up is OOM-killed before it evicts keys or refuses writes",
                 advice: "raise limits.memory, or lower maxmemory to leave room for forks and buffers; rehearse "

@@ -9,6 +9,15 @@ extension PodConfigurationReader {
         guard let command = choice.node(of: container, in: set)?["lifecycle"]?["postStart"]?["exec"]?["command"],
             let name = RejoinScript.service(in: command.elements?.compactMap(\.text) ?? [])
         else { return false }
+        guard
+            RejoinScript.clusterPort(in: command.elements?.compactMap(\.text) ?? [])
+                == conf.settings.port("cluster-port")
+        else {
+            notes.warn(
+                at: command.location, "the rejoin hook has no effect", "its CLUSTER MEET does not match cluster-port",
+                instead: "remove the hook, and write it again with --patch")
+            return false
+        }
         if hasHeadlessService(named: name), publishesUnreadyPods(service: name) == true { return true }
         notes.warn(
             at: command.location, "the rejoin hook is not simulated",

@@ -82,7 +82,8 @@ struct PodConfigurationReader {
         if let bitnami { readOptions(of: bitnami) } else { readOptions() }
         if !start.directory.isEmpty { conf.begin(in: start.directory) }
         showsAllSettings = !conf.hasUnreadDirectives
-        conf.written = WrittenConfiguration(conf, isComplete: showsAllSettings && isSeen)
+        conf.written = WrittenConfiguration(
+            conf, access: access, aclFile: aclLines, isComplete: showsAllSettings && isSeen)
         conf.read(choice.directory.reports)
         for override in overrides { conf.apply(override) }
         resolveClusterMode(isConfigKnown: isConfigKnown)
@@ -112,7 +113,7 @@ struct PodConfigurationReader {
         guard listed > 0, listed != count else { return }
         notes.findings.append(
             Finding(
-                .warning, object,
+                .wrongNodeList, .warning, object,
                 "\(name) lists \(listed) nodes, and the set\(count == set.replicas ? " has" : "s have") \(count) pods: "
                     + "all of them are assumed to belong to the cluster",
                 advice: "compare with CLUSTER NODES, and write cluster: {masters: ..., replicasPerMaster: ...} under "
@@ -234,7 +235,8 @@ struct PodConfigurationReader {
         assume("\(taken); the manifests don't show \(unknown)")
         notes.findings.append(
             Finding(
-                .note, object, "the manifests don't show \(unknown); its configuration is assumed to be \(taken)",
+                .assumedConfiguration, .note, object,
+                "the manifests don't show \(unknown); its configuration is assumed to be \(taken)",
                 advice: Finding.askingServers))
     }
 
@@ -294,6 +296,7 @@ struct PodConfigurationReader {
         for line in lines where !isHidden && !ShellText.isKnown(line) {
             let words = (RedisConfText.words(of: line) ?? []).map(\.text)
             leaveOut("--" + words.joined(separator: " "))
+            conf.checkValueCount(of: words, at: location)
             // A variable after an option's value may expand to further options.
             if words.first != "bind", let extra = words.dropFirst(2).first(where: { $0.hasPrefix("$") }) {
                 conf.markUnread("the options in \(YAMLNode.shortened(extra)) are known only at run time")

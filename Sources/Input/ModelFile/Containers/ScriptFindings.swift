@@ -18,12 +18,13 @@ extension WrittenFile {
         let added = nameless.map { ["it adds \(YAMLNode.shortened($0))"] } ?? []
         return (unsupportedEdits + added).map { command in
             Finding(
-                .warning, object, "the start script changes \(path) in a way that is not modelled: \(command)",
+                .unmodelledEdit, .warning, object,
+                "the start script changes \(path) in a way that is not modelled: \(command)",
                 advice: Finding.askingServers)
         }
             + refused.map { command in
                 Finding(
-                    .warning, object,
+                    .readOnlyEdit, .warning, object,
                     "the start script can't change \(path), which is mounted read-only from a ConfigMap: \(command)",
                     advice: "copy the file to another volume first, change the copy, and start the server with it")
             }

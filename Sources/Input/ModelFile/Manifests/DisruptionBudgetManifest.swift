@@ -22,7 +22,7 @@ enum DisruptionBudgetManifest {
 
     private static func budgetWithBothFields(_ name: String) -> Finding {
         Finding(
-            .problem, "poddisruptionbudget/\(name)",
+            .budgetWithBothFields, .problem, "poddisruptionbudget/\(name)",
             "it sets both minAvailable and maxUnavailable: Kubernetes rejects it, so it can't be applied",
             advice: "remove minAvailable; the simulation uses maxUnavailable alone")
     }

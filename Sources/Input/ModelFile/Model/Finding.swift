@@ -22,15 +22,14 @@ package struct Finding: Sendable, Equatable {
     package let isFundamental: Bool
     /// The defect that forecasts simulate, if it keeps the servers from forming a cluster.
     package let defect: Defect?
-    /// The rule id, shared by all findings of its kind: `too-few-masters`.
-    package let rule: String
+    package let rule: Rule
 
-    /// - Parameter name: the name of the property or function that produces it.
     package init(
-        _ severity: Severity, _ object: String, _ sentence: String, advice: String, causing defect: Defect? = nil,
-        isFundamental: Bool = false, isCommon: Bool = false, _ name: String = #function
+        _ rule: Rule, _ severity: Severity, _ object: String, _ sentence: String, advice: String,
+        causing defect: Defect? = nil,
+        isFundamental: Bool = false, isCommon: Bool = false
     ) {
-        rule = name.prefix { $0 != "(" }.reduce(into: "") { $0 += $1.isUppercase ? "-\($1.lowercased())" : String($1) }
+        self.rule = rule
         self.defect = defect
         self.isFundamental = isFundamental || defect != nil
         self.isCommon = isCommon

@@ -160,7 +160,7 @@ struct KubernetesModelReader {
             guard files.identity < data.files.identity else { return files }
             notes.findings.append(
                 Finding(
-                    .problem, "statefulset/\(pods.set.name)",
+                    .deletedIdentity, .problem, "statefulset/\(pods.set.name)",
                     "its scripts delete \(data.identityPath), which holds a server's node ID, before each start: the "
                         + "server comes back with a new ID, and its shard stays one server short",
                     advice: "don't delete the file", isFundamental: true))
@@ -247,7 +247,7 @@ struct KubernetesModelReader {
         let names = silent.count > 4 ? some + ", ..." : some
         notes.findings.append(
             Finding(
-                .note, "nodes",
+                .unknownWorkerCapacity, .note, "nodes",
                 "the capacity of \(names) is not in the manifests: assumed to be enough "
                     + "for all pods",
                 advice: "run \(command("nodes", "nodes")), or add status: {allocatable: {cpu: \"2\", memory: 4Gi}}"))

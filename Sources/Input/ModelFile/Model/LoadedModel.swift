@@ -105,16 +105,20 @@ package struct LoadedModel: Sendable {
         guessed = ModelInterpretation.guesses(of: model)
         ignored = all.ignored + directory.unread
         guard !directory.reports.isEmpty, let startup else { return }
-        runtimeChanges = RuntimeChanges(of: directory.reports, startingWith: startup, version: model.engine.version)
-        // The servers' answers are older than a patch.
-        if !directory.outcomes.isEmpty { runtimeChanges.settings = [] }
+        var changes = RuntimeChanges(of: directory.reports, startingWith: startup, version: model.engine.version)
+        // The servers' answers are older than a patch, and --set asks about other values than theirs.
+        let patched = directory.outcomes.flatMap(\.settings).map { String($0.prefix { $0 != "=" }) }
+        let replaced =
+            patched.map(TunableDirectives.currentName) + conf.given.filter { $0.source == .option }.map(\.name)
+        changes.settings.removeAll { replaced.contains($0.name) }
+        setRuntimeChanges(changes)
     }
 
     /// The same files after a plan has given every pod a role, and has removed the others from the cluster.
     package func resharded(as situation: Situation) -> LoadedModel {
         var loaded = replacingModel(by: model.resharded(as: situation))
         loaded.readersFindings.removeAll {
-            ["scaled-up", "scaled-down"].contains($0.rule) || $0.object.hasPrefix("pod/")
+            [.scaledUp, .scaledDown].contains($0.rule) || $0.object.hasPrefix("pod/")
         }
         return loaded
     }

@@ -57,7 +57,7 @@ struct OperatorReader {
         flushesServers = true
         notes.findings.append(
             Finding(
-                .problem, deployment.roster.sets[0].reference,
+                .flushingOperator, .problem, deployment.roster.sets[0].reference,
                 "a restart of all pods can lose every key: before 0.22, redis-operator sends CLUSTER RESET and "
                     + "FLUSHALL if all servers but one look failed", advice: "upgrade the operator"))
     }
@@ -65,7 +65,7 @@ struct OperatorReader {
     private mutating func report(_ what: String, _ why: String, at location: InputLocation, instead: String) {
         notes.warn(at: location, what, why, instead: instead)
         notes.findings.append(
-            Finding(.note, deployment.roster.sets[0].reference, "\(what): \(why)", advice: instead, "findings"))
+            Finding(.operatorRemark, .note, deployment.roster.sets[0].reference, "\(what): \(why)", advice: instead))
     }
 
     private func workload(_ set: StatefulSet) -> YAMLNode? {

@@ -1,3 +1,5 @@
+import ContainerScripts
+import RedisCluster
 import SavedText
 import SystemModel
 
@@ -15,5 +17,19 @@ extension RedisConfReader {
         var editableLocation: InputLocation?
         /// The value in the files, even if a server's answer or `--set` overrides it.
         var writtenValue: String?
+    }
+}
+
+extension RedisConfReader {
+    /// An option with a variable has no known value, but it may still have more values than its directive takes. That
+    /// happens if the next option lacks its dashes.
+    mutating func checkValueCount(of words: [String], at location: InputLocation) {
+        guard words.count > 2, let directive = RedisDirective.named(words[0].lowercased()) else { return }
+        let first = [ShellText.isKnown(words[1]) ? words[1] : "1"]
+        let all = first + words.dropFirst(2).filter { ShellText.isKnown($0) }
+        guard (try? directive.value(of: first, for: engine.version)) != nil,
+            (try? directive.value(of: all, for: engine.version)) == nil
+        else { return }
+        refusedValues.append((directive.name, location))
     }
 }

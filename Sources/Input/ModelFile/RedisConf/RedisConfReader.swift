@@ -29,7 +29,7 @@ struct RedisConfReader {
     /// Nil without Kubernetes.
     var written: WrittenConfiguration?
     /// The directives with a value that the servers would not start with.
-    private(set) var refusedValues: [(String, InputLocation)] = []
+    var refusedValues: [(String, InputLocation)] = []
     /// Directives whose last value is known only inside the pods.
     private var unknown: Set<String> = []
     /// Warnings about skipped input that may matter.

@@ -1,7 +1,7 @@
-import ContainerScripts
 package import RedisCluster
 package import Rollouts
 import SavedText
+import SystemModel
 
 /// The settings and users that running servers have and their files lack, so that a restart loses them.
 package struct RuntimeChanges: Sendable {
@@ -21,6 +21,9 @@ package struct RuntimeChanges: Sendable {
 
         private static func shown(_ value: String) -> String { value.isEmpty ? "\"\"" : PrintableText.line(of: value) }
     }
+
+    /// The start of their IDs in a policy file.
+    package static let idPrefix: String = "runtime/"
 
     package var settings: [Setting] = []
     package var users: [String] = []
@@ -65,51 +68,19 @@ extension ServerReport {
     }
 }
 
-/// The configuration that the files give a server, before the answers of running servers override it.
-package struct WrittenConfiguration: Sendable {
-    package private(set) var startup = StartupSettings()
-    /// The files show all of it.
-    package internal(set) var isComplete: Bool
-    /// The values of each directive, and of each user as `user:NAME`. They may have passwords.
-    private var lines: [String: [String]] = [:]
-
-    init(_ conf: RedisConfReader, isComplete: Bool) {
-        self.isComplete = isComplete
-        for given in conf.given { lines[given.name] = [given.value == "\"\"" ? "" : given.value] }
-        for line in conf.settings.lines {
-            let name = line.name == "user" ? "user:\(line.arguments.first ?? "")" : line.name
-            lines[name, default: []].append(line.value)
-        }
-        for directive in TunableDirectives.all { read(directive, conf) }
-        let users = conf.settings.all("user").compactMap(\.arguments.first)
-        if conf.settings["aclfile"] == nil, !conf.isUnknown("aclfile"), users.allSatisfy({ ShellText.isKnown($0) }) {
-            startup.users = users
-        }
-    }
-
-    private mutating func read(_ directive: RedisDirective, _ conf: RedisConfReader) {
-        let name = directive.name
-        if conf.isUnknown(name) || conf.unreadDirectives.contains(name) { return startup.unknown.append(name) }
-        guard let values = lines[name], let last = values.last else { return }
-        let text = name == "client-output-buffer-limit" ? values.joined(separator: " ") : last
-        if ShellText.isKnown(text), let value = directive.accepted(ShellText.plain(text), by: conf.engine) {
-            startup.values[name] = value
-        } else {
-            startup.unknown.append(name)
-        }
-    }
-
-    /// The directives and users that the two write differently.
-    package func differences(from other: WrittenConfiguration) -> [String] {
-        Set(lines.keys).union(other.lines.keys).filter { lines[$0] != other.lines[$0] }.sorted()
-    }
-}
-
 extension LoadedModel {
-    /// Nil unless the files alone decide it. An operator configures its servers after their start.
-    package var startup: StartupSettings? {
-        guard let writtenConfiguration, writtenConfiguration.isComplete else { return nil }
-        if case .resource = owner { return nil }
-        return writtenConfiguration.startup
+    /// Simulated servers get the files' values when they restart. The verdicts' rules and the sizes use the running
+    /// ones, so a difference that matters leaves each event with a restart undecided.
+    mutating func setRuntimeChanges(_ changes: RuntimeChanges) {
+        runtimeChanges = changes
+        let simulated = changes.settings.filter { RedisDirective.named($0.name)?.isSimulated == true }
+        model.restartDirectives = Dictionary(simulated.map { ($0.name, $0.afterRestart) }) { _, last in last }
+        model.evidence.unread.removeAll { $0.id.hasPrefix(RuntimeChanges.idPrefix) }
+        for objection in changes.objections {
+            if case .harmless = DirectiveClass(objection.name), objection.line != nil { continue }
+            let id = RuntimeChanges.idPrefix + PrintableText.line(of: objection.name.replacing(":", with: "/"))
+            model.evidence.unread.append(
+                UnreadItem(id: id, clause: objection.text, location: locations.model.description, scope: .restarts))
+        }
     }
 }

@@ -26,7 +26,7 @@ struct UnhealthyServers {
 
     private mutating func add(
         _ severity: Finding.Severity, _ servers: [Int], _ cause: String, _ consequence: String, remedy: String,
-        rule: String
+        rule: Rule
     ) {
         guard !servers.isEmpty else { return }
         let kind = if case .kubernetes = model.deployment { "pod" } else { "server" }
@@ -34,7 +34,7 @@ struct UnhealthyServers {
         notes.warn(at: location, "\(names): \(cause)", consequence, instead: remedy)
         notes.findings.append(
             Finding(
-                severity, "\(kind)/\(names)", "\(cause): \(consequence)", advice: remedy, isFundamental: true, rule))
+                rule, severity, "\(kind)/\(names)", "\(cause): \(consequence)", advice: remedy, isFundamental: true))
     }
 
     private func severity(ofLosing replicas: [Int]) -> Finding.Severity {
@@ -53,13 +53,13 @@ struct UnhealthyServers {
             add(
                 .problem, [master], "it owns slots and does not respond", "these slots are down now",
                 remedy: "get it running or have a replica take over, then save CLUSTER NODES again",
-                rule: "failedMaster")
+                rule: .failedMaster)
         }
         let replicas = down.filter { $0 >= shape.masters }
         add(
             severity(ofLosing: replicas), replicas, "flagged fail in CLUSTER NODES", Self.cannotReplace(replicas),
             remedy: "get it running again; if it is gone for good, remove it with CLUSTER FORGET and add a new replica",
-            rule: "failedReplica")
+            rule: .failedReplica)
     }
 
     private static func cannotReplace(_ replicas: [Int]) -> String {
@@ -70,7 +70,7 @@ struct UnhealthyServers {
         let servers = replicaProblems.filter { $0.value == replicaProblem }.keys.sorted()
         add(
             severity(ofLosing: servers), servers, replicaProblem.cause, Self.cannotReplace(servers),
-            remedy: replicaProblem.remedy, rule: "replicaCannotTakeOver")
+            remedy: replicaProblem.remedy, rule: .replicaCannotTakeOver)
     }
 
     private mutating func describe(_ refusal: WriteRefusal) {
@@ -83,10 +83,10 @@ struct UnhealthyServers {
             ) : ("the last snapshot or AOF write failed", "MISCONF", "check the free space and permissions of its disk")
         add(
             .problem, servers.filter { $0 < shape.masters }, cause, "writes get \(reply) now", remedy: remedy,
-            rule: "masterRefusesWrites")
+            rule: .masterRefusesWrites)
         add(
             .problem, servers.filter { $0 >= shape.masters }, cause, "after a promotion, writes get \(reply)",
-            remedy: remedy, rule: "replicaWouldRefuseWrites")
+            remedy: remedy, rule: .replicaWouldRefuseWrites)
     }
 
     private mutating func describeUnownedSlots() {
@@ -100,7 +100,7 @@ struct UnhealthyServers {
         let remedy = "assign them with redis-cli --cluster fix"
         notes.warn(at: location, what, consequence, instead: remedy)
         notes.findings.append(
-            Finding(.problem, "cluster", "\(what): \(consequence)", advice: remedy, isFundamental: true, "unownedSlots")
+            Finding(.unownedSlots, .problem, "cluster", "\(what): \(consequence)", advice: remedy, isFundamental: true)
         )
     }
 
@@ -115,7 +115,8 @@ struct UnhealthyServers {
                 blocks
                     ? "if the source fails over, this master refuses all writes until CLUSTER SETSLOT STABLE"
                     : "a failover of either master leaves the slot split between two shards",
-                remedy: "let the resharding finish, or run redis-cli --cluster fix", rule: "unfinishedMigration")
+                remedy: "let the resharding finish, or close the slot with the plan of --patch",
+                rule: .unfinishedMigration)
         }
     }
 
@@ -137,7 +138,7 @@ struct UnhealthyServers {
                     live.filter { directive.name != "cluster-replica-no-failover" || replicaProblems[$0] == nil },
                     "\(setting), not \(common)", "each server is simulated with its own value",
                     remedy: "make them equal with CONFIG SET; --set \(directive.name)=VALUE tries one value for all",
-                    rule: "serversDiffer")
+                    rule: .serversDiffer)
             }
         }
     }

@@ -1,5 +1,5 @@
 import ContainerScripts
-import Kubernetes
+package import Kubernetes
 import SavedText
 
 /// The user that a container runs as, and the paths that it can write.
@@ -125,7 +125,7 @@ struct ContainerRights {
 
 extension Container {
     /// The image is known to have no configuration, certificates or scripts of the user's.
-    var hasOfficialImage: Bool { hasLibraryImage("redis") || repository.hasSuffix("valkey/valkey") }
+    package var hasOfficialImage: Bool { hasLibraryImage("redis") || repository.hasSuffix("valkey/valkey") }
 
     fileprivate func hasLibraryImage(_ name: String) -> Bool {
         [name, "docker.io/\(name)"].contains(repository) || repository.hasSuffix("library/\(name)")

@@ -30,8 +30,9 @@ struct CreationJobs {
             case .fails(let reason, let advice):
                 notes.findings.append(
                     Finding(
-                        .problem, name, "it can't create the cluster: \(reason)", advice: "for \(name), \(advice)",
-                        causing: .noCreation, "failedCreation"))
+                        .failedCreation, .problem, name, "it can't create the cluster: \(reason)",
+                        advice: "for \(name), \(advice)",
+                        causing: .noCreation))
             }
         }
         return notes

@@ -40,7 +40,7 @@ struct ServerStartup {
 
     /// Only the first failure is reported, because nothing runs after it.
     private mutating func add(
-        _ result: AccessResult, id: String = "start", rule: String = "start", at location: InputLocation
+        _ result: AccessResult, id: String = "start", rule: Rule = .failedStart, at location: InputLocation
     ) {
         guard notes.findings.isEmpty else { return }
         switch result {
@@ -52,7 +52,7 @@ struct ServerStartup {
         case .fails(let reason, let advice):
             let sentence = "\(PrintableText.line(of: reason)): no server ever starts"
             notes.findings.append(
-                Finding(.problem, pods.set.reference, sentence, advice: advice, causing: .noStart, rule))
+                Finding(rule, .problem, pods.set.reference, sentence, advice: advice, causing: .noStart))
         }
     }
 
@@ -81,7 +81,7 @@ struct ServerStartup {
                 advice: fatal.path == nil
                     ? "run the script with sh, or give its volume defaultMode: 0755"
                     : "remove the command that fails, or let it write to a writable volume, such as an emptyDir")
-            add(fatal.isCertain ? result : result.doubted, rule: "dead", at: rights.node.location)
+            add(fatal.isCertain ? result : result.doubted, rule: .failedScript, at: rights.node.location)
         }
         for refusal in outcome.refusals where isConfiguration(refusal.path, in: container) {
             add(.unknown(refusal.clause), at: rights.node.location)

@@ -62,9 +62,10 @@ package struct CapacityRequest {
         if input.host.isInterrupted { result.interrupted = true }
         let conditions = report.headline.conditions
         if isGate { result.gate = .init(conditions) }
+        let resizing = report.resizing?.proposal(for: loaded)
         let patch = PlannedPatch(
-            fixes: [report.resizing?.proposal].compactMap(\.self), reader: input.patchReader(of: loaded), input: input,
-            preview: .init(command: "capacity", options: arguments))
+            fixes: [resizing?.proposal].compactMap(\.self), reader: input.patchReader(of: loaded), input: input,
+            preview: .init(command: "capacity", options: arguments), omission: resizing?.omission)
         return (Answer(result: result, patch: patch, isComplete: !input.host.isInterrupted), conditions)
     }
 

@@ -1,4 +1,6 @@
 import Capacity
+import ModelFile
+import PatchFolders
 import Planning
 import Results
 import Runbook
@@ -58,6 +60,28 @@ struct Resizing {
 
     /// The running servers get the memory and then the directives, because they serve the rollout's resyncs.
     var proposal: Proposal {
+        proposal(
+            volumeStep: text(.volume).map { "enlarge each server's volume to \($0); --patch writes a plan for that" })
+    }
+
+    /// The same with the larger volumes, or with the reason why the plan leaves them to the user.
+    func proposal(for loaded: LoadedModel) -> (proposal: Proposal, omission: String?) {
+        guard let needed = row(.volume)?.needed, let size = text(.volume) else { return (proposal, nil) }
+        let bytes = Int((needed / 0x1p20).rounded(.up)) << 20
+        let volumes = LargerVolumes(of: loaded, bytes: bytes)
+        if let obstacle = volumes.obstacle {
+            return (
+                proposal(volumeStep: "enlarge each server's volume to \(size)"),
+                "The plan can't enlarge the volumes: \(obstacle)."
+            )
+        }
+        var complete = proposal(volumeStep: nil)
+        complete.filesAfterSteps = volumes.files
+        complete.volumeBytes = bytes
+        return (complete, nil)
+    }
+
+    private func proposal(volumeStep: String?) -> Proposal {
         let (shell, cli) = (ServerShell(model.model), RedisCLI(model.model))
         let resizes = resizingInPlace(shell)
         let settings = (0..<model.model.shape.nodes).flatMap { server in
@@ -67,7 +91,7 @@ struct Resizing {
             containerEdits + directives.map { .directive(name: cli.name(ofDirective: $0.name), value: $0.value) }
         var proposal = Proposal(
             kind: .moreMemory, title: title, files: FileChange(edits),
-            steps: manualSteps + resizes + settings)
+            steps: manualSteps(volume: volumeStep) + resizes + settings)
         proposal.settings = directives.map { "\(cli.name(ofDirective: $0.name))=\($0.value)" }
         return proposal
     }
@@ -113,12 +137,8 @@ struct Resizing {
     }
 
     /// Hardware and shards can't be added by a patch.
-    private var manualSteps: [Step] {
+    private func manualSteps(volume: String?) -> [Step] {
         let workers = [Sizing.Resource.workers, .workerMemory, .workerCores, .workerDisk].compactMap(row)
-        let volume = text(.volume).map {
-            "expand each server's volume to \($0): set spec.resources.requests.storage in its PersistentVolumeClaim, "
-                + "which needs a StorageClass with allowVolumeExpansion"
-        }
         let texts = [
             workers.isEmpty ? nil : "provision for the servers: \(Phrase.list(workers.map(Self.phrase)))", volume,
             text(.shards).map {

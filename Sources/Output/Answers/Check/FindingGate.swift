@@ -15,7 +15,7 @@ package enum FindingGate: String, CaseIterable, Sendable {
         let failing: [Finding.Severity] = self == .problem ? [.problem] : [.problem, .warning]
         var conditions = report.findings.filter { failing.contains($0.severity) }.map { finding in
             OverviewResult.Condition(
-                id: finding.rule, cluster: report.model, verdict: .failed,
+                id: finding.rule.id, cluster: report.model, verdict: .failed,
                 found: "\(finding.object): \(finding.sentence); \(finding.advice)", allowed: allowed)
         }
         let gaps = evidence.joined(Self.missingEvidence(in: evidence.state))

@@ -39,7 +39,7 @@ enum SARIF {
 
     /// One rule for each kind of finding, because viewers group and dismiss findings by rule.
     private static func rules(of findings: [Finding], _ roles: RoleNotice) -> [JSONValue] {
-        let names = (roles.text == nil ? [] : [rolesRule]) + findings.map(\.rule)
+        let names = (roles.text == nil ? [] : [rolesRule]) + findings.map(\.rule.id)
         return Set(names).sorted().map { name in
             let phrase = name.capitalizedFirst.replacing("-", with: " ")
             return .object([("id", .text(name)), ("shortDescription", .object([("text", .text(phrase))]))])
@@ -54,7 +54,7 @@ enum SARIF {
             case .note: "note"
             }
         return .object([
-            ("ruleId", .text(finding.rule)), ("level", .text(level)),
+            ("ruleId", .text(finding.rule.id)), ("level", .text(level)),
             ("message", .object([("text", .text("\(finding.object): \(finding.sentence); \(finding.advice)"))])),
             ("locations", locations(loaded.locations.location(of: finding), loaded)),
         ])

@@ -1,6 +1,7 @@
 import Assessment
 import Availability
 import Capacity
+import FieldChanges
 import Findings
 import ModelFile
 import Requests
@@ -41,6 +42,7 @@ struct ClusterDiff {
     private let events: OverviewDifference
     private var figures: DiffFigures
     private var findings: FindingChanges?
+    private var fields: FieldAccount?
     private var year: [DiffResult.YearFigure]
 
     init(from old: DiffSide, to new: DiffSide, gate: DiffGate) {
@@ -62,16 +64,18 @@ struct ClusterDiff {
         let names = [before, after].map { Set($0.editable.workloads.map(\.name)) }
         if !names[0].isDisjoint(with: names[1]), before.model.defect == nil { affectsServers = false }
         findings = FindingChanges(from: before, to: after, more: (old.findings, new.findings))
-        if ClusterState(after.model).hasUnknownConfiguration, !after.startsServers(like: before) {
+        if ClusterState(after.model).hasUnknownConfiguration, !after.startsServers(like: before),
+            gate.vouching.vouched["configuration"] == nil
+        {
             let reason = after.model.evidence.unreadConfiguration.first.map { " (\($0))" } ?? ""
             unknown.append(
                 "The servers' configuration is unknown\(reason), and the change may alter it: their image, command, "
-                    + "variables or files differ.")
+                    + "variables or files differ. If it does not, write \"vouch configuration: REASON\" in the policy.")
         }
-        let known = before.model.evidence.unread.map(\.clause)
-        for item in after.model.evidence.unread
-        where !known.contains(item.clause) && gate.vouching.vouched[item.id] == nil {
-            unknown.append("The change adds something that is not understood, at \(item.location): \(item.clause).")
+        for item in after.unreadItems(since: before) where gate.vouching.vouched[item.id] == nil {
+            unknown.append(
+                "The change adds something that is not understood, at \(item.location): \(item.clause). "
+                    + "If it is harmless, write \"vouch \(item.id): REASON\" in the file of --policy.")
         }
         if findings?.losesPDB == true { discountDrains() }
     }
@@ -88,13 +92,28 @@ struct ClusterDiff {
         notes.append("Drains no longer wait for a PodDisruptionBudget. That does not count as better.")
     }
 
+    mutating func add(_ account: FieldAccount) {
+        fields = account
+        unknown += account.doubts
+        notes += account.notes
+    }
+
     /// - Parameter study: nil if there is nothing to roll out.
-    mutating func addMerge(_ study: MergeStudy?, _ effort: Effort) throws(Interrupted) {
+    mutating func addMerge(_ study: MergeStudy?, _ account: FieldAccount, _ effort: Effort) throws(Interrupted) {
+        add(account)
+        if let harm = account.failedRollout {
+            affectsServers = true
+            rollout = RolloutResult(
+                summary: "The merge has no forecast, because of this: \(harm.object): \(harm.headline).",
+                restartedPods: 0)
+            return
+        }
         guard let study else { return }
         let result = try study.result(effort)
         (affectsServers, rollout) = (true, result)
         unknown += study.doubts
-        if study.mover == nil, !study.change.removedPods.isEmpty {
+        let isStuck = result.harms.contains { $0.id == .neverFinishes }
+        if study.mover == nil || isStuck, !study.change.removedPods.isEmpty {
             // The smaller cluster exists only after somebody has moved the slots and the roles.
             changes.removeAll { $0.verdict == .better }
             year.removeAll { $0.verdict == .better }
@@ -120,7 +139,10 @@ struct ClusterDiff {
             name: name, headline: "", rest: isDown ? "" : events.rest,
             changes: changes.filter { $0.verdict == .worse } + changes.filter { $0.verdict == .better },
             unchanged: events.unchanged, stillDown: events.stillDown)
-        cluster.newFindings = findings?.added.map(\.inResults)
+        cluster.newFindings = findings.map { ((fields?.findings ?? []) + $0.added).map(\.inResults) }
+        if let fields, !fields.entries.isEmpty {
+            cluster.fields = fields.entries.map { .init($0, vouched: fields.vouched) }
+        }
         cluster.resolvedFindings = findings?.resolved.map(\.inResults)
         (cluster.year, cluster.unknown, cluster.notes) = (year, unknown, notes)
         for (index, change) in cluster.changes.enumerated() where change.verdict == .worse {
@@ -131,5 +153,21 @@ struct ClusterDiff {
         cluster.figures = isDown ? nil : figures.figures(of: cluster)
         cluster.headline = "\(name): \(cluster.summary)."
         return cluster
+    }
+}
+
+extension DiffResult.Field {
+    fileprivate init(_ entry: FieldAccount.Entry, vouched: [String: String]) {
+        let (kind, reason): (Class, String) =
+            switch entry.fieldClass {
+            case .simulated: (.simulated, "the forecasts and the checks cover it")
+            case .harmless(let reason): (.harmless, reason)
+            case .notUnderstood(let reason): (.notUnderstood, reason)
+            case .harmful(_, let reason, _): (.harmful, reason)
+            }
+        self.init(object: entry.object, path: entry.path, class: kind, reason: reason)
+        guard kind == .notUnderstood else { return }
+        id = entry.id
+        self.vouched = vouched[entry.id]
     }
 }

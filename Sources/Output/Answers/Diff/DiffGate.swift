@@ -88,7 +88,13 @@ package struct DiffGate {
     private static func judge(_ cluster: DiffResult.Cluster, within limit: Double)
         -> (OverviewResult.Condition.Outcome, String)
     {
+        if let harm = cluster.fields?.first(where: { $0.class == .harmful }) {
+            return (.failed, "\(harm.object): \(harm.reason)")
+        }
         guard let rollout = cluster.rollout else {
+            if let doubt = cluster.fields?.first(where: { $0.class == .notUnderstood && $0.vouched == nil }) {
+                return (.undecided, "\(doubt.object): \(doubt.reason)")
+            }
             return cluster.affectsServers == false
                 ? (.passed, "no pod restarts") : (.undecided, "the input has no rollout to simulate")
         }

@@ -1,6 +1,7 @@
 import Alternatives
 import Assessment
 import Dataset
+import FieldChanges
 import Foundation
 package import HelmCharts
 import JSON
@@ -38,18 +39,23 @@ package struct DiffSurvey {
     package var makesPlan: Bool = false
     /// The number of shards after the plan; nil if it follows from the number of pods.
     package var shards: Int?
+    private var renderings: FieldAccount.Renderings?
 
     package init(_ options: StudyOptions, sides: [String]) { (self.options, self.sides) = (options, sides) }
 
     package func answer() throws -> (result: DiffResult, folder: ChangeFolder?) {
         var survey = self
         survey.chart?.files = options.input.files
+        var repeated: [[ListedObject]] = []
         let paths = try sides.map { side in
             guard var chart else { return side }
             chart.valuesFiles.append(side)
-            _ = try survey.options.input.render(chart, beside: options.input.paths)
+            let source = try survey.options.input.render(chart, beside: options.input.paths)
+            repeated.append(try source.objects())
+            survey.chart?.release = source.release
             return chart.word
         }
+        if repeated.count == 2 { survey.renderings = (repeated[0], repeated[1]) }
         let comparison = try survey.comparison(of: paths)
         return (result(of: comparison), comparison.folder)
     }
@@ -103,13 +109,20 @@ package struct DiffSurvey {
                 (diff.affectsServers, diff.rollout) = (nil, plan.map(RolloutResult.init))
                 return
             }
-            try diff.addMerge(MergeStudy(from: before, to: after), options.effort())
+            let fields = fields(from: before, to: after)
+            try diff.addMerge(MergeStudy(from: before, to: after, fields: fields), fields, options.effort())
         }
         comparison.overviews = sides.map(\.0)
         comparison.roles = Self.roles(
             query: (sides[1].1 + sides[0].1).lazy.compactMap(\.overview.roles.query).first,
             use: "as nodes.txt in the folder of each side")
         return comparison
+    }
+
+    func fields(from old: LoadedModel, to new: LoadedModel, change: PlannedChange? = nil) -> FieldAccount {
+        var account = FieldAccount(from: old, to: new, change: change, renderings: renderings)
+        account.vouched = gate.vouching.vouched
+        return account
     }
 
     private func pairing(

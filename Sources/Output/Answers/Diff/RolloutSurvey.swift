@@ -1,4 +1,5 @@
 import Dataset
+import FieldChanges
 import Findings
 import Kubernetes
 import ModelFile
@@ -43,8 +44,10 @@ struct RolloutSurvey {
             }
             let ends = try endStates(of: today, overrides)
             reporter.warn(today.warnings + (plan == nil ? ends.new.warnings : []))
-            let study = change.summary == nil ? nil : MergeStudy(from: today, to: ends.new)
-            var (cluster, before, after) = try compare(ends, study, sets: sets)
+            let fields = survey.fields(from: ends.old, to: ends.new, change: change)
+            let study = change.summary == nil ? nil : MergeStudy(from: today, to: ends.new, fields: fields)
+            var (cluster, before, after) = try compare(ends, study, fields, sets: sets)
+            if survey.makesPlan { cluster.noPlan = fields.obstacleToPlan }
             if survey.makesPlan, let study {
                 guard comparison.folder == nil else {
                     throw UsageError(
@@ -81,7 +84,7 @@ struct RolloutSurvey {
         return (today, try change.after(overrides: overrides).withDataset)
     }
 
-    private func compare(_ ends: EndStates, _ study: MergeStudy?, sets: [String]?) throws
+    private func compare(_ ends: EndStates, _ study: MergeStudy?, _ fields: FieldAccount, sets: [String]?) throws
         -> (DiffResult.Cluster, OverviewReport, OverviewReport)
     {
         func report(_ paths: [String], _ loaded: LoadedModel) throws -> OverviewReport {
@@ -96,34 +99,18 @@ struct RolloutSurvey {
         let after = try report(change.new, planned?.end ?? rollout?.after ?? ends.new)
         var sides = (old: DiffSide(before), new: DiffSide(after))
         sides.old.findings = baseline?.findings ?? []
-        sides.new.findings = (rollout?.findings ?? []) + refusals(of: ends.new)
+        sides.new.findings = rollout?.findings ?? []
         var diff = ClusterDiff(from: sides.old, to: sides.new, gate: survey.gate)
         describe(rollout, of: ends.new, in: &diff)
         if let rollout { addRisks(of: rollout, to: &diff, since: ends.old, baseline: baseline) }
         if let planned {
             (diff.affectsServers, diff.rollout) = (true, planned.cost)
+            diff.add(fields.withPlan)
             diff.unknown += study?.doubtsAboutAnyOrder ?? []
         } else {
-            try diff.addMerge(study, effort)
-        }
-        if let secret = change.changedSecret(of: ends.new) {
-            diff.unknown.append("The rollout may do harm: \(secret).")
+            try diff.addMerge(study, fields, effort)
         }
         return (diff.result, before, after)
-    }
-
-    private func refusals(of loaded: LoadedModel) -> [Finding] {
-        (ClusterState(loaded.model).kubernetes?.roster.sets ?? []).compactMap { set in
-            let fields = change.immutableFields(changedIn: set)
-            return fields.isEmpty ? nil : immutableField(of: set, fields)
-        }
-    }
-
-    private func immutableField(of set: StatefulSet, _ fields: [String]) -> Finding {
-        Finding(
-            .warning, set.reference,
-            "Kubernetes refuses to update \(Phrase.list(fields)) of a StatefulSet: the apply fails",
-            advice: "undo that, or first run kubectl delete statefulset --cascade=orphan")
     }
 
     private func describe(_ rollout: Rollout?, of applied: LoadedModel, in diff: inout ClusterDiff) {

@@ -88,7 +88,8 @@ final class FilePatchReader: PatchReader {
     /// - Parameter after: the cluster with the fixes, if it has been read already.
     func rolloutForecast(of fixes: [Proposal], after: SystemModel? = nil) -> RolloutForecast? {
         guard !fixes.isEmpty, let after = after ?? read(fixes)?.model else { return nil }
-        return RolloutForecast(FixRollout(fixes, of: loaded).plan(), from: loaded.model, to: after)
+        let rollout = FixRollout(fixes, of: loaded)
+        return RolloutForecast(rollout.plan(), from: loaded.model, to: after, keepsPods: rollout.keepsPods)
     }
 
     /// The simulated cost of applying fixes; nil if there is no forecast, or after an interruption. The screen and the

@@ -181,7 +181,9 @@ struct PlanReport {
     private func remedy(for deficit: Deficit) -> String {
         let after = plan.after.state
         switch deficit.kind {
-        case .loseNFS: return "Use redundant NFS or other storage."
+        case .loseNFS:
+            return after.kubernetes == nil
+                ? "Use redundant NFS or other storage." : "See what-if storage=local --patch."
         case .storageStall: return "Only volumes that are not on NFS avoid that."
         case _ where after.kubernetes?.placement?.contains(nil) == true:
             return "A pod is Pending. Fix that first: rehearse check says how."

@@ -25,6 +25,8 @@ package struct PlannedPatch {
     var benefits: [String] = []
     /// The options that accept the risks with which the plan was made.
     var acceptance: [String] = []
+    /// A sentence about a part that the plan leaves to the user.
+    var omission: String?
 
     package var isEmpty: Bool { fixes.isEmpty }
 
@@ -87,7 +89,7 @@ package struct PlannedPatch {
         if !files.omissions.isEmpty, reader.loaded.model.kubernetes != nil {
             lines.append("The patch is incomplete without that, so its preview passes no gate.")
         }
-        lines += [steps.sentence(cost: reader.cost(of: fixes))].compactMap(\.self)
+        lines += [omission, steps.sentence(cost: reader.cost(of: fixes))].compactMap(\.self)
         let forecast =
             input.arguments.contains(where: SourceFile.isPiped)
             ? "run the same command with \(Phrase.shellQuoted(folder)) after the input"

@@ -1,5 +1,6 @@
 import Alternatives
 import Dataset
+import FieldChanges
 import HelmCharts
 import ModelFile
 import Patching
@@ -26,7 +27,10 @@ package enum WhatIfFolder {
     }
 
     /// Adds the cost of the plan to a result, or the reason why there is none.
-    static func make(for alternative: AlternativeCluster, in cluster: inout DiffResult.Cluster, _ options: StudyOptions)
+    static func make(
+        for alternative: AlternativeCluster, in cluster: inout DiffResult.Cluster, vouched: [String: String],
+        _ options: StudyOptions
+    )
         throws -> WhatIfFolder?
     {
         let draft = alternative.draft
@@ -42,7 +46,7 @@ package enum WhatIfFolder {
                 }
                 return .steps(patch)
             }
-            let folder = try changeFolder(of: draft, options)
+            let folder = try changeFolder(of: draft, vouched: vouched, options)
             cluster.plan = folder.cost
             return .change(folder)
         } catch let refusal as NoSafeWay {
@@ -55,7 +59,9 @@ package enum WhatIfFolder {
         return nil
     }
 
-    private static func changeFolder(of draft: InputDraft, _ options: StudyOptions) throws -> ChangeFolder {
+    private static func changeFolder(of draft: InputDraft, vouched: [String: String], _ options: StudyOptions) throws
+        -> ChangeFolder
+    {
         guard !draft.fileChange.isEmpty else { throw NoSafeWay("no manifest changes") }
         guard draft.today.model.kubernetes != nil else {
             throw NoSafeWay("a plan for a change needs Kubernetes objects")
@@ -66,9 +72,11 @@ package enum WhatIfFolder {
         var shared = options.input.forReader
         var chart = options.input.chart
         let text: String
+        var renderings: FieldAccount.Renderings?
         if let source = chart {
             let values = try values(for: draft, options.input)
             text = try source.render(extraValues: values)
+            renderings = (try source.objects(), try source.objects(extraValues: values))
             chart?.files.edited[editedName] = values
         } else {
             text = try manifests(for: draft, files: &shared.files)
@@ -86,7 +94,9 @@ package enum WhatIfFolder {
         let kept = AlternativeReader.merging(options.input.absoluteOverrides, with: draft.overrides).dropLast(
             draft.overrides.count)
         let after = try change.after(overrides: kept + draft.overrides.filter { $0.hasPrefix("engine=") })
-        guard let study = MergeStudy(from: draft.today, to: after.withDataset) else {
+        var fields = FieldAccount(from: draft.today, to: after, change: change, renderings: renderings)
+        fields.vouched = vouched
+        guard let study = MergeStudy(from: draft.today, to: after.withDataset, fields: fields) else {
             throw NoSafeWay("no server changes")
         }
         return try ChangeFolder(

@@ -134,7 +134,10 @@ package struct WhatIfSurvey {
             }
             if let words = alternative.nextWords { cluster.alternative?.next = command(words) }
             cluster.headline = "\(cluster.name): \(headline.text(of: cluster))."
-            if makesPlan { comparison.folder = try WhatIfFolder.make(for: alternative, in: &cluster, options) }
+            if makesPlan {
+                comparison.folder = try WhatIfFolder.make(
+                    for: alternative, in: &cluster, vouched: gate.vouching.vouched, options)
+            }
             comparison.clusters.append(cluster)
         }
         return comparison

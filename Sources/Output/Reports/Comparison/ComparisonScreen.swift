@@ -95,8 +95,22 @@ package struct ComparisonScreen {
             paragraphs(summary.isEmpty ? [] : [summary.joined(separator: " ")])
             + paragraphs(content.details + content.findings + notes.caveats)
         // A command is never wrapped, so that it can be copied.
-        return lines + (below.isEmpty ? [] : [StyledLine()] + below)
+        return lines + (below.isEmpty ? [] : [StyledLine()] + below) + fieldLines(of: notes, width: width)
             + (notes.nextCommand.map { [StyledLine("Try: \($0)")] } ?? [])
+    }
+
+    private func fieldLines(of notes: ComparisonNotes, width: Int) -> [StyledLine] {
+        let rows = notes.clusters.flatMap(\.fieldRows)
+        guard !rows.isEmpty else { return [] }
+        guard isWide else { return [StyledLine("-o wide shows \(Phrase.count(rows.count, "changed field")).", .muted)] }
+        let indent: Int = 16
+        var lines = [StyledLine(), StyledLine("Changed fields", .strong)]
+        for row in rows {
+            lines.append(
+                StyledLine(row[0] + String(repeating: " ", count: indent - row[0].count) + "\(row[1]) \(row[2])"))
+            if !row[3].isEmpty { lines += StyledLine.paragraph(row[3], .muted, indent: indent + 2, width: width) }
+        }
+        return lines
     }
 
     private func omission(in content: Content) -> String? {

@@ -7,6 +7,7 @@ extension DiffResult: Reportable {
     private static let yearColumns = ["", "over a year", "before", "after"]
 
     private static let sizeColumns = ["", "size", "before", "after"]
+    private static let fieldColumns = ["class", "object", "changed field", "reason"]
 
     private static func label(_ direction: Change.Direction?) -> String {
         direction.map { $0 == .worse ? "WORSE" : "better" } ?? "same"
@@ -43,7 +44,7 @@ extension DiffResult: Reportable {
             if !cluster.items().isEmpty { blocks.append(.list(cluster.items().map { "\($0.label): \($0.text)" })) }
             for (columns, rows) in [
                 (Self.columns, rows(cluster)), (Self.sizeColumns, sizeRows(cluster)),
-                (Self.yearColumns, yearRows(cluster)),
+                (Self.yearColumns, yearRows(cluster)), (Self.fieldColumns, cluster.fieldRows),
             ]
             where !rows.isEmpty {
                 blocks.append(.table(columns, rows, left: [0, 1, 2, 3]))
@@ -54,7 +55,9 @@ extension DiffResult: Reportable {
     }
 
     /// The first line tells a script which comment to replace.
-    package var markdown: [String] {
+    ///
+    /// - Parameter isWide: lists each changed field.
+    package func comment(isWide: Bool) -> [String] {
         clusters.flatMap { cluster -> [String] in
             let headline = "**\(MarkdownText.escaped(cluster.headline))** \(cluster.rest)"
             let head =
@@ -68,7 +71,9 @@ extension DiffResult: Reportable {
                 list, Self.table(Self.columns, rows(cluster)),
                 cluster.changes.contains { $0.undecided == true } ? [note] : [],
                 Self.table(Self.sizeColumns, sizeRows(cluster)),
-                Self.table(Self.yearColumns, yearRows(cluster)), (cluster.notes ?? []).map(MarkdownText.escaped),
+                Self.table(Self.yearColumns, yearRows(cluster)),
+                Self.table(Self.fieldColumns, isWide ? cluster.fieldRows : []),
+                (cluster.notes ?? []).map(MarkdownText.escaped),
             ]
             return head + parts.filter { !$0.isEmpty }.flatMap { $0 + [""] }
         } + single(gone) { "**\($0): WORSE: it is only in the old files, so the change deletes it.**" }
@@ -98,6 +103,15 @@ extension DiffResult: Reportable {
 }
 
 extension DiffResult.Cluster {
+    /// The class, the object, the path and the reason of each changed field.
+    var fieldRows: [[String]] {
+        (fields ?? []).map { field in
+            let label = field.class == .notUnderstood ? "not understood" : field.class.rawValue
+            let reason = field.vouched ?? (field.class == .simulated ? "" : field.reason)
+            return [field.vouched == nil ? label : "vouched for", field.object, field.path, reason]
+        }
+    }
+
     /// The cost of the rollout, and beside it that of the plan.
     var costSentences: [String] {
         let accepted = (rollout?.harms ?? []).compactMap { damage in

@@ -37,8 +37,27 @@ package struct DiffResult: CommandResult {
         @OmittedIfNil package var sizes: [Size]?
         /// All events and other figures side by side, whether or not they change.
         @OmittedIfNil package var figures: [Figure]?
+        /// Each field that differs in the servers' objects, and in those that they use or that select them.
+        @OmittedIfNil package var fields: [Field]?
         /// The change that `what-if` has made.
         @OmittedIfNil package var alternative: Alternative?
+    }
+
+    package struct Field: Codable, Sendable {
+        package enum Class: String, CaseIterable, Codable, Sendable { case harmful, notUnderstood, simulated, harmless }
+
+        /// The object, such as `statefulset/redis`.
+        package var object: String
+        /// The path in the object, or the name of a directive. It is empty if the whole object is added or deleted.
+        package var path: String
+        /// How the difference is accounted for.
+        package var `class`: Class
+        /// The reason for that class. It never has a password.
+        package var reason: String
+        /// The ID for a `vouch` line, if the field is not understood.
+        @OmittedIfNil package var id: String?
+        /// The reason in that line.
+        @OmittedIfNil package var vouched: String?
     }
 
     package struct Size: Codable, Sendable {

@@ -11,16 +11,21 @@ extension DiffResult.Cluster {
         let others =
             harm + limits + Self.counts(newFindings, of: [.problem, .warning], "new") + yearPhrases(.worse, "rises")
         let regressions = others + eventPhrases(.worse, "WORSE")
-        let doubts = (unknown ?? []).isEmpty ? [] : ["\(Phrase.count(unknown?.count ?? 0, "point")) undecided"]
+        let open = [
+            ("event", changes.count { $0.becomesUndecided == true && $0.accepted == nil }),
+            ("point", unknown?.count ?? 0),
+        ]
+        let doubts = open.filter { _, count in count > 0 }.map { noun, count in "\(Phrase.count(count, noun)) undecided"
+        }
         let gains =
             eventPhrases(.better, "better") + Self.counts(resolvedFindings, of: [.problem, .warning], "resolved")
             + yearPhrases(.better, "falls")
         guard !(regressions + gains).isEmpty else {
             let isSame =
                 affectsServers != true && sizes == nil && changes.isEmpty && (newFindings ?? []).isEmpty
-                && (resolvedFindings ?? []).isEmpty
+                && (resolvedFindings ?? []).isEmpty && (fields ?? []).isEmpty
             let verdict = isSame ? "nothing changes" : "nothing gets worse or better"
-            return doubts.isEmpty ? verdict : "\(verdict) as far as is known, \(doubts[0])"
+            return doubts.isEmpty ? verdict : "\(verdict) as far as is known, \(doubts.joined(separator: ", "))"
         }
         return (others.isEmpty ? "" : "WORSE: ") + (regressions + doubts + gains).joined(separator: ", ")
     }
@@ -39,7 +44,7 @@ extension DiffResult.Cluster {
     }
 
     private func eventPhrases(_ direction: DiffResult.Change.Direction, _ word: String) -> [String] {
-        let count = changes.count { $0.verdict == direction && $0.accepted == nil }
+        let count = changes.count { $0.verdict == direction && $0.accepted == nil && $0.becomesUndecided != true }
         return count == 0 ? [] : ["\(Phrase.count(count, "event")) \(count == 1 ? "gets" : "get") \(word)"]
     }
 

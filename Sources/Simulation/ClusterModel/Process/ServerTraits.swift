@@ -5,7 +5,9 @@ import SystemModel
 struct ServerTraits {
     private(set) var conf: RedisConf
     let engine: Engine
-    let format: DataFormat
+    private(set) var format: DataFormat
+    /// It has lost the settings of CONFIG SET.
+    private(set) var hasRestarted: Bool = false
     let isOutdated: Bool
     let isDown: Bool
     /// It is a replica that never gets a link to its master.
@@ -32,5 +34,11 @@ struct ServerTraits {
         hasNoLink = true
         hasNoData = replicaProblem == .neverSynced
         if !replicaProblem.isOnlyStaleData { conf.replicaNoFailover = true }
+    }
+
+    mutating func takeSettingsFromFiles(of model: SystemModel) {
+        for (name, value) in model.restartDirectives { _ = RedisDirective.named(name)?.take(&conf, value) }
+        format = DataFormat(engine.version, conf: conf, options: model.formatOptions)
+        hasRestarted = true
     }
 }

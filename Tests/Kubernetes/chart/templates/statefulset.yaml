@@ -60,4 +60,4 @@ spec:
       spec:
         accessModes: [ReadWriteOnce]
         resources:
-          requests: {storage: 1Gi}
+          requests: {storage: {{ .Values.volumeSize }}}

@@ -23,7 +23,7 @@ struct ImpliedClaims {
         let (claim, them) = missing.count == 1 ? ("a claim that is", "it") : ("claims that are", "them")
         notes.findings.append(
             Finding(
-                present.isEmpty ? .note : .warning, "persistentvolumeclaim/\(first)",
+                .missingClaims, present.isEmpty ? .note : .warning, "persistentvolumeclaim/\(first)",
                 "pods use \(claim) not among the manifests (\(names)): assumed to exist; without \(them) they stay "
                     + "Pending",
                 advice: "run \(command)"))

@@ -62,7 +62,7 @@ struct ImpliedClasses {
         guard !known.isEmpty else { return [] }
         return named.map { name in
             Finding(
-                .problem, "storageclass/\(name)",
+                .missingStorageClass, .problem, "storageclass/\(name)",
                 "claims request it, but it is not among the StorageClasses of the manifests: without it their pods "
                     + "stay Pending; here it is assumed to exist",
                 advice: Suggestion.nearest(to: name, among: known).map { "did you mean \($0)?" }

@@ -132,7 +132,7 @@ struct ImpliedNodes {
             nodes.contains { $0.zone != nil } ? "capacity, taints and version" : "capacity, zones, taints and version"
         return Notes(findings: [
             Finding(
-                .note, "nodes",
+                .inferredWorkers, .note, "nodes",
                 "no Node object is among the manifests: the workers are inferred from pods and volumes "
                     + "(\(names)), "
                     + "\(room)\(turns); their \(unknown) are unknown",

@@ -1,7 +1,7 @@
-import SavedText
+package import SavedText
 
 /// Compares two versions of an object as the API server stores them: with its defaults, and in any order of keys.
-enum AppliedForm {
+package enum AppliedForm {
     /// Values that the API server fills in. Nil matches any value.
     private static let defaults: [String: String?] = [
         "dnsPolicy": "ClusterFirst", "restartPolicy": "Always", "schedulerName": "default-scheduler",
@@ -13,6 +13,21 @@ enum AppliedForm {
         "creationTimestamp": nil, "kubectl.kubernetes.io/restartedAt": nil,
     ]
 
+    /// For these fields, an empty value, 0 or false differs from no value.
+    private static let optionalFields: Set<String> = [
+        "storageClassName", "runAsUser", "runAsGroup", "fsGroup", "allowPrivilegeEscalation", "enableServiceLinks",
+        "automountServiceAccountToken", "tolerationSeconds", "replicas", "minAvailable", "maxUnavailable",
+    ]
+
+    /// The fields of a StatefulSet's spec that no update can change.
+    package static let immutableFields: [String] = [
+        "selector", "serviceName", "volumeClaimTemplates", "podManagementPolicy",
+    ]
+
+    package static func immutableFields(changedFrom old: YAMLNode, to new: YAMLNode) -> [String] {
+        new["kind"]?.text == "StatefulSet" ? immutableFields.filter { !isSame($0, in: old["spec"], new["spec"]) } : []
+    }
+
     /// An apply keeps the annotation of `kubectl rollout restart`, unless the manifest has one of its own.
     static func changesTemplate(from old: YAMLNode, to new: YAMLNode) -> Bool {
         let restarts = [old, new].map { $0.value(at: LoadedModel.restartAnnotation)?.text }
@@ -20,7 +35,7 @@ enum AppliedForm {
     }
 
     /// Whether both have the same value under a key.
-    static func isSame(_ key: String, in one: YAMLNode?, _ other: YAMLNode?) -> Bool {
+    package static func isSame(_ key: String, in one: YAMLNode?, _ other: YAMLNode?) -> Bool {
         // Charts put the checksum of a generated password on the pods. It differs in each rendering, while
         // `helm upgrade` keeps the password.
         if key.hasPrefix("checksum/"), key.contains("secret") { return true }
@@ -34,10 +49,10 @@ enum AppliedForm {
         if value.isNull { return true }
         if let usual = defaults[key] { return usual == nil || usual == value.text }
         if let entries = value.entries { return entries.allSatisfy { isSame($0.key, in: value, nil) } }
-        return value.isBlank
+        return value.isBlank && !optionalFields.contains(key)
     }
 
-    static func isSame(_ one: YAMLNode, _ other: YAMLNode) -> Bool {
+    package static func isSame(_ one: YAMLNode, _ other: YAMLNode) -> Bool {
         if let first = one.entries, let second = other.entries {
             return Set((first + second).map(\.key)).allSatisfy { isSame($0, in: one, other) }
         }

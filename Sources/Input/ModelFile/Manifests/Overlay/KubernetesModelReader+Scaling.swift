@@ -29,7 +29,7 @@ extension KubernetesModelReader {
 
     private func scaledUp(_ set: StatefulSet, _ before: Int) -> Finding {
         Finding(
-            .note, [set].reference,
+            .scaledUp, .note, [set].reference,
             "it grows from \(before) to \(set.replicas) pods: a new server holds no slots and follows no master until "
                 + "it is added to the cluster",
             advice: "run redis-cli --cluster add-node for each, unless a Job or an operator does")
@@ -37,7 +37,7 @@ extension KubernetesModelReader {
 
     private func scaledDown(_ set: StatefulSet, _ before: Int) -> Finding {
         Finding(
-            .warning, [set].reference,
+            .scaledDown, .warning, [set].reference,
             "it shrinks from \(before) to \(set.replicas) pods: the deleted servers stay in CLUSTER NODES as failed, "
                 + "and the slots of a master among them may be left without an owner",
             advice: "move their slots and roles first, with the plan of rehearse diff --patch")

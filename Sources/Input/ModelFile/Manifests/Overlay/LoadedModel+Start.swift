@@ -1,4 +1,5 @@
 import SavedText
+package import SystemModel
 
 /// Compares the inputs of two models' servers.
 extension LoadedModel {
@@ -16,31 +17,28 @@ extension LoadedModel {
         return Set(changed.map(\.name))
     }
 
+    /// By the name of a StatefulSet, the fields that differ from an older version, and that no update can change. An
+    /// operator makes such changes in its own way.
+    package func changedImmutableFields(since old: LoadedModel) -> [String: [String]] {
+        if case .resource = owner { return [:] }
+        var fields: [String: [String]] = [:]
+        for before in old.editable.workloads {
+            fields[before.name] = editable.workloads.first { $0.name == before.name }.map {
+                AppliedForm.immutableFields(changedFrom: before.node, to: $0.node)
+            }
+        }
+        return fields.filter { !$0.value.isEmpty }
+    }
+
     /// The servers' workloads name that object.
     package func uses(_ key: ObjectKey) -> Bool {
         editable.workloads.contains { $0.node["spec"]?.mentions(key.name) == true }
     }
 
-    /// Whether a lasting volume of the older version's servers is now mounted elsewhere, or has another source.
-    package func movesVolumes(since old: LoadedModel) -> Bool {
-        func entries(_ workload: EditableObjects.Workload) -> [YAMLNode] {
-            let pod = workload.node.value(at: EditableObjects.podPath)
-            let volumes = (pod?["volumes"]?.elements ?? []).filter {
-                $0["persistentVolumeClaim"] ?? $0["hostPath"] ?? $0["nfs"] != nil
-            }
-            let claims = (workload.node["spec"]?["volumeClaimTemplates"]?.elements ?? []).compactMap { $0["metadata"] }
-            let server = pod?["containers"]?.elements?.first { $0["name"]?.text == workload.container }
-            return volumes
-                + (server?["volumeMounts"]?.elements ?? []).filter { mount in
-                    (volumes + claims).contains { $0["name"]?.text == mount["name"]?.text }
-                }
-        }
-        return old.editable.workloads.contains { before in
-            guard let after = editable.workloads.first(where: { $0.name == before.name }).map(entries) else {
-                return false
-            }
-            return !entries(before).allSatisfy { entry in after.contains { AppliedForm.isSame(entry, $0) } }
-        }
+    /// The items that are not understood, and that an older version does not have.
+    package func unreadItems(since old: LoadedModel) -> [UnreadItem] {
+        let known = Set(old.model.evidence.unread.map(\.clause))
+        return model.evidence.unread.filter { !known.contains($0.clause) }
     }
 
     /// Both are dumps from different times, so any rollout between them is over.

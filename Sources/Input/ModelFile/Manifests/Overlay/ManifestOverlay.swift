@@ -34,7 +34,7 @@ struct ManifestOverlay {
             guard live["metadata"]?["uid"] != nil, key.kind != "PodDisruptionBudget" else {
                 return !AppliedForm.isSame("spec", in: live, written)
             }
-            let fields = key.isWorkload ? ["minReadySeconds", "podManagementPolicy", "volumeClaimTemplates"] : []
+            let fields = key.isWorkload ? ["minReadySeconds"] + AppliedForm.immutableFields : []
             return !fields.allSatisfy { AppliedForm.isSame($0, in: live["spec"], written["spec"]) }
         }
 

@@ -4,7 +4,7 @@ package import SavedText
 package struct ObjectKey: Hashable, Sendable {
     package let kind: String
     /// Nil if the manifest leaves it to `kubectl -n`, and for kinds that have none.
-    var namespace: String?
+    package var namespace: String?
     package let name: String
 
     private static let clusterScoped: Set<String> = [
@@ -14,7 +14,7 @@ package struct ObjectKey: Hashable, Sendable {
     /// Applying a manifest does not move or rebind these, and deleting a release leaves them.
     private static let state: Set<String> = ["Pod", "Node", "PersistentVolume", "PersistentVolumeClaim", "Namespace"]
 
-    init(_ kind: String, _ namespace: String?, _ name: String) {
+    package init(_ kind: String, _ namespace: String?, _ name: String) {
         (self.kind, self.namespace, self.name) = (kind, namespace, name)
     }
 
@@ -29,7 +29,7 @@ package struct ObjectKey: Hashable, Sendable {
 
     var isNamespaced: Bool { !Self.clusterScoped.contains(kind) }
     package var isState: Bool { Self.state.contains(kind) }
-    var isWorkload: Bool { kind == "StatefulSet" || kind == "Deployment" }
+    package var isWorkload: Bool { kind == "StatefulSet" || kind == "Deployment" }
 
     /// The name used in findings: `statefulset/redis`.
     package var reference: String { "\(kind.lowercased())/\(PrintableText.line(of: name))" }
@@ -114,7 +114,7 @@ extension YAMLNode {
     }
 
     /// Whether the node contains only the zero values that the API server omits.
-    var isBlank: Bool {
+    package var isBlank: Bool {
         if let children = entries?.map(\.value) ?? elements { return children.allSatisfy(\.isBlank) }
         return ["", "0", "false"].contains(text ?? "")
     }

@@ -19,7 +19,8 @@ package struct PlannedChange {
     private let shared: ModelInput
     /// The objects of the new manifests that are changed or added.
     package let changedObjects: [ListedObject]
-    private let changedSecrets: [ObjectKey]
+    /// The claims, volumes and namespaces in each version of the manifests. A model has those of the dump instead.
+    package let writtenState: (old: [ListedObject], new: [ListedObject])
     /// The cluster does not run the old manifests, so the change is compared with the dump instead.
     package let isOldOutdated: Bool
     /// See `ReadingContext.ignoresServers`.
@@ -61,14 +62,8 @@ package struct PlannedChange {
         changes = pairs.compactMap { pair in
             pair.old.map { ManifestOverlay.Replacement(key: $0.key, live: $0.node, written: pair.new.node) }
         }.filter(\.changesAnything)
-        changedSecrets = pairs.filter { new, old in
-            new.key.kind == "Secret" && old != nil
-                && ["data", "stringData"].contains { field in
-                    (new.node[field]?.entries ?? []).contains {
-                        !$0.key.hasSuffix(".conf") && $0.value.text != old?.node[field]?[$0.key]?.text
-                    }
-                }
-        }.map(\.new.key)
+        let hasBoth = before.isManifests && !isPartial
+        writtenState = hasBoth ? (before.objects.filter(\.key.isState), after.objects.filter(\.key.isState)) : ([], [])
         let volumes = after.objects.filter { object in
             object.key.kind.hasPrefix("PersistentVolume") && !known.contains { $0.key.matches(object.key) }
         }
@@ -100,13 +95,20 @@ package struct PlannedChange {
 
     package func after(overrides: [String]) throws(ModelError) -> LoadedModel {
         var loaded = try read(new, removing: removed, overrides: overrides)
-        guard !loaded.runtimeChanges.objections.isEmpty, let new = loaded.writtenConfiguration,
-            let old = (try? before(overrides: overrides))?.writtenConfiguration
-        else { return loaded }
+        let changesClaims = changes.contains {
+            !AppliedForm.isSame("volumeClaimTemplates", in: $0.live["spec"], $0.written["spec"])
+        }
+        guard changesClaims || !loaded.runtimeChanges.objections.isEmpty else { return loaded }
+        let today = try before(overrides: overrides)
+        let retired = VolumeChange(from: today, to: loaded).retired
+        if !retired.isEmpty { loaded = try read(new, removing: removed, retiring: retired, overrides: overrides) }
+        guard let new = loaded.writtenConfiguration, let old = today.writtenConfiguration else { return loaded }
         // The running servers are meant to differ from the lines that the change edits.
         let edited = new.differences(from: old)
-        loaded.runtimeChanges.settings.removeAll { edited.contains($0.name) }
-        loaded.runtimeChanges.users.removeAll { edited.contains("user:\($0)") }
+        var runtime = loaded.runtimeChanges
+        runtime.settings.removeAll { edited.contains($0.name) }
+        runtime.users.removeAll { edited.contains("user:\($0)") }
+        loaded.setRuntimeChanges(runtime)
         return loaded
     }
 
@@ -118,13 +120,15 @@ package struct PlannedChange {
         changes.filter { $0.key.kind == "ConfigMap" && $0.changesData }.map(\.key)
     }
 
-    private func read(_ written: [String], removing removed: [ObjectKey], overrides: [String]) throws(ModelError)
+    private func read(
+        _ written: [String], removing removed: [ObjectKey], retiring retired: [ObjectKey] = [], overrides: [String]
+    ) throws(ModelError)
         -> LoadedModel
     {
         var input = shared
         (input.paths, input.overrides) = (live + written, overrides)
         input.context = ReadingContext(
-            written: written.map(shared.files.path), removed: removed, ignoresServers: ignoresServers)
+            written: written.map(shared.files.path), removed: removed, retired: retired, ignoresServers: ignoresServers)
         return try reader(input)
     }
 
@@ -133,14 +137,6 @@ package struct PlannedChange {
         let parts = [("changes", changes.map(\.key)), ("adds", added), ("deletes", removed)].filter { !$0.1.isEmpty }
         let clauses = parts.map { verb, keys in "\(verb) \(keys.map(\.reference).joined(separator: ", "))" }
         return clauses.isEmpty ? nil : "Applying the new manifests \(clauses.joined(separator: "; "))."
-    }
-
-    /// A clause if a Secret of the servers changes. Charts generate passwords in each rendering, so theirs don't count.
-    package func changedSecret(of loaded: LoadedModel) -> String? {
-        if case .chart = loaded.owner { return nil }
-        return changedSecrets.first(where: loaded.uses).map {
-            "\($0.reference) changes, so a restarted server may be unable to log in to the others"
-        }
     }
 
     /// Whether the content of a ConfigMap or a Secret changes.
@@ -163,24 +159,10 @@ package struct PlannedChange {
         removed.contains { $0.isWorkload && $0.name == set.name && $0.namespace ?? set.namespace == set.namespace }
     }
 
-    /// The changed fields of a StatefulSet that the API server refuses to update.
-    package func immutableFields(changedIn set: StatefulSet) -> [String] {
-        guard let change = change(of: set), change.key.kind == "StatefulSet" else { return [] }
-        return ["selector", "serviceName", "volumeClaimTemplates", "podManagementPolicy"].filter { field in
-            !AppliedForm.isSame(field, in: change.live["spec"], change.written["spec"])
-        }
-    }
-
     /// Whether it is unknown if the new manifests delete a live object: they lack it, and the old manifests are not
     /// given.
     package func mayDelete(_ kind: String, _ name: String) -> Bool {
         old.isEmpty && !written.contains { $0.kind == kind && $0.name == name }
-    }
-
-    private func change(of set: StatefulSet) -> ManifestOverlay.Replacement? {
-        changes.first {
-            $0.key.isWorkload && $0.key.name == set.name && $0.key.namespace ?? set.namespace == set.namespace
-        }
     }
 
     private struct Side {

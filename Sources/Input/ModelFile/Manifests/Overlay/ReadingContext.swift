@@ -7,6 +7,8 @@ package struct ReadingContext: Sendable {
     var written: [String] = []
     /// Objects that are deleted from the dump.
     var removed: [ObjectKey] = []
+    /// The claims and volumes that the pods give up. They are left out even if the manifests still have them.
+    var retired: [ObjectKey] = []
     /// The workers to assume if the files have no Node objects, so that both models have the same.
     var workers: [KubernetesNode] = []
 
@@ -27,9 +29,10 @@ package struct ReadingContext: Sendable {
 
     /// The documents without the removed objects. The pods of a removed StatefulSet go with it.
     func removing(from documents: [YAMLNode]) -> [YAMLNode] {
-        guard !removed.isEmpty || ignoresServers else { return documents }
+        guard !removed.isEmpty || !retired.isEmpty || ignoresServers else { return documents }
         let objects = ListedObject.all(in: documents)
         let gone = objects.filter { object in
+            if retired.contains(where: object.key.matches) { return true }
             guard isWritten(object.node.location) != true else { return false }
             if ignoresServers, object.key.kind == "Pod" { return true }
             var keys = [object.key]

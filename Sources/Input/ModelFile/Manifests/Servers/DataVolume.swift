@@ -8,7 +8,7 @@ package struct DataVolume {
     /// Nil if the file is not on a volume, and so is lost with the container.
     package let volume: String?
     /// The claim template that the volume is created from, if any.
-    let template: PersistentVolumeClaim?
+    package let template: PersistentVolumeClaim?
     /// The claim and the path of nodes.conf on it, if the template names a claim directly. Pods with the same value
     /// share one file.
     let shared: (claim: String, path: String)?
@@ -63,9 +63,12 @@ package struct DataVolume {
         servers = found.enumerated().filter { found.firstIndex(of: $0.element) == $0.offset }.map(\.element)
         kind = volumes.kind(mounted)
         nfsProduct = kind == .nfs ? volumes.nfsProduct(mounted) : nil
-        files = ServerFiles(
+        var files = ServerFiles(
             identity: volumes.survival(mounted), dataset: volumes.survival(paths.datasetMount?.volume),
             directory: conf.directory, identityFile: conf.clusterConfigFile)
+        files.identityLocation = volumes.location(of: paths.identity, under: paths.identityMount)
+        files.datasetLocation = volumes.location(of: paths.dataset, under: paths.datasetMount)
+        self.files = files
     }
 
     /// Kinds of volume in a pod template that all pods share.

@@ -18,7 +18,7 @@ struct DeploymentRollouts {
             let disk = deployment.hasDisks(set) ? ", and for its disk on another worker" : ""
             notes.findings.append(
                 Finding(
-                    .problem, set.reference,
+                    .deploymentSurge, .problem, set.reference,
                     "its strategy is RollingUpdate, which starts the new pod first: the new pod waits for the lock on "
                         + "nodes.conf\(disk), and the old pod stays until the new one is Ready, so a rollout hangs",
                     advice: "write strategy: {type: Recreate}"))

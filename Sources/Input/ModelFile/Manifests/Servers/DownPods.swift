@@ -68,7 +68,7 @@ struct DownPods {
         }
         return reasons.map { reason in
             Finding(
-                .problem, "pod/\(reason.pods.joined(separator: ", "))",
+                .podsNotRunning, .problem, "pod/\(reason.pods.joined(separator: ", "))",
                 "\(reason.pods.count == 1 ? "it is" : "they are") not running (\(reason.why)): every forecast begins "
                     + "without \(reason.pods.count == 1 ? "it" : "them")",
                 advice: "fix that first (kubectl describe pod \(reason.pods[0])), and save a new dump",

@@ -18,7 +18,7 @@ extension KubernetesDeployment {
         return known.filter { $0.sets.count > 1 }.map { one in
             let sets = one.sets.map { roster.sets[$0] }
             return Finding(
-                .problem, sets.reference,
+                .sharedAddresses, .problem, sets.reference,
                 "they announce the same address, "
                     + "\(PrintableText.line(of: one.address.replacing(" port 0", with: ""))): the other servers can "
                     + "reach at most one of them there",

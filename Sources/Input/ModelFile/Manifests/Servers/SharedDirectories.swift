@@ -25,7 +25,7 @@ struct SharedDirectories {
             let workers = deployment.objects.nodes.count { !$0.isControlPlane && !$0.unschedulable }
             let isCertain = pods > workers
             return Finding(
-                isCertain ? .problem : .warning, sets.reference,
+                .sharedHostPath, isCertain ? .problem : .warning, sets.reference,
                 "its pods keep nodes.conf in the same directory on their worker (hostPath): if two share a worker, the "
                     + "second exits because the first has locked the file",
                 advice: "separate them with required podAntiAffinity, or give each its own PersistentVolumeClaim",
@@ -41,7 +41,7 @@ struct SharedDirectories {
             let sets = all.filter { $0.data.sharedData == claim }.map(\.set)
             guard sets.reduce(0, { $0 + $1.replicas }) > 1 else { return nil }
             return Finding(
-                .problem, "persistentvolumeclaim/\(claim)",
+                .oneDataset, .problem, "persistentvolumeclaim/\(claim)",
                 "all pods of \(sets.displayName) keep the AOF and snapshots in one directory there: "
                     + "after a restart, each "
                     + "loads data that the others wrote; this is not simulated",

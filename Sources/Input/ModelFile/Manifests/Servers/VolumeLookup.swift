@@ -63,6 +63,20 @@ struct VolumeLookup {
         return NFSProduct.common(to: ofVolumes) ?? ofClass
     }
 
+    /// The storage behind a path of the container, and the path within it. Nil if the file ends with its pod.
+    func location(of path: String, under mount: VolumeMount?) -> String? {
+        guard let mount, survival(mount.volume) >= .worker else { return nil }
+        // An unknown image is assumed to work in its volume, and its paths are written as if that were /data.
+        let inner = path.hasPrefix(mount.path) ? path.dropFirst(mount.path.count) : path.trimmingPrefix("/data")
+        let tail = "\(mount.subPath ?? "")/\(inner)"
+        if let claim = claim(mount.volume) { return "claim \(claim.name):\(ServerPaths.joined("/", tail))" }
+        return switch source(mount.volume) {
+        case .hostPath(let directory): "hostPath:\(ServerPaths.joined("/", "\(directory)/\(tail)"))"
+        case .other(let kind): "\(kind):\(ServerPaths.joined("/", tail))"
+        default: nil
+        }
+    }
+
     /// How long a file on the volume survives.
     func survival(_ name: String?) -> ServerFiles.Survival {
         if set.volumeClaimTemplates.contains(where: { $0.name == name }) { return survivalOfClaim(name) }

@@ -41,8 +41,8 @@ struct StaleAddresses {
         notes.warn(at: location, cause, consequence, instead: remedy)
         notes.findings.append(
             Finding(
-                .problem, "statefulset/\(set.name)", "\(cause): \(consequence)", advice: remedy, isFundamental: true,
-                "staleAddresses"))
+                .staleAddresses, .problem, "statefulset/\(set.name)", "\(cause): \(consequence)", advice: remedy,
+                isFundamental: true))
         return notes
     }
 }

@@ -1,0 +1,121 @@
+import Kubernetes
+import ModelFile
+import RedisCluster
+import SavedText
+import SystemModel
+
+/// Whether clients still reach the servers in the ways that they do today.
+extension VersionPair {
+    var lostServices: [Consequence] {
+        let services = objects.filter { $0.key.kind == "Service" }
+        return services.compactMap { service in
+            guard let before = service.old, !old.clientPorts(of: before).isEmpty,
+                let result = loss(of: service, among: services)
+            else { return nil }
+            return Consequence(service.key, result) { field in
+                guard field.object.key != service.key else { return field.path.parts.first != "metadata" }
+                return field.path.parts.starts(with: ["spec", "template", "metadata", "labels"])
+                    && before.at("spec.selector")?[field.path.parts.last ?? ""] != nil
+            }
+        }
+    }
+
+    private func loss(of service: ObjectPair, among all: [ObjectPair]) -> FieldClass? {
+        guard let before = service.old else { return nil }
+        // The Service of a single pod goes with that pod.
+        if let pod = before.at("spec.selector")?["statefulset.kubernetes.io/pod-name"]?.text,
+            new.deployment.roster.number(ofPod: pod) == nil
+        {
+            return nil
+        }
+        guard let after = service.new else {
+            let hasOther = all.contains { $0.old != nil && $0.new.map(new.clientPorts)?.isEmpty == false }
+            let namesPods =
+                before.isHeadless && new.deployment.roster.sets.contains { $0.serviceName == service.key.name }
+            guard namesPods || !hasOther else { return .notUnderstood("it is deleted, and clients may still use it") }
+            return .harmful(
+                .unreachableServers, "it is deleted: clients that use its name can't connect",
+                advice: "keep it until no client uses it")
+        }
+        guard new.isSelected(byService: after) else {
+            return .harmful(
+                .unreachableServers, "it no longer selects any server: its clients can't connect",
+                advice: "make its selector match the labels of the pods")
+        }
+        if let port = old.clientPorts(of: before).subtracting(new.clientPorts(of: after)).min() {
+            return .harmful(
+                .unreachableServers,
+                "its port \(YAMLNode.shortened(port)) no longer leads to the servers: its clients can't connect",
+                advice: "keep that port until no client uses it")
+        }
+        guard old.isSelected(byService: after) else {
+            return .notUnderstood("it selects no server until the first pod has been replaced")
+        }
+        let reach: [Int] = [before, after].map {
+            ["NodePort", "LoadBalancer"].firstIndex(of: $0.at("spec.type")?.text) ?? -1
+        }
+        let nodePorts: [Set<String>] = [before, after].map {
+            Set($0.list("spec.ports").compactMap { $0["nodePort"]?.text })
+        }
+        let movesNodePort = !nodePorts[0].isSubset(of: nodePorts[1]) && !nodePorts[1].isSubset(of: nodePorts[0])
+        return reach[1] < reach[0] || movesNodePort
+            ? .notUnderstood("clients outside Kubernetes may still use its old address") : nil
+    }
+
+    /// The readers check the servers' own links, but the input does not show the clients.
+    var narrowedIngress: Consequence? {
+        guard let (policy, allowed) = new.allowedClients else { return nil }
+        if let (_, before) = old.allowedClients,
+            before.allSatisfy({ peer in allowed.contains { Fragment(peer).isSame(as: Fragment($0)) } })
+        {
+            return nil
+        }
+        return Consequence(
+            policy, .notUnderstood("it admits fewer clients than today, and the input does not show yours")
+        ) {
+            $0.object.key.kind == "NetworkPolicy" && $0.path.parts.first != "metadata"
+        }
+    }
+}
+
+extension ServerObjects {
+    private var ports: Set<String> {
+        let numbers: [Int?] = [loaded.model.conf.port, deployment.login.tlsPort, deployment.login.secondPort?.port]
+        return Set(numbers.compactMap(\.self).filter { $0 > 0 }.map(String.init))
+    }
+
+    private func isClientPort(_ target: String?) -> Bool {
+        let named = workloads.flatMap { $0.server?.list("ports") ?? [] }.first { $0["name"]?.text == target }
+        return ports.contains(named?["containerPort"]?.text ?? target ?? "")
+    }
+
+    /// The ports at which a Service leads to the servers. A headless one only gives their addresses.
+    fileprivate func clientPorts(of service: YAMLNode) -> Set<String> {
+        guard isSelected(byService: service), service.at("spec.type")?.text != "ExternalName" else { return [] }
+        let leading = service.list("spec.ports").filter {
+            isClientPort(($0.at("targetPort") ?? $0["port"])?.text) && $0["protocol"]?.text ?? "TCP" == "TCP"
+        }
+        let isForMetrics = leading.isEmpty && service.at("spec.ports")?.mentions("metrics") == true
+        return service.isHeadless && !isForMetrics ? ports : Set(leading.compactMap { $0["port"]?.text })
+    }
+
+    /// The peers that NetworkPolicies admit to the clients' port, and one of those policies. Nil if all are admitted.
+    fileprivate var allowedClients: (policy: ObjectKey, peers: [YAMLNode])? {
+        let policies = all.filter { key, object in
+            key.kind == "NetworkPolicy" && object.selectsServers(of: deployment, labels: labels)
+                && object.node.at("spec.policyTypes")?.texts.contains("Ingress") != false
+        }
+        let rules = policies.values.flatMap { $0.node.list("spec.ingress") }.filter { rule in
+            rule.list("ports").isEmpty
+                || rule.list("ports").contains { $0["port"] == nil || isClientPort($0["port"]?.text) }
+        }
+        guard let first = policies.keys.min(by: { $0.name < $1.name }),
+            !rules.contains(where: { $0.list("from").isEmpty })
+        else { return nil }
+        return (first, rules.flatMap { $0.list("from") })
+    }
+}
+
+extension YAMLNode {
+    var isHeadless: Bool { at("spec.clusterIP")?.text == "None" }
+}

@@ -1,0 +1,84 @@
+import Kubernetes
+import ModelFile
+import SavedText
+import SystemModel
+
+/// The programs in the well-known images, as far as an image's name shows them.
+private struct ImageContents {
+    enum Maker { case official, bitnami, unknown }
+
+    let maker: Maker
+    /// The last part of the repository, such as `redis-cluster`.
+    let name: String
+    let tag: String
+
+    init(_ container: Container) {
+        let reference = container.image.prefix { $0 != "@" }
+        let last = (reference.split(separator: "/").last ?? "").split(separator: ":")
+        let tag = String(last.dropFirst().first ?? "")
+        let isBitnami = reference.contains("bitnami") || tag.contains("-debian-") && tag.contains("-r")
+        name = String(last.first ?? "")
+        self.tag = tag
+        maker = if container.hasOfficialImage { .official } else if isBitnami { .bitnami } else { .unknown }
+    }
+
+    /// A program that these scripts run, and that the image is known to lack.
+    func missingProgram(in scripts: [String]) -> String? {
+        let lines = scripts.flatMap { $0.split(whereSeparator: \.isNewline) }.filter {
+            !$0.drop(while: \.isWhitespace).hasPrefix("#")
+        }
+        func uses(_ text: String) -> Bool { lines.contains { $0.contains(text) } }
+        if maker == .official, uses("/opt/bitnami/scripts/") { return "/opt/bitnami/scripts" }
+        let needsBash =
+            scripts.prefix(1).contains { $0.hasSuffix("bash") }
+            || scripts.first?.hasSuffix(".sh") == true && scripts.contains { $0.hasPrefix("#!/bin/bash") }
+        if maker == .official, tag.contains("alpine"), needsBash { return "bash" }
+        let products = ["redis", "valkey", "redis-cluster", "valkey-cluster", "redis-sentinel", "valkey-sentinel"]
+        if maker == .bitnami, products.contains(name),
+            let other = products.first(where: { $0 != name && uses("/opt/bitnami/scripts/\($0)/") })
+        {
+            return "/opt/bitnami/scripts/\(other)"
+        }
+        // Valkey's own image has links with the names of Redis, but not the other way round.
+        return name.hasPrefix("redis") && uses("valkey-server") && !uses("redis-server") ? "valkey-server" : nil
+    }
+
+    /// Whether it starts in the same way as another image, of which it is a version or a copy.
+    func isLike(_ other: ImageContents) -> Bool {
+        if maker != .unknown, other.maker != .unknown, maker != other.maker { return false }
+        let names = [name, other.name].map { $0.replacing("valkey", with: "redis") }
+        return names[0].hasSuffix(names[1]) || names[1].hasSuffix(names[0])
+    }
+}
+
+extension VersionPair {
+    var unsuitableImages: [Consequence] {
+        zip(new.workloads, new.deployment.containers).compactMap { workload, container in
+            guard let index = old.workloads.firstIndex(where: { $0.name == workload.name }),
+                let before = old.workloads[index].server, let after = workload.server
+            else { return nil }
+            let (oldImage, image) = (ImageContents(old.deployment.containers[index]), ImageContents(container))
+            let object = new.owner(of: workload.name)
+            let name = YAMLNode.shortened(container.image)
+            let isCause: (FieldDifference) -> Bool = {
+                self.isOfServer($0) && ["image", "command", "args"].contains($0.path.parts.last)
+            }
+            if let program = image.missingProgram(in: new.scripts(of: after)),
+                program != oldImage.missingProgram(in: old.scripts(of: before))
+            {
+                let harm = FieldClass.harmful(
+                    .missingProgram, "the image \(name) has no \(program): no new pod starts",
+                    advice: "use the image that the command was written for")
+                return Consequence(object, harm, causedBy: isCause)
+            }
+            // The readers know how an official image starts, but redis-operator relies on the scripts of its own.
+            let becomesOfficial = image.maker == .official && oldImage.maker != .official
+            let isKnown =
+                becomesOfficial
+                ? new.configuration?.isComplete == true && object.kind != "RedisCluster" : image.isLike(oldImage)
+            guard !isKnown else { return nil }
+            let doubt = "\(name) is no version or copy of today's image, so it may have other programs, paths or users"
+            return Consequence(object, id: "image/\(image.name)", .notUnderstood(doubt), causedBy: isCause)
+        }
+    }
+}

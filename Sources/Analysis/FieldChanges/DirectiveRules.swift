@@ -1,0 +1,97 @@
+import Kubernetes
+import ModelFile
+import RedisCluster
+import SavedText
+import SystemModel
+
+/// The classes of changed directives. `DirectiveClass` says what a directive does to a cluster that has always had it.
+/// These rules add what happens if running servers and their clients have another value.
+extension VersionPair {
+    private static let links: Set<String> = [
+        "port", "cluster-port", "primaryuser", "aclfile", "replicaof", "cluster-enabled",
+    ]
+    private static let adminCommands: Set<String> = [
+        "flushall", "flushdb", "keys", "debug", "config", "shutdown", "monitor", "save", "bgsave", "bgrewriteaof",
+        "module",
+    ]
+    private static let defaults: [String: String] = [
+        "port": "6379", "cluster-port": "0", "tls-port": "0", "tls-cluster": "no", "tls-replication": "no",
+        "dbfilename": "dump.rdb", "appendfilename": "appendonly.aof", "appenddirname": "appendonlydir",
+        "cluster-enabled": "yes",
+    ]
+
+    var changedDirectives: [String] {
+        guard let before = old.configuration, let after = new.configuration else { return [] }
+        let names = Set(after.refused).subtracting(before.refused).union(after.differences(from: before))
+        return names.sorted().filter { old.directive($0)?.contains(ImportedText.placeholder) != true }
+    }
+
+    func classify(directive name: String) -> FieldClass {
+        let before: [String] = old.configuration?.lines[name] ?? []
+        let after: [String] = new.configuration?.lines[name] ?? []
+        if new.configuration?.refused.contains(name) == true, old.configuration?.refused.contains(name) == false {
+            return .harmful(
+                .refusedDirective, "the servers refuse this value of \(name): no restarted server starts",
+                advice: "correct it, and give each directive a line or an --option of its own")
+        }
+        if let usual = Self.defaults[name], old.directive(name) ?? usual == new.directive(name) ?? usual {
+            return .harmless("it is the default")
+        }
+        let hasAOF = old.loaded.model.conf.appendOnly
+        switch name {
+        case "requirepass", "primaryauth": return keepsLogins ? .harmless("the password stays") : .passwordChange
+        case _ where name.hasPrefix("user:"):
+            if before.isEmpty, name != "user:default" { return .harmless("it adds a user") }
+            return keepsLogins ? .notUnderstood("clients may need the user's old rights") : .passwordChange
+        case _ where name.hasPrefix("tls-") && !name.hasPrefix("tls-session"): return .tlsChange
+        case _ where Self.links.contains(name):
+            return .notUnderstood("new servers or clients may not reach the old servers")
+        case "dbfilename" where !hasAOF, "appendfilename" where hasAOF, "appenddirname" where hasAOF:
+            return .notUnderstood("a restarted server does not find its data under the new name")
+        case "loadmodule" where !Set(before).isSubset(of: after):
+            return .notUnderstood("a server can't load keys of a module that it lacks")
+        case "cluster-databases":
+            let counts: [Int] = [before, after].map { Int($0.last ?? "1") ?? 0 }
+            return counts[1] > counts[0]
+                ? .harmless("it adds databases")
+                : .notUnderstood("a server can't load keys of a database that it lacks")
+        case "rename-command":
+            let commands = Set(after).subtracting(before).map { $0.prefix { $0 != " " }.lowercased() }
+            return Self.adminCommands.isSuperset(of: commands)
+                ? .simulated : .notUnderstood("clients may need that command")
+        case "notify-keyspace-events":
+            let events: [Set<Character>] = [before, after].map {
+                Set(($0.last ?? "").replacing("A", with: "g$lshzxetd"))
+            }
+            return events[0].isSubset(of: events[1])
+                ? .harmless("it adds events") : .notUnderstood("clients may wait for the events that it turns off")
+        case "cluster-preferred-endpoint-type", "cluster-announce-hostname": return endpointClass
+        case _ where name.hasPrefix("cluster-announce-client"):
+            return .notUnderstood("clients may not reach that address")
+        default:
+            // A value that the readers don't understand is reported by itself.
+            if case .harmless(let reason) = DirectiveClass(name) { return .harmless(reason) }
+            return .simulated
+        }
+    }
+
+    private var endpointClass: FieldClass {
+        switch new.directive("cluster-preferred-endpoint-type")?.lowercased() ?? "ip" {
+        case "ip": return .harmless("clients are redirected to addresses")
+        case "hostname":
+            if let name = new.directive("cluster-announce-hostname") {
+                let services = new.deployment.roster.sets.map(\.serviceName)
+                return name.contains("$") && services.contains { name.contains(".\($0)") }
+                    ? .harmless("each pod announces its DNS name")
+                    : .notUnderstood("the announced name may not lead clients to each pod")
+            }
+            guard !new.pods.contains(where: { $0.mentions("ANNOUNCE_HOSTNAME") || $0.mentions("announce-hostname") }),
+                new.loaded.model.evidence.unreadConfiguration.isEmpty
+            else { return .notUnderstood("the input does not show the host names that the servers announce") }
+            return .harmful(
+                .unreachableServers, "the servers prefer host names, and announce none: they redirect clients to \"?\"",
+                advice: "pass --cluster-announce-hostname with each pod's DNS name")
+        default: return .notUnderstood("clients get no address for the other servers")
+        }
+    }
+}

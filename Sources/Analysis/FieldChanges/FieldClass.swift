@@ -1,0 +1,46 @@
+package import ModelFile
+
+/// How a difference is accounted for. The texts are clauses, and never have a password.
+package enum FieldClass: Equatable, Sendable {
+    /// The models have it, so the comparison of their rollouts, events and findings judges it.
+    case simulated
+    case harmless(String)
+    case notUnderstood(String)
+    case harmful(Rule, String, advice: String)
+
+    static let passwordChange = notUnderstood(
+        "a password or its source changes. If the value differs, a plain merge cuts replicas off from their masters "
+            + "until both have restarted, and no password works on all shards meanwhile; see docs/passwords.md")
+    static let tlsChange = notUnderstood(
+        "TLS changes. If old and new servers can't connect, a plain merge leaves the cluster down; "
+            + "see docs/passwords.md")
+
+    var severity: Int {
+        switch self {
+        case .harmless: 0
+        case .simulated: 1
+        case .notUnderstood: 2
+        case .harmful: 3
+        }
+    }
+}
+
+/// A result of the change that no single field shows, such as a Service that no longer selects the pods. The fields
+/// that cause it get its class.
+struct Consequence {
+    let object: ObjectKey
+    /// Its name in a policy file.
+    let id: String
+    let fieldClass: FieldClass
+    let isCaused: (FieldDifference) -> Bool
+
+    init(
+        _ object: ObjectKey, id: String? = nil, _ fieldClass: FieldClass,
+        causedBy isCaused: @escaping (FieldDifference) -> Bool
+    ) {
+        self.object = object
+        self.id = id ?? object.reference
+        self.fieldClass = fieldClass
+        self.isCaused = isCaused
+    }
+}

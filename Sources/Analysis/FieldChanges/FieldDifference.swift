@@ -1,0 +1,126 @@
+import Kubernetes
+import ModelFile
+import SavedText
+
+/// The path of a field. An item of a list is written as its name in brackets.
+struct FieldPath: Hashable {
+    var parts: [String] = []
+
+    /// Without the items of lists.
+    var keys: [String] { parts.filter { !$0.hasPrefix("[") } }
+    var text: String { PrintableText.line(of: parts.joined(separator: ".").replacing(".[", with: "[")) }
+
+    func appending(_ key: String) -> FieldPath { FieldPath(parts: parts + [key]) }
+    func appending(item: String) -> FieldPath { appending("[\(item)]") }
+
+    /// The name of the item of that list, if the path leads through one.
+    func item(of list: String) -> String? {
+        let next = parts.drop { $0 != list }.dropFirst().first
+        return next.flatMap { $0.hasPrefix("[") ? String($0.dropFirst().dropLast()) : nil }
+    }
+
+    /// The first keys, each with its item.
+    func prefix(keys count: Int) -> FieldPath {
+        let end = parts.indices.filter { !parts[$0].hasPrefix("[") }.dropFirst(count).first ?? parts.count
+        return FieldPath(parts: Array(parts[..<end]))
+    }
+}
+
+/// The two versions of one object. One of them is nil if the change adds or deletes it.
+struct ObjectPair {
+    let key: ObjectKey
+    let old: YAMLNode?
+    let new: YAMLNode?
+
+    /// Only the old version is from a cluster, so it has defaults and other people's fields that an apply keeps.
+    var isOverDump: Bool { old?.isFromCluster == true && new?.isFromCluster == false }
+}
+
+/// One value that differs between the two versions of an object.
+struct FieldDifference {
+    let object: ObjectPair
+    /// Empty if the whole object is added or deleted.
+    let path: FieldPath
+    let old: YAMLNode?
+    let new: YAMLNode?
+    /// The API server stores the same value for both, as with a default that is now written out.
+    var isEquivalent: Bool = false
+
+    var container: String? { path.item(of: "containers") ?? path.item(of: "initContainers") }
+}
+
+extension ObjectPair {
+    var differences: [FieldDifference] {
+        guard let old, let new else { return [FieldDifference(object: self, path: FieldPath(), old: old, new: new)] }
+        return old.hasSameContent(as: new) ? [] : differences(ofEntries: old, new, at: FieldPath())
+    }
+
+    private func differences(ofEntries old: YAMLNode?, _ new: YAMLNode?, at path: FieldPath) -> [FieldDifference] {
+        let values = [old, new].map { Dictionary(($0?.entries ?? []).map { ($0.key, $0.value) }) { _, last in last } }
+        return Set(values[0].keys).union(values[1].keys).sorted().flatMap { key -> [FieldDifference] in
+            let (before, after) = (values[0][key]?.unlessNull, values[1][key]?.unlessNull)
+            let inner = path.appending(key)
+            if isOverDump, after == nil, !Self.isAlwaysWritten(inner) { return [] }
+            var found = differences(from: before, to: after, at: inner)
+            let isText = ["data", "stringData", "binaryData"].contains(inner.parts[0])
+            guard !found.isEmpty, !isText, AppliedForm.isSame(key, in: old, new) else { return found }
+            for index in found.indices { found[index].isEquivalent = true }
+            return isOverDump ? [] : found
+        }
+    }
+
+    /// The parts of an object to which a cluster adds only defaults.
+    private static func isAlwaysWritten(_ path: FieldPath) -> Bool {
+        let fields = ["template", "ingress", "egress"] + AppliedForm.immutableFields
+        return path.parts[0] == "data" || fields.contains { path.parts.starts(with: ["spec", $0]) }
+    }
+
+    private func differences(from old: YAMLNode?, to new: YAMLNode?, at path: FieldPath) -> [FieldDifference] {
+        let present = [old, new].compactMap(\.self)
+        if present.isEmpty || present.count == 2 && present[0].hasSameContent(as: present[1]) { return [] }
+        if present.allSatisfy({ $0.entries != nil }), present.contains(where: { $0.entries?.isEmpty == false }) {
+            return differences(ofEntries: old, new, at: path)
+        }
+        let whole = FieldDifference(object: self, path: path, old: old, new: new)
+        guard var before = Self.namedItems(of: old), let after = Self.namedItems(of: new) else { return [whole] }
+        let (oldNames, newNames) = (Set(before.map(\.name)), Set(after.map(\.name)))
+        let isReordered = before.map(\.name).filter(newNames.contains) != after.map(\.name).filter(oldNames.contains)
+        // A renamed container is compared with itself.
+        if path.parts.last == "containers", before.count == after.count, oldNames.subtracting(newNames).count == 1,
+            let index = before.firstIndex(where: { !newNames.contains($0.name) }), !oldNames.contains(after[index].name)
+        {
+            before[index].name = after[index].name
+        }
+        let items = [before, after].map { Dictionary(uniqueKeysWithValues: $0.map { ($0.name, $0.node) }) }
+        let inner = newNames.union(items[0].keys).sorted().flatMap {
+            differences(from: items[0][$0], to: items[1][$0], at: path.appending(item: $0))
+        }
+        return (isReordered ? [whole] : []) + inner
+    }
+
+    /// Nil unless the value is absent, or a list whose items have distinct names.
+    private static func namedItems(of list: YAMLNode?) -> [(name: String, node: YAMLNode)]? {
+        guard let list else { return [] }
+        guard let elements = list.elements else { return nil }
+        let items = elements.compactMap { node in node.itemName.map { (name: $0, node: node) } }
+        return Set(items.map(\.name)).count == elements.count ? items : nil
+    }
+}
+
+extension YAMLNode {
+    var unlessNull: YAMLNode? { isNull ? nil : self }
+    var isFromCluster: Bool { self["metadata"]?["resourceVersion"] != nil }
+    var itemName: String? { (self["mountPath"] ?? self["name"] ?? self["metadata"]?["name"])?.text }
+
+    /// The value at a path of keys with dots between them.
+    func at(_ path: String) -> YAMLNode? {
+        path.split(separator: ".").reduce(self as YAMLNode?) { node, key in node?[String(key)] }?.unlessNull
+    }
+    func list(_ path: String) -> [YAMLNode] { at(path)?.elements ?? [] }
+
+    /// Every scalar, in order.
+    var texts: [String] { text.map { [$0] } ?? (entries?.map(\.value) ?? elements ?? []).flatMap(\.texts) }
+
+    /// A quantity such as `4Gi`.
+    var amount: Double? { text.flatMap { try? ResourceQuantity(parsing: $0) }.map { Double($0.thousandths) / 1000 } }
+}

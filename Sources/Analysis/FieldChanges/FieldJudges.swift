@@ -1,0 +1,197 @@
+import Kubernetes
+import ModelFile
+import SavedText
+import SystemModel
+
+/// The rules whose class depends on the values.
+extension VersionPair {
+    /// Parts of the labels and annotations on which a controller or a webhook acts.
+    private static let activeLabels: [String] = [
+        "istio", "linkerd", "hashicorp.com", "kuma.io", "dapr.io", "cni.", "cilium.io", "-bandwidth", "apparmor",
+        "inject", "reloader.", "helm.sh/hook", "sync-options", "fluxcd.io/force", "load-balancer", "loadbalancer",
+        "metallb", "external-dns", "pod-security.kubernetes.io/enforce", "node-selector", "opstreelabs.in",
+    ]
+
+    func judgeLabel(_ field: FieldDifference) -> FieldClass {
+        let name = field.path.parts.last?.lowercased() ?? ""
+        let isOff = [field.old, field.new].allSatisfy { ["false", "disabled", nil].contains($0?.text) }
+        return Self.activeLabels.contains(where: name.contains) && !isOff
+            ? .notUnderstood("a controller or a webhook acts on it")
+            : .harmless("it matters only to selectors, which are checked")
+    }
+
+    func judgeRetention(_ field: FieldDifference) -> FieldClass {
+        ["Delete", "Recycle", "false"].contains(field.new?.text)
+            ? .notUnderstood("it lets Kubernetes delete the servers' data") : .harmless("it deletes no data")
+    }
+
+    func judgeExistence(_ field: FieldDifference) -> FieldClass {
+        let key = field.object.key
+        guard field.new == nil, key.isState, !old.uses(key) || new.uses(key) else { return .simulated }
+        // Another claim template is judged by itself.
+        let templates = [old, new].map { $0.deployment.roster.sets.map(\.volumeClaimTemplates) }
+        if key.kind != "Namespace", templates[0] != templates[1] { return .simulated }
+        return .notUnderstood("a deployment that prunes objects deletes it, and with it the servers' data")
+    }
+
+    func judgeClaimSize(_ field: FieldDifference) -> FieldClass {
+        let name =
+            field.object.new?.at("spec.storageClassName")?.text
+            ?? new.deployment.objects.storageClasses.first(where: \.isDefault)?.name
+        let storage = new.all[ObjectKey("StorageClass", nil, name ?? "")]?.node
+        return storage?["allowVolumeExpansion"]?.text == "true"
+            ? .harmless("its storage class can expand it")
+            : .notUnderstood("the input does not show that its storage class can expand it")
+    }
+
+    func judgeVolume(_ field: FieldDifference) -> FieldClass {
+        let keys = field.path.keys.dropFirst(EditableObjects.podPath.count + 1)
+        let modelled = [
+            "name", "configMap", "secret", "projected", "downwardAPI", "emptyDir", "hostPath", "persistentVolumeClaim",
+        ]
+        if keys.last == "sizeLimit", let limit = field.new?.amount, limit < field.old?.amount ?? .infinity {
+            return .notUnderstood("the kubelet evicts a pod whose files exceed it")
+        }
+        return modelled.contains(keys.first ?? "name") || field.new == nil
+            ? .simulated : .notUnderstood("the volume may be missing, or have other files")
+    }
+
+    func judgeAPIAccess() -> FieldClass {
+        let sources = new.pods + new.loaded.editable.configMaps.compactMap { $0["data"] }
+        let usesAPI = ["kubectl ", "/serviceaccount", "_SERVICE_HOST"].contains { word in
+            sources.contains { $0.mentions(word) }
+        }
+        return usesAPI
+            ? .notUnderstood("the pods' scripts may depend on it") : .harmless("the pods don't call Kubernetes")
+    }
+
+    func judgePullPolicy(_ field: FieldDifference) -> FieldClass {
+        field.new?.text == "Never" ? .notUnderstood("a worker may lack the image") : .simulated
+    }
+
+    func judgePullSecret(_ field: FieldDifference) -> FieldClass {
+        let keepsImages = old.deployment.containers.map(\.image) == new.deployment.containers.map(\.image)
+        return field.new == nil && keepsImages && !new.deployment.containers.allSatisfy(\.hasOfficialImage)
+            ? .notUnderstood("the workers may need it to pull the image")
+            : .harmless("the images are assumed to be available")
+    }
+
+    /// The kubelet gives the files on a disk to `fsGroup`, but not those on NFS or in a hostPath.
+    func judgeFileOwner() -> FieldClass {
+        func setting(_ name: String, _ side: ServerObjects) -> [String?] {
+            if let resource = side.resource { return [resource.at("spec.podSecurityContext.\(name)")?.text] }
+            return zip(side.workloads, side.pods).map { workload, pod in
+                (workload.server?.at("securityContext.\(name)") ?? pod.at("securityContext.\(name)"))?.text
+            }
+        }
+        let users = setting("runAsUser", new)
+        guard users != setting("runAsUser", old), users.contains(where: { $0 != "0" }),
+            old.deployment.files.contains(where: { $0.identity >= .worker })
+        else { return .simulated }
+        let isOnDisks = !new.deployment.dataOnNFS && new.deployment.files.allSatisfy { $0.dataset != .worker }
+        let changesOwner = new.pods.contains { $0["initContainers"]?.mentions("chown") == true }
+        return changesOwner || isOnDisks && !setting("fsGroup", new).contains(nil)
+            ? .simulated : .notUnderstood("another user may be unable to write the existing files")
+    }
+
+    func judgeSidecarProbe(_ field: FieldDifference) -> FieldClass {
+        guard let value = field.new, field.path.keys.last == "port" || field.path.keys.contains("exec") else {
+            return .harmless("it only tunes the probe of a sidecar")
+        }
+        let ports = new.pods.flatMap { $0.list("containers") }.flatMap { $0["ports"]?.texts ?? [] }
+        return ports.contains(value.text ?? "")
+            ? .harmless("the pod declares that port")
+            : .notUnderstood("a pod is not Ready while a probe of its sidecar fails")
+    }
+
+    // MARK: Scripts and variables
+
+    /// The readers trace scripts. That does not cover one that they don't understand, or new commands that remove data.
+    func judgeScript(_ field: FieldDifference) -> FieldClass {
+        func lines(_ node: YAMLNode?) -> [Substring] {
+            (node?.texts ?? []).joined(separator: " ").split(whereSeparator: \.isNewline).map {
+                $0.drop(while: \.isWhitespace)
+            }
+        }
+        func onlyWaitsOrLogs(_ line: Substring) -> Bool {
+            let isSimple = !line.contains { ">|;&`(".contains($0) }
+            return line.hasPrefix("#") || isSimple && (line.hasPrefix("sleep ") || line.hasPrefix("echo "))
+        }
+        let actions = [field.old, field.new].map { lines($0).filter { !onlyWaitsOrLogs($0) } }
+        guard actions[0] != actions[1] else { return .simulated }
+        let added = Set(actions[1]).subtracting(actions[0]).filter {
+            !$0.contains("rename-command")
+        }
+        let words: [Substring] = added.joined(separator: " ").lowercased().split {
+            $0.isWhitespace || ";&|()".contains($0)
+        }
+        if let command = ["rm", "mv", "dd", "truncate", "-delete", "flushall", "flushdb"].first(where: words.contains) {
+            return .notUnderstood("a new line has \(command), which may remove the servers' data")
+        }
+        let prefixes: [String]
+        if let container = field.container, !isOfServer(field) {
+            prefixes = ["sidecar/\(container)", "init/\(container)"]
+        } else if field.path.keys.contains("lifecycle") {
+            prefixes = ["hook/"]
+        } else if field.path.keys.contains(where: { $0.hasSuffix("Probe") }) {
+            prefixes = field.path.keys.contains("exec") ? ["probe/"] : []
+        } else {
+            prefixes = field.container == nil ? ["script/", "hook/", "probe/"] : ["script/"]
+        }
+        // An item that only the new version has is reported by itself.
+        let known = old.loaded.model.evidence.unread.map(\.clause)
+        let item = new.loaded.model.evidence.unread.first {
+            prefixes.contains(where: $0.id.hasPrefix) && known.contains($0.clause)
+        }
+        return item.map { .notUnderstood($0.clause) } ?? .simulated
+    }
+
+    /// The variables of Bitnami's images that the readers follow, or that only tune threads and the first start.
+    private static let imageVariables: [String] = [
+        "NODES", "AOF_ENABLED", "RDB_POLICY", "OVERRIDES_FILE", "EXTRA_FLAGS", "PORT", "TLS_", "DISABLE_COMMANDS",
+        "ACLFILE", "PASSWORD", "IO_THREADS", "DNS_RETRIES", "CLUSTER_CREATOR", "CLUSTER_REPLICAS", "CLUSTER_DNS_",
+        "CLUSTER_SLEEP_",
+    ]
+
+    func judgeVariable(_ field: FieldDifference) -> FieldClass {
+        let name = field.path.item(of: "env") ?? field.path.parts.last ?? ""
+        if name == "PATH" || name.hasPrefix("LD_") { return .notUnderstood("it changes which code the container runs") }
+        guard !new.deployment.containers.allSatisfy(\.hasOfficialImage) else { return .simulated }
+        // The image's own scripts may read it.
+        if name.contains("PASS"), new.configuration?.logins.hasPassword != true {
+            let allowsNoPassword = name == "ALLOW_EMPTY_PASSWORD" && ["yes", name].contains(field.new?.text)
+            return allowsNoPassword ? .simulated : .passwordChange
+        }
+        guard name.hasPrefix("REDIS_") || name.hasPrefix("VALKEY_") else { return .simulated }
+        let rest = String(name.drop { $0 != "_" }.dropFirst())
+        return Self.imageVariables.contains(where: rest.hasPrefix)
+            ? .simulated : .notUnderstood("the image's scripts may read it")
+    }
+
+    // MARK: ConfigMaps and Secrets
+
+    /// The directives of a configuration file are classified one by one.
+    func judgeConfigMap(_ field: FieldDifference) -> FieldClass {
+        guard field.path.parts.count == 2, let key = field.path.parts.last else { return .simulated }
+        if key.hasSuffix(".conf") || key.hasSuffix(".acl") { return .simulated }
+        if [field.old, field.new].allSatisfy({ $0?.mentions("-----BEGIN") == true }) { return .tlsChange }
+        return key == key.uppercased() ? judgeVariable(field) : judgeScript(field)
+    }
+
+    func judgeSecret(_ field: FieldDifference) -> FieldClass {
+        guard field.path.parts.count == 2, let key = field.path.parts.last else {
+            // Until now, something else has provided the Secret.
+            return field.object.old == nil && old.uses(field.object.key) ? .passwordChange : .simulated
+        }
+        let (before, after) = (field.object.old?.secretValues[key], field.object.new?.secretValues[key])
+        guard before != after else { return .harmless("the value stays") }
+        guard let before, let after, !key.hasSuffix(".conf"), !key.hasSuffix(".acl") else { return .simulated }
+        if generated.isSuperset(of: [before, after]) {
+            return .harmless("the chart generates it, and is assumed to keep it in an upgrade")
+        }
+        guard new.references.contains(where: { $0.object == field.object.key && $0.key ?? key == key }) else {
+            return .harmless("the servers don't use this key")
+        }
+        return [".crt", ".key", ".pem"].contains(where: key.hasSuffix) ? .tlsChange : .passwordChange
+    }
+}

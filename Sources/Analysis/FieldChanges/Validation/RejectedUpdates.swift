@@ -1,0 +1,76 @@
+import ModelFile
+import SavedText
+
+extension ObjectPair {
+    /// The reasons for the API server to reject the new version, or the pods that it creates. A fault that the old
+    /// version has too shows that the files pass through another tool first.
+    var rejections: [Consequence] {
+        guard let new, old != nil || !new.isFromCluster else { return [] }
+        let known = Set(old.map { ObjectSchema.violations(in: $0, kind: key.kind) } ?? [])
+        var violations = ObjectSchema.violations(in: new, kind: key.kind).filter { !known.contains($0) }
+        if old?.at("apiVersion") != nil, new["apiVersion"]?.text ?? "" == "" {
+            violations.append(Violation("apiVersion", "is required"))
+        }
+        violations += frozenFields.map { Violation($0, "can't be changed") }
+        var found = violations.map { violation in
+            let clause = "\(violation.path.text) \(violation.predicate)"
+            let result: FieldClass =
+                violation.isCertain
+                ? .harmful(
+                    .invalidObject, "\(clause): Kubernetes rejects it",
+                    advice: "correct it, and try kubectl apply --dry-run=server")
+                : .notUnderstood("\(clause), so kubectl may reject it")
+            return consequence(result, at: violation.path)
+        }
+        for field in AppliedForm.immutableFields(changedFrom: old ?? new, to: new) {
+            let harm = FieldClass.harmful(
+                .immutableField, "Kubernetes refuses to update \(field) of a StatefulSet: the apply fails",
+                advice: "undo that, or first make the change with the plan of --patch, which needs a dump")
+            found.append(consequence(harm, at: FieldPath(parts: ["spec", field])))
+        }
+        return found
+    }
+
+    private func consequence(_ result: FieldClass, at path: FieldPath) -> Consequence {
+        Consequence(key, id: "\(key.reference)/\(path.text)", result) { [key] field in
+            field.object.key == key
+                && (field.path.parts.starts(with: path.parts) || path.parts.starts(with: field.path.parts))
+        }
+    }
+
+    /// The changed fields that no update can change, apart from those of a StatefulSet.
+    private var frozenFields: [String] {
+        guard let old, let new, old.itemName == new.itemName else { return [] }
+        func changed(_ fields: [String]) -> [String] { fields.filter { !AppliedForm.isSame($0, in: old, new) } }
+        func changedInSpec(_ fields: [String]) -> [String] {
+            fields.filter { !AppliedForm.isSame($0, in: old["spec"], new["spec"]) }.map { "spec.\($0)" }
+        }
+        func differs(_ field: String, otherwise usual: String) -> [String] {
+            old[field]?.text ?? usual == new[field]?.text ?? usual ? [] : [field]
+        }
+        switch key.kind {
+        case "Deployment": return changedInSpec(["selector"])
+        case "ConfigMap", "Secret":
+            let contents =
+                old["immutable"]?.text == "true" ? changed(["data", "stringData", "binaryData", "immutable"]) : []
+            return contents + differs("type", otherwise: "Opaque")
+        case "Service":
+            // An update without a clusterIP keeps the old one, even None.
+            let isExternal = ["NodePort", "LoadBalancer"].contains(new.at("spec.type")?.text)
+            let statesAddress = new.at("spec.clusterIP")?.text?.isEmpty == false
+            return statesAddress || old.isHeadless && isExternal ? changedInSpec(["clusterIP"]) : []
+        case "StorageClass":
+            return changed(["provisioner", "parameters"]) + differs("reclaimPolicy", otherwise: "Delete")
+                + differs("volumeBindingMode", otherwise: "Immediate")
+        case "PriorityClass": return changed(["value"])
+        case "PersistentVolume" where !isOverDump:
+            return changedInSpec(["nfs", "hostPath", "local", "csi", "volumeMode"])
+        case "PersistentVolumeClaim" where !isOverDump:
+            let size = "spec.resources.requests.storage"
+            let amounts: [Double] = [old, new].map { $0.at(size)?.amount ?? 0 }
+            return changedInSpec(["accessModes", "storageClassName", "selector", "volumeMode"])
+                + (amounts[1] < amounts[0] ? [size] : [])
+        default: return []
+        }
+    }
+}

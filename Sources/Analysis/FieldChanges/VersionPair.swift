@@ -1,0 +1,67 @@
+import ModelFile
+import SavedText
+
+/// The two versions of a cluster, with their objects in pairs.
+final class VersionPair {
+    let old: ServerObjects
+    let new: ServerObjects
+    private(set) var objects: [ObjectPair] = []
+    /// The values of Secrets that a chart draws anew for each rendering, while `helm upgrade` keeps the old ones.
+    private(set) var generated: Set<String> = []
+
+    init(from old: ServerObjects, to new: ServerObjects, renderings: FieldAccount.Renderings?) {
+        self.old = old
+        self.new = new
+        var keys = old.related.union(new.related)
+        // kustomize gives a ConfigMap or a Secret a new name with each change.
+        for (one, other) in zip(old.references.map(\.object), new.references.map(\.object)) {
+            guard one.kind == other.kind, ["ConfigMap", "Secret"].contains(one.kind), !new.uses(one), !old.uses(other),
+                keys.isSuperset(of: [one, other])
+            else { continue }
+            objects.append(ObjectPair(key: other, old: old.all[one]?.node, new: new.all[other]?.node))
+            keys.subtract([one, other])
+        }
+        objects += keys.map { ObjectPair(key: $0, old: old.all[$0]?.node, new: new.all[$0]?.node) }
+        // A dump lacks most other kinds, so the manifests may well have had them before.
+        let dumped = ["StatefulSet", "Deployment", "Service", "ConfigMap", "PodDisruptionBudget", "NetworkPolicy"]
+        if isOverDump { objects.removeAll { $0.old == nil && !dumped.contains($0.key.kind) } }
+        objects.sort { $0.key.reference < $1.key.reference }
+        for secret in objects where secret.key.kind == "Secret" { findGeneratedValues(in: secret, renderings) }
+    }
+
+    /// The old manifests are not given.
+    var isOverDump: Bool { old.isFromDump && !new.isFromDump }
+
+    var keepsLogins: Bool {
+        guard let before = old.configuration, let after = new.configuration else { return true }
+        return after.logins.keeps(before.logins, generated: generated, oldIsDump: isOverDump)
+    }
+
+    func isOfServer(_ field: FieldDifference) -> Bool {
+        (old.workloads + new.workloads).contains { $0.container == field.path.item(of: "containers") }
+    }
+
+    private func findGeneratedValues(in secret: ObjectPair, _ renderings: FieldAccount.Renderings?) {
+        let after = secret.new?.secretValues ?? [:]
+        for (key, before) in secret.old?.secretValues ?? [:] {
+            guard let now = after[key], now != before else { continue }
+            func varies(_ value: String, in objects: [ListedObject]) -> Bool {
+                objects.contains { $0.key.matches(secret.key) && $0.node.secretValues[key] != value }
+            }
+            let isGenerated =
+                renderings.map { varies(before, in: $0.old) && varies(now, in: $0.new) } ?? looksGenerated(before, now)
+            if isGenerated { generated.formUnion([before, now]) }
+        }
+    }
+
+    /// Saved renderings can't be repeated. The known charts draw 10 or 16 letters and digits, so two of their
+    /// passwords hardly ever have the same character in more than a few places.
+    private func looksGenerated(_ one: String, _ other: String) -> Bool {
+        guard case .chart(let chart) = new.loaded.owner, chart.known != nil,
+            one.count == other.count, [10, 16].contains(one.count), zip(one, other).count(where: ==) < 4
+        else { return false }
+        let both: String = one + other
+        let (upper, lower) = (both.count(where: \.isUppercase), both.count(where: \.isLowercase))
+        return min(upper, lower) > 2 && upper + lower + both.count(where: \.isNumber) == both.utf8.count
+    }
+}

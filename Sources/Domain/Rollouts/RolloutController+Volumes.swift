@@ -1,0 +1,59 @@
+import RedisCluster
+
+/// Larger volumes, and servers that come back on empty ones.
+extension RolloutController {
+    /// The kubelet grows a mounted file system when it next syncs the pod, which it does every 60 to 90 s.
+    private static let onlineExpansionSeconds: Double = 240
+
+    mutating func expandClaims() -> RolloutDecision? {
+        func first(_ state: ObservedCluster.ClaimState) -> String? { members.first { $0.pod?.claims == state }?.name }
+        if let server = first(.tooSmall) { return .perform(.expandClaims(of: server)) }
+        if let server = first(.growingVolume) {
+            return .wait("the volume of \(server) has not grown yet (see kubectl describe pvc)")
+        }
+        guard let server = first(.growingFileSystem) else { return awaitHealth() }
+        expansionStart = expansionStart ?? now
+        guard hasPassed(Self.onlineExpansionSeconds, since: expansionStart) else {
+            return .wait("the file system of \(server) has not grown yet")
+        }
+        return restart(server)
+    }
+
+    /// A server with a new volume has a new node ID, and knows no other server.
+    mutating func rejoinEmptyServer() -> RolloutDecision? {
+        for server in members where server.pod?.isTerminating == false {
+            if server.pod?.claims == .missing { return .perform(.deletePod(server.name, if: .always)) }
+            guard let status = server.status else { continue }
+            if let decision = rejoin(server.name, status) { return decision }
+        }
+        return nil
+    }
+
+    private mutating func rejoin(_ server: String, _ status: ServerStatus) -> RolloutDecision? {
+        let oldID = progress.nodeIDs[server].flatMap(NodeName.init) ?? status.id
+        if oldID != status.id, progress.emptied?.contains(server) != true {
+            let hasJoined = members.contains { $0.status?.peer(status.id) != nil }
+            guard hasJoined || !status.ownsSlots && !status.hasKeys else {
+                return .stop(
+                    "the new volume of \(server) has the data of an earlier server; if no one needs that data, "
+                        + "empty the volume and delete the pod")
+            }
+            progress.emptied = (progress.emptied ?? []) + [server]
+        }
+        guard progress.emptied?.contains(server) == true else { return nil }
+        // With cluster-replica-validity-factor 0, a replica without any data could win an election.
+        let hasData = status.hasReceivedData
+        if !hasData, let decision = barFromElections(server) { return decision }
+        if oldID != status.id {
+            let role = progress.roles[server] ?? progress.original.roles[server]
+            guard let master = role.flatMap({ Self.master(of: $0.shard, cluster.roles) }) else {
+                return .wait("the shard of \(server) has no master")
+            }
+            if let decision = awaitAnswers() ?? forget(oldID) ?? attach(server, toShardOf: master) { return decision }
+            progress.nodeIDs[server] = status.id.text
+            progress.rejoined = (progress.rejoined ?? []) + [server]
+        }
+        if hasData { progress.emptied?.removeAll { $0 == server } }
+        return nil
+    }
+}

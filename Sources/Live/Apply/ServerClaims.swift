@@ -1,0 +1,207 @@
+import Kubernetes
+import ModelFile
+import Rollouts
+import SystemModel
+import Wording
+
+/// The volumes that the servers had before a plan replaced their claims.
+struct VolumeRecord: Codable {
+    struct Volume: Codable {
+        let name: String
+        let reclaimPolicy: String
+    }
+
+    /// By the name of their claims.
+    var original: [String: Volume] = [:]
+    /// The UIDs of the claims that are deleted with their pods.
+    var outdated: [String] = []
+    /// The servers that were replicas in sync when they left their volumes. An undo gives only those their volumes
+    /// back, so no master starts from stale files.
+    var leftAsReplicas: Set<String> = []
+    var isUndoing: Bool = false
+}
+
+/// Expands and replaces the claims of a plan's servers. It never deletes a volume, or lets Kubernetes do so.
+final class ServerClaims {
+    private typealias Change = (server: String, claim: String, method: RolloutPlan.ClaimChange.Method)
+
+    private let client: KubernetesClient
+    private let changes: [Change]
+    /// From the last reading, by name.
+    private var claims: [String: Fragment] = [:]
+
+    /// Nil if the plan changes no claim.
+    init?(_ plan: RolloutPlan, _ client: KubernetesClient) {
+        self.client = client
+        changes = (plan.claims ?? []).flatMap { change -> [Change] in
+            plan.servers.filter { $0.workload == change.workload && !$0.isNew }.map {
+                ($0.name, "\(change.template)-\($0.name)", change.method)
+            }
+        }
+        if changes.isEmpty { return nil }
+    }
+
+    private var replaced: [String] { changes.filter { $0.method == .replace }.map(\.claim) }
+
+    private func read() throws(CallFailure) {
+        let found = try client.objects(["get", "persistentvolumeclaims", "--ignore-not-found"] + changes.map(\.claim))
+        claims = Dictionary(found.map { ($0.text("metadata", "name") ?? "", $0) }) { _, last in last }
+    }
+
+    private func volume(of claim: String) -> String? { claims[claim]?.text("spec", "volumeName") }
+    private func name(ofVolume volume: String) -> ObjectName { ObjectName(resource: "persistentvolume/\(volume)") }
+
+    private func isOutdated(_ claim: String, _ record: VolumeRecord?) -> Bool {
+        claims[claim]?.text("metadata", "uid").map { record?.outdated.contains($0) == true } == true
+    }
+
+    /// Adds the state of their claims to the pods, which must have been read before.
+    func observe(_ cluster: inout ObservedCluster, _ record: VolumeRecord?) throws(CallFailure) {
+        try read()
+        for change in changes {
+            guard let index = cluster.servers.firstIndex(where: { $0.name == change.server }),
+                var pod = cluster.servers[index].pod
+            else { continue }
+            switch change.method {
+            case .replace:
+                if isOutdated(change.claim, record) { pod.isOutdated = true }
+                let awaitsOriginal = volumeToRestore(change, record) != nil && volume(of: change.claim) == nil
+                if claims[change.claim] == nil || awaitsOriginal, pod.worker == nil { pod.claims = .missing }
+            case .expand(let bytes) where pod.claims == .ready: pod.claims = state(of: change.claim, growingTo: bytes)
+            case .expand, .abandon: break
+            }
+            cluster.servers[index].pod = pod
+        }
+    }
+
+    // MARK: Expansion
+
+    private func state(of name: String, growingTo bytes: Int) -> ObservedCluster.ClaimState {
+        func size(_ path: String...) -> Int {
+            claims[name]?[at: path]?.text.flatMap { try? ResourceQuantity(parsing: $0) }?.units ?? 0
+        }
+        if size("status", "capacity", "storage") >= bytes { return .ready }
+        if size("spec", "resources", "requests", "storage") < bytes { return .tooSmall }
+        let conditions = claims[name]?[at: ["status", "conditions"]]?.items ?? []
+        return conditions.contains { $0.text("type") == "FileSystemResizePending" }
+            ? .growingFileSystem : .growingVolume
+    }
+
+    /// - Parameter isDryRun: the API server only checks the storage class, the quota and the permission.
+    func expand(of server: String, isDryRun: Bool = false) throws(CallFailure) {
+        for case (server, let claim, .expand(let bytes)) in changes
+        where state(of: claim, growingTo: bytes) == .tooSmall {
+            var patch: Fragment = [:]
+            patch[at: ["spec", "resources", "requests", "storage"]] = .string(
+                bytes.isMultiple(of: 1024) ? "\(bytes / 1024)Ki" : "\(bytes)")
+            try client.patch(
+                ObjectName(resource: "persistentvolumeclaim/\(claim)"), patch.json,
+                options: isDryRun ? ["--dry-run=server"] : [])
+        }
+    }
+
+    // MARK: Replacement
+
+    /// The record once the StatefulSets have the new templates: the claims of the original volumes are outdated.
+    func afterChange(_ earlier: VolumeRecord?) throws(CallFailure) -> VolumeRecord {
+        try read()
+        var record = earlier ?? VolumeRecord()
+        record.isUndoing = false
+        for claim in replaced where record.original[claim] == nil {
+            guard let volume = volume(of: claim),
+                let policy = try client.get(name(ofVolume: volume))?.text("spec", "persistentVolumeReclaimPolicy")
+            else { throw CallFailure("the claim \(claim) has no volume") }
+            record.original[claim] = .init(name: volume, reclaimPolicy: policy)
+        }
+        record.outdated = replaced.filter { volume(of: $0) == record.original[$0]?.name }.compactMap {
+            claims[$0]?.text("metadata", "uid")
+        }
+        return record
+    }
+
+    /// Kubernetes removes the claims once the pod is gone, and the StatefulSet then creates new ones.
+    func deleteOutdated(of server: String, _ record: VolumeRecord) throws(CallFailure) {
+        for change in changes where change.server == server {
+            if let claim = claims[change.claim], isOutdated(change.claim, record) {
+                if let volume = volume(of: change.claim) { try setPolicy("Retain", of: volume) }
+                try client.delete(claim, in: "persistentvolumeclaims")
+            }
+            if let original = volumeToRestore(change, record) { try reserve(original) }
+        }
+    }
+
+    private func volumeToRestore(_ change: Change, _ record: VolumeRecord?) -> String? {
+        guard let record, record.isUndoing, record.leftAsReplicas.contains(change.server) else { return nil }
+        return record.original[change.claim]?.name
+    }
+
+    /// A released volume still names its claim. Without the UID, it waits for a new claim of that name.
+    private func reserve(_ volume: String) throws(CallFailure) {
+        guard let live = try client.get(name(ofVolume: volume)), live.text("status", "phase") == "Released" else {
+            return
+        }
+        var free = live
+        free[at: ["spec", "claimRef", "uid"]] = nil
+        try client.write(ObjectEdit(from: live, to: free))
+    }
+
+    private func setPolicy(_ policy: String, of volume: String) throws(CallFailure) {
+        let patch: Fragment = ["spec": ["persistentVolumeReclaimPolicy": .string(policy)]]
+        try client.patch(name(ofVolume: volume), patch.json)
+    }
+
+    // MARK: The way back
+
+    /// A claim that is being deleted, or that has no successor yet.
+    var claimInTransit: String? {
+        replaced.first { claims[$0] == nil || claims[$0]?[at: ["metadata", "deletionTimestamp"]] != nil }
+    }
+
+    /// The record once the StatefulSets have the old templates again: all other claims are outdated.
+    func afterUndo(_ earlier: VolumeRecord) throws(CallFailure) -> VolumeRecord {
+        try read()
+        var record = earlier
+        record.isUndoing = true
+        record.outdated = replaced.filter { volume(of: $0) != record.original[$0]?.name }.compactMap {
+            claims[$0]?.text("metadata", "uid")
+        }
+        return record
+    }
+
+    func restorePolicies(_ record: VolumeRecord) throws(CallFailure) {
+        try read()
+        for (claim, original) in record.original
+        where volume(of: claim) == original.name && original.reclaimPolicy != "Retain" {
+            try setPolicy(original.reclaimPolicy, of: original.name)
+        }
+    }
+
+    // MARK: Afterwards
+
+    /// The commands that free the volumes which the servers no longer use.
+    func closingLines(_ record: VolumeRecord?, _ progress: RolloutProgress) -> [String] {
+        func command(_ words: [String]) -> String {
+            "    " + (["kubectl"] + client.options.forKubectl + words).map(Phrase.shellQuoted).joined(separator: " ")
+        }
+        // A provisioner that names directories after claims gives the new claim the old directory.
+        let old = changes.filter { progress.rejoined?.contains($0.server) == true }.compactMap {
+            record?.original[$0.claim]
+        }
+        let provisioned = old.filter { $0.reclaimPolicy == "Delete" }.map(\.name)
+        let manual = old.map(\.name).filter { !provisioned.contains($0) }
+        let abandoned = changes.filter { $0.method == .abandon }.map(\.claim)
+        var commands: [String] = []
+        if !provisioned.isEmpty {
+            commands.append(
+                command(
+                    ["patch", "pv"] + provisioned + ["-p", #"{"spec":{"persistentVolumeReclaimPolicy":"Delete"}}"#]))
+        }
+        if !manual.isEmpty {
+            commands.append(command(["delete", "pv"] + manual) + "    # and then remove their files")
+        }
+        if !abandoned.isEmpty { commands.append(command(["delete", "pvc", "-n", client.namespace] + abandoned)) }
+        let condition = progress.audit?.losses.isEmpty == false ? ", once you are sure that nothing is missing" : ""
+        return commands.isEmpty
+            ? [] : ["", "The old volumes still have their data. To free them\(condition):"] + commands
+    }
+}
