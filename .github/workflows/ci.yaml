@@ -59,3 +59,20 @@ jobs:
           fail-on-cache-miss: true
       - run: make dependencies test-dependencies
       - run: PART=${{ matrix.part }}/3 .ci/test all
+
+  api-test:
+    needs: build
+    runs-on: ubuntu-latest
+    container: swift:6.3-bookworm
+    timeout-minutes: 30
+    steps:
+      - run: apt-get update -qq && apt-get install -y -qq make
+      - uses: actions/checkout@v6
+      - uses: mamba-org/setup-micromamba@v2
+      - uses: actions/cache/restore@v5
+        with:
+          path: .build
+          key: tests-${{ hashFiles('Package.*', 'Makefile') }}-${{ github.sha }}
+          fail-on-cache-miss: true
+      - run: make dependencies test-dependencies
+      - run: Tests/Kubernetes/api/run.sh .build/debug/rehearse
