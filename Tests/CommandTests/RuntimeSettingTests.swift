@@ -3,6 +3,8 @@ import Testing
 
 @Suite("Settings and users that a restart would lose")
 struct RuntimeSettingTests {
+    private static let user: String = "users: app\nconfigDifferences: {}"
+
     private func run(_ arguments: String, directives: [String] = [], report: String) throws -> Tool.Result {
         let scratch = try Scratch()
         let reports = (0..<6).map { pod in
@@ -18,9 +20,10 @@ struct RuntimeSettingTests {
     @Test(
         "An event with a restart is undecided",
         arguments: [
-            ("users: app", "delete-master", 3), ("users: app", "lose-worker", 0),
-            ("users: app", "delete-master --policy policy", 0),
-            ("config: {maxmemory: '500000000'}", "delete-master", 3), ("config: {loglevel: debug}", "delete-master", 0),
+            (user, "delete-master", 3), (user, "lose-worker", 0),
+            (user, "delete-master --policy policy", 0),
+            ("configDifferences: {maxmemory: '500000000'}", "delete-master", 3),
+            ("configDifferences: {loglevel: debug}", "delete-master", 0),
         ])
     func gate(report: String, gate: String, status: Int32) throws {
         let result = try run("--no-advice --fail-on \(gate)", directives: ["appendonly yes"], report: report)
@@ -31,7 +34,7 @@ struct RuntimeSettingTests {
     func restart(written: Int) throws {
         let result = try run(
             "what-if rolling-restart", directives: ["appendonly yes", "min-replicas-to-write \(written)"],
-            report: "config: {min-replicas-to-write: '0'}")
+            report: "configDifferences: {min-replicas-to-write: '0'}")
         #expect(result.output.contains("until you act") == (written == 2), "\(result)")
     }
 }

@@ -1,4 +1,5 @@
 import FieldChanges
+import Foundation
 import ModelFile
 import SavedText
 import ScratchModels
@@ -34,7 +35,8 @@ struct EveryFieldTests {
 
     @Test(arguments: ["two-nodes-six-pods", "valkey-three-zones", "session-cache"])
     func everyField(example: String) throws {
-        let listed = try ScratchModel(copyOf: example).read().editable.listed
+        let folder = URL(filePath: #filePath).appending(path: "../../../models/\(example)").standardized
+        let listed = try ScratchModel(at: folder.path).read().editable.listed
         let objects = listed.map { Fragment($0.node) }
         let old = try Manifests.read(Fragment.file(of: objects))
         var seen: Set<String> = []

@@ -95,7 +95,9 @@ package enum Program {
             print(answer: text)
             return 0
         }
-        if isCluster(commandLine.first) || beginsWithChart(commandLine) { commandLine.insert("overview", at: 0) }
+        if isCluster(commandLine.first) || beginsWithOverviewOption(commandLine) {
+            commandLine.insert("overview", at: 0)
+        }
         let status = execute(commandLine)
         let isRefused = status == Rehearse.invalidInput || status == ExitCode.validationFailure.rawValue
         if isRefused, let hint = CommandHint.correcting(commandLine) {
@@ -135,8 +137,10 @@ package enum Program {
         return word == "-" || !word.hasPrefix("-") && FileManager.default.fileExists(atPath: ShippedModels.path(word))
     }
 
-    private static func beginsWithChart(_ arguments: [String]) -> Bool {
-        arguments.first?.hasPrefix("-") == true && arguments.contains { $0 == "--chart" || $0.hasPrefix("--chart=") }
+    private static func beginsWithOverviewOption(_ arguments: [String]) -> Bool {
+        guard arguments.first?.hasPrefix("-") == true else { return false }
+        if arguments.contains(where: { $0 == "--chart" || $0.hasPrefix("--chart=") }) { return true }
+        return arguments.contains(where: isCluster) && !arguments.contains(where: Rehearse.commandNames.contains)
     }
 
     /// The exit status for errors in files, clusters and passwords, in any command; nil for other errors.

@@ -40,7 +40,7 @@ final class ExecSession {
         isReusable = false
         let text = try process.output()
         if let replies = split(text) { return replies }
-        let last = text.split(whereSeparator: \.isNewline).last.map { String($0.prefix(200)) }
+        let last = text.split(whereSeparator: \.isNewline).last { $0 != Self.separator }.map { String($0.prefix(200)) }
         throw CallFailure(process.complaint ?? last ?? "no reply")
     }
 
