@@ -115,6 +115,18 @@ struct ChangeTests {
         #expect(try cluster.diff("--fail-on rollout:1s", new: "safe").status == 0)
     }
 
+    @Test("The preview of a plan keeps the objects that only the old manifests have")
+    func preview() throws {
+        let cluster = try Cluster(edit: Self.patchRelease)
+        try cluster.scratch.write(
+            "service",
+            "\n---\n{kind: Service, metadata: {name: app}, spec: {selector: {app: redis}, ports: [{port: 6379}]}}")
+        _ = try Tool.shell("tee -a main.yaml pr.yaml <service", in: cluster.scratch.url)
+        #expect(try cluster.diff("--patch safe").status == 0)
+        let result = try cluster.diff(new: "safe")
+        #expect(result.status == 0, "\(result)")
+    }
+
     @Test("Events that are only undecided are not called worse, and get no plan")
     func undecided() throws {
         let cluster = try Cluster(["appendonly yes", "maxclients 500"], edit: ["maxclients 500": "maxclients 5"])

@@ -3,13 +3,21 @@ import Testing
 
 @Suite("Settings and users that a restart would lose")
 struct RuntimeSettingTests {
-    private static let user: String = "users: app\nconfigDifferences: {}"
+    /// A report's own lines continue this.
+    private static let config: String = """
+        config:
+          cluster-node-timeout: '5000'
+          cluster-require-full-coverage: 'yes'
+          cluster-replica-validity-factor: '10'
+          min-replicas-to-write: '0'
+          appendonly: 'yes'
+        """
 
     private func run(_ arguments: String, directives: [String] = [], report: String) throws -> Tool.Result {
         let scratch = try Scratch()
         let reports = (0..<6).map { pod in
             "---\napiVersion: rehearse/v1\nkind: ServerReport\npod: redis-\(pod)\n"
-                + "info: {'cmdstat_config|set': calls=1}\n\(report)\n"
+                + "info: {'cmdstat_config|set': calls=1}\n\(Self.config)\n\(report)\n"
         }
         try scratch.write("dump.yaml", ClusterDump(workers: 6, directives: directives).text + reports.joined())
         try scratch.write("nodes.txt", ClusterDump.roles())
@@ -20,10 +28,10 @@ struct RuntimeSettingTests {
     @Test(
         "An event with a restart is undecided",
         arguments: [
-            (user, "delete-master", 3), (user, "lose-worker", 0),
-            (user, "delete-master --policy policy", 0),
-            ("configDifferences: {maxmemory: '500000000'}", "delete-master", 3),
-            ("configDifferences: {loglevel: debug}", "delete-master", 0),
+            ("users: app", "delete-master", 3), ("users: app", "lose-worker", 0),
+            ("users: app", "delete-master --policy policy", 0),
+            ("  maxmemory: '500000000'", "delete-master", 3),
+            ("  loglevel: debug", "delete-master", 0),
         ])
     func gate(report: String, gate: String, status: Int32) throws {
         let result = try run("--no-advice --fail-on \(gate)", directives: ["appendonly yes"], report: report)
@@ -34,7 +42,7 @@ struct RuntimeSettingTests {
     func restart(written: Int) throws {
         let result = try run(
             "what-if rolling-restart", directives: ["appendonly yes", "min-replicas-to-write \(written)"],
-            report: "configDifferences: {min-replicas-to-write: '0'}")
+            report: "")
         #expect(result.output.contains("until you act") == (written == 2), "\(result)")
     }
 }

@@ -14,6 +14,8 @@ struct FieldRuleTests {
         ("namespace: shop", "namespace: other", .movedCluster),
         ("shop, name: carts", "shop, name: baskets", .movedCluster),
         ("4Gi", "8Gi", .immutableField),
+        ("# container", "resources: {limits: {ephemeral-storage: 500m}}", .failedStart),
+        ("# pod", "initContainers: [{name: a, image: busybox, resources: {limits: {memory: 64m}}}]", .failedStart),
         ("replicas: 6", "replicas: 6\n  podManagementPolicy: Parallel", .immutableField),
         ("[redis-server", "[valkey-server", .missingProgram), ("/srv}", "/srv, subPath: a}", .movedFiles),
         ("name: files", "name: store", .movedFiles),
@@ -40,10 +42,16 @@ struct FieldRuleTests {
     private static let unclear: [(String, String, String)] = [
         ("# pod", "runtimeClassName: gvisor", "\(pod).runtimeClassName"),
         ("# pod", "securityContext: {runAsUser: 999}", "\(pod).securityContext.runAsUser"),
+        ("# container", "resources: {requests: {cpu: 500}}", "\(pod).containers[redis].resources"),
         ("# pod", "serviceAccountName: carts", "serviceaccount/carts"),
         ("volumes: [", "volumes: [{name: a, secret: {secretName: extra}}, ", "secret/extra"),
         ("redis:7.2.11", "example.com/cache:7.2.11", "image/cache"),
         ("dir /srv", directive("appendfilename other.aof"), "directive/appendfilename"),
+        (
+            "dir /srv", directive("client-output-buffer-limit replica 1mb 1mb 60"),
+            "directive/client-output-buffer-limit"
+        ),
+        ("dir /srv", directive("proto-max-bulk-len 1mb"), "directive/proto-max-bulk-len"),
         ("shop, name: carts", "shop, name: carts, lables: {a: b}", "statefulset/carts/metadata.lables"),
     ]
 
@@ -59,6 +67,8 @@ struct FieldRuleTests {
         ("/srv", "/var/lib/redis"), ("4Gi", "4096Mi"), ("redis:7.2.11", "example.com/mirror/redis:7.2.11"),
         ("labels: {app: carts}", "labels: {app: carts, team: a}"), ("name: redis\n", "name: server\n"),
         ("KEY", "PASSWORD"),
+        ("dir /srv", directive("proto-max-bulk-len 1gb")),
+        ("# container", "resources: {limits: {cpu: 4, memory: 8Gi, ephemeral-storage: 2Gi}}"),
         ("# pod", "dnsPolicy: ClusterFirst"), ("# pod", "securityContext: {runAsUser: 999, fsGroup: 999}"),
         ("dir /srv", directive("port 6379")), ("dir /srv", directive("user app on nopass +@read ~*")),
         ("volumes: [", "volumes: [{name: a, secret: {secretName: extra, optional: true}}, "),
@@ -68,6 +78,16 @@ struct FieldRuleTests {
     func passes(old: String, new: String) throws {
         let account = try Manifests.account(to: Manifests.editing(Manifests.plain, old, new))
         #expect(!account.entries.isEmpty && account.findings.isEmpty && account.doubts.isEmpty, "\(account)")
+    }
+
+    @Test(
+        "A cache of unknown size may be full",
+        arguments: ["noeviction", "volatile-lru", "allkeys-lru\n    maxmemory 0", "allkeys-lfu"])
+    func eviction(policy: String) throws {
+        let cache = try Manifests.editing(
+            Manifests.plain, "dir /srv", Self.directive("maxmemory 1gb\n    maxmemory-policy allkeys-lru"))
+        let account = try Manifests.account(from: cache, to: cache.replacing("allkeys-lru", with: policy))
+        #expect(account.doubts.isEmpty == (policy == "allkeys-lfu"))
     }
 
     @Test("Other applications' objects stay out of it")

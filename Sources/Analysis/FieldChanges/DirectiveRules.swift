@@ -37,6 +37,7 @@ extension VersionPair {
         if let usual = Self.defaults[name], old.directive(name) ?? usual == new.directive(name) ?? usual {
             return .harmless("it is the default")
         }
+        if let risk = riskUnderLoad(of: name) { return .notUnderstood(risk) }
         let hasAOF = old.loaded.model.conf.appendOnly
         switch name {
         case "requirepass", "primaryauth": return keepsLogins ? .harmless("the password stays") : .passwordChange
@@ -50,6 +51,11 @@ extension VersionPair {
             return .notUnderstood("a restarted server does not find its data under the new name")
         case "loadmodule" where !Set(before).isSubset(of: after):
             return .notUnderstood("a server can't load keys of a module that it lacks")
+        case "proto-max-bulk-len", "client-query-buffer-limit":
+            let usual: String = name == "proto-max-bulk-len" ? "512mb" : "1gb"
+            let sizes: [Double] = [before, after].map { UnitText.bytes($0.last ?? usual) ?? 0 }
+            return sizes[1] < sizes[0]
+                ? .notUnderstood("clients may send larger requests") : .harmless("it refuses no more requests")
         case "cluster-databases":
             let counts: [Int] = [before, after].map { Int($0.last ?? "1") ?? 0 }
             return counts[1] > counts[0]

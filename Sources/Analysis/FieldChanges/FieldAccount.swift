@@ -71,6 +71,7 @@ package struct FieldAccount: Sendable {
             {
                 add(object, field.path.text, worst.fieldClass, id: worst.id, subject: worst.object.reference + location)
             } else {
+                addFinding(own, of: object)
                 let parts = [object, subject.text].filter { !$0.isEmpty }
                 add(
                     object, field.path.text, own, id: parts.joined(separator: "/"),
@@ -127,6 +128,11 @@ package struct FieldAccount: Sendable {
             "The change of \(entry.subject) is not understood: \(reason). "
                 + "If it is harmless, write \"vouch \(entry.id): REASON\" in the file of --policy."
         }
+    }
+
+    /// A sentence for each difference that passes only because of the policy.
+    package var vouchedChanges: [String] {
+        open.compactMap { entry, _ in vouched[entry.id].map { "The policy vouches for \(entry.id): \($0)" } }
     }
 
     /// A harm that the simulator does not have, so that its forecast of the rollout does not hold.

@@ -64,7 +64,8 @@ struct FieldRule: Sendable {
             .notUnderstood("it may deny the server its files or system calls")),
         FieldRule("pod server sidecar", "securityContext", .simulated),
 
-        FieldRule(containers, "name resources ports volumeMounts workingDir", .simulated),
+        FieldRule(containers, "name ports volumeMounts workingDir", .simulated),
+        FieldRule(containers, "resources") { $0.judgeResource($1) },
         FieldRule(
             containers, "terminationMessagePath terminationMessagePolicy resizePolicy stdin tty",
             .harmless("it does not affect a running server")),
@@ -109,15 +110,16 @@ struct FieldRule: Sendable {
         FieldRule(
             resources, "spec.redisExporter spec.exporter spec.serviceAccountName",
             .harmless("the servers don't depend on it")),
+        FieldRule(resources, "spec.resources spec.*.resources") { $0.judgeResource($1) },
         FieldRule(resources, "spec.env") { $0.judgeVariable($1) },
         FieldRule(
             resources,
             """
-            spec.clusterSize spec.shards spec.replicas spec.image spec.resources spec.config spec.redisConfig
+            spec.clusterSize spec.shards spec.replicas spec.image spec.config spec.redisConfig
             spec.storage spec.persistence spec.persistenceEnabled spec.podDisruptionBudget spec.scheduling
             spec.affinity spec.nodeSelector spec.tolerations spec.topologySpreadConstraints spec.priorityClassName
             spec.terminationGracePeriodSeconds spec.sidecars spec.clusterVersion spec.*.image
-            spec.*.resources spec.*.replicas spec.*.affinity spec.*.nodeSelector spec.*.tolerations spec.*.pdb
+            spec.*.replicas spec.*.affinity spec.*.nodeSelector spec.*.tolerations spec.*.pdb
             spec.*.topologySpreadConstraints spec.*.redisConfig spec.*.readinessProbe spec.*.livenessProbe
             spec.*.terminationGracePeriodSeconds spec.*.updateStrategy spec.*.minReadySeconds
             """, .simulated),

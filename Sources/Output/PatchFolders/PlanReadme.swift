@@ -44,11 +44,12 @@ package struct PlanReadme {
         func text(_ phrase: String) -> String { MarkdownText.escaped(PrintableText.line(of: phrase)) }
         func code(_ lines: [String]) -> [String] { lines.map { "    \(PrintableText.line(of: $0))" } }
         let namespace = plan.kubernetes?.namespace.map { " in namespace \($0)" } ?? ""
+        let undoRange = plan.oneWay == nil ? ", from any step" : ", until a new server has started"
         let usage =
             (hasRecovery ? ["rehearse apply . --recover   # first: ends the current outage"] : []) + [
                 "rehearse apply . --dry-run   # checks the cluster and each change, and only reads",
                 "rehearse apply .             # asks first; if it is interrupted, run it again",
-            ] + (plan.irreversible == nil ? ["rehearse apply . --undo      # the way back, from any step"] : [])
+            ] + (plan.irreversible == nil ? ["rehearse apply . --undo      # the way back\(undoRange)"] : [])
         let limits = plan.irreversible.map { ["There is no way back: \($0)."] } ?? plan.lastingEffects
         let lead = plan.irreversible == nil ? "Undoing restores the objects, the settings and the roles. " : ""
         let blocks: [[String]] = [
@@ -59,7 +60,7 @@ package struct PlanReadme {
             ["## Cost"], [text(costText)], plan.cautions.filter { !costText.contains($0) }.map { "- \(text($0))" },
             ["## Apply and undo"], code(usage), [text(lead + limits.joined(separator: " "))],
             plan.reminder.map { ["## Afterwards", "", text($0)] } ?? [],
-            ["## By hand"], [text(caution)], code(commands + stepsByHand),
+            ["## By hand"], [text(caution)], plan.replacesClaims ? [] : code(commands + stepsByHand),
         ]
         let page = blocks.filter { !$0.isEmpty }.map { $0.joined(separator: "\n") + "\n" }.joined(separator: "\n")
         return PatchFolder.File(path: PatchIndex.readmeName, text: page)
@@ -71,6 +72,7 @@ package struct PlanReadme {
     }
 
     private var caution: String {
+        if plan.replacesClaims { return "Use rehearse apply for this plan, because a wrong step can delete a volume." }
         let context = plan.kubernetes?.context.map { " in context \($0)" } ?? ""
         return "Run one command at a time\(context), and wait each time until all replicas are in sync."
     }
@@ -132,9 +134,6 @@ package struct PlanReadme {
                 "# for each POD, \(order): if it is a master, run CLUSTER "
                     + "FAILOVER on its replica and wait for ROLE to change"
             ]
-            if plan.replacesClaims {
-                lines.append("# give its volumes the reclaim policy Retain, and delete its claims with --wait=false")
-            }
             lines.append(shell.command("delete pod", ["POD"]))
             if newVolumes {
                 lines.append("# it returns empty: CLUSTER FORGET its old ID on every server, and add it as a replica,")

@@ -91,12 +91,13 @@ package struct Gate: Sendable {
         guard !id.isEmpty, !reason.isEmpty, reason != "REASON" else {
             throw ModelError([
                 Diagnostic(
-                    at: location, "vouch without an ID and a reason",
+                    at: location, id.isEmpty ? "vouch without an ID" : "vouch without a reason",
                     "the next reader needs to know why the item is harmless",
                     instead: "write, for example, vouch sidecar/agent: it only ships logs")
             ])
         }
-        vouched[id] = PrintableText.line(of: reason)
+        // An ID that is copied from Markdown has backslashes before its brackets.
+        vouched[id.replacing("\\", with: "")] = PrintableText.line(of: reason)
     }
 
     private mutating func add(_ text: String, _ location: InputLocation) throws {

@@ -25,7 +25,7 @@ extension ObjectPair {
         for field in AppliedForm.immutableFields(changedFrom: old ?? new, to: new) {
             let harm = FieldClass.harmful(
                 .immutableField, "Kubernetes refuses to update \(field) of a StatefulSet: the apply fails",
-                advice: "undo that, or first make the change with the plan of --patch, which needs a dump")
+                advice: "undo that, or first make the change with the plan of --patch")
             found.append(consequence(harm, at: FieldPath(parts: ["spec", field])))
         }
         return found

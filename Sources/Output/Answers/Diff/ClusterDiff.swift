@@ -95,7 +95,7 @@ struct ClusterDiff {
     mutating func add(_ account: FieldAccount) {
         fields = account
         unknown += account.doubts
-        notes += account.notes
+        notes += account.notes + account.vouchedChanges
     }
 
     /// - Parameter study: nil if there is nothing to roll out.

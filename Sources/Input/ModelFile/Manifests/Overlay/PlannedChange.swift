@@ -1,5 +1,6 @@
 package import Kubernetes
 package import SavedText
+import SystemModel
 
 /// Two versions of a cluster's manifests, each applied on top of the same dump: the state before and after a pull
 /// request.
@@ -35,7 +36,7 @@ package struct PlannedChange {
     ///   - old: manifests, or a dump.
     ///   - isPartial: the new manifests have only the objects that change.
     package init?(on shared: ModelInput, old: [String], new: [String], isPartial: Bool = false) throws(ModelError) {
-        self.shared = shared
+
         let (live, files) = (shared.paths, shared.files)
         let (before, after) = (try Side(old, in: files), try Side(new, in: files))
         let isEmptied = before.isManifests && after.isFolder && after.objects.isEmpty
@@ -50,6 +51,8 @@ package struct PlannedChange {
         }.map(\.key)
         obstacles = after.obstacles
         let running = try Side(live, in: files).objects
+        self.shared =
+            isPartial ? Self.completing(new[0], in: shared, with: before, except: running + after.objects) : shared
         isOldOutdated = running.contains { Self.hasDrifted($0, from: before, to: after) }
         let known = isOldOutdated ? running + before.objects : before.objects + running
         let pairs = after.objects.filter { !$0.key.isState }.map { object in
@@ -72,6 +75,17 @@ package struct PlannedChange {
             + pairs.filter { [changes] pair in
                 pair.old == nil || changes.contains { $0.key == pair.old?.key }
             }.map(\.new)
+    }
+
+    /// The old objects that neither a dump nor a partial file has, such as Secrets, stay as they are.
+    private static func completing(_ path: String, in input: ModelInput, with old: Side, except present: [ListedObject])
+        -> ModelInput
+    {
+        let missing = old.objects.filter { object in !present.contains { $0.key.matches(object.key) } }
+        guard old.isManifests, !missing.isEmpty, let text = try? input.files.read(path).text else { return input }
+        var input = input
+        input.files.edited[path] = text + "\n---\n" + Fragment.file(of: missing.map { Fragment($0.node) })
+        return input
     }
 
     /// A live workload has other images or another size than in the old manifests, or has the new template already.

@@ -1,0 +1,62 @@
+import ModelFile
+import SavedText
+import SystemModel
+
+/// Resources and buffers. The simulator schedules pods on known workers, and enforces the server's memory limit.
+extension VersionPair {
+    private static let mebibyte: Double = 1_048_576
+    /// Without Node objects, workers are assumed to have room for any request up to these.
+    private static let usualRequests: [String: Double] = [
+        "cpu": 16, "memory": 65_536 * mebibyte, "ephemeral-storage": 102_400 * mebibyte,
+    ]
+
+    func judgeResource(_ field: FieldDifference) -> FieldClass {
+        guard let name = field.path.parts.last, let amount = field.new?.amount, amount > 0 else { return .simulated }
+        let isLimit = field.path.parts.contains("limits")
+        if isLimit, amount < field.old?.amount ?? .infinity, let result = judgeLowerLimit(of: name, amount) {
+            return result
+        }
+        // A limit is the request too if there is none, but it may be far above a request on purpose.
+        let usual = (Self.usualRequests[name] ?? 0) * (isLimit ? 4 : 1)
+        guard amount > max(usual, field.old?.amount ?? 0), !new.loaded.model.evidence.workers.isKnown else {
+            return .simulated
+        }
+        return .notUnderstood("the input does not show that any worker has that much")
+    }
+
+    /// The harm that a changed directive does to some workloads. With a known one, the limits of `capacity` decide.
+    func riskUnderLoad(of directive: String) -> String? {
+        guard new.loaded.model.workload?.isSizeKnown != true else { return nil }
+        let before = old.loaded.acceptedSizingDirectives
+        let after = new.loaded.acceptedSizingDirectives
+        let evictable: [Int] = [before, after].map { sizes in
+            ["noeviction", "volatile", "allkeys"].firstIndex(where: sizes.maxMemoryPolicy.hasPrefix) ?? 0
+        }
+        func isStricter(_ limit: Double, than earlier: Double) -> Bool {
+            limit > 0 && (limit < earlier || earlier == 0)
+        }
+        switch directive {
+        case "maxmemory-policy" where evictable[1] < evictable[0] && min(before.maxMemory, after.maxMemory) > 0:
+            return "a full server refuses writes where it evicts keys today"
+        case "maxmemory" where before.maxMemory > 0 && after.maxMemory == 0:
+            return "without it, a server that is full today grows until it is OOM-killed"
+        case "client-output-buffer-limit"
+        where isStricter(after.replicaBufferHard, than: before.replicaBufferHard)
+            || isStricter(after.replicaBufferSoft, than: before.replicaBufferSoft):
+            return "a full resync never ends if the writes during it exceed the smaller buffer"
+        default: return nil
+        }
+    }
+
+    private func judgeLowerLimit(of name: String, _ bytes: Double) -> FieldClass? {
+        guard name == "memory" || name == "ephemeral-storage" else { return nil }
+        if bytes < Self.mebibyte {
+            return .harmful(
+                .failedStart, "a limit of \(name) is below 1Mi: no new pod keeps running",
+                advice: "write the unit Mi or Gi; a plain number is bytes, and m is a thousandth of a byte")
+        }
+        if bytes < 10 * Self.mebibyte { return .notUnderstood("a container may need more, even to start") }
+        guard name != "memory", new.deployment.files.contains(where: { $0.dataset < .worker }) else { return nil }
+        return .notUnderstood("the kubelet evicts a pod whose files exceed it")
+    }
+}
