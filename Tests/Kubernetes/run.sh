@@ -4,9 +4,12 @@
 #   CASES     the cases to run, by their names in the folder "cases" (default: all)
 #   JOBS      how many cases run at the same time (default: 2)
 #   SEED      selects the moments at which rehearse apply is killed (default: 1)
+#   RESULTS   the folder for the logs (default: .build/kubernetes/results)
+#   CLIENT_*  options of the cases "clients" and "clients-failures": see clients/README.md
 set -euo pipefail
 tests=$(dirname "$(readlink -f "$0")")
 build=$(dirname "$(dirname "$tests")")/.build/kubernetes
+results=$(readlink -m "${RESULTS:-$build/results}")
 
 refuse() {
     echo "kubernetes-test: $*" >&2
@@ -23,6 +26,7 @@ done
 [ -x "${REHEARSE:-}" ] || refuse "REHEARSE must be the path of the program to test"
 [[ ${JOBS:=2} =~ ^[1-9][0-9]*$ ]] || refuse "JOBS must be a positive number"
 [[ ${SEED:=1} =~ ^[1-9][0-9]*$ ]] || refuse "SEED must be a positive number"
+[[ ${CLIENT_TRIALS:=1} =~ ^[1-9][0-9]*$ ]] || refuse "CLIENT_TRIALS must be a positive number"
 
 all=$(basename --suffix .sh "$tests"/cases/*.sh | xargs)
 read -ra cases <<<"${CASES:-$all}"
@@ -33,16 +37,21 @@ done
 "$tests/lab/install.sh" "$build/tools"
 [ -x "$build/helm3/bin/helm" ] ||
     micromamba create --yes --quiet --prefix "$build/helm3" --channel conda-forge kubernetes-helm=3
+if [[ " ${cases[*]}" == *" clients"* ]]; then "$tests/clients/install.sh" "$build/clients"; fi
+
+# The lab starts with an empty environment.
+options=(SEED="$SEED")
+for name in "${!CLIENT_@}"; do options+=("$name=${!name}"); done
 
 declare -A running=() started=()
 failed=()
 
 start_case() {
-    local folder=$build/results/$1
+    local folder=$results/$1
     rm -rf "$folder"
     mkdir -p "$folder"
     touch "$folder/summary"
-    "$tests/lab/lab.sh" "$build/tools" "$folder/lab" env SEED="$SEED" timeout --foreground 1500 \
+    "$tests/lab/lab.sh" "$build/tools" "$folder/lab" env "${options[@]}" timeout --foreground $((1500 * CLIENT_TRIALS)) \
         "$tests/library/run-case.sh" "$1" "$folder" "$(readlink -f "$REHEARSE")" </dev/null >"$folder/log" 2>&1 &
     running[$!]=$1 started[$1]=$SECONDS
 }
@@ -53,10 +62,10 @@ finish_next_case() {
     name=${running[$pid]}
     unset "running[$pid]"
     echo "$result: $name ($((SECONDS - ${started[$name]})) s)"
-    sed 's/^/    /' "$build/results/$name/summary"
+    sed 's/^/    /' "$results/$name/summary"
     if [ $result = FAILED ]; then
         failed+=("$name")
-        echo "    see $build/results/$name/log"
+        echo "    see $results/$name/log"
     fi
 }
 

@@ -26,10 +26,12 @@ password="it's \$ $(openssl rand -hex 8)"
 . "$tests/library/faults.sh"
 # shellcheck source=Tests/Kubernetes/library/monitoring.sh
 . "$tests/library/monitoring.sh"
+# shellcheck source=Tests/Kubernetes/library/clients.sh
+. "$tests/library/clients.sh"
 
 cd "$2"
 cp -r "$tests/manifests" "$tests/chart" .
-ln -s "$2/../../helm3/bin" /run/lab/helm3
+ln -s "$LAB_TOOLS/../helm3/bin" /run/lab/helm3
 ln -s "$3" /run/lab/bin/rehearse
 ln -s "$tests/../../packaging/kubectl-rehearse" /run/lab/bin/
 
