@@ -235,11 +235,11 @@ run_trial() {
     python3 "$tests/clients/trial.py" results "$trial" >>clients.jsonl
 }
 
-# With the advised settings, a client may wait 5 s in a planned event, and 10 s longer than the servers in a failure.
+# With the advised settings, a client may wait 5 s in a planned event, and 10 s longer than a failure lasts.
 expect_advice_holds() {
     local slow
     slow=$(jq -r 'select(.settings == "advised")
-        | (if .event == "kill" or .event == "freeze" then .serverDowntimeSeconds + 10 else 5 end) as $limit
+        | (if .event == "kill" or .event == "freeze" then .eventSeconds + 10 else 5 end) as $limit
         | select(.longestSeconds > $limit or .stuckClients > 0)
         | "\(.kind) \(.library): \(.longestSeconds) s in \(.event) \(.trial);"' clients.jsonl)
     check "no client with the advised settings is slow or stuck${slow:+ (found ${slow//$'\n'/ })}" [ -z "$slow" ]
