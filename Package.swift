@@ -193,12 +193,15 @@ let package = Package(
         // Runs on all cores, with summaries and forecasts.
         busy(
             "Experiments", ["ClusterModel", "DiscreteEvent", "Parallelism", "Quantities", "Statistics", "SystemModel"]),
+        // The downtime that an application's client library sees in a run.
+        hot("Clients", ["ClusterModel", "Randomness", "RedisCluster", "SystemModel"]),
         // Runs a plan's rollout in the simulator.
         hot(
             "RolloutSimulation",
-            ["ClusterModel", "DiscreteEvent", "Kubernetes", "Quantities", "RedisCluster", "Rollouts", "SystemModel"]),
-        // How an application's client library experiences a simulated failover.
-        hot("Clients", ["ClusterModel", "Randomness", "RedisCluster"]),
+            [
+                "Clients", "ClusterModel", "DiscreteEvent", "Kubernetes", "Quantities", "RedisCluster", "Rollouts",
+                "SystemModel",
+            ]),
         // The verdict and the durations of each fault, from runs that are simulated once and on demand.
         busy(
             "Assessment",

@@ -14,7 +14,7 @@ import Testing
         _ model: SystemModel, _ scenario: Scenario, _ names: String...
     ) throws -> ClientStudy {
         let clients = try names.map { try #require(ClientBehaviour.preset(named: $0)) }
-        return ClientStudy(model, scenario, clients: clients, Effort(runCount: 8, seed: 1, threads: 2))
+        return ClientStudy(model, ClientEvent(scenario), clients: clients, Effort(runCount: 8, seed: 1, threads: 2))
     }
 
     private func lossOfMaster(_ model: SystemModel) -> Scenario {
@@ -26,7 +26,7 @@ import Testing
         // A fault that no client notices: a replica is briefly frozen.
         let scenario = StandardFaults(model).scenario("nothing", .freeze(.process(5), duration: 1_000_000))
         let effort = Effort(runCount: 2, seed: 1, threads: 2)
-        let study = ClientStudy(model, scenario, clients: ClientBehaviour.presets, effort)
+        let study = ClientStudy(model, ClientEvent(scenario), clients: ClientBehaviour.presets, effort)
         for row in study.rows { #expect(row.back.p99.value == 0, "\(row.client.name)") }
         #expect(study.servers?.p99.value == 0)
     }
@@ -51,7 +51,7 @@ import Testing
         let clients = ClientBehaviour.presets.filter { $0.measured != nil }
         #expect(clients.count == 11)
         let effort = Effort(runCount: 24, seed: 1, threads: 2)
-        for row in ClientStudy(model, lossOfMaster(model), clients: clients, effort).rows {
+        for row in ClientStudy(model, ClientEvent(lossOfMaster(model)), clients: clients, effort).rows {
             let forecast = Double(try #require(row.client.measured).forecast)
             #expect(abs(row.back.p50.value / forecast - 1) < 0.25, "\(row.client.name): \(row.back.p50.value)")
         }
@@ -121,7 +121,7 @@ import Testing
         struct SamplingObserver: WorldObserver {
             mutating func observe(at time: Int64, _ world: ClusterSimulation) -> Int64? {
                 for p in 0..<world.processCount {
-                    _ = world.slots(accordingTo: p, at: time)
+                    _ = world.topology(accordingTo: p, at: time)
                     _ = world.connect(to: world.address(of: p), at: time)
                 }
                 return time + 70_000_000

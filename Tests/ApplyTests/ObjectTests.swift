@@ -71,6 +71,23 @@ struct ObjectTests {
         }
     }
 
+    @Test("A server's own address is old if it is an IP address that its pod does not have")
+    func oldOwnAddress() throws {
+        func isOld(_ listed: String, pod: [String]) throws -> Bool {
+            let replies: [String] = [
+                "cluster_state:ok\r\n", "role:master\r\nmaster_repl_offset:7\r\nused_memory:1\r\nloading:0\r\n",
+                String(repeating: "a", count: 40) + " \(listed):6379@16379 myself,master - 0 0 1 connected 0-16383\n",
+            ]
+            return try ServerStatus(replies: replies, directives: [], podAddresses: pod).hasOldOwnAddress
+        }
+        #expect(try isOld("192.0.2.1", pod: ["192.0.2.2"]))
+        #expect(try !isOld("192.0.2.1", pod: ["192.0.2.1"]))
+        #expect(try !isOld("2001:db8::1", pod: ["192.0.2.2", "2001:db8:0::1"]))
+        #expect(try !isOld("redis-0.redis", pod: ["192.0.2.2"]))
+        #expect(try !isOld("", pod: ["192.0.2.2"]))
+        #expect(try !isOld("192.0.2.1", pod: []))
+    }
+
     @Test(
         "A reply that is an error or is cut short is no status", arguments: 0..<3,
         ["", "NOAUTH Authentication required."])

@@ -93,12 +93,15 @@ struct ImportTests {
             END
             chmod +x kubectl; export PATH=$DIR:$PATH REDIS_PASSWORD=pw
             "$REHEARSE" import $HOST -o mine --watch 1s --user few --kubernetes app=redis >/dev/null; echo "import $?"
-            cat mine/environment.yaml mine/redis.conf; "$REHEARSE" check mine >/dev/null; echo "check $?"
+            cat mine/environment.yaml mine/redis.conf mine/servers.yaml
+            "$REHEARSE" check mine >/dev/null; echo "check $?"
             """)
         let output = result.output
         #expect(output.contains("import 0\n") && output.contains("check 0\n"), "\(output) \(result.errors)")
         #expect(result.errors.contains("CONFIG GET is refused: cluster-node-timeout"), "\(result.errors)")
         #expect(output.contains(#"{name: "node1", processes: [0]}"#))
+        #expect(output.contains("kind: ServerReport") && !output.contains("clients:\n"))
+        #expect(!result.errors.contains("CLIENT"))
         #expect(output.contains("appendonly no\n") && !output.contains("cluster-node-timeout"))
     }
 
@@ -112,6 +115,20 @@ struct ImportTests {
                 """)
         #expect(result.output.contains(":6380: above maxmemory"), "\(result.output)")
         #expect(result.output.contains(":6380: repl-timeout is 77, not 60"))
+    }
+
+    @Test(
+        "Of CLIENT LIST, only the number of the applications' connections is kept",
+        .enabled(if: SingleServer.canRun, SingleServer.advice))
+    func clients() throws {
+        let result = try SingleServer.shell(
+            Self.pair + """
+                printf 'client setname private-name\\nsubscribe news\\n' | redis-cli -h $HOST >/dev/null 2>&1 &
+                until redis-cli -h $HOST client list | grep -q private-name; do sleep 0.05; done
+                "$REHEARSE" import $HOST -o mine --watch 1s >/dev/null 2>&1
+                grep -h unidentified mine/servers.yaml; cat mine/* | grep -c -e private-name -e laddr
+                """)
+        #expect(result.output == "  unidentified: 1\n  unidentified: 0\n0\n", "\(result.output) \(result.errors)")
     }
 
     @Test("A server without cluster mode is rejected", .enabled(if: SingleServer.canRun, SingleServer.advice))

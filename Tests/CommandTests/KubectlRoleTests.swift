@@ -143,6 +143,69 @@ struct KubectlRoleTests {
         #expect(!result.output.isEmpty && !result.output.contains("Roles are assumed"), "\(result.errors)")
     }
 
+    /// Runs the plug-in on one pod. It prints the input that rehearse gets, and then every file that it has written.
+    ///
+    /// - Parameter path: the PATH in the pod, after the folder of its redis-cli.
+    private func clients(_ list: String, path: String) throws -> String {
+        let scratch = try Scratch()
+        defer { withExtendedLifetime(scratch) {} }
+        let folder = scratch.url.path
+        let nodes = Self.nodes.replacing(" master ", with: " myself,master ", maxReplacements: 1)
+        _ = try scratch.write("pod/sleep", "#!/bin/sh\n")
+        _ = try scratch.write(
+            "pod/redis-cli",
+            "#!/bin/sh\ncase \"$*\" in 'CLUSTER NODES') echo '\(nodes)' ;; 'CLIENT LIST') echo '\(list)' ;; esac\n")
+        _ = try scratch.write(
+            "kubectl",
+            """
+            #!/bin/sh
+            case " $* " in *" exec "*) ;; *) exec echo 'nodeName: w1' ;; esac
+            while [ "$1" != -- ]; do shift; done; shift 2
+            (PATH=\(folder)/pod\(path) exec /bin/sh "$@") | tee \(folder)/sent
+
+            """)
+        _ = try scratch.write(
+            "rehearse",
+            """
+            #!/bin/sh
+            case "$*" in *--servers-to-ask*) exec printf 'prod\\n\\n:\\nrole\\nhz\\nredis-0\\n' ;; esac
+            cat - \(folder)/work/*/*; echo "sent: $(grep -c private \(folder)/sent)"
+
+            """)
+        let result = try Tool.shell(
+            """
+            chmod +x \(folder)/kubectl \(folder)/rehearse \(folder)/pod/*; mkdir \(folder)/work
+            TMPDIR=\(folder)/work PATH=\(folder):$PATH packaging/kubectl-rehearse check -n prod
+            """)
+        return result.output
+    }
+
+    @Test(
+        "Only the libraries of CLIENT LIST are kept, and with awk nothing else leaves the pod",
+        arguments: [true, false])
+    func clientList(hasAwk: Bool) throws {
+        let connections: [String] = [
+            "flags=N cmd=get lib-name=Lettuce(private) lib-ver=7.7.0.RELEASE/private",
+            "flags=N cmd=set lib-name=Lettuce lib-ver=7.7.0.RELEASE", "flags=P cmd=subscribe lib-name=jedis lib-ver=",
+            "flags=N cmd=ping lib-name= lib-ver=", "flags=S cmd=replconf", "flags=O cmd=monitor",
+            "flags=N cmd=client|list lib-name= lib-ver=",
+        ]
+        let lines: [String] = connections.map { "id=7 addr=192.0.2.77:4000 name=private user=private \($0)" }
+        let output = try clients(lines.joined(separator: "\n"), path: hasAwk ? ":$PATH" : "")
+        #expect(output.contains("clients:\n  unidentified: 1\n  libraries:\n"), "\(output)")
+        #expect(output.contains("    - {name: \"lettuce\", version: \"7.7.0\", connections: 2}\n"))
+        #expect(output.contains("    - {name: \"jedis\", connections: 1}\n"))
+        #expect(!output.contains("private") && !output.contains("192.0.2.77"))
+        #expect(output.hasSuffix(hasAwk ? "sent: 0\n" : "sent: 7\n"))
+    }
+
+    @Test("A server that refuses CLIENT LIST has a report without clients, and without an error")
+    func refusedClientList() throws {
+        let output = try clients("NOPERM User private has no permissions", path: "")
+        #expect(output.contains("kind: ServerReport") && !output.contains("clients:"), "\(output)")
+        #expect(!output.contains("error:") && !output.contains("private"))
+    }
+
     @Test("The roles come from CLUSTER NODES")
     func asked() throws {
         let result = try ask("advise -n prod --replications 2 --quiet", answer: Self.nodes)

@@ -28,10 +28,10 @@ struct RuntimeSettingTests {
     @Test(
         "An event with a restart is undecided",
         arguments: [
-            ("users: app", "delete-master", 3), ("users: app", "lose-worker", 0),
-            ("users: app", "delete-master --policy policy", 0),
-            ("  maxmemory: '500000000'", "delete-master", 3),
-            ("  loglevel: debug", "delete-master", 0),
+            ("users: app", "delete-master:1min", 3), ("users: app", "lose-worker", 0),
+            ("users: app", "delete-master:1min --policy policy", 0),
+            ("  maxmemory: '500000000'", "delete-master:1min", 3),
+            ("  loglevel: debug", "delete-master:1min", 0),
         ])
     func gate(report: String, gate: String, status: Int32) throws {
         let result = try run("--no-advice --fail-on \(gate)", directives: ["appendonly yes"], report: report)

@@ -35,6 +35,14 @@ struct ReconciledViewTests {
         (3, "master,fail?", 0, 3, "10923-16383"), (4, "slave,fail?", 1, 1, ""),
     ]
 
+    @Test("A restarted node's own address is taken from the other nodes", arguments: ["10.0.9.9", "10.0.0.3"])
+    func oldOwnAddress(old: String) throws {
+        var views = try [1, 2, 3, 4].map { try Self.view($0, Self.healthy) }
+        views[0].nodes[0].address.ip = old
+        let weighed = ReconciledView(views)
+        #expect(weighed.best == 0 && weighed.view.nodes[0].address.ip == "10.0.0.1")
+    }
+
     @Test("A healthy cluster's first view is used unchanged")
     func healthy() throws {
         let views = try [2, 1, 3, 4].map { try Self.view($0, Self.healthy) }

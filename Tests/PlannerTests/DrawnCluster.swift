@@ -30,6 +30,16 @@ struct DrawnCluster: CustomStringConvertible {
         return (ends.count == 2 ? ends[0] : 1)...(ends.last ?? 3)
     }
 
+    /// The first drawn dump in which each pod has a worker of its own, and there are no zones.
+    static var withWorkerForEachPod: DrawnCluster {
+        var seed = 0
+        while true {
+            let cluster = DrawnCluster(seed: seed)
+            if cluster.form == .dump, cluster.workers >= 6, cluster.zones == 1 { return cluster }
+            seed += 1
+        }
+    }
+
     /// Any three consecutive seeds have all forms.
     init(seed: Int, shards: Int = 3, replicas: Int = 1) {
         self.shards = shards

@@ -174,7 +174,7 @@ extension VersionPair {
         let single: [Consequence?] = [move, changedLogins, narrowedIngress, mixed]
         let groups: [[Consequence]] = [
             objects.flatMap(\.rejections), single.compactMap(\.self), movedFiles, missingObjects, lostServices,
-            unsuitableImages, operatorStorage,
+            unsuitableImages, containersThatCannotStart, operatorStorage,
         ]
         return groups.flatMap(\.self)
     }

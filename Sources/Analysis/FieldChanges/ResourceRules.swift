@@ -16,12 +16,25 @@ extension VersionPair {
         if isLimit, amount < field.old?.amount ?? .infinity, let result = judgeLowerLimit(of: name, amount) {
             return result
         }
-        // A limit is the request too if there is none, but it may be far above a request on purpose.
-        let usual = (Self.usualRequests[name] ?? 0) * (isLimit ? 4 : 1)
+        // Only requests are scheduled, but a limit is the request too if there is none.
+        if isLimit, hasRequest(besides: field) { return .simulated }
+        let usual = Self.usualRequests[name] ?? 0
         guard amount > max(usual, field.old?.amount ?? 0), !new.loaded.model.evidence.workers.isKnown else {
             return .simulated
         }
         return .notUnderstood("the input does not show that any worker has that much")
+    }
+
+    private func hasRequest(besides limit: FieldDifference) -> Bool {
+        var node = limit.object.new
+        for part in limit.path.parts {
+            if part.hasPrefix("[") {
+                node = node?.elements?.first { $0["name"]?.text == String(part.dropFirst().dropLast()) }
+            } else {
+                node = node?[part == "limits" ? "requests" : part]
+            }
+        }
+        return node?.amount != nil
     }
 
     /// The harm that a changed directive does to some workloads. With a known one, the limits of `capacity` decide.

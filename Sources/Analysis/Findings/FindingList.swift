@@ -72,7 +72,7 @@ enum FindingList {
             set.severalBudgets, set.looseBudget,
             set.budgetForNobody, set.shortGracePeriod, set.shellInFront,
             set.misdirectedHook, set.livenessProbe, set.clientsFromOutside, set.noReadinessProbe, set.nothingHandedOver,
-            set.movingTag, set.otherVersion, set.oneAfterTheOther, set.throttledServer,
+            set.oldOwnAddress, set.movingTag, set.otherVersion, set.oneAfterTheOther, set.throttledServer,
         ]
     }
 }

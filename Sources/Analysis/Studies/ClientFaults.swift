@@ -1,8 +1,8 @@
 import Assessment
+package import Survival
 package import SystemModel
 
-/// The default faults for client recovery: a dead master, worker or zone. A gracefully deleted pod may be back, or have
-/// handed over, before clients notice.
+/// The default faults for client recovery: a dead master, worker or zone, and the planned events.
 package struct ClientFaults {
     private let model: SystemModel
     private let faults: StandardFaults
@@ -13,6 +13,17 @@ package struct ClientFaults {
     }
 
     package var all: [Scenario] { ([master] + [worker, zone].compactMap(\.self)).map(withClientHorizon) }
+
+    /// Nil without Kubernetes, or for another kind. The drain is that of the worker with the most masters.
+    package func planned(_ kind: FaultKind) -> ClientEvent? {
+        guard faults.isKubernetes else { return nil }
+        switch kind {
+        case .deletePod: return ClientEvent(.master(.deletePod, nil), in: model)
+        case .rollingRestart: return ClientEvent(.rollingRestart, in: model)
+        case .drain: return worst(of: faults.occupied.map { [$0] }).map { ClientEvent(.drain($0[0]), in: model) }
+        default: return nil
+        }
+    }
 
     package var ofMaster: Scenario { withClientHorizon(master) }
 

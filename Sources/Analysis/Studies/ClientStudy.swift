@@ -1,32 +1,70 @@
 package import Assessment
 package import Clients
 import ClusterModel
-import RedisCluster
 package import Statistics
 package import SystemModel
+import Wording
 
-/// The application's recovery time: from a fault until a client's writes succeed on every slot. Different clients are
-/// compared over the same runs.
+/// The downtime that applications see in one event. Different clients are compared over the same runs.
 package struct ClientStudy: Sendable {
+    /// The waits of one kind of client, ns. They are infinite for a client that is stuck.
+    package struct Waits: Sendable {
+        /// The longest wait of each client in each run.
+        package let longest: Durations
+        package let worst: Double
+        /// The mean number of errors of one client in one run.
+        package let errors: Double
+
+        fileprivate init?(_ outcomes: [ClientOutcome]) {
+            let waits = outcomes.map(\.longestWait)
+            guard let longest = Durations(waits), let worst = waits.max() else { return nil }
+            self.longest = longest
+            self.worst = worst
+            errors = Double(outcomes.reduce(0) { $0 + $1.errors }) / Double(outcomes.count)
+        }
+    }
+
     package struct Row: Sendable {
         package let client: ClientBehaviour
         package let access: ClientAccess
-        /// The time to the first success after the last failure; 0 if nothing failed, infinite if writes still fail.
+        /// The time to a busy client's first success after its last failure; 0 if nothing failed, infinite if writes
+        /// still fail.
         package let back: Durations
+        package let busy: Waits
+        /// Only planned events with the usual access have quiet clients.
+        package let quiet: Waits?
+
+        /// The longest wait of any client in any run, ns.
+        package var worst: Double { max(busy.worst, quiet?.worst ?? 0) }
     }
 
-    package let rows: [Row]
-    /// The other presets of the same libraries.
-    private var alternatives: [Row] = []
+    /// The clients that are simulated besides those that were asked for.
+    package struct Extras: OptionSet, Sendable {
+        package let rawValue: Int
+
+        package init(rawValue: Int) { self.rawValue = rawValue }
+
+        /// The same libraries with the advised settings, for `cure`.
+        package static let advised = Extras(rawValue: 1)
+        /// On Kubernetes, clients whose seeds are the pods' addresses.
+        package static let addressSeeds = Extras(rawValue: 2)
+    }
+
+    package let event: ClientEvent
+    package private(set) var rows: [Row] = []
+    private var advisedRows: [Row] = []
     /// The servers' own recovery time: until the last period in which some slot has no master ends.
-    package let servers: Durations?
+    package private(set) var servers: Durations?
+    /// The total time in which some slot has no master.
+    package private(set) var downtime: Durations?
     /// Why the servers have not recovered, or what they still lack; nil if nothing is wrong.
-    package let remains: EndState?
-    package let isComplete: Bool
+    package private(set) var remains: EndState?
+    package private(set) var isComplete: Bool = false
 
     private struct RunSummary: Sendable {
-        var back: [Double]
-        var servers: Double
+        var clients: [ClientOutcome]
+        var recovery: Double
+        var downtime: Double
         var remains: String?
     }
 
@@ -34,97 +72,106 @@ package struct ClientStudy: Sendable {
     private static let lead: Int64 = 2_000_000_000
 
     package init(
-        _ model: SystemModel, _ scenario: Scenario, clients: [ClientBehaviour], usesService: Bool = true,
-        _ effort: Effort
+        _ model: SystemModel, _ event: ClientEvent, clients: [ClientBehaviour], extras: Extras = [], _ effort: Effort
     ) {
-        let accesses: [ClientAccess] = usesService && model.kubernetes != nil ? [.addresses, .service] : [.addresses]
-        let pairs = Self.withAlternatives(clients).flatMap { client in accesses.map { (client: client, access: $0) } }
-        let seed = effort.seed
-        let conf = model.conf
-        let pause =
-            model.engine.rules.endsPause
-            ? nil : conf.manualFailoverTimeout * ManualFailover.pauseFactor * 1_000_000
-        let reader = EndStateReader(model, scenario)
-        let results = effort.map(model, scenario) { simulation, index -> RunSummary in
-            simulation.recorder.keepsServing = true
-            var watch = ClientObserver(
-                pairs: pairs, seed: seed, runNumber: index, start: -ClientStudy.lead, pause: pause)
-            let outcome = simulation.replicate(index, observedBy: &watch, from: -ClientStudy.lead)
-            let last = simulation.recorder.servingChanges.last { $0.time > 0 && $0.process >= 0 }?.time ?? 0
-            let recoveryTime: Double
-            if outcome.unservedAtHorizon {
-                recoveryTime = .infinity
-            } else if outcome.anySlotUnserved == 0 {
-                recoveryTime = 0
-            } else {
-                recoveryTime = Double(last)
+        self.event = event
+        let usual = model.usualClientAccess
+        let accesses: [ClientAccess] =
+            extras.contains(.addressSeeds) && usual == .service ? ClientAccess.allCases : [usual]
+        var all = clients
+        for case let advised? in clients.map(\.advised) where extras.contains(.advised) && !all.contains(advised) {
+            all.append(advised)
+        }
+        let pairs = all.flatMap { client in accesses.map { (client: client, access: $0) } }
+        let setups = pairs.flatMap { pair -> [ClientSetup] in
+            guard event.isPlanned, pair.access == usual else { return [.busy(pair.client, pair.access)] }
+            return ClientSetup.busyAndQuiet(pair.client, pair.access)
+        }
+        guard let runs = Self.simulate(event.isPlanned ? model.underLoad : model, event, setups, effort) else { return }
+        let allRows = pairs.compactMap { pair -> Row? in
+            func outcomes(_ pace: ClientPace) -> [ClientOutcome] {
+                let indices = setups.indices.filter { index in
+                    let setup = setups[index]
+                    return setup.behaviour.name == pair.client.name && setup.access == pair.access && setup.pace == pace
+                }
+                return runs.flatMap { run in indices.map { run.clients[$0] } }
             }
-            let remains = index < EndState.inspectedRuns ? reader.sentence(simulation, outcome) : nil
-            return RunSummary(back: watch.back(by: scenario.horizon), servers: recoveryTime, remains: remains)
+            let busy = outcomes(.busy)
+            guard let back = Durations(busy.map(\.back)), let waits = Waits(busy) else { return nil }
+            return Row(
+                client: pair.client, access: pair.access, back: back, busy: waits, quiet: Waits(outcomes(.quiet)))
         }
-        guard let results else {
-            rows = []
-            servers = nil
-            remains = nil
-            isComplete = false
-            return
-        }
-        let all = pairs.indices.compactMap { index in
-            Durations(results.map { $0.back[index] }).map {
-                Row(client: pairs[index].client, access: pairs[index].access, back: $0)
-            }
-        }
-        rows = Array(all.prefix(clients.count * accesses.count))
-        alternatives = Array(all.dropFirst(rows.count))
-        servers = Durations(results.map(\.servers))
-        remains = EndState(results.map(\.remains))
+        rows = Array(allRows.prefix(clients.count * accesses.count))
+        advisedRows = allRows.filter { $0.client.advice != nil }
+        servers = Durations(runs.map(\.recovery))
+        downtime = Durations(runs.map(\.downtime))
+        remains = EndState(runs.map(\.remains))
         isComplete = true
+    }
+
+    /// Nil after an interruption.
+    private static func simulate(_ model: SystemModel, _ event: ClientEvent, _ setups: [ClientSetup], _ effort: Effort)
+        -> [RunSummary]?
+    {
+        let reader = EndStateReader(model, event.scenario)
+        let work = event.goal.map { MaintenanceObserver($0, settling: model) }
+        return effort.map(model, event.scenario) { simulation, index -> RunSummary in
+            simulation.recorder.keepsServing = true
+            var watch = ClientRunObserver(ClientObserver(setups, runNumber: index), work: work)
+            let outcome = simulation.replicate(index, observedBy: &watch, from: -ClientStudy.lead)
+            let remains = index < EndState.inspectedRuns ? reader.sentence(simulation, outcome) : nil
+            var run = RunSummary(
+                clients: watch.clients.outcomes, recovery: .infinity, downtime: .infinity, remains: remains)
+            guard !outcome.unservedAtHorizon else { return run }
+            let last = simulation.recorder.servingChanges.last { $0.time > 0 && $0.process >= 0 }?.time ?? 0
+            run.recovery = outcome.anySlotUnserved == 0 ? 0 : Double(last)
+            run.downtime = Double(outcome.anySlotUnserved)
+            return run
+        }
     }
 }
 
 extension ClientStudy {
-    /// The remedy for a client that recovers much later than the servers.
+    /// The remedy for a client that waits much longer than the servers are down.
     package struct Cure: Sendable {
         package let advice: String
         /// The forecast with the advised settings; nil if no setting helps.
         package let row: Row?
     }
 
-    /// The clients, and the other presets of their libraries, among which `cure` chooses.
-    private static func withAlternatives(_ clients: [ClientBehaviour]) -> [ClientBehaviour] {
-        clients
-            + ClientBehaviour.presets.filter { other in
-                clients.contains { $0.library == other.library } && !clients.contains { $0.name == other.name }
-            }
-    }
-
-    /// Nil if the client is back within 15 s after the servers (p90), or if the servers don't recover.
+    /// Nil if the client is not much slower than the servers, or if these don't recover.
     package func cure(for row: Row) -> Cure? {
-        let time = row.back.p90.value
-        guard let servers = servers?.p90.value, time > servers + 15e9 else { return nil }
-        let others = (rows + alternatives).filter { $0.access == row.access && $0.client.library == row.client.library }
-        if let best = others.min(by: { $0.back.p90.value < $1.back.p90.value }), best.back.p90.value < 0.8 * time {
-            return Cure(advice: "Use \(best.client.summary)", row: best)
+        guard isSlow(row) else { return nil }
+        let advised = advisedRows.first { $0.access == row.access && $0.client.library == row.client.library }
+        if let advised, wait(of: advised) < 0.8 * wait(of: row) {
+            return Cure(advice: "Use \(advised.client.summary)", row: advised)
         }
         let advice =
             "No known setting cures it. Give each command a deadline, and create a new client after repeated timeouts"
-        return time.isFinite ? nil : Cure(advice: advice, row: nil)
+        return wait(of: row).isFinite ? nil : Cure(advice: advice, row: nil)
     }
 
-    /// The alternative configuration of the same library that recovers soonest, for the first library that has one. Nil
-    /// if none does.
+    private func wait(of row: Row) -> Double { event.isPlanned ? row.worst : row.back.p90.value }
+
+    private func isSlow(_ row: Row) -> Bool {
+        guard let servers, let downtime else { return false }
+        let limit = event.isPlanned ? downtime.p90.value + ClientWaitText.tolerable * 1e9 : servers.p90.value + 15e9
+        return wait(of: row) > limit
+    }
+
+    /// The advised settings of the first library for which they make a difference. Nil if they don't for any.
     package var bestChange: BestChange? {
-        let changes = rows.filter(\.client.hasDefaultSettings).lazy.compactMap { plain in
-            let others = rows.filter { $0.access == plain.access && $0.client.library == plain.client.library }.map {
-                other in
+        let changes = rows.filter(\.client.hasDefaultSettings).lazy.compactMap { plain -> BestChange? in
+            let advised = advisedRows.filter { $0.access == plain.access && $0.client.library == plain.client.library }
+            let options = advised.map { other in
                 BestChange(
                     title: "If you use \(plain.client.name) with its defaults: \(other.client.summary)",
                     measure: Measure(
-                        name: "the application is back, p50", unit: .duration,
-                        before: plain.back.p50, after: other.back.p50),
+                        name: "the application's longest gap, p50", unit: .duration,
+                        before: plain.busy.longest.p50, after: other.busy.longest.p50),
                     command: nil)
             }
-            return BestChange.best(of: others)
+            return BestChange.best(of: options)
         }
         return changes.first
     }

@@ -126,6 +126,8 @@ package struct ServerStatus: Sendable {
     package var isInSync: Bool = false
     /// It knows its master's new address, but still connects to the old one.
     package var followsOldAddress: Bool = false
+    /// It lists itself at the address of an earlier pod.
+    package var hasOldOwnAddress: Bool = false
     package var offset: Int64 = 0
     /// The fields of INFO that grow while it writes, receives or loads a full resync.
     package var resyncCounters: [String: Int64] = [:]

@@ -9,6 +9,19 @@ struct RoleLayout {
     private var situation: Situation
 
     init(_ cluster: ObservedCluster, coversZones: Bool) {
+        let zones = Set(coversZones ? cluster.workers.compactMap(\.zone) : []).sorted().map { zone in
+            FaultDomain(key: "zone", name: zone, workers: cluster.workers.filter { $0.zone == zone }.map(\.name))
+        }
+        self.init(cluster, zones: zones)
+    }
+
+    /// - Parameter domains: the workers of each zone or rack.
+    init(_ cluster: ObservedCluster, domains: [[String]]) {
+        self.init(cluster, zones: domains.map { FaultDomain(key: "", name: "", workers: $0) })
+    }
+
+    private init(_ cluster: ObservedCluster, zones: [FaultDomain]) {
+        self.zones = zones
         let roles = cluster.roles
         let servers = cluster.servers.filter { roles[$0.name] != nil }
         names = servers.map(\.name)
@@ -19,9 +32,6 @@ struct RoleLayout {
             }
         }
         situation = Situation(workers: servers.map { $0.pod?.worker }, shards: members)
-        zones = Set(coversZones ? cluster.workers.compactMap(\.zone) : []).sorted().map { zone in
-            FaultDomain(key: "zone", name: zone, workers: cluster.workers.filter { $0.zone == zone }.map(\.name))
-        }
     }
 
     var roles: [String: ShardRole] {

@@ -2,9 +2,6 @@ import Kubernetes
 
 /// The steps that concern pods, workloads and workers.
 extension RolloutController {
-    /// Clients learn of a new master from the old one, so the old one keeps running for this long.
-    private static let redirectionSeconds: Double = 2
-
     // MARK: Replacing pods
 
     func awaitWorkloads() -> RolloutDecision? {
@@ -42,6 +39,7 @@ extension RolloutController {
             return decision
         }
         if let decision = awaitWorkloads() ?? (newVolumes ? rejoinEmptyServer() : nil) { return decision }
+        keepNewMastersIfSafe()
         let names = Set(members.filter { $0.pod?.isOutdated == true }.map(\.name))
         let outdated = plan.servers.filter { names.contains($0.name) }
             .sorted { ($0.ordinal ?? 0, $0.name) < ($1.ordinal ?? 0, $1.name) }.map(\.name)
@@ -64,7 +62,7 @@ extension RolloutController {
             progress.audit?.expectedMaster = server
             return .perform(.deletePod(server, if: .always))
         }
-        guard hasPassed(Self.redirectionSeconds, since: progress.demotions[server]) else {
+        guard hasPassed(redirectionSeconds, since: progress.demotions[server]) else {
             return .wait("\(server) still redirects clients to its successor")
         }
         return .perform(.deletePod(server, if: status(of: server)?.master == nil ? .withoutSlots : .inSync))
@@ -91,7 +89,7 @@ extension RolloutController {
         guard plan.changesVersion == true, cluster.isWritable, members.allSatisfy({ $0.pod?.isTerminating != true })
         else { return nil }
         let roles = cluster.roles
-        for server in outdated where hasPassed(Self.redirectionSeconds, since: progress.demotions[server]) {
+        for server in outdated where hasPassed(redirectionSeconds, since: progress.demotions[server]) {
             guard let shard = (roles[server] ?? progress.roles[server])?.shard,
                 let master = Self.master(of: shard, roles), !outdated.contains(master)
             else { continue }

@@ -213,7 +213,9 @@ extension RolloutController {
         guard hasPassed(4 * timeout + 1, since: progress.elections[replica]),
             hasPassed(2 * timeout + 1, since: progress.demotions[master])
         else { return .wait("the last election in the shard of \(master) is too recent for another") }
-        if let decision = requireEqual([replica], to: master) { return decision }
+        if let decision = awaitClientAccess(to: replica, from: master) ?? requireEqual([replica], to: master) {
+            return decision
+        }
         progress.audit?.expectedMaster = replica
         progress.elections[replica] = now
         return .perform(.handOver(from: master, to: replica))

@@ -7,7 +7,12 @@ import RedisCluster
 ///
 /// The function for each step returns nil once the step's state holds.
 package struct RolloutController: Sendable {
+    /// A library's topology refresh may first wait 10 s for the address of a pod that was replaced earlier.
+    package static let defaultRedirectionSeconds: Double = 15
+
     package let plan: RolloutPlan
+    /// Clients learn of a new master from the old one, so the old one keeps running for this long.
+    package var redirectionSeconds: Double = Self.defaultRedirectionSeconds
     /// The plan's sections, or those of its way back.
     package let sections: [RolloutPlan.Section]
     let steps: [RolloutStep]
@@ -61,6 +66,7 @@ package struct RolloutController: Sendable {
     package mutating func next(after observed: ObservedCluster, at time: Double) -> RolloutDecision {
         (cluster, now) = (observed, time)
         noteChangedRoles()
+        noteArrivals()
         recordObservation()
         if plan.oneWay != nil, progress.hasBegunChange, !progress.isUndoing, cluster.hasStartedRollout {
             progress.hasStartedNewPod = true
@@ -77,7 +83,9 @@ package struct RolloutController: Sendable {
             let step = steps[progress.step]
             if let decision = awaitHandover() ?? settleMove(before: step) ?? adjustCordons() ?? decide(step) {
                 guard case .perform(.deletePod(let server, _)) = decision else { return decision }
-                return objection(toDeleting: server) ?? decision
+                if let objection = objection(toDeleting: server) { return objection }
+                noteDeparture(of: server)
+                return decision
             }
             (progress.step, lastSuccess) = (progress.step + 1, nil)
         }

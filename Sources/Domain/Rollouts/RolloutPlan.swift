@@ -50,6 +50,17 @@ package struct RolloutPlan: Sendable, Equatable, Codable {
         }
     }
 
+    /// The workers that the plan knows, and the groups of them that can fail together.
+    package struct FaultDomains: Sendable, Equatable, Codable {
+        package var workers: [String]
+        package var groups: [[String]]
+
+        package init(workers: [String], groups: [[String]]) {
+            self.workers = workers
+            self.groups = groups
+        }
+    }
+
     /// The state that the cluster must be in before the first change.
     package enum Precondition: String, Sendable, Codable {
         case healthy
@@ -92,6 +103,12 @@ package struct RolloutPlan: Sendable, Equatable, Codable {
     package var startup: StartupSettings?
     /// The digests of the folder's files that the plan was simulated with, by path.
     package var fileDigests: [String: String]?
+    /// How long DNS caches keep a pod's old address, if clients find the servers by name.
+    package var nameCacheSeconds: Double?
+    /// Restarted servers list themselves at their old addresses, and may be sent a MEET to correct that.
+    package var correctsOwnAddresses: Bool?
+    /// Without these, the safety of other roles is unknown, so each master gets its role back.
+    package var faultDomains: FaultDomains?
     package var warnings: [String]?
     package var sections: [Section]
     package var change: ObjectChange?
@@ -154,6 +171,18 @@ package struct RolloutPlan: Sendable, Equatable, Codable {
 
 /// The simulated cost of a plan, without the time that manual steps take.
 package struct RolloutCost: Sendable, Equatable, Codable {
+    /// The longest wait of a client library in any run.
+    package struct Wait: Sendable, Equatable, Codable {
+        package var client: String
+        /// Nil if some client never recovers.
+        package var seconds: Double?
+
+        package init(client: String, seconds: Double?) {
+            self.client = client
+            self.seconds = seconds
+        }
+    }
+
     /// The median duration.
     package var seconds: Double
     /// The longest total time in any run in which some slot took no writes, s.
@@ -163,6 +192,8 @@ package struct RolloutCost: Sendable, Equatable, Codable {
     package var failure: String?
     /// The mean time for which a shard has one copy, if servers are replaced with empty ones.
     package var singleCopySeconds: Double?
+    /// Nil if no clients were simulated.
+    package var clients: [Wait]?
 
     package init(seconds: Double, downtime: Double, losesKeys: Bool, failure: String?) {
         (self.seconds, self.downtime, self.losesKeys, self.failure) = (seconds, downtime, losesKeys, failure)

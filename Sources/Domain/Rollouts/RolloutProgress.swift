@@ -19,6 +19,15 @@ package struct RolloutProgress: Sendable, Equatable, Codable {
         var cordoned: [String] = []
     }
 
+    /// The facts that decide whether clients can reach a replaced server. The keys are names of servers.
+    struct ClientAccess: Sendable, Equatable, Codable {
+        var away: Set<String> = []
+        /// When each pod was first seen Ready again.
+        var arrivals: [String: Double] = [:]
+        /// When each server was last sent a MEET, to correct its own address.
+        var meetings: [String: Double] = [:]
+    }
+
     /// The index of the current step, in the plan or in its way back.
     package internal(set) var step: Int = 0
     package internal(set) var isUndoing: Bool = false
@@ -63,6 +72,8 @@ package struct RolloutProgress: Sendable, Equatable, Codable {
     package internal(set) var audit: RolloutAudit?
     /// The names of the objections that the user has accepted.
     package var accepted: [String]?
+
+    var clientAccess: ClientAccess?
 
     /// The masters at the last observation.
     var masters: [String] = []

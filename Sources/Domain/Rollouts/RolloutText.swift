@@ -156,7 +156,9 @@ extension RolloutCost {
         let minutes = Int((seconds / 60).rounded(.up))
         let time = seconds < 45 ? "less than a minute" : "about \(Phrase.count(minutes, "minute"))"
         let outage = downtime < 1 ? "less than 1 s" : "about \(Phrase.workingTime(downtime * 1e9))"
-        return "Applying this takes \(time), with \(outage) of downtime."
+        let waits = ClientWaitText.sentence((clients ?? []).map { ($0.client, $0.seconds) }, downtime: downtime)
+        return "Applying this takes \(time), with \(outage) of downtime on the servers."
+            + (waits.map { " \($0)" } ?? "")
             + (losesKeys ? " WARNING: a shard loses its keys." : "")
     }
 }

@@ -22,6 +22,8 @@ package struct ContainerStop: Sendable, Equatable {
     package var endsWithServer: Bool
     /// The hook ends with SHUTDOWN, so the server exits without SIGTERM, and `shutdown-on-sigterm` has no effect.
     package var sendsShutdown = false
+    /// The hook is Rehearse's first version, after whose handover the server stops at once.
+    package var hasOutdatedHook: Bool = false
 
     package init(hook: [HookStep] = [], signalReachesServer: Bool = true, endsWithServer: Bool = true) {
         self.hook = hook

@@ -15,6 +15,7 @@ package struct KubernetesDeployment: Sendable {
     package var files: [ServerFiles]
     /// The address that the servers announce, for each set of the roster.
     package var announced: [AnnouncedAddress]
+    package var clientEndpoint: ClientEndpoint = .currentAddress
     /// The port that the servers announce, for each set of the roster; nil if all use the same port.
     package var ports: [Int]?
     /// Before a server starts, its script writes the others' new addresses into nodes.conf.

@@ -14,6 +14,8 @@ package struct ApplyRequest {
     package var accepted: [String] = []
     /// The longest wait for any one condition, s.
     package var patience: Double = RolloutRunner.defaultPatience
+    /// How long an old master keeps running after its handover.
+    package var redirectionSeconds: Double = RolloutController.defaultRedirectionSeconds
     package var kubectl = KubectlOptions()
     /// For servers without Kubernetes: for our own client, and the same without the password for redis-cli.
     package var connection = ConnectionOptions()

@@ -120,8 +120,9 @@ package struct ApplySession {
         var record = record
         record.progress.accepted = Set((record.progress.accepted ?? []) + request.accepted).sorted()
         driver.record = record
-        var runner = RolloutRunner(
-            RolloutController(plan, progress: record.progress), driver: driver, patience: request.patience)
+        var controller = RolloutController(plan, progress: record.progress)
+        controller.redirectionSeconds = request.redirectionSeconds
+        var runner = RolloutRunner(controller, driver: driver, patience: request.patience)
         let ending = runner.run()
         if ending == .finished, request.isUndo || request.isRecovery { try? driver.journal.write(nil) }
         driver.journal.unlock()

@@ -248,6 +248,12 @@ final class KubernetesCluster: ServerConnection {
         return ServerAddress(host: ip, port: target.port)
     }
 
+    func podAddresses(of server: String) -> [String] {
+        guard let pod = pods[server], let first = pod.text("status", "podIP") else { return [] }
+        let all: [Fragment] = pod[at: ["status", "podIPs"]]?.items ?? []
+        return [first] + all.compactMap { $0.text("ip") }
+    }
+
     func manage(_ arguments: [String], from server: String) throws(CallFailure) {
         var command = target(of: server).clusterManager + ["--cluster"] + arguments
         // A resharding flushes its progress after every ten keys. Streaming that through the kubelet and the API

@@ -1,3 +1,4 @@
+import ModelFile
 import RedisClient
 import RedisCluster
 import Rollouts
@@ -12,11 +13,15 @@ protocol ServerConnection: AnyObject {
     func password(on server: String) throws(CallFailure) -> String?
     /// The address at which the other servers meet this one.
     func address(of server: String) throws(CallFailure) -> ServerAddress
+    /// The addresses of the server's pod; empty without Kubernetes.
+    func podAddresses(of server: String) -> [String]
     /// Runs `redis-cli --cluster`.
     func manage(_ arguments: [String], from server: String) throws(CallFailure)
 }
 
 extension ServerConnection {
+    func podAddresses(of server: String) -> [String] { [] }
+
     func statuses(of servers: [String], directives: [String], withMigrations: Bool = false) -> [Result<
         ServerStatus, CallFailure
     >] {
@@ -26,13 +31,15 @@ extension ServerConnection {
             directives.map { ["CONFIG", "GET", $0] } + migrations + [
                 ["INFO", "commandstats"], ["CLUSTER", "INFO"], ["INFO"], ["CLUSTER", "NODES"],
             ]
-        return send(commands, to: servers).map { replies in
-            Result { () throws(CallFailure) in try ServerStatus(replies: replies.get(), directives: directives) }
-                .mapError { failure in
-                    // Waiting does not cure a refused login.
-                    let isRefused = ["WRONGPASS", "NOAUTH", "NOPERM"].contains(where: failure.description.contains)
-                    return isRefused ? CallFailure(failure.description, isFinal: true) : failure
-                }
+        return zip(servers, send(commands, to: servers)).map { server, replies in
+            Result { () throws(CallFailure) in
+                try ServerStatus(replies: replies.get(), directives: directives, podAddresses: podAddresses(of: server))
+            }
+            .mapError { failure in
+                // Waiting does not cure a refused login.
+                let isRefused = ["WRONGPASS", "NOAUTH", "NOPERM"].contains(where: failure.description.contains)
+                return isRefused ? CallFailure(failure.description, isFinal: true) : failure
+            }
         }
     }
 
@@ -64,7 +71,7 @@ extension ServerConnection {
 }
 
 extension ServerStatus {
-    init(replies: [String], directives: [String]) throws(CallFailure) {
+    init(replies: [String], directives: [String], podAddresses: [String] = []) throws(CallFailure) {
         let texts = Array(replies.suffix(3))
         func unexpected(_ index: Int) -> CallFailure {
             CallFailure(
@@ -99,6 +106,9 @@ extension ServerStatus {
         isInSync = info["master_link_status"] == "up"
         if !isInSync, info["master_sync_in_progress"] == "0", let master = own.master.flatMap({ view[$0] }) {
             followsOldAddress = info["master_host"] != master.address.ip
+        }
+        if let listed = IPAddress(own.address.ip), !podAddresses.isEmpty {
+            hasOldOwnAddress = !podAddresses.contains { IPAddress($0) == listed }
         }
         let others = replies.dropFirst(directives.count).dropLast(2).joined(separator: "\n")
         contents = ShardContents(info: info, view: view, others: others)

@@ -8,7 +8,7 @@ package struct ClusterContact: Sendable {
         package var id: NodeName
         /// The IP address as the cluster knows it.
         package var ip: String
-        /// The address to connect to: the one that the user gave, if this node is a seed.
+        /// The address to connect to: the one at which it has answered, if it was asked.
         package var address: ServerAddress
     }
 
@@ -59,13 +59,11 @@ package struct ClusterContact: Sendable {
         var view = weighed.view
         view.vars = ClusterView.Vars(currentEpoch: inquiry.answers.map(\.epoch).max() ?? 0, lastVoteEpoch: 0)
         return ClusterContact(
-            view: view, observer: best.address, members: members(of: view, answers, seeds), greeting: best.greeting,
+            view: view, observer: best.address, members: members(of: view, answers), greeting: best.greeting,
             problems: problems)
     }
 
-    private static func members(
-        of view: ClusterView, _ answers: [ClusterDiscovery.Answer], _ seeds: [ServerAddress]
-    ) -> [Member] {
+    private static func members(of view: ClusterView, _ answers: [ClusterDiscovery.Answer]) -> [Member] {
         let answering = Dictionary(
             answers.compactMap { answer in answer.view.myself.map { ($0, answer.address) } }
         ) { first, _ in first }
@@ -73,8 +71,7 @@ package struct ClusterContact: Sendable {
             // A cut-off node is still queried for slots that no other node has taken over.
             let isOwner = !node.slots.isEmpty && answering[node.id] != nil
             if node.flags.has([.handshake, .noAddress]) || node.flags.has(.fail) && !isOwner { return nil }
-            guard var address = answering[node.id].flatMap({ seeds.contains($0) ? $0 : nil }) ?? ServerAddress(of: node)
-            else { return nil }
+            guard var address = answering[node.id] ?? ServerAddress(of: node) else { return nil }
             address.announcedName = ServerAddress(host: "", port: 0, announcedName: node.address.hostname).announcedName
             return Member(id: node.id, ip: node.address.ip, address: address)
         }.sorted { $0.address.description < $1.address.description }

@@ -337,7 +337,7 @@ struct ClusterFollower {
         return nodes.values.contains { node in
             guard node.silence == nil else { return false }
             return node.view?.nodes.contains { line in
-                !line.flags.has([.fail, .handshake, .noAddress]) && ServerAddress(of: line) == found.address
+                !line.flags.has([.myself, .fail, .handshake, .noAddress]) && ServerAddress(of: line) == found.address
             } ?? false
         }
     }

@@ -4,7 +4,8 @@ import RedisCluster
 ///
 /// A node that is cut off or has just restarted has a stale view, with replaced masters and old epochs. So the base is
 /// the view of the node that is in contact with the most masters. Each node is the authority on itself, and a slot goes
-/// to the claim with the latest epoch, as in the cluster itself (clusterUpdateSlotsConfigEpochs).
+/// to the claim with the latest epoch, as in the cluster itself (clusterUpdateSlotsConfigEpochs). Only for a node's
+/// address are the others the authority.
 struct ReconciledView {
     /// The index of the base view; the first one on a tie.
     let best: Int
@@ -25,11 +26,29 @@ struct ReconciledView {
             isNewer = view.nodes[index].takeRole(of: own) || isNewer
         }
         if isNewer { resolveSlots() }
+        correctOwnAddress(from: views)
         outsiders = views.indices.filter { number in
             guard number != best, let own = views[number].myself.flatMap({ views[number][$0] }) else { return false }
             guard let known = view[own.id] else { return true }
             return known.flags.has(.fail) || !own.slots.isEmpty && known.slots.isEmpty
         }
+    }
+
+    /// A restarted node keeps its old address in its own line, so the address that most other nodes list replaces it.
+    private mutating func correctOwnAddress(from views: [ClusterView]) {
+        guard let index = view.nodes.firstIndex(where: { $0.flags.has(.myself) }) else { return }
+        let own = view.nodes[index]
+        var votes: [String: Int] = [:]
+        for other in views {
+            guard let line = other[own.id], line.isConnected, !line.address.ip.isEmpty,
+                !line.flags.has([.myself, .failing, .noAddress, .handshake])
+            else { continue }
+            votes[line.address.ip, default: 0] += 1
+        }
+        guard let most = votes.values.max(), votes[own.address.ip] != most,
+            let commonest = votes.keys.sorted().first(where: { votes[$0] == most })
+        else { return }
+        view.nodes[index].address.ip = commonest
     }
 
     /// How much of the cluster a node is in contact with.

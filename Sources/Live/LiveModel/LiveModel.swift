@@ -62,8 +62,11 @@ package struct LiveModel: Sendable {
         }
         var model = LiveModel()
         model.remarks = problems
+        // The probes must have ended, or their connections would count as clients.
+        let roundTrips = await trips
+        let clients = await ClientLists.read(members, connection)
         let asked = ServerReplies(
-            contact: contact, servers: servers, trips: await trips,
+            contact: contact, servers: servers, trips: roundTrips, clients: clients,
             slow: await SlowWrites.read(members, connection), objects: objects,
             password: connection.credentials?.password,
             host: ProcessInfo.processInfo.hostName, day: CivilDate(days: Int(Date().timeIntervalSince1970 / 86_400)))
@@ -76,6 +79,7 @@ package struct LiveModel: Sendable {
         var contact: ClusterContact
         var servers: [ServerReading]
         var trips: RoundTrips
+        var clients: ClientLists
         var slow: SlowWrites
         var objects: KubernetesObjects?
         var password: Password?
@@ -141,6 +145,7 @@ package struct LiveModel: Sendable {
                 return report
             }
             report.node = server.ownLine
+            report.clients = asked.clients.byServer[member.id]
             // demand.yaml has the rates of the commands.
             report.setInfo(server.after.names.filter { !$0.hasPrefix("cmdstat_") }.map { ($0, server.after[$0] ?? "") })
             guard !server.configuration.isEmpty else { return report }
@@ -150,7 +155,7 @@ package struct LiveModel: Sendable {
             }
             return report
         }
-        let heading = "# Each server's answers to INFO, CONFIG GET and CLUSTER NODES on \(asked.day).\n"
+        let heading = "# Each server's answers to INFO, CONFIG GET, CLUSTER NODES and CLIENT LIST on \(asked.day).\n"
         files.append(File(name: ModelFolder.reports, text: heading + reports.map(\.text).joined()))
     }
 

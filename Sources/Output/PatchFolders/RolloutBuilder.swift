@@ -48,7 +48,23 @@ package struct RolloutBuilder {
             plan.newRoom = new < old ? new : nil
         }
         addVolumes(to: &plan)
+        if plan.steps.contains(where: \.deletesPods) { addCareForClients(to: &plan) }
         return plan
+    }
+
+    private func addCareForClients(to plan: inout RolloutPlan) {
+        guard let old = today.model.kubernetes, let new = after.model.kubernetes else { return }
+        let endpoints = [old.clientEndpoint, new.clientEndpoint]
+        if endpoints.contains(.hostname) {
+            plan.nameCacheSeconds = (Double(after.model.environment.kubernetes.dnsLifetime) / 1e9).rounded()
+        }
+        if endpoints.contains(.savedAddress), old.login.obstacle(toRunning: ["cluster|meet"]) == nil {
+            plan.correctsOwnAddresses = true
+        }
+        guard today.model.evidence.workers.isKnown else { return }
+        let workers = new.usableWorkers
+        let groups = after.model.faultDomains.map { $0.workers.filter(workers.contains) }
+        plan.faultDomains = RolloutPlan.FaultDomains(workers: workers, groups: groups)
     }
 
     /// Claims grow before the objects change, so that a storage system that refuses leaves those as they are.

@@ -12,9 +12,13 @@ package struct Gate: Sendable {
         package let limit: Int64?
     }
 
+    package static let clientsID: String = "clients"
+
     package private(set) var conditions: [Condition] = []
     /// The availabilities that a year must reach, as fractions.
     package private(set) var availabilityTargets: [Double] = []
+    /// The longest that a client library may wait in a planned event, ns.
+    package private(set) var clientLimit: Int64?
     /// Each condition as it was given: `lose-worker:15s`.
     package private(set) var texts: [String] = []
 
@@ -27,7 +31,7 @@ package struct Gate: Sendable {
     /// The items that are not understood and that the policy file declares harmless, with their reasons.
     package var vouched: [String: String] = [:]
 
-    private var count: Int { conditions.count + availabilityTargets.count }
+    private var count: Int { texts.count }
     package var isEmpty: Bool { count == 0 }
 
     package init() {}
@@ -40,6 +44,9 @@ package struct Gate: Sendable {
         // A comma between digits is a decimal comma.
         let list = text?.replacing(/([0-9]),([0-9])/) { "\($0.1).\($0.2)" }
         for part in list?.split(separator: ",") ?? [] { try add(String(part), .start(of: option)) }
+        if option != "--fail-on", clientLimit != nil {
+            throw UsageError("\(option) can't have a limit for clients, because their settings decide; use --fail-on")
+        }
         // An empty variable in a pipeline must not make the gate pass.
         if text != nil, isEmpty { throw UsageError("\(option) names no event; write one, as in lose-worker:15s") }
         guard let file else { return }
@@ -104,6 +111,18 @@ package struct Gate: Sendable {
         let parts = text.split(separator: ":", maxSplits: 1).map { $0.trimmingCharacters(in: .whitespaces) }
             .filter { !$0.isEmpty }
         texts.append(parts.joined(separator: ":"))
+        if parts.first == Self.clientsID {
+            guard parts.count > 1, let limit = DurationText.nanoseconds(parts[1]) else {
+                throw ModelError([
+                    Diagnostic(
+                        at: location,
+                        "\(parts.count > 1 ? PrintableText.line(of: parts[1]) : "nothing") as the limit for clients",
+                        "a duration is needed", instead: "write clients:5s")
+                ])
+            }
+            clientLimit = min(limit, clientLimit ?? .max)
+            return
+        }
         guard parts.first == AvailabilityTarget.id else {
             return conditions.append(try Gate.condition(parts, location))
         }
@@ -136,7 +155,7 @@ package struct Gate: Sendable {
 
     private static func condition(_ parts: [String], _ location: InputLocation) throws -> Condition {
         let name = parts.first ?? ""
-        let kind = try kind(named: name, location, among: [AvailabilityTarget.id])
+        let kind = try kind(named: name, location, among: [AvailabilityTarget.id, clientsID])
         guard parts.count > 1 else { return Condition(kind: kind, limit: nil) }
         guard let limit = DurationText.nanoseconds(parts[1]) else {
             throw ModelError([

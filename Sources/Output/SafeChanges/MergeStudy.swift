@@ -119,11 +119,20 @@ package struct MergeStudy {
 
     // MARK: The cost
 
-    package func result(_ effort: Effort) throws(Interrupted) -> RolloutResult {
-        var result = try simulate(change, effort)
+    /// - Parameter clients: the presets to simulate in place of the libraries in use.
+    package func result(_ effort: Effort, clients: [String] = []) throws(Interrupted) -> RolloutResult {
+        var merge = try simulate(change, effort, clients: clients)
+        var restart: MergeRuns?
+        if merge.hasManyStrays { restart = try plainRestart(effort) }
+        let strayRemark = merge.excuseStrays(usual: restart)
+        var result = try summary(of: merge, change)
         result.atNextRestart = restartedPods == 0 && !change.changesSize
         var remarks = mover?.addCost(of: change, to: &result) ?? []
-        try compareWithRestart(&result, effort)
+        remarks += [strayRemark].compactMap(\.self)
+        if restart == nil, !result.harms.isEmpty { restart = try plainRestart(effort) }
+        if let usual = restart {
+            compare(&result, withHarmsOfRestart: try summary(of: usual, change).harms)
+        }
         if after.model.defect == .refusedReplicas {
             result.add(.neverFinishes, "never finishes (\(Defect.refusedReplicas.rawValue))")
             (result.seconds, result.exposureSeconds) = (nil, nil)
@@ -151,11 +160,14 @@ package struct MergeStudy {
         return result
     }
 
-    private func compareWithRestart(_ result: inout RolloutResult, _ effort: Effort) throws(Interrupted) {
-        guard !result.harms.isEmpty,
-            let restart = ClusterChange(from: today.model, to: today.model, replacing: Set(change.sets.map(\.name)))
-        else { return }
-        let usual = try simulate(restart, effort).harms
+    /// A rolling restart of today's cluster.
+    private func plainRestart(_ effort: Effort) throws(Interrupted) -> MergeRuns? {
+        guard let restart = ClusterChange(from: today.model, to: today.model, replacing: Set(change.sets.map(\.name)))
+        else { return nil }
+        return try simulate(restart, effort, clients: [])
+    }
+
+    private func compare(_ result: inout RolloutResult, withHarmsOfRestart usual: [RolloutResult.Damage]) {
         for (index, damage) in result.harms.enumerated() {
             result.harms[index].ofAnyRestart = usual.contains { $0.id == damage.id }
             // If the change does not cause the restart, only the harm that it adds counts.
@@ -174,19 +186,22 @@ package struct MergeStudy {
         return ["The time is for empty servers, because the input does not show the number of keys."]
     }
 
-    private func simulate(_ change: ClusterChange, _ effort: Effort) throws(Interrupted) -> RolloutResult {
+    private func simulate(_ change: ClusterChange, _ effort: Effort, clients: [String]) throws(Interrupted) -> MergeRuns
+    {
         let model = change.model.underLoad
         let patience = model.kubernetes.map { Double(PodReplacementTime(model, $0).longest) / 1e9 } ?? 0
-        let forecast = MergeForecast(change, resizes: mover == nil, patience: patience)
+        var forecast = MergeForecast(change, resizes: mover == nil, patience: patience)
+        forecast.namedClients = clients
         let size = SampleSize(model)
         let count = if size.isHuge { 1 } else if size.isLarge { 4 } else { 16 }
-        var runs = effort.map(model, RemoteControl.scenario, count: count, forecast.effects) ?? []
-        // Now and then any restart leaves a replica at its master's old address, which costs no write.
-        let strays = runs.indices.filter {
-            runs[$0].cost.failure?.hasSuffix(MergeForecast.outOfService) == true && !runs[$0].staysDown
+        guard let runs = effort.map(model, RemoteControl.scenario, count: count, forecast.effects) else {
+            throw Interrupted()
         }
-        for run in strays where 4 * strays.count < count { runs[run].cost.failure = nil }
-        guard let effects = RolloutEffects(ofRuns: runs) else { throw Interrupted() }
+        return MergeRuns(runs)
+    }
+
+    private func summary(of merge: MergeRuns, _ change: ClusterChange) throws(Interrupted) -> RolloutResult {
+        guard let effects = RolloutEffects(ofRuns: merge.runs) else { throw Interrupted() }
         return RolloutResult(effects, restartedPods: restartedPods, shards: change.shards)
     }
 }

@@ -10,6 +10,7 @@ extension RolloutResult {
         self.init(restartedPods: restartedPods, lostShards: effects.lostShards)
         if cost.failure == nil { (seconds, exposureSeconds) = (cost.seconds, effects.exposure.finite(decimals: 0)) }
         downtimeSeconds = effects.staysDown ? nil : cost.downtime
+        clients = cost.clients?.map { ClientWait(client: $0.client, seconds: $0.seconds) }
         if effects.reshardingSeconds > 0 { reshardingSeconds = effects.reshardingSeconds.rounded(decimals: 1) }
         if lostShards > 0 {
             add(
@@ -36,7 +37,7 @@ extension RolloutResult {
     ///   - isInDoubt: the input can't rule out a loss of keys.
     ///   - remarks: sentences that follow.
     mutating func summarize(_ subject: String, _ actions: [String], isInDoubt: Bool = false, remarks: [String] = []) {
-        let outage = downtimeSeconds.map { "stops writes for \($0 < 1 ? "" : "up to ")\(Self.time($0))" }
+        let outage = downtimeSeconds.map { "stops writes for \($0 < 1 ? "" : "up to ")\(Self.time($0)) on the servers" }
         let losesKeys = harms.contains { [.lostKeys, .unownedSlots, .doesNotFit].contains($0.id) }
         var clauses = actions + [seconds.map { "takes about \(Self.time(max(1, $0)))" }].compactMap(\.self)
         clauses +=
@@ -51,7 +52,8 @@ extension RolloutResult {
         let remarks =
             (staysExposed ? ["Afterwards a shard has no replica, so one failure could be fatal."] : []) + remarks
         let first = "\(subject) \(clauses.dropLast().joined(separator: ", ")), and \(clauses.last ?? "")."
-        summary = ([first, exposure].compactMap(\.self) + remarks).joined(separator: " ")
+        let waits = downtimeSeconds.flatMap { ClientWaitText.sentence(clients?.pairs ?? [], downtime: $0) }
+        summary = ([first, waits, exposure].compactMap(\.self) + remarks).joined(separator: " ")
     }
 
     /// The rollout of a folder of fixes, whose cost was simulated when it was written.

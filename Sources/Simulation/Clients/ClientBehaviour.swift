@@ -8,6 +8,13 @@ package struct ClientBehaviour: Sendable, Equatable {
     /// A comparison with the real library; nil if it was not measured.
     package var measured: ClientMeasurement? { ClientMeasurement.preset(named: name) }
 
+    /// The real library ran with these settings in the Kubernetes case `clients`.
+    package var wasRunOnKubernetes: Bool {
+        advice != nil || name == "lettuce-6" || hasDefaultSettings && advised != nil
+    }
+    /// Only the preset with a library's advised settings has this.
+    package internal(set) var advice: ClientAdvice? = nil
+
     /// The timeout of a connect.
     var connectTimeout: Int64
     /// The number of connects in one attempt, each `connectPause` after the previous one failed.
@@ -27,13 +34,17 @@ package struct ClientBehaviour: Sendable, Equatable {
     var refusalPause: Int64 = 0
     /// A command whose connection breaks is tried again.
     var retriesLost = true
-    /// A retry goes to any master, and follows its MOVED.
-    var retriesAnywhere = false
+    /// The second attempt goes to the same server, without a look at the topology.
+    var retriesSameServerFirst: Bool = false
+    /// The pool does not check a connection before it uses it, so a closed one costs an attempt.
+    var usesClosedConnections: Bool = false
+    var connectsToReplicas: Bool = false
     var lostConnection = LostConnection.reopened
     /// All commands share one connection, so a blocked command blocks those behind it.
     var isShared = false
-    /// If a redirection may be used, it also updates the owner of that one slot.
-    var learnsFromMoved = true
+    /// A redirection updates the owner of the whole range. Most libraries update at most the one slot, which does not
+    /// help an application with many keys.
+    var learnsFromMoved: Bool = false
     var refresh = Refresh()
 
     /// How commands for a disconnected server are handled.
@@ -42,19 +53,41 @@ package struct ClientBehaviour: Sendable, Equatable {
         case reopened
         /// Commands wait while the client reconnects with this back-off.
         case awaited(BackOff)
-        /// Commands go to any other server, follow its MOVED and connect to the server that it names.
+        /// The client forgets the server. Commands and retries go to any other, and follow its MOVED.
         case avoided
-        /// Like `avoided`, but commands wait if MOVED names the lost server.
+        /// Commands go to any other connected server, and wait if its MOVED names the lost one.
         case avoidedOnce(BackOff)
     }
 
     /// When the client refreshes the topology, and which servers it asks.
     struct Refresh: Sendable, Equatable {
+        /// The place of the seeds among the servers that it asks.
+        enum Seeds: Sendable {
+            case first, last
+            /// The first answer replaces them, so the client is lost once all servers have new addresses.
+            case replaced
+        }
+
+        /// The servers that it keeps from an answer.
+        enum Listed: Sendable { case allNodes, shards, masters }
+
+        var seeds: Seeds = .last
+        var listed: Listed = .shards
+        var shuffles: Bool = true
+        /// It asks the servers that were listed this long ago, and those listed since then only after that time.
+        var listDelay: Int64?
+        /// The number of connects before it gives a server up.
+        var connects: Int = 1
+        /// The period is checked only when a command begins.
+        var isLazy: Bool = false
         /// The interval of periodic refreshes; nil for none.
         var period: Int64?
         /// The period restarts with every refresh.
         var countsFromLast = false
-        var onMoved = false
+        /// Refreshes after this many MOVED replies.
+        var afterRedirections: Int?
+        /// That refresh asks the server that replied, so it needs no time.
+        var asksRedirectingServer: Bool = false
         var onRefusal = false
         /// Refreshes after this many consecutive failed attempts of one command.
         var afterFailures: Int?
@@ -70,6 +103,8 @@ package struct ClientBehaviour: Sendable, Equatable {
         var isInline = false
         /// The client queries all known servers and waits for all. If false, it tries one at a time until one answers.
         var asksAll = false
+        /// It connects to all servers before it asks any. If one has stopped meanwhile, it waits this much longer.
+        var closedConnectionTimeout: Int64?
         /// Servers that just failed are asked last.
         var avoidsFailed = false
         /// The connect and reply timeouts of a topology query.
@@ -96,22 +131,26 @@ package struct ClientBehaviour: Sendable, Equatable {
 
     package var hasDefaultSettings: Bool { name == library }
 
+    /// The same library with the advised settings; nil if no settings are known to help.
+    package var advised: ClientBehaviour? { ClientBehaviour.preset(named: "\(library)-advised") }
+
+    /// A copy to which the advised settings are then added.
+    func advising(_ advice: ClientAdvice, _ settings: String) -> ClientBehaviour {
+        var copy = self
+        copy.name = "\(name)-advised"
+        copy.summary = "\(name) with \(settings)"
+        copy.source = "as \(name), with the settings that rehearse clients prints"
+        copy.advice = advice
+        return copy
+    }
+
     private static let libraries = presets.map(\.name).filter { name in
         !presets.contains { $0.name != name && name.hasPrefix("\($0.name)-") }
     }
 
     package static let presets: [ClientBehaviour] =
-        lettuce + [jedis] + goRedis + redisPy
-        + [ioredis, ioredisWithTimeout, nodeRedis, stackExchange, redisson, valkeyGlide]
+        [lettuce, jedis, goRedis, redisPy, valkeyPy, ioredis, nodeRedis, [stackExchange, redisson, valkeyGlide]]
+        .flatMap(\.self)
 
     package static func preset(named name: String) -> ClientBehaviour? { presets.first { $0.name == name } }
-}
-
-/// How a client finds the servers' addresses.
-package enum ClientAccess: String, Sendable, CaseIterable {
-    /// The client knows the servers' addresses, and queries them for the topology.
-    case addresses
-    /// The client knows only the Service's node port, so each topology comes from a random Ready pod. MOVED and the
-    /// topology contain pod addresses, which the client can reach.
-    case service
 }

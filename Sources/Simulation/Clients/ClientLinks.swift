@@ -53,6 +53,15 @@ struct ClientLinks {
 
     mutating func close(_ address: Address) { links.removeAll { $0.address == address } }
 
+    func has(_ address: Address) -> Bool { links.contains { $0.address == address } }
+
+    /// Returns the addresses of the connections that have closed since the client last looked.
+    mutating func removeClosed(_ world: ClusterSimulation, at time: Int64) -> [Address] {
+        links.map(\.address).filter { currentLink(to: $0, world, at: time) == nil }
+    }
+
+    mutating func stopReconnecting(exceptTo servers: [Address]) { losses.removeAll { !servers.contains($0.address) } }
+
     func isLost(_ address: Address) -> Bool { losses.contains { $0.address == address } }
 
     /// The connection to an address, if it is open as far as the client knows.
@@ -75,7 +84,7 @@ struct ClientLinks {
         guard link.silentSince < time else { return false }
         if let limit = behaviour.silentServerTimeout, time - link.silentSince >= limit { return true }
         guard let limit = behaviour.silentHostTimeout, time - link.silentSince >= limit else { return false }
-        return world.connect(to: link.address, at: time) == .silence
+        return world.connectClient(to: link.address, at: time) == .silence
     }
 
     /// Any other server to which there is a connection.
@@ -110,7 +119,11 @@ struct ClientLinks {
                 losses[index].markedAt = time
             }
             var length: Int64 = 1_000_000
-            switch world.connect(to: loss.address, at: time) {
+            switch world.connectClient(to: loss.address, at: time) {
+            // The kernel of a frozen server accepts the connection, but the handshake gets no answer.
+            case .accepted(let process)
+            where behaviour.silentServerTimeout != nil && !world.answersClusterSlots(process, at: time):
+                length = behaviour.connectTimeout
             case .accepted(let process):
                 links.append(Link(address: loss.address, process: process, life: world.life(of: process)))
                 reconnected.append(loss.address)

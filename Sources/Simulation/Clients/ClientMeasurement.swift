@@ -23,16 +23,16 @@ package struct ClientMeasurement: Sendable, Equatable {
 
     /// In seconds. Each forecast is from 300 runs.
     private static let medians: [String: (version: String, measured: Double, forecast: Double)] = [
-        "lettuce": ("7.8.0 pre-release", 60.17, 60.15),
-        "lettuce-periodic": ("7.8.0 pre-release", 60.16, 60.15),
-        "lettuce-both": ("7.8.0 pre-release", 9.96, 9.95),
-        "jedis": ("8.0.0 pre-release", 9.80, 10.01),
-        "go-redis": ("9.22.0", 37.14, 39.67),
-        "go-redis-10s": ("9.22.0", 13.87, 12.92),
-        "redis-py": ("8.2.1", 8.95, 8.50),
-        "redis-py-1s": ("8.2.1", 8.76, 8.56),
-        "ioredis": ("6.0.0", 8.70, 8.02),
-        "node-redis": ("6.2.1", 12.68, 12.30),
-        "valkey-glide": ("2.6.2", 8.53, 8.18),
+        "lettuce": ("7.8.0 pre-release", 60.17, 60.13),
+        "lettuce-periodic": ("7.8.0 pre-release", 60.16, 60.13),
+        "lettuce-both": ("7.8.0 pre-release", 9.96, 9.93),
+        "jedis": ("8.0.0 pre-release", 9.80, 9.23),
+        "go-redis": ("9.22.0", 37.14, 40.10),
+        "go-redis-10s": ("9.22.0", 13.87, 13.31),
+        "redis-py": ("8.2.1", 8.95, 8.57),
+        "redis-py-1s": ("8.2.1", 8.76, 8.52),
+        "ioredis": ("6.0.0", 8.70, 8.13),
+        "node-redis": ("6.2.1", 12.68, 12.27),
+        "valkey-glide": ("2.6.2", 8.53, 8.23),
     ]
 }

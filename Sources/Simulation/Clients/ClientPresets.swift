@@ -8,7 +8,7 @@ extension ClientBehaviour {
             name: "lettuce",
             summary:
                 "Lettuce 7 defaults: refreshes the topology from the 5th reconnect on, 5 s apart; commands for "
-                + "the dead master wait 60 s. Lettuce 6 never refreshes by default",
+                + "the dead master wait 60 s",
             source:
                 "Lettuce 7.7: ClusterTopologyRefreshOptions, ConnectionWatchdog, Delay.exponential, "
                 + "HashedWheelTimer, timeout 60 s, connect timeout 10 s, maxRedirects 5",
@@ -17,9 +17,11 @@ extension ClientBehaviour {
         plain.lostConnection = .awaited(
             .doubling(first: millisecond, longest: 30 * second, tick: 100 * millisecond))
         plain.isShared = true
-        plain.learnsFromMoved = false
         plain.refresh = Refresh(connectTimeout: 10 * second, answerTimeout: 70 * second)
-        plain.refresh.onMoved = true
+        plain.refresh.listed = .allNodes
+        plain.refresh.endsWaitsAfter = 0
+        plain.refresh.closedConnectionTimeout = 60 * second
+        plain.refresh.afterRedirections = 1
         plain.refresh.afterReconnects = 5
         plain.refresh.spacing = 5 * second
         plain.refresh.asksAll = true
@@ -38,11 +40,28 @@ extension ClientBehaviour {
         both.summary = "Lettuce 7 with enablePeriodicRefresh(5 s) and a RedisURI timeout of 1 s"
         both.source = "as lettuce-periodic; RedisURI timeout 1 s, as the libraries' production guides advise"
         both.commandTimeout = second
+        both.refresh.closedConnectionTimeout = second
         both.refresh.answerTimeout = 11 * second
-        return [plain, periodic, adaptive, both]
+        var six = plain
+        six.name = "lettuce-6"
+        six.summary = "Lettuce 6 defaults: never refreshes the topology"
+        six.source = "as lettuce; ClusterTopologyRefreshOptions of 6.6 have no triggers and no period"
+        six.refresh.afterRedirections = nil
+        six.refresh.afterReconnects = nil
+        var advised = plain.advising(
+            .lettuce, "timeouts of 1 s and 0.5 s, and a refresh every 5 s and on every trigger")
+        advised.commandTimeout = second
+        advised.connectTimeout = 500 * millisecond
+        advised.refresh.connectTimeout = 500 * millisecond
+        advised.refresh.answerTimeout = 1_500 * millisecond
+        advised.refresh.period = 5 * second
+        advised.refresh.spacing = second
+        advised.refresh.closedConnectionTimeout = second
+        advised.refresh.afterReconnects = 1
+        return [plain, six, periodic, adaptive, both, advised]
     }
 
-    static var jedis: ClientBehaviour {
+    static var jedis: [ClientBehaviour] {
         var client = ClientBehaviour(
             name: "jedis",
             summary: "Jedis defaults: 5 attempts within 10 s, and a slot refresh after every 2 failed connections",
@@ -52,10 +71,20 @@ extension ClientBehaviour {
         client.backOff = .remainingTimeJitter
         client.retriesRefused = false
         client.refresh = Refresh(connectTimeout: 2 * second, answerTimeout: 2 * second)
-        client.refresh.onMoved = true
+        client.usesClosedConnections = true
+        client.refresh.seeds = .first
+        client.refresh.afterRedirections = 1
+        client.refresh.asksRedirectingServer = true
         client.refresh.afterFailures = 2
         client.refresh.isInline = true
-        return client
+        var advised = client.advising(.jedis, "timeouts of 1 s and 0.5 s, and a refresh every 5 s")
+        advised.connectTimeout = 500 * millisecond
+        advised.answerTimeout = second
+        advised.commandTimeout = 5 * second
+        advised.refresh.connectTimeout = 500 * millisecond
+        advised.refresh.answerTimeout = second
+        advised.refresh.period = 5 * second
+        return [client, advised]
     }
 
     static var redisson: ClientBehaviour {
@@ -67,7 +96,7 @@ extension ClientBehaviour {
                 + "connection attempt), timeout 3 s, RedisExecutor",
             connectTimeout: 0, answerTimeout: 3 * second, attempts: 5)
         client.backOff = .equalJitter(first: second, longest: 2 * second)
-        client.learnsFromMoved = false
+        client.connectsToReplicas = true
         client.refresh = Refresh(connectTimeout: 10 * second, answerTimeout: 3 * second)
         client.refresh.period = 5 * second
         client.refresh.countsFromLast = true

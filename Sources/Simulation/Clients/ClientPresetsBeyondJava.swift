@@ -9,10 +9,13 @@ extension ClientBehaviour {
             connectTimeout: 5 * second, connects: 5, connectPause: 100 * millisecond, answerTimeout: 5 * second,
             attempts: 4)
         plain.backOff = .atLeast(10 * millisecond, longest: second)
-        plain.learnsFromMoved = false
+        plain.retriesSameServerFirst = true
+        plain.refresh.connects = 5
+        plain.refresh.listDelay = 60 * second
+        plain.refresh.isLazy = true
         plain.refresh.period = 60 * second
         plain.refresh.countsFromLast = true
-        plain.refresh.onMoved = true
+        plain.refresh.afterRedirections = 1
         plain.refresh.spacing = 200 * millisecond
         plain.refresh.remembers = true
         var often = plain
@@ -20,39 +23,85 @@ extension ClientBehaviour {
         often.summary = "go-redis with ClusterStateReloadInterval of 10 s, the default before 9.22"
         often.source = "as go-redis; ClusterOptions.ClusterStateReloadInterval"
         often.refresh.period = 10 * second
-        return [plain, often]
+        var advised = plain.advising(.goRedis, "one dial of 0.5 s, a read timeout of 1 s, and a reload after 1 s")
+        advised.connects = 1
+        advised.connectTimeout = 500 * millisecond
+        advised.answerTimeout = second
+        advised.refresh.connects = 1
+        advised.refresh.connectTimeout = 500 * millisecond
+        advised.refresh.answerTimeout = second
+        advised.refresh.period = second
+        return [plain, often, advised]
     }
 
     static var redisPy: [ClientBehaviour] {
         var plain = ClientBehaviour(
             name: "redis-py",
             summary:
-                "redis-py defaults: after a lost connection, refreshes the topology once per second; 10 retries. "
-                + "No read timeout before version 8",
+                "redis-py 8 defaults: after a lost connection, refreshes the topology once per second; 10 retries; "
+                + "forgets its seed",
             source: "redis-py 8.2: socket_timeout and socket_connect_timeout 5 s, cluster_error_retry_attempts 10, "
                 + "ExponentialWithJitterBackoff 10 ms to 1 s, topology_refresh_min_interval 1 s, 0.25 s after "
                 + "CLUSTERDOWN",
             connectTimeout: 5 * second, answerTimeout: 5 * second, attempts: 11)
         plain.backOff = .fullJitter(first: 20 * millisecond, longest: second)
         plain.refusalPause = 250 * millisecond
+        plain.refresh.seeds = .replaced
+        plain.refresh.afterRedirections = 5
         plain.refresh.afterFailures = 1
         plain.refresh.onRefusal = true
         plain.refresh.spacing = second
         plain.refresh.remembers = true
         plain.refresh.isInline = true
         plain.refresh.avoidsFailed = true
-        var quick = plain
+        var quick = plain.withShortTimeouts
         quick.name = "redis-py-1s"
         quick.summary = "redis-py with socket_timeout and socket_connect_timeout of 1 s"
         quick.source = "as redis-py, with both timeouts set"
-        quick.connectTimeout = second
-        quick.answerTimeout = second
-        quick.refresh.connectTimeout = second
-        quick.refresh.answerTimeout = second
-        return [plain, quick]
+        var seven = valkeyPy[0]
+        seven.name = "redis-py-7"
+        seven.summary = "redis-py before version 8: no timeouts; forgets its seed"
+        seven.source = "as valkey-py, which is a fork of redis-py 5"
+        return [plain, seven, quick, plain.keepingSeed(.redisPy)]
     }
 
-    static var ioredis: ClientBehaviour {
+    static var valkeyPy: [ClientBehaviour] {
+        // Linux gives up a connect after six retransmissions.
+        let kernelTimeout = 127 * second
+        var plain = ClientBehaviour(
+            name: "valkey-py",
+            summary: "valkey-py defaults: refreshes the topology after each failure; no timeouts; forgets its seed",
+            source: "valkey-py 6.2: no socket_timeout, cluster_error_retry_attempts 3, reinitialize_steps 5, "
+                + "NodesManager.initialize",
+            connectTimeout: kernelTimeout, attempts: 4)
+        plain.refusalPause = 250 * millisecond
+        plain.refresh = Refresh(connectTimeout: kernelTimeout, answerTimeout: 3_600 * second)
+        plain.refresh.seeds = .replaced
+        plain.refresh.shuffles = false
+        plain.refresh.afterRedirections = 5
+        plain.refresh.afterFailures = 1
+        plain.refresh.onRefusal = true
+        plain.refresh.isInline = true
+        plain.refresh.avoidsFailed = true
+        return [plain, plain.keepingSeed(.valkeyPy)]
+    }
+
+    private var withShortTimeouts: ClientBehaviour {
+        var client = self
+        client.connectTimeout = Self.second
+        client.answerTimeout = Self.second
+        client.refresh.connectTimeout = Self.second
+        client.refresh.answerTimeout = Self.second
+        return client
+    }
+
+    private func keepingSeed(_ advice: ClientAdvice) -> ClientBehaviour {
+        var client = withShortTimeouts.advising(advice, "timeouts of 1 s, and dynamic_startup_nodes=False")
+        client.refresh.seeds = .first
+        return client
+    }
+
+    static var ioredis: [ClientBehaviour] {
         var client = ClientBehaviour(
             name: "ioredis",
             summary:
@@ -64,26 +113,26 @@ extension ClientBehaviour {
             connectTimeout: 10 * second, attempts: 17)
         client.backOff = .constant(100 * millisecond)
         client.lostConnection = .avoided
-        client.retriesAnywhere = true
         client.isShared = true
         client.refresh = Refresh(connectTimeout: second, answerTimeout: second)
-        client.refresh.onMoved = true
+        client.refresh.afterRedirections = 1
         client.refresh.onRefusal = true
         client.refresh.afterFailures = 1
         client.refresh.endsWaitsAfter = 2 * second
-        return client
+        var quick = client
+        quick.name = "ioredis-2s"
+        quick.summary = "ioredis with redisOptions.socketTimeout of 2000 ms; blocking commands must wait for less"
+        quick.source = "as ioredis; Redis.setSocketTimeout closes a connection whose commands get no reply"
+        quick.answerTimeout = 2 * second
+        var advised = client.advising(.ioredis, "timeouts of 2 s and 1 s, and a refresh every 5 s")
+        advised.connectTimeout = second
+        advised.answerTimeout = 2 * second
+        advised.refresh.period = 5 * second
+        advised.refresh.countsFromLast = true
+        return [client, quick, advised]
     }
 
-    static var ioredisWithTimeout: ClientBehaviour {
-        var client = ioredis
-        client.name = "ioredis-2s"
-        client.summary = "ioredis with redisOptions.socketTimeout of 2000 ms; blocking commands must wait for less"
-        client.source = "as ioredis; Redis.setSocketTimeout closes a connection whose commands get no reply"
-        client.answerTimeout = 2 * second
-        return client
-    }
-
-    static var nodeRedis: ClientBehaviour {
+    static var nodeRedis: [ClientBehaviour] {
         var client = ClientBehaviour(
             name: "node-redis",
             summary: "node-redis defaults: refreshes the topology whenever a server has been unreachable for 5 s",
@@ -96,11 +145,20 @@ extension ClientBehaviour {
         client.lostConnection = .awaited(
             .doubling(first: 50 * millisecond, longest: 2 * second, jitter: 200 * millisecond))
         client.isShared = true
-        client.refresh.onMoved = true
+        client.refresh.afterRedirections = 1
         client.refresh.afterLoss = 5 * second
         client.refresh.avoidsFailed = true
         client.refresh.endsWaitsAfter = 0
-        return client
+        client.refresh.listed = .masters
+        client.refresh.asksRedirectingServer = true
+        var advised = client.advising(.nodeRedis, "timeouts of 3 s and 1 s, pings, and a refresh 0.5 s after a loss")
+        advised.connectTimeout = second
+        advised.silentServerTimeout = 3 * second
+        advised.lostConnection = .awaited(.constant(250 * millisecond))
+        advised.refresh.afterLoss = 500 * millisecond
+        advised.refresh.connectTimeout = second
+        advised.refresh.answerTimeout = 3 * second
+        return [client, advised]
     }
 
     static var stackExchange: ClientBehaviour {
@@ -116,10 +174,13 @@ extension ClientBehaviour {
         client.retriesLost = false
         client.lostConnection = .avoidedOnce(.growingJitter(first: 2_500 * millisecond, longest: 10 * second))
         client.isShared = true
-        client.refresh.onMoved = true
+        client.refresh.afterRedirections = 1
         client.refresh.afterReconnects = 0
         client.refresh.spacing = 5 * second
         client.refresh.asksAll = true
+        client.refresh.listed = .allNodes
+        client.learnsFromMoved = true
+        client.connectsToReplicas = true
         client.silentServerTimeout = 20 * second
         return client
     }
@@ -142,8 +203,10 @@ extension ClientBehaviour {
         client.refresh = Refresh(connectTimeout: 5 * second, answerTimeout: 3_600 * second)
         client.refresh.asksAll = true
         client.refresh.period = 60 * second
-        client.refresh.onMoved = true
+        client.refresh.afterRedirections = 1
         client.refresh.spacing = 15 * second
+        client.learnsFromMoved = true
+        client.connectsToReplicas = true
         client.silentHostTimeout = 5 * second
         return client
     }

@@ -4,148 +4,263 @@ import RedisCluster
 
 /// A client's view of which servers serve which slots, and how it refreshes that view.
 struct ClientTopology {
-    private let refreshPolicy: ClientBehaviour.Refresh
-    private let access: ClientAccess
-    /// The owner of each slot range; a redirection may correct one.
+    private let policy: ClientBehaviour.Refresh
+    /// Commands look the topology up all the time, so even a lazy refresh is periodic.
+    private let isBusy: Bool
+    private let seeds: [Source]
+    /// The owner of each slot range.
     var owners: [Address]
-    /// Servers that it knows, to ask for the topology.
-    private var servers: [Address] = []
+    /// The servers that the last refresh has listed.
+    private(set) var servers: [Address] = []
+    /// No server answered the last refresh.
+    private(set) var foundNoServer: Bool = false
+    /// With `listDelay`: the servers that a refresh asks, and the lists that will replace them.
+    private var delayedServers: [Address] = []
+    private var laterLists: [(due: Int64, servers: [Address])] = []
     private var nextRegular: Int64
-    private var isWanted = false
-    private var isUrgent = false
-    private var notBefore = Int64.min
-    private var asking: PendingQuery?
+    private var isWanted: Bool = false
+    private var isUrgent: Bool = false
+    private var notBefore: Int64 = .min
+    private var redirections: Int = 0
+    private var query: Query?
     private var rng: RandomStream
 
-    /// A pending topology query to one server, or to all.
-    private struct PendingQuery {
+    private enum Source {
+        case server(Address)
+        case service
+    }
+
+    /// A refresh that waits for a server that does not answer.
+    private struct Query {
         var until: Int64
-        var isLast: Bool
-        var givenUp: [Address]
+        /// The sources to ask after that.
+        var remaining: ArraySlice<Source>
+        /// The answer that takes effect after that.
+        var answer: TopologyAnswer?
+        /// The servers that have accepted a connection for this refresh.
+        var connected: [(process: Int, life: UInt32)] = []
     }
 
     private enum Reply {
-        case topology([Address], from: Int)
+        case topology(TopologyAnswer)
         case nothing
         case silence(Int64)
     }
 
-    init(_ refreshPolicy: ClientBehaviour.Refresh, _ access: ClientAccess, parts: Int, start: Int64, rng: RandomStream)
-    {
-        self.refreshPolicy = refreshPolicy
-        self.access = access
-        self.rng = rng
-        owners = Array(repeating: noAddress, count: parts)
-        let phase = self.rng.uniform()
-        nextRegular = refreshPolicy.period.map { start + Int64(phase * Double($0)) } ?? .max
+    /// Sets up a client that has been connected for a long time.
+    init(_ setup: ClientSetup, _ world: ClusterSimulation, start: Int64, rng: RandomStream) {
+        let policy = setup.behaviour.refresh
+        let addresses = (0..<world.processCount).map { world.addressForClients(world.address(of: $0)) }
+        let present = addresses.filter { $0 != noAddress }
+        let masters = (0..<world.slotPieceCount).map { part -> Address in
+            let server = world.server(ofPart: part)
+            return server < 0 ? noAddress : addresses[server]
+        }
+        var stream = rng
+        let phase = stream.uniform()
+        self.policy = policy
+        self.rng = stream
+        isBusy = setup.pace == .busy
+        seeds = setup.access == .service ? [.service] : present.map(Source.server)
+        owners = masters
+        servers = policy.listed == .masters ? present.filter(masters.contains) : present
+        delayedServers = present
+        nextRegular = policy.period.map { start + Int64(phase * Double($0)) } ?? .max
     }
 
-    /// Sets up a client that has been connected for a long time.
-    mutating func begin(_ world: ClusterSimulation) -> [Int] {
-        for part in owners.indices {
-            let server = world.server(ofPart: part)
-            if server >= 0 { owners[part] = world.address(of: server) }
-        }
-        let known = (0..<world.processCount).filter { world.address(of: $0) != noAddress }
-        servers = known.map { world.address(of: $0) }
-        return known
-    }
+    private var isPeriodic: Bool { !policy.isLazy || isBusy }
 
     /// The time of the next work that no command triggers.
     var next: Int64 {
-        if let asking { return asking.until }
-        return min(nextRegular, isWanted && !refreshPolicy.isInline ? notBefore : .max)
+        if let query { return query.until }
+        return min(isPeriodic ? nextRegular : .max, isWanted && !policy.isInline ? notBefore : .max)
     }
 
-    /// Until when a command that needs a topology refresh has to wait.
-    var busyUntil: Int64? { refreshPolicy.isInline ? asking?.until : nil }
+    /// The end of the current wait of a refresh; nil if none is running.
+    var busyUntil: Int64? { query?.until }
 
     /// Requests a refresh; an urgent one ignores the minimum interval and may ask any server.
     mutating func want(at time: Int64, isUrgent: Bool = false) {
+        if query != nil, !policy.isInline { return }
         if isUrgent {
             notBefore = min(notBefore, time)
             self.isUrgent = true
         }
-        if time >= notBefore || refreshPolicy.remembers { isWanted = true }
+        if time >= notBefore || policy.remembers { isWanted = true }
     }
 
-    /// Refreshes if that is due; true if that brought new information. `failed` selects the servers that just failed.
+    mutating func noteCommand(at time: Int64) {
+        if !isPeriodic, time >= nextRegular { want(at: time) }
+    }
+
+    /// Returns whether this MOVED calls for a refresh.
+    mutating func noteRedirection(to address: Address) -> Bool {
+        if policy.listed != .allNodes, !servers.contains(address) { servers.append(address) }
+        redirections += 1
+        return policy.afterRedirections.map(redirections.isMultiple) ?? false
+    }
+
+    mutating func forget(_ address: Address) { servers.removeAll { $0 == address } }
+
+    /// Refreshes if that is due; true if the topology has changed. `failed` selects the servers that just failed.
     mutating func proceed(
         _ world: ClusterSimulation, at time: Int64, byCommand: Bool, failed: (Address) -> Bool
     ) -> Bool {
-        if let waiting = asking {
+        if let waiting = query {
             guard waiting.until <= time else { return false }
-            return ask(world, at: time, givenUp: waiting.givenUp, isLast: waiting.isLast, failed)
+            query = nil
+            if let answer = waiting.answer { return adopt(answer, at: time) }
+            let hasLostOne = waiting.connected.contains { !world.isConnected(to: $0.process, life: $0.life, at: time) }
+            return ask(waiting.remaining, world, at: time, delay: hasLostOne ? policy.closedConnectionTimeout : nil)
         }
-        let isRegular = nextRegular <= time
-        guard isRegular || isWanted && time >= notBefore && byCommand == refreshPolicy.isInline else { return false }
-        if isRegular || refreshPolicy.countsFromLast, let period = refreshPolicy.period { nextRegular = time + period }
-        if isWanted { notBefore = time + refreshPolicy.spacing }
+        let isRegular = isPeriodic && nextRegular <= time
+        guard isRegular || isWanted && time >= notBefore && byCommand == policy.isInline else { return false }
+        if isRegular || policy.countsFromLast, let period = policy.period { nextRegular = time + period }
+        if isWanted { notBefore = time + policy.spacing }
+        let sources = sources(at: time, failed)
         isWanted = false
-        defer { isUrgent = false }
-        return ask(world, at: time, givenUp: [], isLast: false, failed)
-    }
-
-    /// Queries servers one at a time until one answers or hangs, or queries all of them.
-    private mutating func ask(
-        _ world: ClusterSimulation, at time: Int64, givenUp: [Address], isLast: Bool, _ failed: (Address) -> Bool
-    ) -> Bool {
-        asking = nil
-        if refreshPolicy.asksAll, !isLast, let wait = longestSilence(world, at: time) {
-            asking = PendingQuery(until: time + wait, isLast: true, givenUp: [])
+        isUrgent = false
+        if policy.asksAll, let wait = longestSilence(of: servers, world, at: time) {
+            query = Query(until: time + wait, remaining: sources[...], answer: nil)
+            for address in servers {
+                guard case .accepted(let process) = world.connectClient(to: address, at: time) else { continue }
+                query?.connected.append((process, world.life(of: process)))
+            }
             return false
         }
-        var givenUp = givenUp
-        while let address = candidate(world, but: givenUp, failed) {
-            givenUp.append(address)
-            switch reply(of: address, world, at: time) {
-            case .topology(let owners, let server): return learn(owners, world, from: server)
-            case .silence(let wait) where !isLast:
-                asking = PendingQuery(until: time + wait, isLast: false, givenUp: givenUp)
+        return ask(sources[...], world, at: time)
+    }
+
+    /// Asks a server to which the client is connected; true if the topology has changed.
+    mutating func learn(from server: Int, _ world: ClusterSimulation, at time: Int64) -> Bool {
+        guard let answer = world.topology(accordingTo: server, at: time) else { return false }
+        return adopt(answer, at: time)
+    }
+
+    // MARK: One refresh
+
+    /// In the order in which they are asked.
+    private mutating func sources(at time: Int64, _ failed: (Address) -> Bool) -> [Source] {
+        while let first = laterLists.first, first.due <= time { delayedServers = laterLists.removeFirst().servers }
+        var known = policy.listDelay == nil ? servers : delayedServers
+        if policy.shuffles { known = shuffled(known) }
+        if policy.avoidsFailed, !isUrgent { known = known.filter { !failed($0) } + known.filter(failed) }
+        switch policy.seeds {
+        case .first: return shuffled(seeds) + known.map(Source.server)
+        case .last: return known.map(Source.server) + seeds
+        case .replaced: return known.map(Source.server)
+        }
+    }
+
+    private mutating func shuffled<Element>(_ elements: [Element]) -> [Element] {
+        var result = elements
+        for index in result.indices.dropFirst() { result.swapAt(index, rng.below(index + 1)) }
+        return result
+    }
+
+    /// Asks one source after another, until one answers or hangs.
+    ///
+    /// - Parameter delay: the time after which the answer takes effect.
+    private mutating func ask(
+        _ sources: ArraySlice<Source>, _ world: ClusterSimulation, at time: Int64, delay: Int64? = nil
+    ) -> Bool {
+        var remaining = sources
+        while let source = remaining.popFirst() {
+            switch reply(of: source, world, at: time) {
+            case .topology(let answer):
+                let unasked = policy.asksAll ? listed(in: answer).filter { !servers.contains($0) } : []
+                let wait = (delay ?? 0) + (longestSilence(of: unasked, world, at: time) ?? 0)
+                guard wait > 0 else { return adopt(answer, at: time) }
+                query = Query(until: time + wait, remaining: [], answer: answer)
+                return false
+            // A client that asks all servers at once has waited for them already.
+            case .silence(let wait) where !policy.asksAll:
+                query = Query(until: time + wait, remaining: remaining, answer: nil)
                 return false
             case .nothing, .silence: continue
             }
         }
+        foundNoServer = true
         return false
     }
 
-    private func longestSilence(_ world: ClusterSimulation, at time: Int64) -> Int64? {
-        servers.compactMap { address -> Int64? in
-            if case .silence(let wait) = reply(of: address, world, at: time) { wait } else { nil }
+    private func longestSilence(of addresses: [Address], _ world: ClusterSimulation, at time: Int64) -> Int64? {
+        addresses.compactMap { address -> Int64? in
+            switch world.connectClient(to: address, at: time) {
+            case .accepted(let process): return hangs(process, world, at: time) ? policy.answerTimeout : nil
+            case .refused: return nil
+            case .unreachable, .silence: return timeToGiveUp(on: address, world, at: time)
+            }
         }.max()
     }
 
-    private mutating func candidate(
-        _ world: ClusterSimulation, but givenUp: [Address], _ failed: (Address) -> Bool
-    ) -> Address? {
-        let all = access == .service ? world.endpoints.map { world.address(of: $0) } : servers
-        let left = all.filter { !givenUp.contains($0) }
-        let better = refreshPolicy.avoidsFailed && !isUrgent ? left.filter { !failed($0) } : left
-        let choice = better.isEmpty ? left : better
-        return choice.isEmpty ? nil : choice[rng.below(choice.count)]
+    /// A loading server replies with an error, so it does not hang.
+    private func hangs(_ process: Int, _ world: ClusterSimulation, at time: Int64) -> Bool {
+        !world.answersClusterSlots(process, at: time) && world.write(toPart: 0, at: process, time: time) == .silence
     }
 
-    private func reply(of address: Address, _ world: ClusterSimulation, at time: Int64) -> Reply {
-        switch world.connect(to: address, at: time) {
+    private mutating func reply(of source: Source, _ world: ClusterSimulation, at time: Int64) -> Reply {
+        let connection: ConnectAnswer
+        let address: Address
+        switch source {
+        case .server(let known):
+            address = known
+            connection = world.connectClient(to: known, at: time)
+        case .service:
+            let endpoints = world.endpoints
+            guard !endpoints.isEmpty else { return .nothing }
+            address = world.address(of: endpoints[rng.below(endpoints.count)])
+            connection = world.connect(to: address, at: time)
+        }
+        switch connection {
         case .accepted(let process):
-            if let owners = world.slots(accordingTo: process, at: time) { return .topology(owners, from: process) }
-            // A loading server replies with an error.
-            return world.write(toPart: 0, at: process, time: time) == .silence
-                ? .silence(refreshPolicy.answerTimeout) : .nothing
+            if let answer = world.topology(accordingTo: process, at: time) { return .topology(answer) }
+            return hangs(process, world, at: time) ? .silence(policy.answerTimeout) : .nothing
         case .refused: return .nothing
-        case .unreachable(let after): return .silence(min(after, refreshPolicy.connectTimeout))
-        case .silence: return .silence(refreshPolicy.connectTimeout)
+        case .unreachable, .silence: return .silence(timeToGiveUp(on: address, world, at: time))
         }
     }
 
-    private mutating func learn(_ named: [Address], _ world: ClusterSimulation, from server: Int) -> Bool {
+    /// The duration of all connects to an address that does not answer.
+    private func timeToGiveUp(on address: Address, _ world: ClusterSimulation, at time: Int64) -> Int64 {
+        var total: Int64 = 0
+        for _ in 0..<policy.connects {
+            if case .unreachable(let after) = world.connectClient(to: address, at: time + total) {
+                total += min(after, policy.connectTimeout)
+            } else {
+                total += policy.connectTimeout
+            }
+        }
+        return total
+    }
+
+    private func listed(in answer: TopologyAnswer) -> [Address] {
+        switch policy.listed {
+        case .allNodes: answer.allNodes
+        case .shards: answer.shardMembers
+        case .masters: answer.shardMembers.filter(answer.owners.contains)
+        }
+    }
+
+    private mutating func adopt(_ answer: TopologyAnswer, at time: Int64) -> Bool {
+        foundNoServer = false
         var isNews = false
-        for (part, owner) in named.enumerated() where owner != noAddress && owner != owners[part] {
+        for part in owners.indices where part < answer.owners.count {
+            let owner = answer.owners[part]
+            guard owner != noAddress, owner != owners[part] else { continue }
             owners[part] = owner
             isNews = true
         }
-        let known = world.knownAddresses(of: server)
-        if !known.isEmpty { servers = known }
+        let current = listed(in: answer)
+        guard !current.isEmpty else { return isNews }
+        isNews = isNews || !servers.allSatisfy(current.contains)
+        servers = current
+        guard let delay = policy.listDelay, current != laterLists.last?.servers else { return isNews }
+        for index in laterLists.indices {
+            let earlier = laterLists[index].servers
+            laterLists[index].servers += current.filter { !earlier.contains($0) }
+        }
+        laterLists.append((time + delay, current))
         return isNews
     }
 }

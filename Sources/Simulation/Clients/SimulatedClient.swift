@@ -2,19 +2,18 @@ import ClusterModel
 import Randomness
 import RedisCluster
 
-/// One client of a cluster. For each slot range, an application writes a key in a loop. The applications share
+/// One client of a cluster. For each slot range, an application writes keys in a loop. The applications share
 /// connections and the topology.
 ///
 /// The client only reads the simulation's state. Times are ns after the fault.
 struct SimulatedClient {
-    /// The time from the end of one command to the start of the next. A command that takes longer counts as late.
-    static let cadence: Int64 = 100_000_000
     /// The polling interval while waiting for a reply; it grows to a 256th of the wait.
-    static let pollInterval: Int64 = 10_000_000
+    private static let pollInterval: Int64 = 10_000_000
     /// The duration of a refusal or a round trip.
     private static let moment: Int64 = 1_000_000
 
     private let behaviour: ClientBehaviour
+    private let pace: ClientPace
     /// How long a manual failover pauses the writes of the former master, in versions that don't lift the pause when
     /// the failover ends.
     private let pause: Int64?
@@ -22,66 +21,94 @@ struct SimulatedClient {
     private var topology: ClientTopology
     private var links: ClientLinks
     private var rng: RandomStream
-    private var hasBegun = false
 
+    /// The commands for one slot range.
     private struct Lane {
-        var state = State.idle
+        var state: State = .idle
         /// When something happens next.
         var at: Int64
         var startedAt: Int64 = 0
         /// The attempts of the current command, the connects of the current attempt, and consecutive failed attempts.
-        var attempt = 0
-        var connects = 0
-        var failures = 0
+        var attempt: Int = 0
+        var connects: Int = 0
+        var failures: Int = 0
         var target: Address = noAddress
         var redirect: Address?
+        /// The next attempt begins with a topology refresh.
+        var needsRefresh: Bool = false
         var askedAt: Int64 = 0
-        var heldUntil = Int64.min
+        var heldUntil: Int64 = .min
         /// When the client closes the connection that it waits on.
-        var cutAt = Int64.max
-        /// The end of the last command that failed or was late; -1 if there was none.
-        var lastErrorAt: Int64 = -1
-        /// The end of the first command after that which succeeded, or of the late command itself.
-        var healthySince: Int64 = -1
+        var cutAt: Int64 = .max
+        var record = WriteRecord()
     }
 
-    private enum State { case idle, attempting, listening, queued }
+    private enum State {
+        case idle, attempting, listening, queued
+        /// It waits for a connect that is going to fail.
+        case connecting
+        /// Its commands succeed at once, so they are skipped until the cluster or the topology changes.
+        case resting
+    }
 
-    init(
-        _ behaviour: ClientBehaviour, _ access: ClientAccess, parts: Int, start: Int64, pause: Int64?,
-        rng: (UInt64) -> RandomStream
-    ) {
-        self.behaviour = behaviour
+    init(_ setup: ClientSetup, _ world: ClusterSimulation, start: Int64, pause: Int64?, rng: (UInt64) -> RandomStream) {
+        behaviour = setup.behaviour
+        pace = setup.pace
         self.pause = pause
-        self.rng = rng(0)
-        links = ClientLinks(behaviour, rng: rng(1))
-        topology = ClientTopology(behaviour.refresh, access, parts: parts, start: start, rng: rng(2))
+        var stream = rng(0)
+        links = ClientLinks(setup.behaviour, rng: rng(1))
+        topology = ClientTopology(setup, world, start: start, rng: rng(2))
+        let parts = world.slotPieceCount
+        let phase = stream.uniform()
         lanes = (0..<parts).map { part in
-            Lane(at: start + Int64(Double(SimulatedClient.cadence) * (Double(part) + 0.5) / Double(max(parts, 1))))
+            let fraction = (phase + Double(part) / Double(parts)).truncatingRemainder(dividingBy: 1)
+            return Lane(at: start + Int64(fraction * Double(setup.pace.pause)))
+        }
+        self.rng = stream
+        for server in 0..<world.processCount where world.address(of: server) != noAddress {
+            let address = world.addressForClients(world.address(of: server))
+            if behaviour.connectsToReplicas || topology.owners.contains(address) { links.open(address, server, world) }
         }
     }
 
-    /// When the last trouble ended, over all parts: 0 if there was none, nil if some part has not recovered by `end`.
-    func recoveryTime(by end: Int64) -> Int64? {
-        var last: Int64 = 0
-        for lane in lanes {
-            if lane.state != .idle, end - lane.startedAt > SimulatedClient.cadence { return nil }
-            guard lane.lastErrorAt >= 0 else { continue }
-            guard lane.healthySince >= lane.lastErrorAt else { return nil }
-            last = max(last, lane.healthySince)
+    func outcome(at end: Int64) -> ClientOutcome {
+        let isStuck = lanes.contains { lane in
+            let isWaiting = lane.state != .idle && lane.state != .resting
+            return lane.record.isFailing || isWaiting && end - lane.startedAt > WriteRecord.lateness
         }
-        return last
+        return ClientOutcome(lanes.map(\.record), isStuck: isStuck)
+    }
+
+    /// Its next commands will succeed at once, unless the cluster changes again.
+    func isSettled(_ world: ClusterSimulation) -> Bool {
+        guard topology.busyUntil == nil else { return false }
+        return lanes.indices.allSatisfy { part in
+            let server = world.server(ofPart: part)
+            guard server >= 0, !lanes[part].record.isFailing else { return false }
+            let isIdle = lanes[part].state == .idle || lanes[part].state == .resting
+            return isIdle && topology.owners[part] == world.addressForClients(world.address(of: server))
+        }
+    }
+
+    /// Some server or the owner of some slots has changed.
+    mutating func noticeChange(at time: Int64, _ world: ClusterSimulation) {
+        wakeRestingLanes(at: time)
+        // A pool notices a closed connection only when it next uses it.
+        guard behaviour.lostConnection != .reopened else { return }
+        for address in links.removeClosed(world, at: time) where behaviour.lostConnection == .avoided {
+            topology.forget(address)
+        }
     }
 
     /// Runs all work that is due, and returns the time of the next work.
     mutating func proceed(at time: Int64, _ world: ClusterSimulation) -> Int64 {
-        if !hasBegun {
-            hasBegun = true
-            for server in topology.begin(world) { links.open(world.address(of: server), server, world) }
-        }
         if lanes.count < world.slotPieceCount { follow(world.slotPieces) }
-        for address in links.reconnect(world, at: time) { wake(at: time) { $0.target == address } }
-        learn(world, at: time, byCommand: false)
+        for address in links.reconnect(world, at: time) {
+            for part in lanes.indices where lanes[part].state == .queued && lanes[part].target == address {
+                lanes[part].at = time
+            }
+        }
+        refresh(world, at: time, byCommand: false)
         for part in lanes.indices where lanes[part].at <= time { step(part, world, at: time) }
         if links.takeAlarm() { topology.want(at: time) }
         return max(time + 1, lanes.reduce(min(topology.next, links.next)) { min($0, $1.at) })
@@ -95,18 +122,27 @@ struct SimulatedClient {
         }
     }
 
-    private mutating func wake(at time: Int64, _ isMeant: (Lane) -> Bool) {
-        for part in lanes.indices where lanes[part].state == .queued && isMeant(lanes[part]) { lanes[part].at = time }
+    private mutating func wakeRestingLanes(at time: Int64) {
+        for part in lanes.indices where lanes[part].state == .resting {
+            lanes[part].state = .idle
+            lanes[part].at = time
+        }
     }
 
-    private mutating func learn(_ world: ClusterSimulation, at time: Int64, byCommand: Bool) {
-        let hasNewTopology = topology.proceed(world, at: time, byCommand: byCommand) {
-            [lanes, lost = links.losses] address in
+    private mutating func refresh(_ world: ClusterSimulation, at time: Int64, byCommand: Bool) {
+        let hasNews = topology.proceed(world, at: time, byCommand: byCommand) { [lanes, lost = links.losses] address in
             lost.contains { $0.address == address } || lanes.contains { $0.failures > 0 && $0.target == address }
         }
-        guard hasNewTopology, let delay = behaviour.refresh.endsWaitsAfter else { return }
-        for part in lanes.indices where !topology.owners.contains(lanes[part].target) {
-            guard lanes[part].state == .queued || lanes[part].state == .listening else { continue }
+        if hasNews { adoptTopology(at: time) }
+    }
+
+    /// Gives up the servers that the new topology no longer lists.
+    private mutating func adoptTopology(at time: Int64) {
+        wakeRestingLanes(at: time)
+        guard let delay = behaviour.refresh.endsWaitsAfter else { return }
+        links.stopReconnecting(exceptTo: topology.servers)
+        for part in lanes.indices where !topology.servers.contains(lanes[part].target) {
+            guard [.queued, .listening, .connecting].contains(lanes[part].state) else { continue }
             lanes[part].cutAt = min(lanes[part].cutAt, time + delay)
             lanes[part].at = min(lanes[part].at, lanes[part].cutAt)
         }
@@ -121,44 +157,58 @@ struct SimulatedClient {
             lanes[part].connects = 0
             lanes[part].redirect = nil
             lanes[part].state = .attempting
+            topology.noteCommand(at: time)
         }
         if let limit = behaviour.commandTimeout, time - lanes[part].startedAt >= limit { return fail(part, at: time) }
         if lanes[part].cutAt <= time { return cutOff(part, at: time) }
         switch lanes[part].state {
         case .listening: awaitReply(part, world, at: time)
-        case .idle, .attempting, .queued: attempt(part, world, at: time)
+        case .connecting: failToConnect(part, at: time)
+        case .idle, .resting, .attempting, .queued: attempt(part, world, at: time)
         }
     }
 
     private mutating func attempt(_ part: Int, _ world: ClusterSimulation, at time: Int64) {
-        if behaviour.refresh.isInline {
-            learn(world, at: time, byCommand: true)
+        if lanes[part].needsRefresh {
+            refresh(world, at: time, byCommand: true)
             if let end = topology.busyUntil { return wait(part, .attempting, until: end) }
+            lanes[part].needsRefresh = false
+            if topology.foundNoServer, behaviour.refresh.seeds == .replaced { return fail(part, at: time) }
         }
-        let triesAnyServer = behaviour.retriesAnywhere && lanes[part].failures > 0
-        let owner = triesAnyServer ? topology.owners[rng.below(topology.owners.count)] : topology.owners[part]
-        let target = lanes[part].redirect ?? owner
+        let target = target(of: part, at: time)
         lanes[part].target = target
+        let hadLink = links.has(target)
         if let link = links.currentLink(to: target, world, at: time) { return ask(part, link, world, at: time) }
         switch behaviour.lostConnection {
-        case .reopened: connect(part, world, at: time)
-        case .awaited: if links.isLost(target) { queue(part, at: time) } else { connect(part, world, at: time) }
-        case .avoided, .avoidedOnce:
+        case .reopened where hadLink && behaviour.usesClosedConnections: retry(part, at: time)
+        case .reopened, .avoided: connect(part, world, at: time)
+        case .awaited: if links.isLost(target) { queue(part) } else { connect(part, world, at: time) }
+        case .avoidedOnce:
             if lanes[part].redirect == nil, let other = links.any(but: target, world, at: time) {
                 lanes[part].target = other.address
                 ask(part, other, world, at: time)
-            } else if behaviour.lostConnection == .avoided || !links.isLost(target) {
-                connect(part, world, at: time)
+            } else if links.isLost(target) {
+                queue(part)
             } else {
-                queue(part, at: time)
+                connect(part, world, at: time)
             }
         }
     }
 
-    /// Waits until the connection is re-established or the command times out.
-    private mutating func queue(_ part: Int, at time: Int64) {
-        wait(part, .queued, until: behaviour.commandTimeout.map { lanes[part].startedAt + $0 } ?? .max)
+    private mutating func target(of part: Int, at time: Int64) -> Address {
+        if let redirect = lanes[part].redirect { return redirect }
+        let owner = topology.owners[part]
+        guard behaviour.lostConnection == .avoided, lanes[part].failures > 0 || !topology.servers.contains(owner) else {
+            return owner
+        }
+        let masters = topology.servers.filter(topology.owners.contains)
+        let choice = masters.isEmpty ? topology.servers : masters
+        // Without any server, the attempt fails at once, and the refresh after it asks the seeds.
+        return choice.isEmpty ? noAddress : choice[rng.below(choice.count)]
     }
+
+    /// Waits until the connection is re-established or the command times out.
+    private mutating func queue(_ part: Int) { wait(part, .queued, until: .max) }
 
     private mutating func wait(_ part: Int, _ state: State, until time: Int64) {
         lanes[part].state = state
@@ -169,20 +219,27 @@ struct SimulatedClient {
 
     private mutating func connect(_ part: Int, _ world: ClusterSimulation, at time: Int64) {
         let target = lanes[part].target
-        let length: Int64
-        switch world.connect(to: target, at: time) {
+        switch world.connectClient(to: target, at: time) {
         case .accepted(let process):
             links.open(target, process, world)
-            return wait(part, .attempting, until: time + SimulatedClient.moment)
-        case .refused: length = SimulatedClient.moment
-        case .unreachable(let after): length = min(behaviour.connectTimeout, after)
-        case .silence: length = behaviour.connectTimeout
+            wait(part, .attempting, until: time + Self.moment)
+        case .refused: wait(part, .connecting, until: time + Self.moment)
+        case .unreachable(let after): wait(part, .connecting, until: time + min(behaviour.connectTimeout, after))
+        case .silence: wait(part, .connecting, until: time + behaviour.connectTimeout)
         }
+    }
+
+    private mutating func failToConnect(_ part: Int, at time: Int64) {
         lanes[part].connects += 1
         if lanes[part].connects < behaviour.connects {
-            wait(part, .attempting, until: time + length + behaviour.connectPause)
+            lanes[part].redirect = lanes[part].target
+            wait(part, .attempting, until: time + behaviour.connectPause)
+        } else if case .awaited = behaviour.lostConnection {
+            // Commands wait only for a connection that has once been open.
+            if behaviour.refresh.afterRedirections != nil { topology.want(at: time) }
+            fail(part, at: time)
         } else {
-            retry(part, at: time + length)
+            retry(part, at: time)
         }
     }
 
@@ -213,29 +270,47 @@ struct SimulatedClient {
         let answer = world.write(toPart: part, at: link.process, time: time)
         links.noteAnswer(link.address, isSilence: answer == .silence, at: time)
         switch answer {
-        case .done: succeed(part, at: time)
-        case .moved(let address):
-            if behaviour.learnsFromMoved { topology.owners[part] = address }
-            if behaviour.refresh.onMoved { topology.want(at: time) }
-            lanes[part].failures = 0
-            lanes[part].attempt += 1
-            lanes[part].redirect = address
-            if lanes[part].attempt > behaviour.attempts { return fail(part, at: time) }
-            wait(part, .attempting, until: time + SimulatedClient.moment)
+        case .done:
+            let isSteady = lanes[part].attempt == 1 && link.process == world.server(ofPart: part)
+            succeed(part, at: time, mayRest: isSteady && link.address == topology.owners[part])
+        case .moved(let address): follow(part, to: world.addressForClients(address), from: link, world, at: time)
         case .refused:
             guard behaviour.retriesRefused else { return fail(part, at: time) }
-            if behaviour.refresh.onRefusal { topology.want(at: time + behaviour.refusalPause, isUrgent: true) }
-            retry(part, at: time + behaviour.refusalPause)
+            if behaviour.refresh.onRefusal { wantRefresh(part, at: time, isUrgent: true) }
+            retry(part, at: time, pausing: behaviour.refusalPause, isConnected: true)
         case .silence:
             hold(part, on: link, world, at: time)
             listen(part, at: time)
         }
     }
 
+    private mutating func follow(
+        _ part: Int, to address: Address, from link: ClientLinks.Link, _ world: ClusterSimulation, at time: Int64
+    ) {
+        if behaviour.learnsFromMoved { topology.owners[part] = address }
+        if topology.noteRedirection(to: address) {
+            if !behaviour.refresh.asksRedirectingServer {
+                wantRefresh(part, at: time)
+            } else if topology.learn(from: link.process, world, at: time) {
+                adoptTopology(at: time)
+            }
+        }
+        lanes[part].failures = 0
+        lanes[part].attempt += 1
+        lanes[part].redirect = address
+        if lanes[part].attempt > behaviour.attempts { return fail(part, at: time) }
+        wait(part, .attempting, until: time + Self.moment)
+    }
+
+    private mutating func wantRefresh(_ part: Int, at time: Int64, isUrgent: Bool = false) {
+        topology.want(at: time, isUrgent: isUrgent)
+        lanes[part].needsRefresh = behaviour.refresh.isInline
+    }
+
     /// A server that answers other commands but not this write has paused writes. Commands that arrived meanwhile wait
     /// until the pause ends, even if a new master was elected long before (6.2 before 6.2.8).
     private mutating func hold(_ part: Int, on link: ClientLinks.Link, _ world: ClusterSimulation, at time: Int64) {
-        guard let pause, world.slots(accordingTo: link.process, at: time) != nil,
+        guard let pause, world.answersClusterSlots(link.process, at: time),
             let began = world.recorder.servingChanges.last(where: { $0.part == part })?.time
         else { return }
         lanes[part].heldUntil = began + pause
@@ -245,7 +320,7 @@ struct SimulatedClient {
     private mutating func listen(_ part: Int, at time: Int64) {
         let waited = time - lanes[part].askedAt
         guard let limit = behaviour.answerTimeout, waited >= limit else {
-            let pollInterval = max(SimulatedClient.pollInterval, waited / 256)
+            let pollInterval = max(Self.pollInterval, waited / 256)
             let end = behaviour.answerTimeout.map { lanes[part].askedAt + $0 } ?? .max
             return wait(part, .listening, until: min(time + pollInterval, end))
         }
@@ -255,45 +330,42 @@ struct SimulatedClient {
     }
 
     /// An attempt has failed.
-    private mutating func retry(_ part: Int, at time: Int64) {
+    private mutating func retry(_ part: Int, at time: Int64, pausing extra: Int64 = 0, isConnected: Bool = false) {
+        if behaviour.lostConnection == .avoided, !isConnected { topology.forget(lanes[part].target) }
+        let staysWithServer = behaviour.retriesSameServerFirst && lanes[part].attempt == 1
+        lanes[part].redirect = staysWithServer ? lanes[part].target : nil
         lanes[part].failures += 1
         lanes[part].attempt += 1
         lanes[part].connects = 0
-        lanes[part].redirect = nil
         let left = behaviour.attempts + 1 - lanes[part].attempt
         let rest = behaviour.commandTimeout.map { lanes[part].startedAt + $0 - time } ?? 0
-        let pause = behaviour.backOff.pause(after: lanes[part].failures, left: left, rest: rest, &rng)
+        let pause = extra + behaviour.backOff.pause(after: lanes[part].failures, left: left, rest: rest, &rng)
         if let least = behaviour.refresh.afterFailures, lanes[part].failures >= least {
-            topology.want(at: time + pause)
+            wantRefresh(part, at: time)
             if least > 1 { lanes[part].failures = 0 }
         }
         guard left > 0 else { return fail(part, at: time) }
-        wait(part, .attempting, until: time + max(SimulatedClient.moment, pause))
+        wait(part, .attempting, until: time + max(Self.moment, pause))
     }
 
-    private mutating func succeed(_ part: Int, at time: Int64) {
-        if time > 0, time - lanes[part].startedAt > SimulatedClient.cadence {
-            lanes[part].lastErrorAt = time
-            lanes[part].healthySince = time
-        } else if lanes[part].healthySince < lanes[part].lastErrorAt {
-            lanes[part].healthySince = time
-        }
+    private mutating func succeed(_ part: Int, at time: Int64, mayRest: Bool) {
+        lanes[part].record.addSuccess(from: lanes[part].startedAt, to: time, pace)
         lanes[part].failures = 0
         finish(part, at: time)
+        guard mayRest, pace == .busy else { return }
+        lanes[part].state = .resting
+        lanes[part].at = .max
     }
 
     /// The application gets an error, and goes on with the next command.
     private mutating func fail(_ part: Int, at time: Int64) {
-        if time > 0 {
-            lanes[part].lastErrorAt = time
-            lanes[part].healthySince = -1
-        }
+        lanes[part].record.addError(from: lanes[part].startedAt, to: time)
         finish(part, at: time)
     }
 
     private mutating func finish(_ part: Int, at time: Int64) {
         lanes[part].state = .idle
         lanes[part].cutAt = .max
-        lanes[part].at = time + SimulatedClient.cadence
+        lanes[part].at = time + pace.pause
     }
 }

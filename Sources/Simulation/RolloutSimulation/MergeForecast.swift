@@ -7,11 +7,13 @@ package import SystemModel
 /// restart, to show what their next one does.
 package struct MergeForecast: Sendable {
     /// The end of the failure for a pod that is Ready, but neither a master nor in sync.
-    package static let outOfService: String = "does not get back in service"
+    private static let outOfService: String = "does not get back in service"
 
     private let change: ClusterChange
     private let resizes: Bool
     private let patience: Double
+    /// The presets to simulate in place of the libraries in use.
+    package var namedClients: [String] = []
 
     /// - Parameters:
     ///   - resizes: false leaves the number of pods alone, because something else moves the slots first.
@@ -27,6 +29,7 @@ package struct MergeForecast: Sendable {
     package func effects(in simulation: ClusterSimulation, run: Int) -> RolloutEffects {
         let (existing, names) = (change.today.shape.nodes, change.model.kubernetes?.roster.names ?? [])
         let control = RemoteControl(simulation, run: run, absent: Array(existing..<names.count))
+        let clients = RolloutClients(watching: control, run: run, named: namedClients)
         let working = (0..<existing).filter(control.isInService)
         for (set, size) in change.sizes.enumerated() {
             control.changeController(ofSet: set) { controller in
@@ -54,14 +57,19 @@ package struct MergeForecast: Sendable {
         while true {
             control.advance(seconds: 1)
             let open = awaited.filter { obstacle($0) != nil }
-            if open.isEmpty, !simulation.refusesWrites { return RolloutEffects(of: control, failure: nil) }
+            if open.isEmpty, !simulation.refusesWrites {
+                return RolloutEffects(of: control, failure: nil, clients: clients)
+            }
             let left = open.count + open.count { control.pod($0)?.isOutdated == true }
             if left < fewest { (fewest, lastAdvance) = (left, control.elapsedSeconds) }
             guard control.elapsedSeconds > lastAdvance + patience else { continue }
             // The other pods wait for the one that is not Ready.
             let stuck = open.first { control.pod($0)?.isReady == false } ?? open.first
+            let isOutOfService = stuck.flatMap(obstacle) == Self.outOfService
             let failure = stuck.flatMap { p in obstacle(p).map { "\(names[p]) \($0)" } }
-            return RolloutEffects(of: control, failure: failure ?? "some slots take no writes")
+            var effects = RolloutEffects(of: control, failure: failure ?? "some slots take no writes", clients: nil)
+            effects.leavesServerOutOfService = isOutOfService
+            return effects
         }
     }
 }

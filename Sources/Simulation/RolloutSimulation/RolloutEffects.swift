@@ -15,6 +15,8 @@ package struct RolloutEffects: Sendable {
     package var unownedSlots: Int = 0
     /// Some slots take no writes at the end.
     package var staysDown: Bool = false
+    /// The run has failed because a pod is Ready, but neither a master nor in sync.
+    package var leavesServerOutOfService: Bool = false
     /// The part of the duration in which slots move, s.
     package var reshardingSeconds: Double = 0
     /// The servers of each shard at the end, the master first, and their workers. Only a plan has these.
@@ -24,12 +26,17 @@ package struct RolloutEffects: Sendable {
     package init(cost: RolloutCost) { self.cost = cost }
 
     /// Ends a run.
-    init(of control: RemoteControl, failure: String?) {
-        let (seconds, outcome) = (control.elapsedSeconds, control.finish())
+    init(of control: RemoteControl, failure: String?, clients: RolloutClients?) {
+        let seconds = control.elapsedSeconds
+        let exposedSeconds = control.isExposed ? Double.infinity : control.exposedSeconds
+        let waits = failure == nil ? clients?.finish() : nil
+        let outcome = control.finish()
         cost = RolloutCost(
             seconds: seconds, downtime: Double(outcome.anySlotUnserved) / 1e9,
             losesKeys: outcome.missing.contains(.keys), failure: failure)
-        (exposure, lostShards) = (control.isExposed ? .infinity : control.exposedSeconds, Int(outcome[.shardsEmptied]))
+        cost.clients = waits
+        exposure = exposedSeconds
+        lostShards = Int(outcome[.shardsEmptied])
         (emptiedReplicas, unownedSlots) = (control.emptiedReplicas, control.unownedSlots)
         staysDown = outcome.unservedAtHorizon
     }
@@ -43,6 +50,8 @@ package struct RolloutEffects: Sendable {
         cost = RolloutCost(
             seconds: median(\.cost.seconds).rounded(), downtime: (worst(\.cost.downtime) * 1000).rounded() / 1000,
             losesKeys: runs.contains(where: \.cost.losesKeys), failure: runs.compactMap(\.cost.failure).first)
+        let waits = runs.flatMap { $0.cost.clients ?? [] }
+        cost.clients = waits.isEmpty ? nil : RolloutClients.longest(of: waits)
         (exposure, reshardingSeconds) = (median(\.exposure).rounded(), median(\.reshardingSeconds))
         (lostShards, emptiedReplicas) = (worst(\.lostShards), worst(\.emptiedReplicas))
         (unownedSlots, staysDown) = (worst(\.unownedSlots), runs.contains(where: \.staysDown))

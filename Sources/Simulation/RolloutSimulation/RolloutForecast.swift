@@ -9,6 +9,8 @@ package struct RolloutForecast: Sendable {
     package let plan: RolloutPlan
     /// The cluster with the plan's workers, rules and settings, but with today's placement, roles and revisions.
     package let model: SystemModel
+    /// The presets to simulate in place of the libraries in use.
+    package var namedClients: [String] = []
 
     /// Nil if the plan's duration depends on people or an operator: it repairs servers, adds servers without a
     /// StatefulSet, or leaves the restarts to others.
@@ -49,13 +51,15 @@ package struct RolloutForecast: Sendable {
     /// - Parameter simulation: of `model` and `RemoteControl.scenario`.
     package func effects(in simulation: ClusterSimulation, run: Int) -> RolloutEffects {
         let (driver, names) = (SimulatedDriver(plan, in: simulation, run: run), plan.servers.map(\.name))
+        // The moves of single slots are not simulated, so neither are the clients in a resharding.
+        let clients = plan.movesSlots ? nil : RolloutClients(watching: driver.control, run: run, named: namedClients)
         let progress = RolloutProgress(plan, on: driver.observe(names))
         // A real run waits for as long as a resync advances. A new pod may load its own files before that.
         let patience = RolloutRunner.defaultPatience + 2 * model.environment.process.fullCopy.quantile(0.99) / 1e9
         var runner = RolloutRunner(RolloutController(plan, progress: progress), driver: driver, patience: patience)
         let failure: String? = if case .stopped(let reason) = runner.run() { reason } else { nil }
         let end = driver.snapshot(of: names)
-        var effects = RolloutEffects(of: driver.control, failure: failure)
+        var effects = RolloutEffects(of: driver.control, failure: failure, clients: clients)
         (effects.reshardingSeconds, effects.shards) = (driver.reshardingSeconds, end.serversByShard)
         for server in end.servers { effects.workers[server.name] = server.pod?.worker }
         return effects

@@ -134,6 +134,7 @@ package final class SimulatedDriver: RolloutDriver {
         control.forEachPeer(of: p) { status.peers.append(.init(id: $0, master: $1, isReachable: $2)) }
         (status.isClusterOK, status.isInSync, status.offset) = (server.isClusterOK, server.isInSync, server.offset)
         status.followsOldAddress = server.followsOldAddress && !server.isInSync
+        status.hasOldOwnAddress = server.hasOldOwnAddress
         status.settings = running[p]?.settings ?? [:]
         status.runID = String(server.generation)
         status.hasAOF = status.settings["appendonly"] == "yes"

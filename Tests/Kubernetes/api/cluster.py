@@ -39,6 +39,7 @@ class Cluster:
             "PODS": self.pods.folder,
             "CASE_FOLDER": folder,
             "WAIT_SECONDS": "120",
+            "REDIRECT_SECONDS": "2",
         }
         for part in ("manifests", "chart"):
             shutil.copytree(TESTS / part, folder / part)

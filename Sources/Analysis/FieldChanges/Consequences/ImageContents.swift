@@ -32,7 +32,8 @@ private struct ImageContents {
         let needsBash =
             scripts.prefix(1).contains { $0.hasSuffix("bash") }
             || scripts.first?.hasSuffix(".sh") == true && scripts.contains { $0.hasPrefix("#!/bin/bash") }
-        if maker == .official, tag.contains("alpine"), needsBash { return "bash" }
+        let lacksBash = maker == .official && tag.contains("alpine") || ["busybox", "alpine"].contains(name)
+        if lacksBash, needsBash { return "bash" }
         let products = ["redis", "valkey", "redis-cluster", "valkey-cluster", "redis-sentinel", "valkey-sentinel"]
         if maker == .bitnami, products.contains(name),
             let other = products.first(where: { $0 != name && uses("/opt/bitnami/scripts/\($0)/") })
@@ -51,7 +52,47 @@ private struct ImageContents {
     }
 }
 
+extension Container {
+    /// The grammar of distribution/reference. The API server accepts any text, but the kubelet does not.
+    fileprivate var hasValidImageName: Bool {
+        // A deployment's tool may still replace a placeholder.
+        guard !image.isEmpty, !image.contains("$"), !image.contains("{{") else { return true }
+        let reference =
+            /([A-Za-z0-9.\[\]:-]+\/)?[a-z0-9][a-z0-9._\/-]*(:[A-Za-z0-9_][A-Za-z0-9_.-]*)?(@[a-z0-9]+:[A-Fa-f0-9]+)?/
+        return image.wholeMatch(of: reference) != nil
+    }
+}
+
 extension VersionPair {
+    /// The containers of the servers' pods that can't start, for a reason that the old version does not have.
+    var containersThatCannotStart: [Consequence] {
+        func obstacles(_ side: ServerObjects) -> [(set: String, container: String, reason: String)] {
+            zip(side.deployment.roster.sets, side.deployment.containers).flatMap { set, server in
+                let spec = set.template.spec
+                return (spec.initContainers + spec.containers).compactMap { container in
+                    let name = YAMLNode.shortened(container.image)
+                    guard container.hasValidImageName else {
+                        return (set.name, container.name, "\(name) is not a valid image name")
+                    }
+                    // `unsuitableImages` judges the server's own container, with its scripts.
+                    guard container.name != server.name,
+                        ImageContents(container).missingProgram(in: Array(container.command.prefix(1))) == "bash"
+                    else { return nil }
+                    return (set.name, container.name, "the image \(name) has no bash")
+                }
+            }
+        }
+        let known = obstacles(old).map(\.reason)
+        return obstacles(new).filter { !known.contains($0.reason) }.map { obstacle in
+            let harm = FieldClass.harmful(
+                .missingProgram, "\(obstacle.reason): no new pod starts", advice: "correct the image or the command")
+            return Consequence(new.owner(of: obstacle.set), harm) { field in
+                field.container == obstacle.container
+                    || ["image", "initContainers", "containers"].contains(field.path.parts.last)
+            }
+        }
+    }
+
     var unsuitableImages: [Consequence] {
         zip(new.workloads, new.deployment.containers).compactMap { workload, container in
             guard let index = old.workloads.firstIndex(where: { $0.name == workload.name }),

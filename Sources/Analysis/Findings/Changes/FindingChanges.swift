@@ -30,6 +30,12 @@ package struct FindingChanges {
                 return twin != nil
             }
         }
+        // Without replicas, every shard was on one worker already.
+        if !old.model.shape.isReplicated, new.model.shape.isReplicated {
+            after.removeAll {
+                [.shardOnOneWorker, .shardOnOneHost, .shardInOneDomain, .shardInOnePlace].contains($0.rule)
+            }
+        }
         added = after.worstFirst
         // One that has become more severe is not resolved.
         resolved = before.worstFirst.filter { finding in

@@ -6,7 +6,12 @@ import SystemModel
 extension ServerSet {
     var shortGracePeriod: [Finding] {
         let grace = Int64(self.set.template.spec.terminationGraceSeconds)
-        let sleep = stop.longestSleep / 1_000_000_000
+        // After a handover the server has no replica to wait for, so a sleep that follows one does not count.
+        let hasHandedOver = stop.hook.contains(.awaitTakeover)
+        var sleep: Int64 = 0
+        for case .sleep(let time, let afterFailover) in stop.hook where !(afterFailover && hasHandedOver) {
+            sleep += time / 1_000_000_000
+        }
         guard grace - sleep <= model.conf.shutdownTimeoutSeconds else { return [] }
         let slept = sleep > 0 ? ", of which its preStop hook sleeps \(sleep) s," : ""
         return [

@@ -14,6 +14,8 @@ package struct FixTraits: Sendable {
         case setting
         /// Tried against a particular deficit.
         case variant
+        /// It helps only clients, and is added if the plan restarts the pods anyway.
+        case alongRestart
         /// It has a trade-off, so only the user chooses it.
         case offer
     }
@@ -72,6 +74,7 @@ package struct FixTraits: Sendable {
                 Self("probe", .setting, cures: [.rollingRestart] + evictions, affects: stops + [.restartAll])
             case .disruptionBudget: Self("pdb", .setting, cures: evictions, affects: evictions)
             case .rejoin: Self("rejoin", .setting, cures: [.restartAll] + evictions, affects: [.restartAll] + evictions)
+            case .announceAddress: Self("announce-ip", .alongRestart, cures: [], affects: [])
             case .moreProcessor:
                 Self("more-cpu", .variant, cures: [.crash, .outOfMemory, .restartAll, .deletePod], affects: nil)
             case .failback: Self("failback", .setting, cures: [], affects: [])
@@ -104,7 +107,7 @@ extension Proposal.Kind {
         case .connection, .spareWorker, .shardSpread, .zoneSpread, .requiredAntiAffinity, .workerPerPod,
             .hostnameSpread,
             .failoverFirst,
-            .disruptionBudget, .moreProcessor:
+            .disruptionBudget, .moreProcessor, .announceAddress:
             []
         }
     }

@@ -6,12 +6,23 @@ import SystemModel
 
 /// Changes that reduce the downtime of a rolling restart, a drain or a pod deletion.
 extension Proposals {
-    /// Nil if the pods already fail over before they stop.
+    /// Nil if the pods already fail over before they stop, unless they do so with our first hook.
     var handOver: Proposal? {
-        guard let deployment = faults.model.kubernetes, !deployment.handsOver, model.shape.isReplicated else {
-            return nil
+        guard let deployment = faults.model.kubernetes, model.shape.isReplicated else { return nil }
+        if deployment.hasOutdatedHook {
+            return Proposal(
+                kind: .handOver, title: "Update the preStop hook, so that an old master keeps redirecting its clients",
+                files: FailoverHook.change(for: model))
         }
+        guard !deployment.handsOver else { return nil }
         return Proposal(kind: .handOver, title: "Add a \(FailoverHook.summary)", files: FailoverHook.change(for: model))
+    }
+
+    var announceAddress: Proposal? {
+        guard faults.model.kubernetes?.clientEndpoint == .savedAddress else { return nil }
+        return Proposal(
+            kind: .announceAddress, title: "Announce the pod's IP, so that clients don't get an old address",
+            files: FileChange([.announcePodAddress]))
     }
 
     /// Valkey 9 hands over by itself, so it needs no hook and no restart.
@@ -64,6 +75,8 @@ extension Proposals {
 }
 
 extension KubernetesDeployment {
+    var hasOutdatedHook: Bool { stops.contains(where: \.hasOutdatedHook) }
+
     /// Every master hands its role to a replica before it stops, by its own preStop hook.
     var handsOver: Bool { stops.allSatisfy { $0.hook.contains { if case .failover = $0 { true } else { false } } } }
 }

@@ -13,7 +13,7 @@ package struct Proposal: Sendable {
         case shardSpread, zoneSpread, requiredAntiAffinity, workerPerPod, hostnameSpread
         case replicasElsewhere, mastersElsewhere, safeRoles, ownClaims
         case nodeTimeout, minReplicas, lazyFlush, shutdownFailover, failoverFirst
-        case handOver, dataBeforeNext, disruptionBudget, rejoin, moreProcessor, failback
+        case handOver, dataBeforeNext, disruptionBudget, rejoin, announceAddress, moreProcessor, failback
     }
 
     package let kind: Kind

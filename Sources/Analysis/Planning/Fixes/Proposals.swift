@@ -44,6 +44,7 @@ struct Proposals {
         case .dataBeforeNext: dataBeforeNext
         case .disruptionBudget: disruptionBudget
         case .rejoin: rejoin
+        case .announceAddress: announceAddress
         case .moreProcessor: processor?.proposal
         case .failback: FailbackProposal(state)?.proposal
         case .nodeTimeout, .moreMemory: nil

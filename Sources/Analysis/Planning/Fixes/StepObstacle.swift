@@ -50,6 +50,7 @@ extension Proposals {
         case .handOver: return forPods(.needless("the pods have a preStop hook that fails over already"))
         case .dataBeforeNext: return forPods(.needless("the readiness probe waits for a replica's sync already"))
         case .disruptionBudget: return forPods(.needless("the pods have a PodDisruptionBudget already"))
+        case .announceAddress: return forPods(.needless("the input shows no server that keeps an old address"))
         case .rejoin: return forPods(obstacleToRejoin)
         case .moreProcessor: return forPods(.needless("no higher CPU limit or request would let a server load faster"))
         }

@@ -25,4 +25,6 @@ package protocol PatchReader: Sendable {
     func read(_ fixes: [Proposal]) -> PatchedModel?
     /// Why a change can't be made, not even by hand; nil if it can.
     func obstacle(to change: FileChange) -> String?
+    /// Whether the change is a plain edit of the user's own objects, without a post-renderer or a manual step.
+    func isPlainEdit(_ change: FileChange) -> Bool
 }

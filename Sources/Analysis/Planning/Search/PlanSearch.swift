@@ -87,7 +87,10 @@ struct PlanSearch {
     private func withSettings(_ layout: Recipe) -> Recipe {
         let usual = Set(Proposal.Kind.all(in: .setting))
         let recipe = layout.adding(usual.subtracting(goal.skipped))
-        let needsHook = !pool[recipe].recipe.kinds.contains(.shutdownFailover) && !goal.skipped.contains(.handOver)
+        // An update of our own hook helps only clients, so it is offered instead.
+        let hasHook = baseline.assessment.model.kubernetes?.handsOver == true
+        let needsHook =
+            !hasHook && !pool[recipe].recipe.kinds.contains(.shutdownFailover) && !goal.skipped.contains(.handOver)
         return needsHook ? recipe.adding([.handOver]) : recipe
     }
 

@@ -14,7 +14,12 @@ extension Planner {
     /// - Parameter withPlan: also searches for the other steps that the goal needs.
     package func forcedSteps(withPlan: Bool) throws(Interrupted) -> ForcedSteps {
         let wanted = goal.withCompanions(goal.forced)
-        let recipe = withPlan ? try choose().result.candidate.recipe : try baseRecipe(goal).filter(wanted.contains)
+        let recipe: Recipe
+        if withPlan {
+            recipe = addingStepsForClients(to: try choose().result.candidate).recipe
+        } else {
+            recipe = try baseRecipe(goal).filter(wanted.contains)
+        }
         let sequence = pool.builder.sequence(recipe)
         let missing = Proposal.Kind.allCases.filter(goal.forced.subtracting(sequence.kinds).contains)
         return ForcedSteps(

@@ -21,7 +21,7 @@ package final class Planner: Sendable {
     /// The cheapest steps that meet the goal, as far as that is possible without harm.
     package func plan() throws(Interrupted) -> Plan {
         let choice = try choose()
-        var plan = try plan(of: choice.result, choice.search, offer: choice.offer)
+        var plan = try plan(of: choice.result, choice.search, offer: choice.offer, helpsClients: true)
         plan.withoutNewWorkers = try missesWithoutNewWorkers(choice)
         if plan.withoutNewWorkers != nil { plan.commandsFirst = rolesThatSurviveWorkerLoss }
         plan.safer = try saferStep(than: choice.result.candidate)
@@ -38,7 +38,7 @@ package final class Planner: Sendable {
         let (search, pruned) = try confirmed(narrow, from: whole.examiner.baseline, thorough: whole.examiner.thorough) {
             search throws(Interrupted) in try search.pruned(result.candidate)
         }
-        return try plan(of: pruned, search, offer: choice.offer)
+        return try plan(of: pruned, search, offer: choice.offer, helpsClients: false)
     }
 
     /// Today's cluster with only these fixes; nil if one of them does not apply to it.
@@ -108,16 +108,25 @@ package final class Planner: Sendable {
 
     // MARK: The plan
 
-    private func plan(of result: PlanSearch.Result, _ search: PlanSearch, offer: Plan.WorkerOffer?) throws(Interrupted)
-        -> Plan
+    /// Adds the steps that help only clients, if the pods restart anyway. They change no result of the servers.
+    func addingStepsForClients(to candidate: Candidate) -> Candidate {
+        guard candidate.sequence.fixes.contains(where: \.files.restartsPods) else { return candidate }
+        let kinds = Set(Proposal.Kind.all(in: .alongRestart)).subtracting(goal.skipped)
+        let larger = pool[candidate.recipe.adding(kinds)]
+        let added = larger.sequence.fixes.filter { !candidate.recipe.kinds.contains($0.kind) }
+        return added.allSatisfy(pool.builder.isPlainEdit) && larger.patched != nil ? larger : candidate
+    }
+
+    private func plan(of result: PlanSearch.Result, _ search: PlanSearch, offer: Plan.WorkerOffer?, helpsClients: Bool)
+        throws(Interrupted) -> Plan
     {
         let candidate = result.candidate
+        let whole = helpsClients ? addingStepsForClients(to: candidate) : candidate
         let examiner = Examiner(
             search.examiner.goal, baseline: search.examiner.baseline, thorough: Set(FaultKind.allCases))
-        var plan = Plan(
-            goal: examiner.goal, recipe: candidate.recipe, after: candidate.assessment,
-            year: try candidate.year?.forecast())
-        plan.stepsAsApplied = candidate.sequence.fixes.map { Plan.Step(fix: $0, reason: result.reasons[$0.kind]) }
+        let year = try candidate.year?.forecast()
+        var plan = Plan(goal: examiner.goal, recipe: whole.recipe, after: whole.assessment, year: year)
+        plan.stepsAsApplied = whole.sequence.fixes.map { Plan.Step(fix: $0, reason: result.reasons[$0.kind]) }
         for (check, grade) in zip(examiner.checks, try examiner.grades(of: candidate)) {
             if case .event(let kind) = check { plan.events += try candidate.events(examiner.sample(kind)) }
             if let trade = grade.tradeOff { plan.trades.append(trade) }
@@ -130,14 +139,15 @@ package final class Planner: Sendable {
             (kind, explainAbsence(of: kind, from: search.examiner.baseline.recipe))
         }
         if !goal.forced.isEmpty { plan.tradeOff = try regression(ofForcedStepsIn: candidate) }
-        plan.offers = offers(besides: candidate, isGreen: plan.steps.isEmpty && plan.left.isEmpty)
+        plan.offers = offers(besides: whole, isGreen: plan.steps.isEmpty && plan.left.isEmpty)
         return plan
     }
 
     private func stages(of plan: Plan) -> [Plan.Stage] {
         let kinds: [Proposal.Kind] = plan.steps.map(\.fix.kind)
         return kinds.indices.dropFirst().filter { kinds[$0].addsResources }.compactMap { count in
-            let candidate: Candidate = pool[plan.recipe.filter { kinds[..<count].contains($0) }]
+            let candidate: Candidate = pool[
+                plan.recipe.filter { kinds[..<count].contains($0) && $0.traits.stage != .alongRestart }]
             guard candidate.patched != nil, candidate.assessment.hasYear else { return nil }
             return Plan.Stage(stepCount: count, cluster: candidate.assessment, year: candidate.year)
         }
@@ -154,6 +164,10 @@ package final class Planner: Sendable {
         // These guard against conditions that the input may not show: more data, and stale answers from DNS.
         if !candidate.recipe.kinds.isDisjoint(with: [.handOver, .shutdownFailover]) { choices.insert(.dataBeforeNext) }
         if today.state.kubernetes?.refreshesPeers == true { choices.insert(.rejoin) }
+        // These help only clients.
+        choices.insert(.announceAddress)
+        let exitsAtHandover = today.model.conf.failoverAtShutdown || candidate.recipe.kinds.contains(.shutdownFailover)
+        if exitsAtHandover || today.state.kubernetes?.hasOutdatedHook == true { choices.insert(.handOver) }
         let kinds =
             choices
             .subtracting(candidate.recipe.kinds).subtracting(goal.skipped)

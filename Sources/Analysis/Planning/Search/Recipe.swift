@@ -88,6 +88,8 @@ final class FixBuilder: Sendable {
     /// Why the files can't take a fix; nil if they can, or if it was not tried.
     func obstacle(to kind: Proposal.Kind) -> String? { obstacles.withLock { $0[kind] } }
 
+    func isPlainEdit(_ fix: Proposal) -> Bool { reader.isPlainEdit(fix.files) }
+
     func sequence(_ recipe: Recipe) -> FixSequence {
         if let sequence = known.withLock({ $0[recipe] }) { return sequence }
         guard let last = Proposal.Kind.allCases.last(where: recipe.kinds.contains) else { return FixSequence(today) }

@@ -79,6 +79,10 @@ struct ApplyCommand: ParsableCommand {
             guard let seconds = UInt32(text) else { throw ValidationError("WAIT_SECONDS must be a whole number") }
             request.patience = Double(seconds)
         }
+        if let text = request.variables["REDIRECT_SECONDS"] {
+            guard let seconds = UInt32(text) else { throw ValidationError("REDIRECT_SECONDS must be a whole number") }
+            request.redirectionSeconds = Double(seconds)
+        }
         var access = connection
         if let text = request.variables["CLI_OPTIONS"] {
             let arguments = text.split(whereSeparator: \.isWhitespace).map(String.init).filter {

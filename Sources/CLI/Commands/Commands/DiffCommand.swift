@@ -38,9 +38,12 @@ struct DiffCommand: ParsableCommand {
         name: .customLong("fail-on"),
         help: ArgumentHelp(
             "Exit with 2 if anything gets worse or the rollout does harm (worse), or if the rollout has more downtime "
-                + "than a limit (rollout:5s), and with 3 if that is undecided. Comma-separated.",
-            valueName: "conditions"), completion: .list(["worse", "rollout:1s"]))
+                + "than a limit (rollout:5s, or clients:5s for client libraries), and with 3 if that is undecided. "
+                + "Comma-separated.",
+            valueName: "conditions"), completion: .list(["worse", "rollout:1s", "clients:5s"]))
     var failOn: [String] = []
+
+    @OptionGroup var libraries: ClientOptions
 
     @Option(
         help: ArgumentHelp(
@@ -86,7 +89,7 @@ struct DiffCommand: ParsableCommand {
     }
 
     private func answer() throws -> (result: DiffResult, folder: ChangeFolder?) {
-        let gate = try DiffGate(failOn: failOn, accept: accept, policy: policy)
+        let gate = try DiffGate(failOn: failOn, accept: accept, policy: policy, clients: libraries.presets)
         let system = options.system
         let shared = try ClusterInput(
             on.map(ShippedModels.path), overrides: system.overrides, demand: system.demand.file,
@@ -121,7 +124,8 @@ struct DiffCommand: ParsableCommand {
             let reason = refusal ?? (result.gone.isEmpty ? "no server changes" : "the change deletes the cluster")
             Console.error(try folder?.write(to: path) ?? "--patch: nothing was written: \(reason)")
         }
-        for condition in result.gate?.conditions ?? [] where condition.id == "rollout" && condition.verdict != .passed {
+        for condition in result.gate?.conditions ?? []
+        where ["rollout", Gate.clientsID].contains(condition.id) && condition.verdict != .passed {
             Console.error(
                 "\(condition.verdict.rawValue): the limit is \(condition.allowed). \(condition.found)")
         }

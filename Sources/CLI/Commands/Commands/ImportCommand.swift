@@ -27,9 +27,10 @@ struct ImportCommand: ParsableCommand {
             It sends only read-only commands: CLUSTER NODES, CLUSTER INFO, INFO, CONFIG GET, LATENCY LATEST, MEMORY
             MALLOC-STATS, and for a sample of random keys TYPE, MEMORY USAGE, STRLEN, HLEN, LLEN, SCARD, ZCARD and DUMP
             (on values of up to 16 KiB; only the length is kept). It never reads passwords from the servers or saves
-            them. The minimal ACL is:
+            them. It also sends CLIENT LIST, and keeps only the number of connections of each client library and
+            version. The minimal ACL is:
 
-              ACL SETUSER rehearse on >PASSWORD ~* +cluster|nodes +cluster|info +info \\
+              ACL SETUSER rehearse on >PASSWORD ~* +cluster|nodes +cluster|info +info +client|list \\
                 +config|get +latency|latest +randomkey +select +type +memory|usage \\
                 +memory|malloc-stats +strlen +hlen +llen +scard +zcard +dump +hello +auth
 

@@ -1,6 +1,5 @@
 import Answers
 import ArgumentParser
-import Clients
 import Reports
 import Requests
 import Results
@@ -18,17 +17,13 @@ struct OverviewCommand: ParsableCommand {
               rehearse cluster.yaml nodes.txt
               rehearse cluster.yaml nodes.txt --slo 99.95% --report cluster.html
               rehearse cluster.yaml nodes.txt --fail-on lose-worker,drain:5s
+              rehearse cluster.yaml nodes.txt --fail-on clients:5s --client lettuce-advised
               rehearse cluster.yaml nodes.txt --patch fix
             """.reflowed + "\n\nThe IDs of the events, for --fail-on, --goal and --accept:\n" + Gate.eventList)
 
     @OptionGroup var options: StudyArguments<GateFormats>
 
-    @Option(
-        name: .customLong("client"),
-        help: ArgumentHelp(
-            "The application's client library. Repeatable. (default: jedis, go-redis, lettuce, node-redis)",
-            valueName: "preset"))
-    var clients: [String] = []
+    @OptionGroup var libraries: ClientOptions
 
     @Option(
         help: ArgumentHelp(
@@ -52,6 +47,8 @@ struct OverviewCommand: ParsableCommand {
 
     @OptionGroup var work: WorkOption
 
+    private var clients: [String] { libraries.presets }
+
     private var width: Double? {
         precision.flatMap { text in
             text.hasSuffix("%") ? Double(text.dropLast()).map { $0 / 100 } : Double(text)
@@ -72,9 +69,6 @@ struct OverviewCommand: ParsableCommand {
         }
         if noAdvice, planning.conditions != nil || !planning.steps.isEmpty {
             throw ValidationError("--goal, --with and --skip change the plan, which --no-advice skips: give only one")
-        }
-        for name in clients where ClientBehaviour.preset(named: name) == nil {
-            throw ValidationError("no client \"\(name)\": rehearse clients --help lists them")
         }
     }
 

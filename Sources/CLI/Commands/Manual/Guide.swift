@@ -7,7 +7,7 @@ enum Guide: String, CaseIterable {
     case liveCluster = "live-cluster"
     case nodeTimeout = "node-timeout"
     case pullRequests = "pull-requests"
-    case changes, cache, clients, gitops, workers
+    case changes, cache, clients, gitops, workers, passwords
 
     init?(file: some StringProtocol) {
         guard file.hasSuffix(".md") else { return nil }
@@ -19,7 +19,7 @@ enum Guide: String, CaseIterable {
         switch self {
         case .models, .results, .recordings, .settings: 5
         case .scenarios, .availability, .watch, .capacity, .apply, .clients: 1
-        case .cache, .gitops, .workers: 7
+        case .cache, .gitops, .workers, .passwords: 7
         case .verdicts, .accuracy, .pullRequests, .changes, .fixes, .operators, .clouds, .design, .load: 7
         case .tutorial, .install, .helm, .validate, .glossary, .liveCluster, .nodeTimeout: 7
         }
@@ -31,6 +31,7 @@ enum Guide: String, CaseIterable {
         case .models: "the input files: manifests, redis.conf, environment.yaml, demand.yaml"
         case .cache: "run a cache: accept lost keys, cure the downtime, and size it"
         case .clients: "the settings with which client libraries recover quickly"
+        case .passwords: "change passwords, or turn TLS on, without downtime"
         case .gitops: "work with kustomize, Argo CD or Flux"
         case .workers: "patch, replace or remove workers"
         case .settings: "the keys of --set, with their defaults"

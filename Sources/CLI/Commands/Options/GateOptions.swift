@@ -10,7 +10,8 @@ struct GateOptions: ParsableArguments {
         help: ArgumentHelp(
             "Exit with 2 if one of these events is not survived or exceeds its limit. Comma-separated, each with "
                 + "an optional downtime limit, as in lose-worker:15s,drain. "
-                + "availability:99.95% sets a goal for the year.",
+                + "availability:99.95% sets a goal for the year, and clients:5s a limit "
+                + "for client libraries in planned events.",
             valueName: "events"))
     var failOn: String?
 

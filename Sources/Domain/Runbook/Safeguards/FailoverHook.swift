@@ -1,10 +1,16 @@
 import Kubernetes
+import Rollouts
 package import SystemModel
 
 /// A preStop hook that implements "CLUSTER FAILOVER first": a master fails over to a replica in sync before it gets
-/// SIGTERM.
+/// SIGTERM. It then keeps running for a while, to answer its clients with MOVED.
 package enum FailoverHook {
     package static let summary = "preStop hook that fails over to a replica first (CLUSTER FAILOVER)"
+
+    /// Whether a command has the first version of the hook, after whose handover the server stops at once.
+    package static func isOutdated(_ command: [String]) -> Bool {
+        command.contains { $0.hasPrefix(HookScript.markerPrefix + "handover v1") }
+    }
 
     /// The YAML for the container in the StatefulSet's template, with its prerequisites.
     package static func lines(for model: SystemModel) -> [String] {
@@ -13,7 +19,7 @@ package enum FailoverHook {
     }
 
     package static func change(for model: SystemModel) -> FileChange {
-        FileChange([.preStop(HookScript(marker: "handover v1", definition: script(for: model), function: "hand_over"))])
+        FileChange([.preStop(HookScript(marker: "handover v2", definition: script(for: model), function: "hand_over"))])
     }
 
     /// The hook ends before the grace period does, even if the replica hangs or never takes over.
@@ -25,20 +31,26 @@ package enum FailoverHook {
         let deployment = model.kubernetes
         let grace = deployment?.roster.sets.map(\.template.spec.terminationGraceSeconds).min() ?? 30
         let sleep = Int((deployment?.stops.map(\.longestSleep).max() ?? 0) / 1_000_000_000)
+        let available = Int(grace) - sleep
+        // A handover takes at most 5 s, and the server then still needs time to save its data.
+        let reserve = 8 + 2 * Int(min(model.shardLoad.saveSeconds, 1e6))
+        let pause = min(Int(RolloutController.defaultRedirectionSeconds), available - reserve)
         // One iteration takes 0.1 s plus the time that redis-cli needs.
-        let turns = min(100, max(5, (Int(grace) - sleep - 5) * 7))
-        let body = [
-            "role=$(role)",
-            "[ \"$role\" != slave ] || exit 0",
-            "[ \"$role\" = master ] || fail \"ROLE answered: $role\"",
-            "replica=$(\(cli.call("INFO replication")) | tr -d '\\r' |",
-            "  sed -n 's/^slave[0-9]*:ip=\\(.*\\),port=\\(.*\\),state=online.*/-h \\1 -p \\2/p' | head -n 1)",
-            "[ -n \"$replica\" ] || fail 'no replica is in sync'",
-            "reply=$(\(cli.call("CLUSTER FAILOVER", for: .replica, peer: "$replica")))",
-            "[ \"$reply\" = OK ] || fail \"the replica answered: ${reply:-nothing}\"",
-            "for turn in $(seq \(turns)); do [ \"$(role)\" != slave ] || exit 0; sleep 0.1; done",
-            "fail 'the replica did not take over'",
-        ]
+        let turns = min(100, max(5, (available - 5) * 7))
+        let redirecting = ["# Clients learn of the new master from this server.", "sleep \(pause)"]
+        let body =
+            [
+                "role=$(role)",
+                "[ \"$role\" != slave ] || exit 0",
+                "[ \"$role\" = master ] || fail \"ROLE answered: $role\"",
+                "replica=$(\(cli.call("INFO replication")) | tr -d '\\r' |",
+                "  sed -n 's/^slave[0-9]*:ip=\\(.*\\),port=\\(.*\\),state=online.*/-h \\1 -p \\2/p' | head -n 1)",
+                "[ -n \"$replica\" ] || fail 'no replica is in sync'",
+                "reply=$(\(cli.call("CLUSTER FAILOVER", for: .replica, peer: "$replica")))",
+                "[ \"$reply\" = OK ] || fail \"the replica answered: ${reply:-nothing}\"",
+                "for turn in $(seq \(turns)); do [ \"$(role)\" != slave ] || break; sleep 0.1; done",
+                "[ \"$(role)\" = slave ] || fail 'the replica did not take over'",
+            ] + (pause > 0 ? redirecting : [])
         return [
             "role() { \(cli.call("ROLE")) | head -n 1; }",
             "fail() { echo \"preStop: no handover: $1\" | tee /dev/termination-log /proc/1/fd/1; exit 1; }",

@@ -25,6 +25,8 @@ package struct FileChange: Sendable, Equatable {
         case containerItem(String, Fragment)
         /// Removes the named volume from the pod spec.
         case withoutVolume(String)
+        /// Passes the pod's IP to the server as `cluster-announce-ip`.
+        case announcePodAddress
         /// A new file, with a path relative to the folder of the other files.
         case file(name: String, lines: [String])
         /// Edits only the named workload.
@@ -48,6 +50,7 @@ package struct FileChange: Sendable, Equatable {
         edits.contains { edit in
             switch edit {
             case .pod, .container, .preStop, .postStart, .readiness, .podItem, .containerItem, .withoutVolume: true
+            case .announcePodAddress: true
             case .workload, .workloadItem, .object, .directive, .file: false
             case .only(_, let edit): FileChange([edit]).restartsPods
             }
@@ -92,6 +95,10 @@ extension FileChange {
             case .containerItem(let key, let item):
                 lines += FileChange([.container([.init(key, .list([item]))])]).lines(template: template)
             case .withoutVolume(let name): lines.append("# remove \(name) from \(template).spec.volumes")
+            case .announcePodAddress:
+                let variable: Fragment = ["name": "POD_IP", "valueFrom": ["fieldRef": ["fieldPath": "status.podIP"]]]
+                lines += FileChange([.containerItem("env", variable)]).lines(template: template)
+                lines.append("# at the end of the server's command line: --cluster-announce-ip $(POD_IP)")
             case .file(let name, _): lines.append("# --patch FOLDER writes FOLDER/\(name)")
             case .only(let name, let edit): lines += FileChange([edit]).lines(template: "\(name)'s spec.template")
             }

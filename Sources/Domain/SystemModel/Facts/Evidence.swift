@@ -22,6 +22,8 @@ package struct Evidence: Sendable, Equatable {
     package var hasChosenRoles: Bool = false
     /// The change that removes the model's defect, from the finding that reports it.
     package var remedy: String?
+    /// Nil if the input has no server's CLIENT LIST.
+    package var clients: ConnectedClients?
 
     package init() {}
 }

@@ -58,6 +58,28 @@ struct AnnouncedAddressReader {
         }
     }
 
+    /// The address that the servers give to clients for themselves.
+    static func clientEndpoint(_ pods: PodConfigurationReader, announcing address: AnnouncedAddress) -> ClientEndpoint {
+        if case .podName = address { return .hostname }
+        let preferred =
+            pods.bitnami?["CLUSTER_PREFERRED_ENDPOINT_TYPE"]
+            ?? pods.access.settings["cluster-preferred-endpoint-type"]?.value
+        if address == .podAddress, preferred?.lowercased() == "hostname" { return .hostname }
+        let announcesNothing = address == .podAddress && writtenAddress(pods)?.isEmpty != false
+        guard announcesNothing, pods.bitnami == nil, pods.showsAllSettings else { return .currentAddress }
+        return rewritesOwnAddress(pods) ? .currentAddress : .savedAddress
+    }
+
+    /// A widespread start script replaces the address in the line of nodes.conf that is flagged `myself`.
+    private static func rewritesOwnAddress(_ pods: PodConfigurationReader) -> Bool {
+        let spec = pods.set.template.spec
+        return ([pods.container] + spec.initContainers).contains { container in
+            pods.trace(container.command + container.arguments, in: container).commands.contains { command in
+                command.name == "sed" && command.words.contains { $0.contains("myself") }
+            }
+        }
+    }
+
     private static let directive = "cluster-announce-ip"
 
     /// The value as written in the manifests, possibly with variables; nil if they don't set it.

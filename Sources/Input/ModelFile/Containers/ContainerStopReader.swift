@@ -16,6 +16,7 @@ struct ContainerStopReader {
         stop = ContainerStop(
             hook: hook.actions, signalReachesServer: pods.start.pid1Shell == nil, endsWithServer: !runsInBackground)
         stop.sendsShutdown = hook.sendsShutdown
+        if case .exec(let command)? = pods.container.preStop { stop.hasOutdatedHook = FailoverHook.isOutdated(command) }
         let object = "statefulset/\(set.name)"
         if runsInBackground {
             notes.findings.append(

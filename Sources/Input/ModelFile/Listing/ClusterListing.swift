@@ -34,13 +34,14 @@ struct ClusterListing {
     init?(_ text: PastedListing, isInventory: Bool, _ log: DiagnosticLog) {
         self.text = text
         location = text.location(ofLine: text.first, column: 1)
-        let view: ClusterView
+        var view: ClusterView
         do throws(ClusterViewError) { view = try ClusterView(parsing: text.text) } catch {
             log.error(
                 at: text.location(ofLine: error.line, column: error.column), error.what.text,
                 "CLUSTER NODES prints one line for each node", instead: "paste its whole output, unchanged")
             return nil
         }
+        view.forgetReusedOwnAddress()
         let roles = ListedRoles(view, isInventory: isInventory)
         guard !roles.owners.isEmpty else {
             log.error(

@@ -1,12 +1,12 @@
 import Glibc
 
 /// An IPv4 or IPv6 address. All textual forms of one address are equal.
-struct IPAddress: Hashable {
+package struct IPAddress: Hashable {
     /// 4 or 16 bytes. An IPv4-mapped address has 4.
     let bytes: [UInt8]
 
     /// Accepts brackets and a zone such as `%eth0`. Nil for a host name.
-    init?(_ text: String) {
+    package init?(_ text: String) {
         let plain = String(text.filter { $0 != "[" && $0 != "]" }.prefix { $0 != "%" })
         let isIPv6 = plain.contains(":")
         var bytes = [UInt8](repeating: 0, count: isIPv6 ? 16 : 4)

@@ -118,6 +118,21 @@ extension ClusterView {
     var isIsolated: Bool {
         myself != nil && nodes.count > 1 && !nodes.contains { $0.isConnected && !$0.flags.has(.myself) }
     }
+
+    /// A restarted server keeps its old address in its own line. If another server answers there by now, the address
+    /// is removed, so that the two don't seem to share a pod or a host.
+    mutating func forgetReusedOwnAddress() {
+        guard let index = nodes.firstIndex(where: { $0.flags.has(.myself) }) else { return }
+        let own = nodes[index]
+        let holders = nodes.filter { node in
+            node.id != own.id && node.address.ip == own.address.ip && node.address.port == own.address.port
+        }
+        // If more servers have it, they all announce the address of one Service.
+        guard holders.count == 1, holders[0].isConnected, !holders[0].flags.has([.failing, .noAddress, .handshake])
+        else { return }
+        nodes[index].address.ip = ""
+        nodes[index].address.port = 0
+    }
 }
 
 /// The slots of each master as one range. Only the number of slots matters in a simulation.

@@ -27,6 +27,7 @@ package struct PastedListing {
         var known: [Substring: (line: Int, epoch: UInt64, state: [String])] = [:]
         var kept: [Substring] = []
         var hasMyself = false
+        var peerAddresses: [Substring: Substring] = [:]
         for (number, line) in lines.enumerated() {
             kept.append("")
             if found.nodes[number] == nil, found.taken.contains(number) { continue }
@@ -40,6 +41,9 @@ package struct PastedListing {
             let epoch = words.count > 6 ? UInt64(words[6]) ?? 0 : 0
             let state = Self.state(words)
             if words.count > 2, words[2].hasPrefix("myself") { ownLines.append(String(line)) }
+            if words.count > 7, words[7] == "connected", words[2] == "master" || words[2] == "slave" {
+                peerAddresses[first] = words[1]
+            }
             if let before = known[first] {
                 if before.state != state, otherView?.isOfSameCluster != true { otherView = (number + 1, true) }
                 guard epoch > before.epoch else { continue }
@@ -52,7 +56,16 @@ package struct PastedListing {
             kept[number] = line
         }
         first = (kept.firstIndex { !$0.isEmpty } ?? 0) + 1
-        text = kept.joined(separator: "\n")
+        text = kept.map { Self.withAddressFromPeer($0, peerAddresses) }.joined(separator: "\n")
+    }
+
+    /// A restarted server keeps its old address in its own line, so the address in another server's view is better.
+    private static func withAddressFromPeer(_ line: Substring, _ addresses: [Substring: Substring]) -> String {
+        var words = line.split(whereSeparator: \.isWhitespace)
+        guard words.count > 2, words[2].hasPrefix("myself"), let address = addresses[words[0]], address != words[1]
+        else { return String(line) }
+        words[1] = address
+        return words.joined(separator: " ")
     }
 
     func location(ofLine line: Int, column: Int) -> InputLocation {

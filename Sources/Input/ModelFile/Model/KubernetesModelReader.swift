@@ -88,6 +88,7 @@ struct KubernetesModelReader {
         describe(&deployment, pods)
         deployment.hasRejoinHook = pods.allSatisfy { $0.hasRejoinHook(&notes) }
         readOperator(&deployment)
+        deployment.clientEndpoint = clientEndpoint(of: deployment, pods)
         let job = account(for: pods, &deployment, createdBy: reader.creation, isReplicated: shape.isReplicated)
         if file.environment.operations.failback == nil { file.environment.operations.failback = job }
         notes.findings += deployment.sharedAddresses
@@ -97,6 +98,17 @@ struct KubernetesModelReader {
         deployment.changeRoster(rollouts.apply(to:))
         UpdateGate.resolve(&deployment, release, &notes)
         return (deployment, shape)
+    }
+
+    private func clientEndpoint(of deployment: KubernetesDeployment, _ pods: [PodConfigurationReader]) -> ClientEndpoint
+    {
+        let endpoints = zip(pods, deployment.announced).map {
+            AnnouncedAddressReader.clientEndpoint($0, announcing: $1)
+        }
+        if endpoints.contains(.hostname) { return .hostname }
+        // The operators' images correct the address, and a new nodes.conf has no old one.
+        let keepsAddress = deployment.resource == nil && deployment.files.allSatisfy { $0.identity >= .worker }
+        return keepsAddress && endpoints.allSatisfy { $0 == .savedAddress } ? .savedAddress : .currentAddress
     }
 
     private func readNFSService(of data: [DataVolume], into deployment: inout KubernetesDeployment) {

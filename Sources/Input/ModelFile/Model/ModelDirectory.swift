@@ -1,5 +1,6 @@
 import Foundation
 package import SavedText
+import SystemModel
 
 /// The files of a model, found and read but not yet interpreted. They are in its directory, or are named individually
 /// (see `NamedFiles`).
@@ -44,6 +45,8 @@ package struct ModelDirectory {
     var answers = FileCandidates<SourceFile>()
     /// The servers' own INFO and CONFIG.
     var reports: [ServerReport] = []
+    /// The sum of the reports' clients, taken before any manifests change the cluster.
+    var reportedClients: ConnectedClients?
     /// ServerReport documents that have yet to be read.
     var reportDocuments: [YAMLNode] = []
     var kustomizations: [(node: YAMLNode, path: String)] = []

@@ -47,6 +47,7 @@ struct ServerFactsReader {
         lookup = ServerLookup(model, listed: structure.listed, podAddresses: structure.podAddresses)
         for server in servers { take(own(server), for: server) }
         readReports(isHypothetical: structure.isHypothetical)
+        self.model.evidence.clients = directory.clients(ofServers: model.shape.nodes)
         readMigrations()
         dropRedundantDirectives()
         readListingUncertainties()

@@ -33,7 +33,12 @@ struct ServerLookup {
                 (hosts, server.port) = (hosts + [host], port)
             }
             if let address = listed[number]?.address, !address.ip.isEmpty {
-                (hosts, server.port) = (hosts + [address.ip], address.port)
+                server.port = address.port
+                // A server's own line may have an old address, which another pod has by now.
+                let ip = IPAddress.canonical(address.ip)
+                let isOwnLine = listed[number]?.flags.has(.myself) == true
+                let isOfAnyPod = isOwnLine && podAddresses.values.contains { $0.contains(ip) }
+                if !isOfAnyPod || podAddresses[name] == nil { hosts.append(ip) }
             }
             server.hosts = Set(hosts.map(IPAddress.canonical))
             return server

@@ -1,5 +1,6 @@
 package import RedisCluster
 import SavedText
+package import SystemModel
 import YAML
 
 /// One server's answers to INFO, CONFIG GET and CLUSTER NODES, as far as the model uses them. Pasted output of INFO or
@@ -20,6 +21,8 @@ package struct ServerReport: Sendable {
     private(set) var tunables: [String: String] = [:]
     /// The answer to ACL USERS; empty if there is none.
     package var users: [String] = []
+    /// The libraries in its CLIENT LIST. Nil if the command was refused or not sent.
+    package var clients: ConnectedClients?
     /// `config` has only the values that differ from the model's redis.conf.
     package var listsDifferences = false
     /// Why the server could not be queried.
@@ -149,6 +152,7 @@ extension ServerReport {
             listsDifferences = true
         }
         users = (fields.text("users") ?? "").split(separator: " ").map(String.init)
+        if let section = fields.section("clients", "the clients of a server") { clients = ConnectedClients(section) }
         fields.finish()
         guard id != nil || address != nil || pod != nil else {
             log.error(
@@ -193,6 +197,7 @@ extension ServerReport {
         lines += scalars.compactMap { key, value in value.map { "\(key): \(quoted($0))" } }
         if !info.isEmpty { lines += mapping("info", info) }
         if let config { lines += mapping(listsDifferences ? "configDifferences" : "config", config) }
+        if let clients { lines += clients.reportLines }
         return lines.joined(separator: "\n") + "\n"
     }
 }

@@ -6,6 +6,7 @@ struct KeyTable: Sendable {
     /// A kind of change.
     enum Setting: CaseIterable {
         case hook, startHook, readiness, affinity, spread, resources, replicas, claims, directives, budget, objects
+        case address
     }
 
     /// The value of a key.
@@ -177,6 +178,7 @@ extension KeyTable.Setting {
         case .preStop: self = .hook
         case .postStart: self = .startHook
         case .readiness: self = .readiness
+        case .announcePodAddress: self = .address
         case .directive: self = .directives
         case .object(let object):
             let kind = object["kind"]?.text
@@ -199,7 +201,7 @@ extension KeyTable.Setting {
         case .spread: EditableObjects.podPath + ["topologySpreadConstraints"]
         case .readiness: ["readinessProbe"]
         case .replicas: ["spec", "replicas"]
-        case .claims, .directives, .budget, .objects: nil
+        case .claims, .directives, .budget, .objects, .address: nil
         }
     }
 }

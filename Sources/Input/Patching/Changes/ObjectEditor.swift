@@ -96,6 +96,7 @@ struct ObjectEditor {
                 throw UnsafeEdit("the existing hook sends CLUSTER FAILOVER to its own server, and must be replaced")
             }
             try setHook("preStop", hook, in: &containers[index])
+        case .announcePodAddress: try ServerCommandLine.announcePodAddress(in: &containers[index])
         case .postStart(let hook): try setHook("postStart", hook, in: &containers[index])
         case .readiness(let script):
             containers[index][at: ["readinessProbe"]] = try Self.probe(
@@ -112,7 +113,7 @@ struct ObjectEditor {
         var command: [Fragment] = []
         for entry in existing?.entries ?? [] where entry.value != .null {
             switch entry.key {
-            case "exec": command = entry.value["command"]?.items ?? []
+            case "exec": command = hook.ownPart(of: entry.value["command"]?.items ?? [])
             case "sleep": command = ["sleep", .string(entry.value["seconds"]?.text ?? "0")]
             default: throw UnsafeEdit("the container has a \(name) hook of type \(entry.key), and can have only one")
             }

@@ -31,6 +31,7 @@ struct SettingChange {
         switch setting {
         case .hook: "the preStop hook"
         case .startHook: "the postStart hook"
+        case .address: "cluster-announce-ip"
         case .claims: "the volume claims"
         case .budget: "the PodDisruptionBudget"
         case .objects: "the new objects"

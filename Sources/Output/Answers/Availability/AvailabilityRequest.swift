@@ -33,6 +33,9 @@ package struct AvailabilityRequest: Sendable {
     package func answer(onToday: @escaping @Sendable (AvailabilityResult) -> Void = { _ in }) throws -> Answer<
         AvailabilityResult
     > {
+        guard gate.clientLimit == nil else {
+            throw UsageError("availability does not simulate clients; give that condition to rehearse CLUSTER")
+        }
         let loaded = try options.input.loadForSimulation()
         let reader = options.input.patchReader(of: loaded, counts: counts)
         let state = ClusterState(gate.declared(for: loaded.model(withRates: counts)), isStrict: isStrict)

@@ -109,7 +109,10 @@ struct ClusterDiff {
             return
         }
         guard let study else { return }
-        let result = try study.result(effort)
+        var result = try study.result(effort, clients: gate.clients)
+        if !gate.clients.isEmpty || ClientGate.doubt(about: study.change.today) == nil {
+            result.coversAllClients = true
+        }
         (affectsServers, rollout) = (true, result)
         unknown += study.doubts
         let isStuck = result.harms.contains { $0.id == .neverFinishes }

@@ -9,6 +9,10 @@ package struct DiffGate {
     private(set) var failsOnWorse: Bool = false
     /// The most downtime that the rollout may have, s.
     private var limit: Double?
+    /// The longest that a client library may wait in the rollout, s.
+    private var clientLimit: Double?
+    /// The presets of `--client`.
+    private(set) var clients: [String] = []
     private var file = Gate()
     /// Only the policy's `vouch` lines, and the acceptance of lost keys.
     private(set) var vouching = Gate()
@@ -17,32 +21,38 @@ package struct DiffGate {
 
     package init() {}
 
-    package init(failOn: [String], accept: [String], policy: String?) throws {
+    package init(failOn: [String], accept: [String], policy: String?, clients: [String] = []) throws {
+        self.clients = clients
         file = try Gate(nil, file: policy).accepting(accept)
         vouching.acceptedLostKeys = file.acceptedLostKeys
         (vouching.vouched, failsOnWorse) = (file.vouched, policy != nil && failOn.isEmpty)
         var limits = file.conditions.filter { $0.kind == .rollingRestart }.compactMap(\.limit)
+        var clientLimits = [file.clientLimit].compactMap(\.self)
         for part in failOn.flatMap({ $0.split(separator: /,(?![0-9])/, omittingEmptySubsequences: false) }) {
             let word = part.filter { !$0.isWhitespace }.replacing(",", with: ".")
             if word == "worse" {
                 failsOnWorse = true
             } else if word.hasPrefix("rollout:"), let limit = DurationText.nanoseconds(String(word.dropFirst(8))) {
                 limits.append(limit)
+            } else if word.hasPrefix("clients:"), let limit = DurationText.nanoseconds(String(word.dropFirst(8))) {
+                clientLimits.append(limit)
             } else {
                 throw UsageError(
                     "--fail-on \(PrintableText.line(of: String(part))): write worse, a limit such as rollout:5s or "
-                        + "rollout:2min, or both with a comma between them")
+                        + "clients:5s, or several with commas between them")
             }
         }
         limit = limits.min().map { Double($0) / 1e9 }
-
+        clientLimit = clientLimits.min().map { Double($0) / 1e9 }
         arguments = accept.flatMap { ["--accept", $0] } + (policy.map { ["--policy", $0] } ?? [])
+        arguments += clients.flatMap { ["--client", $0] }
     }
 
     /// The same gate without a policy's limit for the rollout.
     package var forEndStates: DiffGate {
         var gate = self
         gate.limit = nil
+        gate.clientLimit = nil
         return gate
     }
 
@@ -75,14 +85,41 @@ package struct DiffGate {
 
     /// Nil if there is no gate.
     func judge(_ result: DiffResult) -> OverviewResult.Gate? {
-        guard let limit else { return failsOnWorse ? .init(result.conditions) : nil }
-        let rollouts = result.clusters.map { cluster in
-            let (verdict, found) = Self.judge(cluster, within: limit)
-            return OverviewResult.Condition(
-                id: "rollout", cluster: cluster.name, verdict: verdict, found: found,
-                allowed: "\(Digits.shortest(limit, 3)) s of downtime")
+        guard limit != nil || clientLimit != nil else { return failsOnWorse ? .init(result.conditions) : nil }
+        var conditions = result.conditions.filter { failsOnWorse || $0.id == "gone" }
+        for cluster in result.clusters {
+            if let limit {
+                let (verdict, found) = Self.judge(cluster, within: limit)
+                conditions.append(
+                    OverviewResult.Condition(
+                        id: "rollout", cluster: cluster.name, verdict: verdict, found: found,
+                        allowed: "\(Digits.shortest(limit, 3)) s of downtime"))
+            }
+            if let clientLimit {
+                let (verdict, found) = Self.judgeClients(of: cluster, within: clientLimit)
+                conditions.append(
+                    OverviewResult.Condition(
+                        id: Gate.clientsID, cluster: cluster.name, verdict: verdict, found: found,
+                        allowed: "\(Digits.shortest(clientLimit, 3)) s"))
+            }
         }
-        return .init(result.conditions.filter { failsOnWorse || $0.id == "gone" } + rollouts)
+        return .init(conditions)
+    }
+
+    private static func judgeClients(of cluster: DiffResult.Cluster, within limit: Double)
+        -> (OverviewResult.Condition.Outcome, String)
+    {
+        let servers = judge(cluster, within: .infinity)
+        guard let rollout = cluster.rollout, servers.0 != .failed else { return servers }
+        guard let waits = rollout.clients else { return (.undecided, "no clients were simulated in this rollout") }
+        let slow = waits.filter { $0.seconds ?? .infinity > limit }.map {
+            "\($0.client) \(ClientWaitText.time($0.seconds))"
+        }
+        guard rollout.coversAllClients == true else {
+            return (.undecided, "the input does not show all libraries in use, so name them with --client")
+        }
+        guard slow.isEmpty else { return (.failed, "clients wait longer: \(slow.joined(separator: ", "))") }
+        return servers.0 == .passed ? (.passed, "no client waits longer") : servers
     }
 
     private static func judge(_ cluster: DiffResult.Cluster, within limit: Double)

@@ -155,7 +155,10 @@ package struct OverviewDifference {
             return ClusterOverview.Status.allCases.firstIndex(of: status == .close ? .ok : status) ?? 0
         }
         if (old.status == .down) != (new.status == .down) { return new.status == .down }
-        if let before = old.verdict.verdict, let after = new.verdict.verdict, let isWorse = after.isWorse(than: before)
+        // More evidence for the same outage is no regression.
+        let isSameOutage = old.status == .down && old.ends == new.ends && old.verdict.verdict == .undecided
+        if !isSameOutage, let before = old.verdict.verdict, let after = new.verdict.verdict,
+            let isWorse = after.isWorse(than: before)
         {
             return isWorse
         }

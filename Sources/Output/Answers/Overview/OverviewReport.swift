@@ -21,6 +21,9 @@ struct OverviewReport {
     let limits: [LimitForecast]
     var study: OverviewStudy
     var applications: [ClusterOverview.Application] = []
+    var restartWaits: [ClientWait]?
+    var restartWaitsAfterPlan: [ClientWait]?
+    var clientCondition: OverviewResult.Condition?
     var requirements: [RequirementResult] = []
     var year: YearForecast?
     /// The gate's availability targets, and the forecast that they are compared with.
@@ -49,6 +52,7 @@ struct OverviewReport {
     var conditions: [OverviewResult.Condition] {
         GateReport(state: state, cluster: cluster, evidence: evidence, replay: replay)
             .conditions(requirements, targets: availability.targets, year: availability.study)
+            + [clientCondition].compactMap(\.self)
     }
 
     private var model: SystemModel { loaded.model }
@@ -99,9 +103,13 @@ struct OverviewReport {
         let points = study.breakingPoints.map { EventLimit($0, in: model, events: study.events) }
         overview.breakingPoints = points.isEmpty ? nil : points
         overview.plan = plan?.summary
+        overview.restartWaits = restartWaits
+        overview.restartWaitsAfterPlan = restartWaitsAfterPlan
+        overview.connections = ClientForecasts(study.assessment).inUse
         (overview.cache, overview.acceptedLostKeys) = (cacheNote, acceptedLostKeys)
         if isGreen(overview) {
-            let scope = applications.contains { $0.cure != nil } ? " on the servers" : ""
+            let slowInRestart = ClientWaitText.slow(restartWaits?.pairs ?? [], downtime: 0)
+            let scope = applications.contains { $0.cure != nil } || !slowInRestart.isEmpty ? " on the servers" : ""
             overview.headline = "nothing left to fix\(scope): \(overview.headline)"
             overview.keepGreen = gateCommand
         }

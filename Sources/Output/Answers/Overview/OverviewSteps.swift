@@ -1,6 +1,5 @@
 import Assessment
 import Availability
-import Clients
 import Findings
 import ModelFile
 import Planning
@@ -32,8 +31,6 @@ extension OverviewSurvey {
 
     /// Adds the result of a step to a report.
     private typealias Addition = @Sendable (inout OverviewReport) -> Void
-
-    private static let defaultClients = ["jedis", "go-redis", "lettuce", "node-redis"]
 
     private var hasAvailabilityTarget: Bool { objective != nil || !gate.availabilityTargets.isEmpty }
 
@@ -82,6 +79,10 @@ extension OverviewSurvey {
             progress.begin("the gate")
             report.requirements = try gate.judge(report.study.assessment)
         }
+        if let limit = gate.clientLimit {
+            let clientGate = ClientGate(limit: Double(limit), named: clients)
+            report.clientCondition = try clientGate.condition(report.study.assessment, report.evidence)
+        }
         defer { report.pending = report.pending.filter { [study = report.study] in study.results[$0] == nil } }
         try report.study.simulate(report.pending) { progress.begin($0.phrase(in: state)) }
         report.study.apply(report.requirements)
@@ -106,10 +107,14 @@ extension OverviewSurvey {
                 report.objective = objective ?? targets.max()
             }
         case .plan:
-            let reader = options.input.replacing(overrides: overrides).patchReader(of: early.loaded, counts: counts)
+            let reader = options.input.replacing(overrides: overrides).patchReader(
+                of: early.loaded, counts: counts, clients: clients)
             let plan = try Planner(today, goal: request.goal, year: outlook, reader: reader).plan()
             let summary = PlanReport(plan: plan, today: today, reader: reader, conditions: request.conditions)
+            let after = ClientForecasts(plan.after, named: clients)
+            let waits = plan.steps.isEmpty ? nil : try after.waits(in: .rollingRestart)?.clients
             return { report in
+                report.restartWaitsAfterPlan = waits
                 report.study.add(plan)
                 report.plan = summary
             }
@@ -121,8 +126,13 @@ extension OverviewSurvey {
             let year = try outlook?.forecast()
             return { $0.year = year }
         case .clients:
-            let rows = try applications(early.loaded.model, today.effort)
-            return { $0.applications = rows }
+            let forecasts = ClientForecasts(today, named: clients)
+            let rows = try forecasts.afterHang()
+            let waits = try forecasts.waits(in: .rollingRestart)?.clients
+            return { report in
+                report.applications = rows
+                report.restartWaits = waits
+            }
         case .findings:
             let problems = Self.problems(early.loaded)
             return { $0.problems = problems }
@@ -145,24 +155,6 @@ extension OverviewSurvey {
             try report.plan?.addSavings(in: study)
         } else {
             try report.plan?.addSavings(since: before)
-        }
-    }
-
-    private func applications(_ model: SystemModel, _ effort: Effort) throws(Interrupted) -> [ClusterOverview
-        .Application]
-    {
-        let chosen = (clients.isEmpty ? Self.defaultClients : clients).compactMap(ClientBehaviour.preset(named:))
-        let size = SampleSize(model)
-        // Going through the Service makes little difference.
-        let study = ClientStudy(
-            model, ClientFaults(model).ofMaster, clients: chosen, usesService: false,
-            effort.limited(to: size.isHuge ? 1 : size.comparisons)
-        )
-        guard study.isComplete else { throw Interrupted() }
-        return study.rows.map { row in
-            .init(
-                client: row.client.name, back: DurationSummary(row.back),
-                cure: study.cure(for: row).map(ClientCure.init))
         }
     }
 }

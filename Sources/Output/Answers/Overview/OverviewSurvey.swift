@@ -25,7 +25,7 @@ package struct OverviewSurvey: Sendable {
     package var gate = Gate()
     package var isStrict = false
     package var counts: EventCounts?
-    /// Names of client presets. If empty, some of each kind are used.
+    /// Names of client presets. If empty, the libraries in use or the common ones are simulated.
     package var clients: [String] = []
     /// The availability objective of `--slo`, a fraction.
     package var objective: Double?

@@ -20,6 +20,8 @@ import SystemModel
 final class FilePatchReader: PatchReader {
     let loaded: LoadedModel
     let rereader: ModelRereader
+    /// The client presets that the user has named.
+    private let namedClients: [String]
     /// The changes to the model that the command makes after reading it.
     private let adjust: @Sendable (LoadedModel) -> SystemModel
     private let findings = Memo<String, [Finding]>()
@@ -27,10 +29,11 @@ final class FilePatchReader: PatchReader {
     private let obstacles = Memo<FileChange, String?>()
 
     init(
-        _ loaded: LoadedModel, _ rereader: ModelRereader,
+        _ loaded: LoadedModel, _ rereader: ModelRereader, namedClients: [String] = [],
         adjust: @escaping @Sendable (LoadedModel) -> SystemModel
     ) {
         (self.loaded, self.rereader, self.adjust) = (loaded, rereader, adjust)
+        self.namedClients = namedClients
     }
 
     var homes: [DataDirectory] {
@@ -85,11 +88,18 @@ final class FilePatchReader: PatchReader {
         }
     }
 
+    func isPlainEdit(_ change: FileChange) -> Bool {
+        guard case .user = loaded.owner else { return false }
+        return ChangedFiles(change, of: loaded).omissions.isEmpty
+    }
+
     /// - Parameter after: the cluster with the fixes, if it has been read already.
     func rolloutForecast(of fixes: [Proposal], after: SystemModel? = nil) -> RolloutForecast? {
         guard !fixes.isEmpty, let after = after ?? read(fixes)?.model else { return nil }
         let rollout = FixRollout(fixes, of: loaded)
-        return RolloutForecast(rollout.plan(), from: loaded.model, to: after, keepsPods: rollout.keepsPods)
+        var forecast = RolloutForecast(rollout.plan(), from: loaded.model, to: after, keepsPods: rollout.keepsPods)
+        forecast?.namedClients = namedClients
+        return forecast
     }
 
     /// The simulated cost of applying fixes; nil if there is no forecast, or after an interruption. The screen and the
@@ -130,8 +140,8 @@ extension ClusterInput {
         }
     }
 
-    func patchReader(of loaded: LoadedModel, counts: EventCounts? = nil) -> FilePatchReader {
-        FilePatchReader(loaded, rereader()) {
+    func patchReader(of loaded: LoadedModel, counts: EventCounts? = nil, clients: [String] = []) -> FilePatchReader {
+        FilePatchReader(loaded, rereader(), namedClients: clients) {
             $0.withLayout(forScenario: nil).model(withRates: counts)
         }
     }

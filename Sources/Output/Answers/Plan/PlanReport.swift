@@ -86,6 +86,9 @@ struct PlanReport {
     func benefit(of step: Plan.Step) -> String {
         if let reason = step.reason { return "Without it, \(text.clause(reason))." }
         if plan.goal.forced.contains(step.fix.kind) { return "You asked for it." }
+        if step.fix.kind == .announceAddress {
+            return "Without it, a restarted master gives clients its old address in CLUSTER SLOTS."
+        }
         if step.fix.kind != .connection { return "A step that you asked for needs it." }
         return state.isDownAlready ? "It ends the current outage." : "Every other step needs a healthy cluster."
     }
@@ -132,6 +135,7 @@ struct PlanReport {
         summary.rollout = FixRollout(plan.fixes, of: reader.loaded).sentence(cost: cost, restartDowntime: restart)
         if let cost, cost.failure == nil {
             (summary.rolloutSeconds, summary.rolloutDowntimeSeconds) = (cost.seconds, cost.downtime)
+            summary.rolloutClients = cost.clients?.map { ClientWait(client: $0.client, seconds: $0.seconds) }
         }
         return summary
     }
@@ -240,6 +244,8 @@ struct PlanReport {
             case .rejoin:
                 "The image's start script resolves names only once, so a restart of all pods can fail if clients "
                     + "keep those names in a DNS cache. This hook keeps trying."
+            case .announceAddress: "A restarted master gives clients its old address, unless it announces its pod's IP."
+            case .handOver: "\(fix.title). Otherwise an old master stops at once, and clients wait on its address."
             case .failoverFirst: "\(fix.title). That saves a failover's downtime each time."
             case .anotherReplica: "A shard then keeps a replica while one of its servers is away."
             default: "It shortens the time with a single point of failure."

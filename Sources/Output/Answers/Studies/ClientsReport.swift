@@ -1,3 +1,4 @@
+import Assessment
 import Clients
 import ModelFile
 package import Requests
@@ -5,6 +6,7 @@ import SavedText
 import Scenarios
 import Statistics
 import Studies
+import Survival
 import SystemModel
 import Wording
 
@@ -14,8 +16,9 @@ import Wording
 struct ClientsReport {
     /// One fault, and each client's recovery time after it.
     struct Answer {
-        let scenario: Scenario
         let study: ClientStudy
+
+        var scenario: Scenario { study.event.scenario }
     }
 
     /// Never empty.
@@ -34,10 +37,30 @@ struct ClientsReport {
         [
             "An application has recovered once writes to every slot succeed again and no longer fail. "
                 + "A client that can't reach the servers' own addresses can only use the slots of one master."
-        ]
+        ] + [librariesNote].compactMap(\.self)
+    }
+
+    private var librariesNote: String? {
+        guard loaded.model.evidence.clients != nil, !arguments.contains("--client") else { return nil }
+        let lead = "CLIENT LIST does not show a client's settings, so the libraries in use have their defaults."
+        return ClientGate.doubt(about: loaded.model).map { "\(lead) \($0.capitalizedFirst)." } ?? lead
+    }
+
+    /// A planned event can take minutes, so the time since its start is no measure of downtime.
+    private func plannedAnswer(_ study: ClientStudy) -> String? {
+        guard study.event.isPlanned, let downtime = study.downtime?.p50.value, downtime.isFinite else { return nil }
+        let rows = study.rows.filter { $0.quiet != nil }
+        guard let worst = rows.max(by: { $0.worst < $1.worst }) else { return nil }
+        let slow = rows.count { $0.worst > downtime + ClientWaitText.tolerable * 1e9 }
+        let lead =
+            "In \(study.event.scenario.name), the servers are down for \(ClientWaitText.time(downtime / 1e9)) (p50)"
+        let predicate = worst.worst.isFinite ? "waits up to \(Phrase.duration(worst.worst))" : "can get stuck"
+        let others = slow > 1 ? ", and \(slow - 1) more can wait much longer than the servers" : ""
+        return "\(lead); \(worst.client.name) \(predicate)\(others)."
     }
 
     private func answer(_ answer: Answer) -> String {
+        if let sentence = plannedAnswer(answer.study) { return sentence }
         let name = answer.scenario.name
         guard let servers = answer.study.servers,
             let best = answer.study.rows.min(by: { $0.back.p50.value < $1.back.p50.value }),
@@ -69,17 +92,55 @@ struct ClientsReport {
         DurationText.text(ofNanoseconds: Double(answer.scenario.horizon))
     }
 
+    /// Each failure, and the last planned event, which restarts the most pods.
+    private var headline: String {
+        let planned = answers.filter(\.study.event.isPlanned)
+        let shown = answers.filter { !$0.study.event.isPlanned } + planned.suffix(1)
+        return shown.map(answer).joined(separator: " ")
+    }
+
     var result: ClientsResult {
         let envelope = options.envelope("clients", loaded, arguments: arguments, scenario: fileName)
         let summary = options.summary(
-            loaded, answer: answers.map(answer).joined(separator: " "), notes: notes,
+            loaded, answer: headline, notes: notes,
             isComplete: answers.allSatisfy(\.study.isComplete))
         let first = answers[0]
-        return ClientsResult(
+        var result = ClientsResult(
             header: envelope.header, study: summary, scenario: first.scenario.name,
             horizon: first.scenario.horizon.inMilliseconds, servers: first.study.servers.map { DurationSummary($0) },
-            clients: first.study.rows.map(client), others: answers.dropFirst().flatMap(others),
+            clients: first.study.rows.map(client),
+            others: answers.dropFirst().filter { !$0.study.event.isPlanned }.flatMap(others),
             advice: envelope.advice(ending.change), provenance: envelope.provenance)
+        let planned = answers.compactMap { plannedEvent($0.study) }
+        result.planned = planned.isEmpty ? nil : planned
+        result.settings = settings.isEmpty ? nil : settings
+        return result
+    }
+
+    private func plannedEvent(_ study: ClientStudy) -> ClientsResult.PlannedEvent? {
+        guard study.event.isPlanned, let downtime = study.downtime else { return nil }
+        func waits(_ waits: ClientStudy.Waits) -> ClientsResult.Waits {
+            ClientsResult.Waits(longest: DurationSummary(waits.longest), errors: waits.errors.rounded(decimals: 2))
+        }
+        let clients = study.rows.compactMap { row in
+            row.quiet.map {
+                ClientsResult.PlannedClient(client: row.client.name, busy: waits(row.busy), quiet: waits($0))
+            }
+        }
+        return ClientsResult.PlannedEvent(
+            scenario: study.event.scenario.name, downtime: DurationSummary(downtime), clients: clients)
+    }
+
+    /// The advised settings of the libraries that they cure in some event.
+    private var settings: [ClientsResult.Settings] {
+        let cures = answers.flatMap { answer in answer.study.rows.compactMap { answer.study.cure(for: $0)?.row?.client }
+        }
+        return ClientBehaviour.presets.filter(cures.contains).compactMap { preset in
+            preset.advice.map { advice in
+                let lines = advice.code.split(separator: "\n").map { String($0) }
+                return ClientsResult.Settings(client: preset.name, language: advice.language, code: lines)
+            }
+        }
     }
 
     private func client(_ row: ClientStudy.Row) -> ClientsResult.Client {
@@ -93,7 +154,8 @@ struct ClientsReport {
             client: row.client.name, access: row.access.inResults, words: row.access.phrase,
             summary: row.client.summary,
             source: row.client.source, measured: Nullable(validation), back: DurationSummary(row.back),
-            cure: answers[0].study.cure(for: row).map(ClientCure.init))
+            cure: answers[0].study.cure(for: row).map(ClientCure.init),
+            runOnKubernetes: row.client.wasRunOnKubernetes)
     }
 
     /// A row for the servers, and one for each client.
@@ -124,18 +186,32 @@ extension ClientAccess {
 }
 
 extension ClientsResult {
-    /// Without a scenario it runs the usual faults, and without clients it uses all presets.
+    /// Without a scenario it runs the usual faults and the planned events. Without clients it takes the libraries in
+    /// use, with and without the advised settings, or else all presets.
     package static func answer(_ options: StudyOptions, scenario: String?, clients: [String]) throws -> Answer<Self> {
         let loaded = try options.input.loadForSimulation(scenario: scenario)
-        let faults =
-            try scenario.map { [try options.input.scenario($0, of: loaded)] }
-            ?? ClientFaults(loaded.model).all
-        let chosen = clients.isEmpty ? ClientBehaviour.presets : clients.compactMap(ClientBehaviour.preset(named:))
-        let answers = options.study(total: faults.count * options.runCount) { effort in
-            faults.map { fault in
-                ClientsReport.Answer(
-                    scenario: fault, study: ClientStudy(loaded.model, fault, clients: chosen, effort))
-            }
+        let model = loaded.model
+        let standard = ClientFaults(model)
+        let faults = try scenario.map { [try options.input.scenario($0, of: loaded)] } ?? standard.all
+        let planned = scenario == nil ? ClientEvent.plannedKinds.compactMap(standard.planned) : []
+        let libraries = LibrariesInUse(model, named: clients)
+        var chosen = libraries.isKnown ? libraries.presets : ClientBehaviour.presets
+        for case let advised? in chosen.map(\.advised) where clients.isEmpty && !chosen.contains(advised) {
+            chosen.append(advised)
+        }
+        // Each run of a planned event has five clients of each library, so fewer runs suffice.
+        let plannedRuns =
+            options.hasRequestedRuns ? options.runCount : min(options.runCount, SampleSize(model).runsWithFix)
+        let total = faults.count * options.runCount + planned.count * plannedRuns
+        let answers = options.study(total: total) { effort in
+            let studies =
+                faults.map {
+                    ClientStudy(model, ClientEvent($0), clients: chosen, extras: [.advised, .addressSeeds], effort)
+                }
+                + planned.map {
+                    ClientStudy(model, $0, clients: chosen, extras: .advised, effort.limited(to: plannedRuns))
+                }
+            return studies.map { ClientsReport.Answer(study: $0) }
         }
         let arguments = (scenario.map { ["--scenario", $0] } ?? []) + clients.flatMap { ["--client", $0] }
         let report = ClientsReport(

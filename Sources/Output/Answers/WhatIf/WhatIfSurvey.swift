@@ -5,7 +5,9 @@ import ModelFile
 package import Requests
 import SavedText
 import Studies
+import Survival
 import SystemModel
+import Wording
 
 @testable package import Results
 
@@ -160,6 +162,15 @@ package struct WhatIfSurvey {
         }
     }
 
+    /// The libraries that fare worse than the servers in one of the planned events that the answer shows.
+    private func clientNote(about events: [String], in report: OverviewReport) throws(Interrupted) -> String? {
+        guard let kind = ClientEvent.plannedKinds.last(where: { events.contains($0.rawValue) }),
+            let waits = try ClientForecasts(report.study.assessment).waits(in: kind),
+            let slow = ClientWaitText.sentence(waits.clients.pairs, downtime: waits.downtime)
+        else { return nil }
+        return "The time of \(kind.rawValue) is the servers'. \(slow)"
+    }
+
     private func compare(
         _ alternative: AlternativeCluster, sides: (old: WhatIfSide, new: WhatIfSide), _ results: WhatIfSide.Results,
         _ tradeOffs: TradeOffs
@@ -180,6 +191,8 @@ package struct WhatIfSurvey {
         if let cache = results.diffSide.overview.cache, cache != tradeOffs.today.diffSide.overview.cache {
             diff.notes.append(cache)
         }
+        let shown = diff.result.changes.map(\.id) + alternative.description.events
+        if let note = try clientNote(about: shown, in: results.report) { diff.notes.append(note) }
         var cluster = diff.result
         // The name of a cluster may count its workloads.
         cluster.name = sides.old.loaded.model.name

@@ -183,6 +183,17 @@ extension LossesResult {
 
 extension ClientsResult {
     var dashboard: Dashboard {
+        // In a planned event, the time since its start is no downtime.
+        let event = planned?.first { $0.scenario == scenario }
+        let servers = event?.downtime ?? self.servers
+        var clients = self.clients
+        if let event {
+            clients = event.clients.compactMap { waits in
+                var client = self.clients.last { $0.client == waits.client }
+                client?.back = waits.busy.longest
+                return client
+            }
+        }
         let sorted = clients.sorted { $0.back.p50 ?? .infinity < $1.back.p50 ?? .infinity }
         let hasSeveralEntries = Set(clients.map(\.access)).count > 1
         let rows = sorted.map { client in

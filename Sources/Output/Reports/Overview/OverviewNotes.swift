@@ -110,19 +110,6 @@ extension ClusterOverview {
             + "year\(zone).\(caveat)"
     }
 
-    /// The recovery time of each client library, and the cure for each slow one.
-    var applicationNotes: [String] {
-        guard !applications.isEmpty else { return [] }
-        return ["Time until clients write again if a master hangs: \(Self.times(of: applications))."]
-            + applications.compactMap { $0.cure?.sentence(for: $0.client) }
-    }
-
-    static func times(of applications: [Application]) -> String {
-        applications.sorted { ($0.back.p50 ?? .infinity) < ($1.back.p50 ?? .infinity) }.map { row in
-            "\(row.client) \(row.back.p50 == nil ? "over 3 min" : Event.time(row.back.p50))"
-        }.joined(separator: ", ")
-    }
-
     /// The first of the problems that `check` finds. Some of them affect no event.
     var problemNote: String? {
         guard let problems, let first = problems.first else { return nil }

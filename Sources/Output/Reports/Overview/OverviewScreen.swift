@@ -6,6 +6,9 @@ import Wording
 package struct OverviewScreen {
     private typealias Event = ClusterOverview.Event
 
+    /// The lines of one screen.
+    private static let height: Int = 36
+
     private let cluster: ClusterOverview
     private let width: Int
     private let patch: String?
@@ -27,11 +30,16 @@ package struct OverviewScreen {
         let urgent = cluster.eventsByStatus.filter { $0.accepted == nil && $0.status != .ok && $0.onlyDrifts != true }
         let table = EventTable(events: urgent, shards: cluster.masters, labelWidth: labelWidth, width: width).lines
         let notes = otherEvents + cluster.verdictNotes + [capacity]
-        return heading + [StyledLine()] + table + notes.flatMap { labelled($0.label, $0.style, $0.text) }
+        return heading + table + notes.flatMap { labelled($0.label, $0.style, $0.text) }
     }
 
     /// The forecasts, the plan and the next command.
-    var laterLines: [StyledLine] { forecasts + [StyledLine()] + plan + assumptions + next }
+    var laterLines: [StyledLine] {
+        let before = forecasts
+        let after = plan + assumptions + next
+        let hasRoom = eventLines.count + before.count + after.count < Self.height
+        return before + (hasRoom ? [StyledLine()] : []) + after
+    }
 
     static func whereFilesAre(_ patch: String?) -> String {
         patch.map { "The files are in \(Phrase.shellQuoted($0))." } ?? "To write the plan as files, add --patch fix."
@@ -107,14 +115,14 @@ package struct OverviewScreen {
             "\(YearFormat.time(minutes: $0.downtimeMinutes)) of downtime (\(YearFormat.availability($0.availability)) "
                 + "available). More: rehearse availability"
         }
-        let slow = cluster.applications.filter { $0.cure != nil }
-        let clients = "slow: \(ClusterOverview.times(of: slow)). Cures: rehearse clients"
+        // Two lines, less the room that wrapping wastes.
+        let clients = cluster.applicationLine(room: 2 * (width - labelWidth) - 12)
         let problems = cluster.problems.map {
             "\(Phrase.count($0.count, "problem")) in the input. More: rehearse check"
         }
         return [
             labelled("YEAR", .strong, year), cluster.slo.map { labelled("SLO", $0.status.style, $0.sentence) } ?? [],
-            labelled("CACHE", .strong, cluster.cache), labelled("APP", .warning, slow.isEmpty ? nil : clients),
+            labelled("CACHE", .strong, cluster.cache), labelled("APP", .warning, clients),
             labelled("CHECK", .warning, problems),
         ].flatMap(\.self)
     }
@@ -125,11 +133,8 @@ package struct OverviewScreen {
         let steps = cluster.fixes.flatMap {
             labelled("[\($0.id)]", .good, cluster.line(for: $0, width: width - 4), indent: 4)
         }
-        // The first sentence has the cost, and the others matter only if that is high or unknown.
-        let isCheap = plan.rolloutDowntimeSeconds ?? .infinity <= 2
-        let rollout = isCheap ? plan.rollout?.replacing(/\. .*/, with: ".") : plan.rollout
-        let closing: String = [rollout, plan.acceptanceHint].compactMap(\.self).joined(separator: " ")
-        let remarks = (plan.cautions ?? []) + plan.leftovers + [closing] + plan.notes
+        let remarks =
+            (plan.cautions ?? []) + plan.leftovers + [isCheap ? nil : plan.rollout].compactMap(\.self) + plan.notes
         return labelled("PLAN", .strong, outcome, indent: 6) + steps + remarks.flatMap { paragraph($0) }
     }
 
@@ -138,10 +143,31 @@ package struct OverviewScreen {
         return paragraph("Assumed: \(assumed.map(\.text).joined(separator: "; ")).", .muted)
     }
 
+    /// The rest of the text about the rollout matters only if its cost is high or unknown.
+    private var isCheap: Bool { cluster.plan?.rolloutDowntimeSeconds ?? .infinity <= 2 }
+
+    /// The servers' cost, and the libraries that fare worse.
+    private var briefCost: String? {
+        guard isCheap, let plan = cluster.plan, let seconds = plan.rolloutSeconds,
+            let downtime = plan.rolloutDowntimeSeconds
+        else { return nil }
+        let slow = ClientWaitText.slow(plan.rolloutClients?.pairs ?? [], downtime: downtime).map(\.client)
+        return "Applying this takes about \(Int(max(1, seconds / 60).rounded(.up))) min, with "
+            + "\(ClientWaitText.time(downtime)) of downtime on the servers"
+            + (slow.isEmpty ? "." : ", more for \(slow.joined(separator: ", ")).")
+    }
+
     private var next: [StyledLine] {
-        let details = "For details, add -o wide or --report FILE.html."
         guard let gate = cluster.keepGreen else {
-            return paragraph(cluster.fixes.isEmpty ? details : "\(Self.whereFilesAre(patch)) \(details)")
+            let accepting = cluster.plan?.acceptanceHint.map { "\($0)." }
+            guard !cluster.fixes.isEmpty else {
+                let details = "For details, add -o wide or --report FILE.html."
+                return paragraph([accepting, details].compactMap(\.self).joined(separator: " "))
+            }
+            let files = patch == nil ? "To write it: --patch fix." : Self.whereFilesAre(patch)
+            return paragraph(
+                [briefCost, files, accepting, "More: -o wide"].compactMap(\.self).joined(
+                    separator: " "))
         }
         // A command is never wrapped, so that it can be copied.
         return paragraph("The servers have nothing left to fix. To catch regressions, run this in CI:", .good)

@@ -53,13 +53,16 @@ struct ClientsPage {
     }
 
     var report: Report {
-        let faults = faults
-        let names = faults.map(\.name).joined(separator: ", ")
+        let planned = result.planned ?? []
+        let faults = faults.filter { fault in !planned.contains { $0.scenario == fault.name } }
+        let names = faults.map(\.name) + planned.map(\.scenario)
+        var sections = faults.map { section($0, isOnly: names.count == 1) }
+        sections += PlannedWaitsTable(events: planned, unmeasured: result.unmeasuredClients).sections
+        sections += cures + (room == .narrow ? [] : [presets])
         return StudyFrame(result.header, result.study, result.advice, result.provenance).report(
             "clients", question: "How soon can each client library write to every slot again?",
-            subject: "\(faults.count == 1 ? "Fault" : "Faults"): \(names). Clients of",
-            sections: faults.map { section($0, isOnly: faults.count == 1) } + cures + (room == .narrow ? [] : [presets])
-        )
+            subject: "\(names.count == 1 ? "Fault" : "Faults"): \(names.joined(separator: ", ")). Clients of",
+            sections: sections)
     }
 
     /// On a screen the Service has its own row only if it makes a difference.
@@ -116,8 +119,15 @@ struct ClientsPage {
     }
 
     private var cures: [Report.Section] {
-        let items = result.clients.filter { $0.access == .addresses }.compactMap { $0.cure?.sentence(for: $0.client) }
-        return items.isEmpty ? [] : [Report.Section("Cures for the slow clients", [.list(items)])]
+        let usual: ClientsResult.Access = result.clients.contains { $0.access == .service } ? .service : .addresses
+        // The settings have their own paragraphs, except in results of earlier releases.
+        let slow = result.clients.filter { $0.access == usual && (result.settings == nil || $0.cure?.client == nil) }
+        let items = slow.compactMap { $0.cure?.sentence(for: $0.client) }
+        var blocks: [Report.Block] = items.isEmpty ? [] : [.list(items)]
+        for settings in result.settings ?? [] {
+            blocks += [.paragraph("\(settings.client) (\(settings.language)):"), .code(settings.code)]
+        }
+        return blocks.isEmpty ? [] : [Report.Section("Cures for the slow clients", blocks)]
     }
 
     private var presets: Report.Section {
@@ -138,7 +148,7 @@ struct ClientsPage {
     private func validation(_ client: ClientsResult.Client) -> String {
         guard let validation = client.measured?.value, let measured = validation.p50.measured,
             let forecast = validation.p50.forecast
-        else { return "not run" }
+        else { return client.runOnKubernetes == true ? "run on Kubernetes" : "not run" }
         return "\(validation.version): \(Amounts.duration(measured)) (forecast \(Amounts.duration(forecast)))"
     }
 }
@@ -146,7 +156,9 @@ struct ClientsPage {
 extension ClientsResult {
     /// Presets that were not validated with the real library; older results lack this field.
     var unmeasuredClients: Set<String> {
-        Set(clients.filter { $0.measured != nil && $0.measured?.value == nil }.map(\.client))
+        Set(
+            clients.filter { $0.measured != nil && $0.measured?.value == nil && $0.runOnKubernetes != true }.map(
+                \.client))
     }
 }
 

@@ -1,8 +1,8 @@
 /// The time until applications write again after a fault, by client library.
 package struct ClientsResult: CommandResult {
     package static let format = "rehearse.clients/v1"
-    /// `addresses` if the seeds are the servers' addresses, or `service` if each topology comes from a Ready pod behind
-    /// the Service.
+    /// `addresses` if the seeds are the servers' addresses, or `service` if the seed is a Service, which leads to a
+    /// Ready pod.
     package enum Access: String, CaseIterable, Codable, Sendable { case addresses, service }
 
     /// A comparison of the forecast with the real library.
@@ -38,6 +38,8 @@ package struct ClientsResult: CommandResult {
         /// more than 100 ms.
         package var back: DurationSummary
         @OmittedIfNil package var cure: ClientCure?
+        /// The real library was run with these settings through planned events on Kubernetes.
+        @OmittedIfNil package var runOnKubernetes: Bool?
     }
 
     /// A row of a fault other than the first. The row without a client is that of the servers.
@@ -56,6 +58,43 @@ package struct ClientsResult: CommandResult {
         package var back: DurationSummary
     }
 
+    /// The waits of one kind of client.
+    package struct Waits: Codable, Sendable {
+        /// The longest wait of each client in each run, in ms. It has no end for a client that is stuck.
+        package var longest: DurationSummary
+        /// The mean number of errors of one client in one run.
+        package var errors: Double
+    }
+
+    package struct PlannedClient: Codable, Sendable {
+        /// The name of the client preset.
+        package var client: String
+        /// The gaps between the successful writes of a client that writes to each shard ten times a second.
+        package var busy: Waits
+        /// The durations of the commands of a client that writes to each shard every 20 s.
+        package var quiet: Waits
+    }
+
+    /// An event in which pods are stopped on purpose.
+    package struct PlannedEvent: Codable, Sendable {
+        /// The name of the scenario.
+        package var scenario: String
+        /// The total time in which some slot takes no writes, in ms.
+        package var downtime: DurationSummary
+        /// The waits of each client library, with a Service as its seed.
+        package var clients: [PlannedClient]
+    }
+
+    /// The advised settings of a library that is slow without them.
+    package struct Settings: Codable, Sendable {
+        /// The name of the preset that has these settings.
+        package var client: String
+        /// The programming language.
+        package var language: String
+        /// The lines that create the client.
+        package var code: [String]
+    }
+
     @Inline package var header: ResultHeader
     @Inline package var study: StudySummary
     /// The name of the scenario.
@@ -67,6 +106,10 @@ package struct ClientsResult: CommandResult {
     /// The recovery of each client library.
     package var clients: [Client]
     package var others: [OtherRow]?
+    /// The planned events; the first scenario is among them if it is one.
+    @OmittedIfNil package var planned: [PlannedEvent]?
+    /// The settings that cure the slow clients.
+    @OmittedIfNil package var settings: [Settings]?
     @Inline package var advice: ChangeAdvice
     @Inline package var provenance: ResultProvenance
 }

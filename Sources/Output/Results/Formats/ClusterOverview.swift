@@ -147,6 +147,16 @@ package struct ClusterOverview: Codable, Sendable {
         @OmittedIfNil package var cure: ClientCure?
     }
 
+    /// The applications' connections, as CLIENT LIST shows them.
+    package struct Connections: Codable, Sendable {
+        /// The libraries in use, each with its version.
+        package var libraries: [String]
+        /// The libraries in use that have no preset.
+        package var withoutModel: [String]
+        /// The number of connections that name no library.
+        package var unidentified: Int
+    }
+
     package struct Growth: Codable, Sendable {
         /// The limit, as text.
         package var what: String
@@ -216,4 +226,9 @@ package struct ClusterOverview: Codable, Sendable {
     @OmittedIfNil package var keepGreen: String?
     /// The number of workers that could take a pod but have none; nil if there is no such worker.
     @OmittedIfNil package var emptyWorkers: Int?
+    /// The longest wait of each client library in a rolling restart.
+    @OmittedIfNil package var restartWaits: [ClientWait]?
+    /// The same after the plan; nil if it has no steps.
+    @OmittedIfNil package var restartWaitsAfterPlan: [ClientWait]?
+    @OmittedIfNil package var connections: Connections?
 }

@@ -40,6 +40,8 @@ package struct PlanSummary: Codable, Sendable {
     package var rolloutSeconds: Double?
     /// The downtime in the worst of its simulated runs.
     package var rolloutDowntimeSeconds: Double?
+    /// The longest wait of each client library in those runs.
+    @OmittedIfNil package var rolloutClients: [ClientWait]?
     /// Remarks on the plan.
     package var notes: [String] = []
     /// The small regressions that the plan accepts in order to end a DOWN, and the conditions of its result.

@@ -32,6 +32,10 @@ package struct RolloutResult: Codable, Sendable {
     /// The median time in which some shard has no replica in sync, so that one failure would be fatal; nil if it has
     /// no end, or is not known.
     package var exposureSeconds: Double?
+    /// The longest wait of each client library; nil if no clients were simulated.
+    @OmittedIfNil package var clients: [ClientWait]?
+    /// These are all libraries in use, according to CLIENT LIST or `--client`.
+    @OmittedIfNil package var coversAllClients: Bool?
     /// The number of shards that lose all their keys.
     package var lostShards: Int = 0
     /// Whether the old version can be rolled out again without a loss of data; nil if that is not known.

@@ -12,6 +12,7 @@ package final class RemoteControl {
         package let isClusterOK: Bool
         package let isInSync: Bool
         package let followsOldAddress: Bool
+        package let hasOldOwnAddress: Bool
         package let offset: Int64
         /// It changes with each restart.
         package let generation: UInt32
@@ -30,8 +31,12 @@ package final class RemoteControl {
         name: "apply", question: "", parameters: [], timeline: [.init(at: 0, action: .uncordon(.union([])))],
         horizon: 30 * 86_400_000_000_000)
 
-    private let simulation: ClusterSimulation
+    package let simulation: ClusterSimulation
     private var time: Int64
+    /// Set it before any time passes.
+    package var observer: (any WorldObserver)?
+    /// The observer's next sample, ns after the start.
+    private var nextSample: Int64? = 0
     /// The time so far in which some shard had no replica in sync.
     package private(set) var exposedSeconds: Double = 0
 
@@ -55,7 +60,13 @@ package final class RemoteControl {
     package var elapsedSeconds: Double { Double(time - simulation.faultTime) / 1e9 }
 
     package func advance(seconds: Double) {
+        let start = time
         time += Int64(seconds * 1e9)
+        while observer != nil, let due = nextSample, simulation.faultTime + due <= time {
+            let sample = max(due, start - simulation.faultTime)
+            simulation.run(until: simulation.faultTime + sample)
+            nextSample = observer?.observe(at: sample, simulation)
+        }
         simulation.run(until: time)
         if isExposed { exposedSeconds += seconds }
     }
@@ -116,7 +127,8 @@ package final class RemoteControl {
             line: simulation.nodes[p].clusterLine(0, simulation.bus), isClusterOK: simulation.nodes[p].stateIsOk,
             isInSync: simulation.nodes[p].isReplica && simulation.nodes[p].replication.linkUp,
             followsOldAddress: simulation.pods?.followsOldAddress(simulation, p) == true,
-            offset: simulation.offset(of: p, at: time), generation: simulation.processes[p].generation)
+            hasOldOwnAddress: simulation.listsOldOwnAddress(p), offset: simulation.offset(of: p, at: time),
+            generation: simulation.processes[p].generation)
     }
 
     /// A server's view of the others.

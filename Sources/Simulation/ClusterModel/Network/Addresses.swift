@@ -101,7 +101,7 @@ extension ClusterSimulation {
             return ("127.0.\(number / 250).\(number % 250 + 1)", model.conf.port)
         case .kubernetes:
             let port = pods?.deployment.port(of: p) ?? model.conf.port
-            return (pods?.nextAddress(of: p) ?? "", port)
+            return (pods?.nextAddress(of: p, at: events.now) ?? "", port)
         }
     }
 }

@@ -113,28 +113,6 @@ extension ClusterSimulation {
         isResponsive(p, at: faultTime + time) && processes[p].state == .running
     }
 
-    /// CLUSTER SLOTS as the server answers it: the address of each part's master, `noAddress` if it knows none; nil if
-    /// it does not answer now.
-    package func slots(accordingTo p: Int, at time: Int64) -> [Address]? {
-        guard answersClusterSlots(p, at: time) else { return nil }
-        return bus.slots.layout.parts.indices.map { part in
-            let owner = nodes[p].owners[part]
-            if owner == noPeer { return noAddress }
-            return owner == ClusterNode.myself ? network.addresses[p] : nodes[p].table.peers[Int(owner)].address
-        }
-    }
-
-    /// The addresses of all servers that `p` knows, its own among them, in the order of their processes.
-    package func knownAddresses(of p: Int) -> [Address] {
-        (0..<count).compactMap { q in
-            if q == p { return network.addresses[p] == noAddress ? nil : network.addresses[p] }
-            let index = nodes[p].table.index(of: processes[q].nodeID)
-            guard index != noPeer else { return nil }
-            let address = nodes[p].table.peers[Int(index)].address
-            return address == noAddress ? nil : address
-        }
-    }
-
     /// The servers behind the Service: the Ready pods, or without Kubernetes the running servers.
     package var endpoints: [Int] { (0..<count).filter(isEndpoint) }
 

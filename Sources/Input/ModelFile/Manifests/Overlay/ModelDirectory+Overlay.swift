@@ -5,6 +5,7 @@ import SystemModel
 /// Adjusts the rest of a dump to the manifests that are applied on top of it.
 extension ModelDirectory {
     mutating func applyOverlay(_ log: DiagnosticLog) {
+        reportedClients = ConnectedClients(of: reports, members: listing?.members ?? [])
         overlay = ManifestOverlay(context.removing(from: manifests), isWritten: context.isWritten)
         manifests = overlay.documents
         notes += overlay.notes
@@ -61,7 +62,8 @@ extension ModelDirectory {
                     "its slots and their keys would be lost",
                     instead: "move its slots first (redis-cli --cluster reshard), then save CLUSTER NODES again")
             }
-            lines[promoted] = Array(lines[promoted].prefix(2)) + ["master"] + words.dropFirst(3)
+            let flags: String = lines[promoted][2].hasPrefix("myself") ? "myself,master" : "master"
+            lines[promoted] = Array(lines[promoted].prefix(2)) + [flags] + words.dropFirst(3)
             for index in lines.indices where lines[index].count > 3 && lines[index][3] == words[0] {
                 lines[index][3] = lines[promoted][0]
             }
@@ -77,10 +79,42 @@ extension ModelDirectory {
         let host = member.address.hostname?.split(separator: ".").first.map(String.init)
         if let pod = reports.first(where: { $0.id == member.id })?.pod { return names.contains(pod) }
         if let host, names.contains(host) { return true }
+        if member.flags.has(.myself), let pod = pod(ofObserver: member) { return names.contains(pod) }
         // Pods on the host's network share an address.
         guard listing?.members.count(where: { $0.address.ip == member.address.ip }) == 1 else { return false }
         return overlay.deletedPods.contains { pod in
             pod["status"]?["podIP"]?.text.map(IPAddress.canonical) == IPAddress.canonical(member.address.ip)
         }
+    }
+
+    /// The pod of the server that printed CLUSTER NODES, whose own line may have an old address. It is the pod with
+    /// its host name, or else the only running pod of the servers' StatefulSets that no other line has.
+    private func pod(ofObserver observer: ClusterView.Node) -> String? {
+        guard let listing else { return nil }
+        let namespace: String? = overlay.deletedPods.first?["metadata"]?["namespace"]?.text
+        let remaining: [YAMLNode] = ListedObject.all(in: manifests).filter { $0.key.kind == "Pod" }.map(\.node)
+        var addresses: [String: String] = [:]
+        for pod in remaining + overlay.deletedPods {
+            let podNamespace: String? = pod["metadata"]?["namespace"]?.text
+            guard podNamespace == namespace, let name = pod["metadata"]?["name"]?.text,
+                let ip = pod["status"]?["podIP"]?.text
+            else { continue }
+            addresses[name] = IPAddress.canonical(ip)
+        }
+        let host: String? = observer.address.hostname?.split(separator: ".").first.map(String.init)
+        if let host, addresses[host] != nil { return host }
+        let peers = (listing.members + listing.leftOut).filter { $0.id != observer.id }
+        let peerAddresses = Set(peers.map { IPAddress.canonical($0.address.ip) })
+        func setName(_ pod: String) -> Substring { pod[..<(pod.lastIndex(of: "-") ?? pod.endIndex)] }
+        var setsOfPeers: Set<Substring> = []
+        var otherPods: [String] = []
+        for (name, ip) in addresses {
+            if peerAddresses.contains(ip) { setsOfPeers.insert(setName(name)) } else { otherPods.append(name) }
+        }
+        let ownAddress = IPAddress.canonical(observer.address.ip)
+        // On the host's network its pod may have a peer's address.
+        guard ownAddress.isEmpty || !peerAddresses.contains(ownAddress) else { return nil }
+        let candidates = otherPods.filter { setsOfPeers.contains(setName($0)) || addresses[$0] == ownAddress }
+        return candidates.count == 1 ? candidates[0] : nil
     }
 }

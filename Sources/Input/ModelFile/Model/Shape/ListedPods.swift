@@ -30,6 +30,8 @@ struct ListedPods {
         let holders = Dictionary(own.flatMap { pod, ips in ips.map { ($0, Set([pod])) } }) { $0.union($1) }
         func identity(_ node: ClusterView.Node) -> String {
             if let pod = reports.first(where: { $0.id == node.id })?.pod { return pod }
+            // A server's own line may have an old address, so its host name alone decides.
+            if node.flags.has(.myself), let host = node.address.hostname, !pods.seats(in: host).isEmpty { return host }
             let written = ClusterListing.identity(of: node)
             guard pods.seats(in: node.address.hostname ?? "").isEmpty,
                 let found = holders[IPAddress.canonical(node.address.ip)], found.count == 1
@@ -40,7 +42,15 @@ struct ListedPods {
         leftOut = listing.leftOut.map(identity)
         var unmatched = names.indices.filter { pods.seats(in: names[$0]).isEmpty }
         let known = (names + leftOut).flatMap(pods.seats(in:))
-        let others = pods.seats.filter { !known.contains($0) }
+        var others = pods.seats.filter { !known.contains($0) }
+        // The server that printed the listing keeps its old address after a restart. It was running, so its pod has
+        // an address, unlike the pods that are pending or that a change adds.
+        let running = others.filter { addresses[sets[$0.set].podName(ordinal: $0.ordinal)] != nil }
+        if running.count == 1, let observer = unmatched.first(where: { listing.members[$0].flags.has(.myself) }) {
+            names[observer] = sets[running[0].set].podName(ordinal: running[0].ordinal)
+            unmatched.removeAll { $0 == observer }
+            others.removeAll { $0 == running[0] }
+        }
         podsWithoutMember = others.count
         // If one node and one pod are unmatched, that pod has changed its address. This excludes a failed master, whose
         // pod may have come back with a new identity.

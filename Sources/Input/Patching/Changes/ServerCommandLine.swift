@@ -1,0 +1,72 @@
+import ModelFile
+import SystemModel
+
+/// Adds options to the command line of the server in a container.
+enum ServerCommandLine {
+    private static let option: String = "--cluster-announce-ip"
+    private static let variable: String = "POD_IP"
+
+    /// Kubernetes expands `$(POD_IP)` in `command` and `args`, also within a script.
+    static func announcePodAddress(in container: inout Fragment) throws(UnsafeEdit) {
+        let words = (container["command"]?.texts ?? []) + (container["args"]?.texts ?? [])
+        if words.contains(where: { $0.contains(option) }) { return }
+        let value = "$(\(try addVariable(to: &container)))"
+        let startsServer = words.first.map(isServer) == true
+        // The official images' entrypoint runs the server if the first argument is a file or an option.
+        let impliesServer =
+            container["command"] == nil && words.first.map { $0.hasSuffix(".conf") || $0.hasPrefix("--") } == true
+        if startsServer || impliesServer {
+            let key = container["args"]?.items == nil ? "command" : "args"
+            container[at: [key]] = .list((container[key]?.items ?? []) + [.string(option), .string(value)])
+            return
+        }
+        for key in ["command", "args"] {
+            guard var items = container[key]?.items else { continue }
+            for index in items.indices {
+                guard let script = items[index].text, let edited = appending("\(option) \(value)", toServerIn: script)
+                else { continue }
+                items[index] = .string(edited)
+                container[at: [key]] = .list(items)
+                return
+            }
+        }
+        throw UnsafeEdit("the server's command line is not in the container's command or args")
+    }
+
+    /// Returns the name of the variable that has the pod's IP.
+    private static func addVariable(to container: inout Fragment) throws(UnsafeEdit) -> String {
+        let variables = container["env"]?.items ?? []
+        let existing = variables.first { $0[at: ["valueFrom", "fieldRef", "fieldPath"]]?.text == "status.podIP" }
+        if let name = existing?["name"]?.text { return name }
+        guard !variables.contains(where: { $0["name"]?.text == variable }) else {
+            throw UnsafeEdit("the variable \(variable) has another value")
+        }
+        let added: Fragment = ["name": .string(variable), "valueFrom": ["fieldRef": ["fieldPath": "status.podIP"]]]
+        container[at: ["env"]] = .list(variables + [added])
+        return variable
+    }
+
+    private static func isServer(_ word: some StringProtocol) -> Bool {
+        let program = word.split(separator: "/").last.map { String($0) }
+        return program == "redis-server" || program == "valkey-server"
+    }
+
+    /// Nil unless the script names the server once, in a plain command that ends its line.
+    private static func appending(_ options: String, toServerIn script: String) -> String? {
+        var lines = script.split(separator: "\n", omittingEmptySubsequences: false).map { String($0) }
+        let mentions = lines.indices.filter {
+            lines[$0].contains("redis-server") || lines[$0].contains("valkey-server")
+        }
+        guard mentions.count == 1, script.contains(" ") else { return nil }
+        var last = mentions[0]
+        while lines[last].hasSuffix("\\"), last + 1 < lines.count { last += 1 }
+        let words = lines[mentions[0]...last].joined(separator: " ").split(separator: " ")
+        guard let server = words.firstIndex(where: { isServer($0) }) else { return nil }
+        let isCommand =
+            server == 0 || words[server - 1] == "exec" || words[server - 1] == "&&" || words[server - 1].hasSuffix(";")
+        let endsLine = !words[server...].joined().contains { "|&;<>#`".contains($0) }
+        guard isCommand, endsLine, !script.contains("<<") else { return nil }
+        lines[last] += " \(options)"
+        return lines.joined(separator: "\n")
+    }
+}

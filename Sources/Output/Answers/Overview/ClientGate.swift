@@ -1,0 +1,103 @@
+import Assessment
+import Clients
+import Requests
+import Studies
+import Survival
+import SystemModel
+import Wording
+
+@testable import Results
+
+/// `--fail-on clients:LIMIT`: no client of a library in use waits longer than that in a planned event.
+struct ClientGate {
+    /// The most workers whose drain is simulated.
+    private static let maxDrains: Int = 6
+
+    /// In ns.
+    let limit: Double
+    /// The presets of `--client`.
+    let named: [String]
+
+    func condition(_ assessment: Assessment, _ evidence: MissingEvidenceText) throws(Interrupted)
+        -> OverviewResult.Condition
+    {
+        let state = assessment.state
+        let libraries = LibrariesInUse(state.model, named: named)
+        func condition(_ verdict: OverviewResult.Condition.Outcome, _ found: String) -> OverviewResult.Condition {
+            OverviewResult.Condition(
+                id: Gate.clientsID, cluster: state.model.name, verdict: verdict, found: found,
+                allowed: Phrase.setting(limit))
+        }
+        let doubt = named.isEmpty ? Self.doubt(about: state.model) : nil
+        guard libraries.isKnown else { return condition(.undecided, "unknown: \(doubt ?? "the libraries in use")") }
+        let waits = try waits(of: libraries.presets, assessment)
+        guard let longest = waits.max(by: { $0.time < $1.time }) else {
+            return condition(.undecided, "unknown: planned events are simulated only on Kubernetes")
+        }
+        var seen: Set<String> = []
+        let tooSlow = waits.filter { $0.time > limit }.sorted { $0.time > $1.time }.filter {
+            seen.insert($0.client).inserted
+        }
+        guard tooSlow.isEmpty else {
+            let clauses = tooSlow.map(\.clause).joined(separator: "; ")
+            return condition(.failed, "\(clauses). For settings, see rehearse clients")
+        }
+        let needs = Set(ClientEvent.plannedKinds.flatMap { state.verdict(of: $0).needs })
+        let gaps = MissingEvidence.allCases.filter(needs.contains).map(evidence.gap)
+        let unknown = [doubt].compactMap(\.self) + gaps.map(\.text)
+        guard unknown.isEmpty else {
+            var undecided = condition(.undecided, "unknown: \(unknown.joined(separator: "; "))")
+            undecided.needs = gaps.isEmpty ? nil : gaps
+            return undecided
+        }
+        return condition(.passed, "in the slowest planned event, \(longest.clause)")
+    }
+
+    /// Why the libraries that the servers report may not be all; nil if they are.
+    static func doubt(about model: SystemModel) -> String? {
+        let remedy = "name the libraries with --client"
+        guard let clients = model.evidence.clients else { return "the input has no CLIENT LIST, so \(remedy)" }
+        var clauses: [String] = []
+        let withoutPreset = LibrariesInUse(model).withoutPreset
+        if !withoutPreset.isEmpty { clauses.append("there is no model of \(Phrase.list(withoutPreset))") }
+        if clients.unidentified > 0 {
+            clauses.append("the library of \(Phrase.count(clients.unidentified, "connection")) is unidentified")
+        }
+        if clients.unaskedServers > 0 {
+            clauses.append("the input lacks the CLIENT LIST of \(Phrase.count(clients.unaskedServers, "server"))")
+        }
+        if clauses.isEmpty, clients.libraries.isEmpty { clauses.append("no application is connected") }
+        return clauses.isEmpty ? nil : "\(Phrase.list(clauses)), so \(remedy)"
+    }
+
+    private struct Wait {
+        let client: String
+        let kind: FaultKind
+        /// In ns.
+        let time: Double
+
+        var clause: String {
+            let predicate = time.isFinite ? "waits \(Phrase.duration(time))" : "is stuck"
+            return "\(client) \(predicate) in \(kind.rawValue)"
+        }
+    }
+
+    private func waits(of presets: [ClientBehaviour], _ assessment: Assessment) throws(Interrupted) -> [Wait] {
+        let model = assessment.model
+        guard model.kubernetes != nil else { return [] }
+        let effort = assessment.effort
+        let runs = effort.isFixed ? effort.runCount : SampleSize(model).runsWithFix
+        var waits: [Wait] = []
+        for kind in ClientEvent.plannedKinds {
+            let all = assessment.state.faults(of: kind)
+            let count = min(all.count, Self.maxDrains)
+            for index in 0..<count {
+                let event = ClientEvent(all[index * all.count / count], in: model)
+                let study = ClientStudy(model, event, clients: presets, effort.with(runCount: max(2, runs / count)))
+                guard study.isComplete else { throw Interrupted() }
+                waits += study.rows.map { Wait(client: $0.client.name, kind: kind, time: $0.worst) }
+            }
+        }
+        return waits
+    }
+}

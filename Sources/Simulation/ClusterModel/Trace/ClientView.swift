@@ -1,0 +1,73 @@
+package import RedisCluster
+import SystemModel
+
+/// A server's answers to CLUSTER SLOTS and CLUSTER NODES, as far as a client uses them.
+package struct TopologyAnswer: Sendable {
+    /// The master of each part of the slots; `noAddress` if the server knows none.
+    package fileprivate(set) var owners: [Address] = []
+    /// The masters with slots, and the replicas that have not failed.
+    package fileprivate(set) var shardMembers: [Address] = []
+    package fileprivate(set) var allNodes: [Address] = []
+}
+
+/// The addresses that servers give to clients. Times are ns after the fault.
+extension ClusterSimulation {
+    /// If clients get host names, a pod's first address stands for its name.
+    package func addressForClients(_ address: Address) -> Address {
+        guard let pods, pods.deployment.clientEndpoint == .hostname, address != noAddress else { return address }
+        return pods.firstAddress(ofPodAt: address)
+    }
+
+    /// - Parameter address: a result of `addressForClients`.
+    package func connectClient(to address: Address, at time: Int64) -> ConnectAnswer {
+        guard let pods, pods.deployment.clientEndpoint == .hostname, address != noAddress else {
+            return connect(to: address, at: time)
+        }
+        let answer = connect(to: pods.cachedAddress(ofPodAt: address, at: faultTime + time), at: time)
+        if case .accepted(let p) = answer, !pods.isAddressCurrent(of: p, at: faultTime + time) { return .silence }
+        return answer
+    }
+
+    /// A server that has restarted at a new address still lists itself at the one in its nodes.conf, until it receives
+    /// a MEET (clusterProcessPacket). Its peers know the new one.
+    package func listsOldOwnAddress(_ p: Int) -> Bool {
+        guard (pods?.deployment.clientEndpoint ?? .savedAddress) == .savedAddress else { return false }
+        let saved = nodes[p].table.peers[0].address
+        return saved != noAddress && saved != network.addresses[p]
+    }
+
+    /// Nil if the server does not answer now.
+    package func topology(accordingTo p: Int, at time: Int64) -> TopologyAnswer? {
+        guard answersClusterSlots(p, at: time) else { return nil }
+        func listedAddress(_ index: Int) -> Address {
+            let isCurrent = index == 0 && !listsOldOwnAddress(p)
+            return addressForClients(isCurrent ? network.addresses[p] : nodes[p].table.peers[index].address)
+        }
+        var answer = TopologyAnswer()
+        for part in bus.slots.layout.parts.indices {
+            let owner = nodes[p].owners[part]
+            answer.owners.append(owner == noPeer ? noAddress : listedAddress(Int(owner)))
+        }
+        for index in nodes[p].table.peers.indices {
+            let peer = nodes[p].table.peers[index]
+            guard peer.inUse, !peer.flags.has(.handshake) else { continue }
+            let address = listedAddress(index)
+            guard address != noAddress else { continue }
+            answer.allNodes.append(address)
+            if peer.ownsSlots || peer.master != noPeer && !peer.flags.has(.fail) { answer.shardMembers.append(address) }
+        }
+        return answer
+    }
+
+    /// A number that changes if a connection closes, or if a write to some master would get another answer.
+    package func fingerprintForClients(at time: Int64) -> Int {
+        var fingerprint = 0
+        func add(_ value: Int) { fingerprint = fingerprint &* 1_000_003 &+ value }
+        for p in 0..<count { add(processes[p].isAlive ? Int(processes[p].generation) : -1) }
+        for part in 0..<slotPieceCount {
+            let master = server(ofPart: part)
+            add(master >= 0 && write(toPart: part, at: master, time: time) == .done ? master : -1)
+        }
+        return fingerprint
+    }
+}

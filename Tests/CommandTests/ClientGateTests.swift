@@ -1,0 +1,63 @@
+import Foundation
+import Testing
+
+@Suite("The gate and the steps for clients")
+struct ClientGateTests {
+    /// - Parameter clients: the field of each server's report; nil leaves the reports out.
+    private func cluster(clients: String? = nil) throws -> Scratch {
+        let scratch = try Scratch()
+        let reports = (0..<6).map {
+            "---\napiVersion: rehearse/v1\nkind: ServerReport\npod: redis-\($0)\nclients: \(clients ?? "")\n"
+        }
+        let dump = ClusterDump(workers: 6, directives: ["appendonly yes"]).text
+        try scratch.write("dump.yaml", dump + (clients == nil ? "" : reports.joined()))
+        try scratch.write("nodes.txt", ClusterDump.roles())
+        return scratch
+    }
+
+    private func run(_ arguments: String, in scratch: borrowing Scratch) throws -> Tool.Result {
+        try Tool.shell("\"$REHEARSE\" dump.yaml nodes.txt \(arguments) --runs 2 --quiet", in: scratch.url)
+    }
+
+    private static func library(_ name: String, _ version: String, unidentified: Int = 0) -> String {
+        "{unidentified: \(unidentified), libraries: [{name: \(name), version: '\(version)', connections: 2}]}"
+    }
+
+    @Test(
+        "The gate judges the libraries in use, and is undecided about unknown ones",
+        arguments: [
+            (nil, "", 3, "no CLIENT LIST"), (nil, "--client jedis", 0, "jedis waits"),
+            (library("jedis", "7.5.3"), "", 0, "jedis waits"),
+            (library("lettuce", "6.6.0"), "", 2, "lettuce-6 is stuck"),
+            (library("jedis", "7.5.3", unidentified: 1), "", 3, "6 connections"),
+            (library("phpredis", "6.1"), "", 3, "no model of phpredis"),
+        ] as [(String?, String, Int32, String)])
+    func gate(clients: String?, options: String, status: Int32, text: String) throws {
+        let result = try run("--no-advice --fail-on clients:2min \(options)", in: cluster(clients: clients))
+        #expect(result.status == status, "\(result)")
+        #expect(result.output.split(whereSeparator: \.isWhitespace).joined(separator: " ").contains(text), "\(result)")
+    }
+
+    @Test(
+        "A wrong limit is refused",
+        arguments: [
+            "--fail-on clients", "--fail-on clients:soon", "--goal clients:5s", "--fail-on clients:5s --client letuce",
+        ])
+    func refusals(options: String) throws {
+        let result = try run(options, in: cluster())
+        #expect([1, 64].contains(result.status) && result.errors.contains("client"), "\(result)")
+    }
+
+    @Test("The plan announces the pod's IP, and the advised settings then pass the gate")
+    func plan() throws {
+        let scratch = try cluster()
+        let gate = "--no-advice --fail-on clients:5s --client lettuce-advised --client go-redis-advised"
+        #expect(try run(gate, in: scratch).status == 2)
+        let plan = try run("--patch fix", in: scratch)
+        #expect(plan.output.contains("announce-ip:") && plan.output.contains("(plan: "), "\(plan)")
+        let readme = try String(contentsOf: scratch.url.appending(path: "fix/README.md"), encoding: .utf8)
+        #expect(readme.contains("on the servers. Clients can wait longer: "), "\(readme)")
+        let after = try run("fix \(gate)", in: scratch)
+        #expect(after.status == 0, "\(after)")
+    }
+}
