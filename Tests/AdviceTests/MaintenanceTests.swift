@@ -43,7 +43,9 @@ import Testing
         #expect(advice.study.answer.lowercased().hasPrefix(overview.headline))
         #expect(try advice.faults.first { $0.fault.hasPrefix("NFS") }?.outage.p50 == downtime("nfs-stall"))
         let steps = advice.proposals.compactMap(\.afterEarlierSteps)
-        #expect(steps.count > 1 && steps.allSatisfy { $0.benefit != nil && !$0.measures.isEmpty })
+        #expect(steps.count > 1 && steps.allSatisfy { $0.benefit != nil })
+        // announce-ip changes nothing for the servers.
+        #expect(steps.count { $0.measures.isEmpty } == 1)
     }
 
     @Test("restart says that a quick return loses the keys of a cache")

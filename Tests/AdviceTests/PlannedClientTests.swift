@@ -39,11 +39,10 @@ struct PlannedClientTests {
         #expect(rows[2].worst < 15e9)
     }
 
-    @Test("The hook's pause cures a busy Lettuce, whose refresh waits for dead addresses")
+    @Test("The hook cures a busy Lettuce")
     func pause() throws {
-        let row = try rows(Self.wholePlan, .rollingRestart, ["lettuce"])[0]
-        #expect(row.busy.longest.p50.value < 2e9)
-        #expect(row.quiet?.worst ?? 0 > 5e9)
+        #expect(try rows(Self.wholePlan, .deletePod, ["lettuce"])[0].busy.worst < 2e9)
+        #expect(try rows([.announceAddress], .deletePod, ["lettuce"])[0].busy.worst > 10e9)
     }
 
     @Test("A server that keeps its old address stalls even clients with the advised settings")

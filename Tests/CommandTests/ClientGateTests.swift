@@ -6,8 +6,18 @@ struct ClientGateTests {
     /// - Parameter clients: the field of each server's report; nil leaves the reports out.
     private func cluster(clients: String? = nil) throws -> Scratch {
         let scratch = try Scratch()
-        let reports = (0..<6).map {
-            "---\napiVersion: rehearse/v1\nkind: ServerReport\npod: redis-\($0)\nclients: \(clients ?? "")\n"
+        let reports = (0..<6).map { pod in
+            """
+            ---
+            apiVersion: rehearse/v1
+            kind: ServerReport
+            pod: redis-\(pod)
+            info: {loading: '0'}
+            config: {cluster-node-timeout: '5000', cluster-require-full-coverage: 'yes', appendonly: 'yes',
+              cluster-replica-validity-factor: '10', min-replicas-to-write: '0'}
+            clients: \(clients ?? "")
+
+            """
         }
         let dump = ClusterDump(workers: 6, directives: ["appendonly yes"]).text
         try scratch.write("dump.yaml", dump + (clients == nil ? "" : reports.joined()))

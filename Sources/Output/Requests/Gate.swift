@@ -1,6 +1,7 @@
 package import Assessment
 import Foundation
 package import SavedText
+import Studies
 package import Survival
 package import SystemModel
 
@@ -171,7 +172,8 @@ package struct Gate: Sendable {
     package func kinds(in state: ClusterState) -> [FaultKind] {
         // If no zone has several workers, losing a zone is the same as losing a worker.
         let asked = conditions.map { $0.kind == .loseZone && state.domains.isEmpty ? .loseWorker : $0.kind }
-        return FaultKind.allCases.filter(asked.contains)
+        let forClients = clientLimit == nil ? [] : ClientEvent.plannedKinds
+        return FaultKind.allCases.filter((asked + forClients).contains)
     }
 
     /// - Parameter maxRuns: a condition that is not decided after this many runs of a fault is left undecided.

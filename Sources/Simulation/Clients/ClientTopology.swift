@@ -45,6 +45,8 @@ struct ClientTopology {
         case topology(TopologyAnswer)
         case nothing
         case silence(Int64)
+        /// It will answer after this time.
+        case late(Int64)
     }
 
     /// Sets up a client that has been connected for a long time.
@@ -165,13 +167,18 @@ struct ClientTopology {
         _ sources: ArraySlice<Source>, _ world: ClusterSimulation, at time: Int64, delay: Int64? = nil
     ) -> Bool {
         var remaining = sources
-        while let source = remaining.popFirst() {
+        while let source = remaining.first {
+            let withThisOne = remaining
+            remaining.removeFirst()
             switch reply(of: source, world, at: time) {
             case .topology(let answer):
                 let unasked = policy.asksAll ? listed(in: answer).filter { !servers.contains($0) } : []
                 let wait = (delay ?? 0) + (longestSilence(of: unasked, world, at: time) ?? 0)
                 guard wait > 0 else { return adopt(answer, at: time) }
                 query = Query(until: time + wait, remaining: [], answer: answer)
+                return false
+            case .late(let wait):
+                query = Query(until: time + wait + (delay ?? 0), remaining: withThisOne, answer: nil)
                 return false
             // A client that asks all servers at once has waited for them already.
             case .silence(let wait) where !policy.asksAll:
@@ -187,7 +194,9 @@ struct ClientTopology {
     private func longestSilence(of addresses: [Address], _ world: ClusterSimulation, at time: Int64) -> Int64? {
         addresses.compactMap { address -> Int64? in
             switch world.connectClient(to: address, at: time) {
-            case .accepted(let process): return hangs(process, world, at: time) ? policy.answerTimeout : nil
+            case .accepted(let process):
+                guard hangs(process, world, at: time) else { return nil }
+                return min(world.timeUntilAnswer(of: process, at: time) ?? .max, policy.answerTimeout)
             case .refused: return nil
             case .unreachable, .silence: return timeToGiveUp(on: address, world, at: time)
             }
@@ -215,7 +224,9 @@ struct ClientTopology {
         switch connection {
         case .accepted(let process):
             if let answer = world.topology(accordingTo: process, at: time) { return .topology(answer) }
-            return hangs(process, world, at: time) ? .silence(policy.answerTimeout) : .nothing
+            guard hangs(process, world, at: time) else { return .nothing }
+            let wait = world.timeUntilAnswer(of: process, at: time) ?? .max
+            return wait < policy.answerTimeout ? .late(max(1, wait)) : .silence(policy.answerTimeout)
         case .refused: return .nothing
         case .unreachable, .silence: return .silence(timeToGiveUp(on: address, world, at: time))
         }

@@ -15,9 +15,8 @@ struct ClientOptions: ParsableArguments {
         for name in presets where ClientBehaviour.preset(named: name) == nil {
             let names = ClientBehaviour.presets.map(\.name)
             let hint = Suggestion.nearest(to: name, among: names).map { "did you mean \"\($0)\"? " } ?? ""
-            throw ValidationError(
-                "unknown client \"\(PrintableText.line(of: name))\": \(hint)the presets are \(names.joined(separator: ", "))"
-            )
+            let all = names.joined(separator: ", ")
+            throw ValidationError("unknown client \"\(PrintableText.line(of: name))\": \(hint)the presets are \(all)")
         }
     }
 }

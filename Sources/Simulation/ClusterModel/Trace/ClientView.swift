@@ -36,6 +36,15 @@ extension ClusterSimulation {
         return saved != noAddress && saved != network.addresses[p]
     }
 
+    /// The time until a server that waits for its disk reads its sockets again. Nil if it is frozen or unreachable.
+    package func timeUntilAnswer(of p: Int, at time: Int64) -> Int64? {
+        guard processes[p].state == .running, connect(to: network.addresses[p], at: time) == .accepted(process: p)
+        else {
+            return nil
+        }
+        return max(0, processes[p].busyUntil - (faultTime + time))
+    }
+
     /// Nil if the server does not answer now.
     package func topology(accordingTo p: Int, at time: Int64) -> TopologyAnswer? {
         guard answersClusterSlots(p, at: time) else { return nil }
