@@ -41,7 +41,8 @@ struct OptionEffectTests {
     /// Options that are used, but change nothing in such a small example.
     private static let invisible: [String: [String]] = [
         "overview H --runs 2 --no-advice --fail-on kill-master": ["--runs", "--accept"],
-        "diff P H --runs 2": ["--runs", "--accept", "--strict"], "capacity M --runs 2": ["--runs", "--seed"],
+        "diff P H --runs 2": ["--runs", "--accept", "--strict", "--client"],
+        "capacity M --runs 2": ["--runs", "--seed"],
         "run P --runs 2": ["--skip"], "what-if P timeout=2s kill-master --runs 2": ["--accept", "--strict"],
     ]
 

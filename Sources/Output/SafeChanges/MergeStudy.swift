@@ -27,9 +27,11 @@ package struct MergeStudy {
     let recreated: [String: [String]]
     let builder: RolloutBuilder
     let fields: FieldAccount
+    /// The presets to simulate in place of the libraries in use.
+    package let namedClients: [String]
 
     /// Nil if no server is affected, or if there is no working cluster on Kubernetes to begin with.
-    package init?(from today: LoadedModel, to after: LoadedModel, fields: FieldAccount) {
+    package init?(from today: LoadedModel, to after: LoadedModel, fields: FieldAccount, clients: [String] = []) {
         guard let old = today.model.kubernetes, let new = after.model.kubernetes, today.model.defect == nil else {
             return nil
         }
@@ -41,6 +43,7 @@ package struct MergeStudy {
         let all = Set(new.roster.sets.map(\.name))
         let templates = changesSettings && after.model.hasFixedShards ? all : after.changedTemplates(since: today)
         self.fields = fields
+        namedClients = clients
         builder = RolloutBuilder(from: today, to: after)
         recreated = after.changedImmutableFields(since: today)
         let withNewVolumes = builder.volumes.replacedWorkloads
@@ -119,9 +122,8 @@ package struct MergeStudy {
 
     // MARK: The cost
 
-    /// - Parameter clients: the presets to simulate in place of the libraries in use.
-    package func result(_ effort: Effort, clients: [String] = []) throws(Interrupted) -> RolloutResult {
-        var merge = try simulate(change, effort, clients: clients)
+    package func result(_ effort: Effort) throws(Interrupted) -> RolloutResult {
+        var merge = try simulate(change, effort)
         var restart: MergeRuns?
         if merge.hasManyStrays { restart = try plainRestart(effort) }
         let strayRemark = merge.excuseStrays(usual: restart)
@@ -164,7 +166,7 @@ package struct MergeStudy {
     private func plainRestart(_ effort: Effort) throws(Interrupted) -> MergeRuns? {
         guard let restart = ClusterChange(from: today.model, to: today.model, replacing: Set(change.sets.map(\.name)))
         else { return nil }
-        return try simulate(restart, effort, clients: [])
+        return try simulate(restart, effort)
     }
 
     private func compare(_ result: inout RolloutResult, withHarmsOfRestart usual: [RolloutResult.Damage]) {
@@ -186,12 +188,11 @@ package struct MergeStudy {
         return ["The time is for empty servers, because the input does not show the number of keys."]
     }
 
-    private func simulate(_ change: ClusterChange, _ effort: Effort, clients: [String]) throws(Interrupted) -> MergeRuns
-    {
+    private func simulate(_ change: ClusterChange, _ effort: Effort) throws(Interrupted) -> MergeRuns {
         let model = change.model.underLoad
         let patience = model.kubernetes.map { Double(PodReplacementTime(model, $0).longest) / 1e9 } ?? 0
         var forecast = MergeForecast(change, resizes: mover == nil, patience: patience)
-        forecast.namedClients = clients
+        forecast.namedClients = namedClients
         let size = SampleSize(model)
         let count = if size.isHuge { 1 } else if size.isLarge { 4 } else { 16 }
         guard let runs = effort.map(model, RemoteControl.scenario, count: count, forecast.effects) else {

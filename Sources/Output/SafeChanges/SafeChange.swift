@@ -31,9 +31,9 @@ package struct SafeChange {
         throws(Interrupted)
     {
         let (change, after) = (study.change, study.after.model)
-        guard let effects = RolloutForecast(plan, on: change.model.underLoad).effects(effort) else {
-            throw Interrupted()
-        }
+        var forecast = RolloutForecast(plan, on: change.model.underLoad)
+        forecast.namedClients = study.namedClients
+        guard let effects = forecast.effects(effort) else { throw Interrupted() }
         var cost = RolloutResult(effects, restartedPods: change.replacedPods.count, shards: change.shards)
         if let damage = DataFit(change)?.damage { cost.harms.append(damage) }
         cost.canRollBack = study.unknownVersion == nil ? true : nil

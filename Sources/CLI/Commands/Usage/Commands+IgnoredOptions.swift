@@ -7,9 +7,10 @@ extension OverviewCommand: OptionIgnoring {
         // A policy may be a pipe, which can be read only once.
         let conditions: Gate? = gate.failOn != nil && gate.policy == nil ? try? gate.read() : nil
         let skipsYear = noAdvice && slo == nil && conditions?.availabilityTargets.isEmpty == true
+        let skipsClients = noAdvice && gate.policy == nil && conditions?.clientLimit == nil
         return [
             .scenarioSettings(),
-            IgnoredOptions(["--client"], if: noAdvice, because: "--no-advice skips the client libraries"),
+            IgnoredOptions(["--client"], if: skipsClients, because: "--no-advice skips the client libraries"),
             IgnoredOptions(["--counts"], if: skipsYear, because: "this gate forecasts no year; remove --no-advice"),
         ]
     }

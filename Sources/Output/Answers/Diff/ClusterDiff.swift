@@ -109,7 +109,7 @@ struct ClusterDiff {
             return
         }
         guard let study else { return }
-        var result = try study.result(effort, clients: gate.clients)
+        var result = try study.result(effort)
         if !gate.clients.isEmpty || ClientGate.doubt(about: study.change.today) == nil {
             result.coversAllClients = true
         }

@@ -110,7 +110,8 @@ package struct DiffSurvey {
                 return
             }
             let fields = fields(from: before, to: after)
-            try diff.addMerge(MergeStudy(from: before, to: after, fields: fields), fields, options.effort())
+            try diff.addMerge(
+                MergeStudy(from: before, to: after, fields: fields, clients: gate.clients), fields, options.effort())
         }
         comparison.overviews = sides.map(\.0)
         comparison.roles = Self.roles(

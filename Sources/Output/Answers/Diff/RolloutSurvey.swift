@@ -45,7 +45,9 @@ struct RolloutSurvey {
             let ends = try endStates(of: today, overrides)
             reporter.warn(today.warnings + (plan == nil ? ends.new.warnings : []))
             let fields = survey.fields(from: ends.old, to: ends.new, change: change)
-            let study = change.summary == nil ? nil : MergeStudy(from: today, to: ends.new, fields: fields)
+            let study =
+                change.summary == nil
+                ? nil : MergeStudy(from: today, to: ends.new, fields: fields, clients: survey.gate.clients)
             var (cluster, before, after) = try compare(ends, study, fields, sets: sets)
             if survey.makesPlan { cluster.noPlan = fields.obstacleToPlan }
             if survey.makesPlan, let study {
