@@ -58,6 +58,25 @@ struct ClientGateTests {
         #expect([1, 64].contains(result.status) && result.errors.contains("client"), "\(result)")
     }
 
+    @Test("An earlier hook of ours is replaced, and not run a second time")
+    func update() throws {
+        let scratch = try Scratch()
+        let model = Tool.package.appending(path: "Tests/FixedModels/gke-sessions/fixed").path
+        let result = try Tool.shell(
+            "\"$REHEARSE\" '\(model)' --with hook --runs 2 --patch fix && cat fix/patches/*", in: scratch.url)
+        #expect(result.output.contains("hook: Update the preStop hook"), "\(result)")
+        #expect(result.output.ranges(of: "hand_over() (").count == 1 && result.output.contains("sleep 15"), "\(result)")
+    }
+
+    @Test("diff also judges the planned events after the change")
+    func afterwards() throws {
+        let scratch = try Scratch()
+        let model = Tool.package.appending(path: "models/valkey-three-zones").path
+        let result = try Tool.shell(
+            "\"$REHEARSE\" diff '\(model)' '\(model)' --fail-on clients:2s --client jedis --runs 2", in: scratch.url)
+        #expect(result.status == 2 && result.errors.contains("jedis waits"), "\(result)")
+    }
+
     @Test("The plan announces the pod's IP, and the advised settings then pass the gate")
     func plan() throws {
         let scratch = try cluster()

@@ -43,7 +43,8 @@ struct OptionEffectTests {
         "overview H --runs 2 --no-advice --fail-on kill-master": ["--runs", "--accept"],
         "diff P H --runs 2": ["--runs", "--accept", "--strict", "--client"],
         "capacity M --runs 2": ["--runs", "--seed"],
-        "run P --runs 2": ["--skip"], "what-if P timeout=2s kill-master --runs 2": ["--accept", "--strict"],
+        "run P --runs 2": ["--skip"],
+        "what-if P timeout=2s kill-master --runs 2": ["--accept", "--strict", "--client"],
     ]
 
     /// Other options get a value that is refused as soon as it is used. OUT is an empty folder.

@@ -31,7 +31,8 @@ struct ClientEditTests {
     @Test(
         "A command line that is hidden or unusual is left alone",
         arguments: [
-            "/start.sh", "redis-server a | tee log", "redis-server a & wait", "echo redis-server", "redis-server - <<E",
+            "/start.sh", "redis-server a | tee log", "redis-server a & wait", "echo redis-server",
+            "(cd /data && exec redis-server a)", "su redis -c \"cd a && redis-server b\"", "redis-server - <<E",
         ])
     func unsafe(script: String) {
         var container: Fragment = ["command": ["sh", "-c", .string(script)]]
@@ -39,14 +40,12 @@ struct ClientEditTests {
     }
 
     @Test(
-        "A new version of a hook replaces the old one, and keeps the user's own command",
-        arguments: [[], ["sleep", "3"]])
-    func update(own: [String]) throws {
-        let old = HookScript(marker: "handover v1", definition: ["f() { true; }"], function: "f")
-        let new = HookScript(marker: "handover v2", definition: ["f() { sleep 1; }"], function: "f")
-        let command = try #require(old.command(then: own.map { .string($0) }).items)
-        #expect(new.ownPart(of: command).compactMap(\.text) == own)
-        let other = HookScript(marker: "rejoin v2", definition: [], function: "g")
-        #expect(other.ownPart(of: command) == command)
+        "A server on another interface does not announce the pod's IP",
+        arguments: [
+            (["bind 0.0.0.0\nport 1"], true), (["# bind 10.0.0.1"], true), (["--bind", "$(POD_IP)"], true),
+            (["port 1\nbind 10.0.0.1"], false), (["--bind", "$IP"], false),
+        ])
+    func binding(settings: [String], isSafe: Bool) {
+        #expect(((try? ServerCommandLine.requirePodNetwork(of: [:], settings: settings)) != nil) == isSafe)
     }
 }

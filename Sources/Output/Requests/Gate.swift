@@ -19,7 +19,7 @@ package struct Gate: Sendable {
     /// The availabilities that a year must reach, as fractions.
     package private(set) var availabilityTargets: [Double] = []
     /// The longest that a client library may wait in a planned event, ns.
-    package private(set) var clientLimit: Int64?
+    package var clientLimit: Int64?
     /// Each condition as it was given: `lose-worker:15s`.
     package private(set) var texts: [String] = []
 

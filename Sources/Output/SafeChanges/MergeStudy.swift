@@ -129,6 +129,8 @@ package struct MergeStudy {
         let strayRemark = merge.excuseStrays(usual: restart)
         var result = try summary(of: merge, change)
         result.atNextRestart = restartedPods == 0 && !change.changesSize
+        // The runs leave out the moves of slots, and the pods that come or go with them.
+        if mover != nil { result.clients = nil }
         var remarks = mover?.addCost(of: change, to: &result) ?? []
         remarks += [strayRemark].compactMap(\.self)
         if restart == nil, !result.harms.isEmpty { restart = try plainRestart(effort) }

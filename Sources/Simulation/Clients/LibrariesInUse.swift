@@ -32,7 +32,7 @@ package struct LibrariesInUse: Sendable {
     /// CLIENT LIST does not show a client's settings, so this is the preset with that version's defaults.
     static func preset(forLibrary name: String, version: String) -> String? {
         let numbers = version.split(separator: ".").compactMap { Int($0) }
-        // A library that reports no version is taken for the older, slower one.
+        // A library that reports no version is taken for the slower one.
         func isBefore(_ release: Int...) -> Bool { numbers.lexicographicallyPrecedes(release) }
         switch name {
         case "lettuce": return isBefore(7) ? "lettuce-6" : "lettuce"

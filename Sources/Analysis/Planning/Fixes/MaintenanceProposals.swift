@@ -9,13 +9,18 @@ extension Proposals {
     /// Nil if the pods already fail over before they stop, unless they do so with our first hook.
     var handOver: Proposal? {
         guard let deployment = faults.model.kubernetes, model.shape.isReplicated else { return nil }
-        if deployment.hasOutdatedHook {
+        let shortfall = FailoverHook.shortfall(for: model)
+        if deployment.hasOutdatedHook, FailoverHook.pause(for: model) > 0 {
+            let caution = "It replaces the whole script, so repeat any edits that you have made in it."
             return Proposal(
                 kind: .handOver, title: "Update the preStop hook, so that an old master keeps redirecting its clients",
-                files: FailoverHook.change(for: model))
+                files: FailoverHook.change(for: model),
+                condition: [caution, shortfall].compactMap(\.self).joined(separator: " "))
         }
         guard !deployment.handsOver else { return nil }
-        return Proposal(kind: .handOver, title: "Add a \(FailoverHook.summary)", files: FailoverHook.change(for: model))
+        return Proposal(
+            kind: .handOver, title: "Add a \(FailoverHook.summary)", files: FailoverHook.change(for: model),
+            condition: shortfall)
     }
 
     var announceAddress: Proposal? {

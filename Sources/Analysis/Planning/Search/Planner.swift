@@ -114,7 +114,10 @@ package final class Planner: Sendable {
         let kinds = Set(Proposal.Kind.all(in: .alongRestart)).subtracting(goal.skipped)
         let larger = pool[candidate.recipe.adding(kinds)]
         let added = larger.sequence.fixes.filter { !candidate.recipe.kinds.contains($0.kind) }
-        return added.allSatisfy(pool.builder.isPlainEdit) && larger.patched != nil ? larger : candidate
+        guard !added.isEmpty, added.allSatisfy(pool.builder.isPlainEdit),
+            larger.patched?.model.kubernetes?.clientEndpoint == .currentAddress
+        else { return candidate }
+        return larger
     }
 
     private func plan(of result: PlanSearch.Result, _ search: PlanSearch, offer: Plan.WorkerOffer?, helpsClients: Bool)

@@ -125,7 +125,7 @@ struct DiffCommand: ParsableCommand {
             Console.error(try folder?.write(to: path) ?? "--patch: nothing was written: \(reason)")
         }
         for condition in result.gate?.conditions ?? []
-        where ["rollout", Gate.clientsID].contains(condition.id) && condition.verdict != .passed {
+        where (condition.id == "rollout" || condition.id.hasPrefix(Gate.clientsID)) && condition.verdict != .passed {
             Console.error(
                 "\(condition.verdict.rawValue): the limit is \(condition.allowed). \(condition.found)")
         }

@@ -58,6 +58,8 @@ struct WhatIfCommand: ParsableCommand {
         completion: .file())
     var policy: String?
 
+    @OptionGroup var libraries: ClientOptions
+
     @Flag(help: "Assume nothing: if the input lacks the servers' health or settings, its verdicts are undecided.")
     var strict: Bool = false
 
@@ -103,7 +105,9 @@ struct WhatIfCommand: ParsableCommand {
         let values = try options.values(for: system.input(isQuiet: options.progress.isQuiet))
         let words = options.system.words.filter { !Self.isPath($0) }
         var survey = WhatIfSurvey(values, words: words)
-        survey.gate = try DiffGate(failOn: [failOn].compactMap(\.self), accept: accept, policy: policy).forEndStates
+        survey.gate = try DiffGate(
+            failOn: [failOn].compactMap(\.self), accept: accept, policy: policy, clients: libraries.presets
+        ).forEndStates
         survey.isStrict = strict
         survey.arguments = arguments
         survey.makesPlan = patch.folder != nil
@@ -131,6 +135,7 @@ struct WhatIfCommand: ParsableCommand {
         ]
         return values.flatMap { option, value in value.map { [option, $0] } ?? [] }
             + accept.flatMap { ["--accept", $0] } + (strict ? ["--strict"] : [])
+            + libraries.presets.flatMap { ["--client", $0] }
     }
 
     private static func withoutSecret(_ word: String) -> String {

@@ -7,9 +7,38 @@ package import SystemModel
 package enum FailoverHook {
     package static let summary = "preStop hook that fails over to a replica first (CLUSTER FAILOVER)"
 
-    /// Whether a command has the first version of the hook, after whose handover the server stops at once.
+    /// Whether a command runs an earlier version of the hook, after whose handover the server stops at once. The first
+    /// ones had no marker.
     package static func isOutdated(_ command: [String]) -> Bool {
-        command.contains { $0.hasPrefix(HookScript.markerPrefix + "handover v1") }
+        guard command.count > 2, command[2].contains("hand_over() ("), command[2].contains("preStop: no handover")
+        else {
+            return false
+        }
+        return !command[2].contains(HookScript.markerPrefix) || command[2].contains("handover v1")
+    }
+
+    /// How long the server keeps running after its handover, s. A handover takes at most 5 s of the grace period, and
+    /// the server then still needs time to save its data.
+    package static func pause(for model: SystemModel) -> Int {
+        let reserve = 8 + Int(min(model.shardLoad.saveSeconds, 1e6))
+        return max(0, min(fullPause, availableSeconds(in: model) - reserve))
+    }
+
+    /// A sentence if the grace period makes the pause too short for Lettuce, whose refresh can take 10 s.
+    package static func shortfall(for model: SystemModel) -> String? {
+        let seconds = pause(for: model)
+        guard seconds <= 10 else { return nil }
+        return "An old master redirects its clients for only \(seconds) s. For the full \(fullPause) s, first raise "
+            + "terminationGracePeriodSeconds by at least \(fullPause - seconds)."
+    }
+
+    private static let fullPause: Int = Int(RolloutController.defaultRedirectionSeconds)
+
+    /// The part of the grace period that the user's own hook leaves.
+    private static func availableSeconds(in model: SystemModel) -> Int {
+        let deployment = model.kubernetes
+        let grace = deployment?.roster.sets.map(\.template.spec.terminationGraceSeconds).min() ?? 30
+        return Int(grace) - Int((deployment?.stops.map(\.longestSleep).max() ?? 0) / 1_000_000_000)
     }
 
     /// The YAML for the container in the StatefulSet's template, with its prerequisites.
@@ -28,15 +57,9 @@ package enum FailoverHook {
     /// so the reason also goes to the container's log and to its termination message.
     private static func script(for model: SystemModel) -> [String] {
         let cli = RedisCLI(model)
-        let deployment = model.kubernetes
-        let grace = deployment?.roster.sets.map(\.template.spec.terminationGraceSeconds).min() ?? 30
-        let sleep = Int((deployment?.stops.map(\.longestSleep).max() ?? 0) / 1_000_000_000)
-        let available = Int(grace) - sleep
-        // A handover takes at most 5 s, and the server then still needs time to save its data.
-        let reserve = 8 + 2 * Int(min(model.shardLoad.saveSeconds, 1e6))
-        let pause = min(Int(RolloutController.defaultRedirectionSeconds), available - reserve)
+        let pause = pause(for: model)
         // One iteration takes 0.1 s plus the time that redis-cli needs.
-        let turns = min(100, max(5, (available - 5) * 7))
+        let turns = min(100, max(5, (availableSeconds(in: model) - 5) * 7))
         let redirecting = ["# Clients learn of the new master from this server.", "sleep \(pause)"]
         let body =
             [

@@ -25,6 +25,7 @@ struct ObjectEditor {
     }
 
     private let originals: EditableObjects
+    private let hasOutdatedHook: Bool
     private(set) var workloads: [Object]
     private(set) var configMaps: [Object]
     /// Objects from an earlier plan, which this one updates.
@@ -37,6 +38,7 @@ struct ObjectEditor {
 
     init(_ loaded: LoadedModel) {
         originals = loaded.editable
+        hasOutdatedHook = loaded.model.kubernetes?.stops.contains(where: \.hasOutdatedHook) ?? false
         workloads = originals.workloads.map { Object($0.node) }
         configMaps = originals.configMaps.map(Object.init)
         configuration = loaded.modelFiles.first { $0.path == loaded.editable.configuration }?.text
@@ -96,7 +98,10 @@ struct ObjectEditor {
                 throw UnsafeEdit("the existing hook sends CLUSTER FAILOVER to its own server, and must be replaced")
             }
             try setHook("preStop", hook, in: &containers[index])
-        case .announcePodAddress: try ServerCommandLine.announcePodAddress(in: &containers[index])
+        case .announcePodAddress:
+            let settings = configuringTexts.texts + [configuration].compactMap(\.self)
+            try ServerCommandLine.requirePodNetwork(of: object, settings: settings)
+            try ServerCommandLine.announcePodAddress(in: &containers[index])
         case .postStart(let hook): try setHook("postStart", hook, in: &containers[index])
         case .readiness(let script):
             containers[index][at: ["readinessProbe"]] = try Self.probe(
@@ -113,10 +118,16 @@ struct ObjectEditor {
         var command: [Fragment] = []
         for entry in existing?.entries ?? [] where entry.value != .null {
             switch entry.key {
-            case "exec": command = hook.ownPart(of: entry.value["command"]?.items ?? [])
+            case "exec": command = entry.value["command"]?.items ?? []
             case "sleep": command = ["sleep", .string(entry.value["seconds"]?.text ?? "0")]
             default: throw UnsafeEdit("the container has a \(name) hook of type \(entry.key), and can have only one")
             }
+        }
+        // An earlier version of our hook has the user's own command after `sh -c SCRIPT sh`.
+        if name == "preStop", hasOutdatedHook, command.count > 2,
+            command[2].text?.contains("\(hook.function)() (") == true
+        {
+            command = Array(command.dropFirst(4))
         }
         let combined = hook.command(then: command.map { .string($0.text ?? "") })
         container[at: ["lifecycle", name]] = ["exec": ["command": combined]]

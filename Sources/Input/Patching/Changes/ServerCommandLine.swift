@@ -6,12 +6,34 @@ enum ServerCommandLine {
     private static let option: String = "--cluster-announce-ip"
     private static let variable: String = "POD_IP"
 
+    /// Programs that run their arguments.
+    private static let wrappers: [String] = ["docker-entrypoint.sh", "tini", "dumb-init"]
+
+    /// A server that uses another interface must not announce the pod's IP.
+    ///
+    /// - Parameter settings: the texts that may set a directive, with an option before its value.
+    static func requirePodNetwork(of workload: Fragment, settings: [String]) throws(UnsafeEdit) {
+        let template = workload[at: ["spec", "template"]]
+        let hasOtherNetwork =
+            template?[at: ["spec", "hostNetwork"]]?.text == "true"
+            || template?[at: ["metadata", "annotations", "k8s.v1.cni.cncf.io/networks"]] != nil
+        let bindings = settings.joined(separator: "\n").matches(
+            of: /(?:^|\n|--|["'])[ \t]*bind(?:-source-addr)?[\s"']+([^\s"']+)/)
+        let listensOnPodAddress = bindings.allSatisfy {
+            ["0.0.0.0", "*", "::"].contains($0.1) || $0.1.contains(variable)
+        }
+        guard !hasOtherNetwork, listensOnPodAddress else {
+            throw UnsafeEdit("the server may use another address than the pod's IP")
+        }
+    }
+
     /// Kubernetes expands `$(POD_IP)` in `command` and `args`, also within a script.
     static func announcePodAddress(in container: inout Fragment) throws(UnsafeEdit) {
         let words = (container["command"]?.texts ?? []) + (container["args"]?.texts ?? [])
         if words.contains(where: { $0.contains(option) }) { return }
         let value = "$(\(try addVariable(to: &container)))"
-        let startsServer = words.first.map(isServer) == true
+        let isWrapped = words.first.map { first in wrappers.contains { first.hasSuffix($0) } } == true
+        let startsServer = words.prefix(isWrapped ? 3 : 1).contains { !$0.contains(" ") && isServer($0) }
         // The official images' entrypoint runs the server if the first argument is a file or an option.
         let impliesServer =
             container["command"] == nil && words.first.map { $0.hasSuffix(".conf") || $0.hasPrefix("--") } == true
@@ -30,7 +52,7 @@ enum ServerCommandLine {
                 return
             }
         }
-        throw UnsafeEdit("the server's command line is not in the container's command or args")
+        throw UnsafeEdit("the container's command and args don't end with a plain call of the server")
     }
 
     /// Returns the name of the variable that has the pod's IP.
@@ -51,6 +73,11 @@ enum ServerCommandLine {
         return program == "redis-server" || program == "valkey-server"
     }
 
+    private static func isBalanced(_ text: String) -> Bool {
+        func count(_ character: Character) -> Int { text.count { $0 == character } }
+        return count("\"").isMultiple(of: 2) && count("'").isMultiple(of: 2) && count("(") == count(")")
+    }
+
     /// Nil unless the script names the server once, in a plain command that ends its line.
     private static func appending(_ options: String, toServerIn script: String) -> String? {
         var lines = script.split(separator: "\n", omittingEmptySubsequences: false).map { String($0) }
@@ -65,7 +92,12 @@ enum ServerCommandLine {
         let isCommand =
             server == 0 || words[server - 1] == "exec" || words[server - 1] == "&&" || words[server - 1].hasSuffix(";")
         let endsLine = !words[server...].joined().contains { "|&;<>#`".contains($0) }
-        guard isCommand, endsLine, !script.contains("<<") else { return nil }
+        // Within quotes or parentheses, the end of the line is not the end of the command.
+        let before = lines[..<mentions[0]].joined() + words[..<server].joined()
+        guard isCommand, endsLine, isBalanced(before), isBalanced(words[server...].joined()), !script.contains("<<")
+        else {
+            return nil
+        }
         lines[last] += " \(options)"
         return lines.joined(separator: "\n")
     }

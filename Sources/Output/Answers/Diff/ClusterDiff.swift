@@ -20,16 +20,20 @@ struct DiffSide {
     /// Findings besides those of the model.
     var findings: [Finding] = []
     var limits: [LimitForecast] = []
+    var clientCondition: OverviewResult.Condition?
 }
 
 extension DiffSide {
     init(_ report: OverviewReport) {
         self.init(overview: report.overview, loaded: report.loaded, year: report.year, limits: report.limits)
+        clientCondition = report.clientCondition
     }
 }
 
 /// The differences between two versions of a cluster: in events, in findings and over a year.
 struct ClusterDiff {
+    private static let clientsAfterID: String = "\(Gate.clientsID)-afterwards"
+
     var changes: [DiffResult.Change]
     /// Possible regressions that the input can't decide.
     var unknown: [String] = []
@@ -39,6 +43,7 @@ struct ClusterDiff {
     private let gate: DiffGate
     private var sizes: [DiffResult.Size]
     private let name: String
+    private var clientsAfter: OverviewResult.Condition?
     private let events: OverviewDifference
     private var figures: DiffFigures
     private var findings: FindingChanges?
@@ -48,6 +53,8 @@ struct ClusterDiff {
     init(from old: DiffSide, to new: DiffSide, gate: DiffGate) {
         (self.gate, sizes) = (gate, DiffResult.Size.all(from: old, to: new))
         name = new.overview.name
+        clientsAfter = new.clientCondition
+        clientsAfter?.id = Self.clientsAfterID
         events = OverviewDifference(
             from: old.overview.comparable(with: new.overview), to: new.overview.comparable(with: old.overview))
         changes = events.changes
@@ -110,9 +117,7 @@ struct ClusterDiff {
         }
         guard let study else { return }
         var result = try study.result(effort)
-        if !gate.clients.isEmpty || ClientGate.doubt(about: study.change.today) == nil {
-            result.coversAllClients = true
-        }
+        result.coversAllClients = ClientGate.coversAllClients(of: study.change.today, named: gate.clients)
         (affectsServers, rollout) = (true, result)
         unknown += study.doubts
         let isStuck = result.harms.contains { $0.id == .neverFinishes }
@@ -152,6 +157,7 @@ struct ClusterDiff {
             cluster.changes[index].accepted = gate.reason(forAccepting: change.id)
         }
         (cluster.affectsServers, cluster.rollout) = (affectsServers, rollout.map(gate.accepting))
+        cluster.clientsAfter = clientsAfter
         cluster.sizes = sizes.isEmpty ? nil : sizes
         cluster.figures = isDown ? nil : figures.figures(of: cluster)
         cluster.headline = "\(name): \(cluster.summary)."

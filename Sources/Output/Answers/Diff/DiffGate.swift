@@ -9,8 +9,8 @@ package struct DiffGate {
     private(set) var failsOnWorse: Bool = false
     /// The most downtime that the rollout may have, s.
     private var limit: Double?
-    /// The longest that a client library may wait in the rollout, s.
-    private var clientLimit: Double?
+    /// The longest that a client library may wait in the rollout, and in the planned events afterwards; ns.
+    private(set) var clientLimit: Int64?
     /// The presets of `--client`.
     private(set) var clients: [String] = []
     private var file = Gate()
@@ -43,7 +43,7 @@ package struct DiffGate {
             }
         }
         limit = limits.min().map { Double($0) / 1e9 }
-        clientLimit = clientLimits.min().map { Double($0) / 1e9 }
+        clientLimit = clientLimits.min()
         arguments = accept.flatMap { ["--accept", $0] } + (policy.map { ["--policy", $0] } ?? [])
         arguments += clients.flatMap { ["--client", $0] }
     }
@@ -95,12 +95,13 @@ package struct DiffGate {
                         id: "rollout", cluster: cluster.name, verdict: verdict, found: found,
                         allowed: "\(Digits.shortest(limit, 3)) s of downtime"))
             }
-            if let clientLimit {
+            if let clientLimit = clientLimit.map({ Double($0) / 1e9 }) {
                 let (verdict, found) = Self.judgeClients(of: cluster, within: clientLimit)
                 conditions.append(
                     OverviewResult.Condition(
                         id: Gate.clientsID, cluster: cluster.name, verdict: verdict, found: found,
                         allowed: "\(Digits.shortest(clientLimit, 3)) s"))
+                conditions += [cluster.clientsAfter].compactMap(\.self)
             }
         }
         return .init(conditions)
@@ -115,7 +116,7 @@ package struct DiffGate {
         let slow = waits.filter { $0.seconds ?? .infinity > limit }.map {
             "\($0.client) \(ClientWaitText.time($0.seconds))"
         }
-        guard rollout.coversAllClients == true else {
+        guard rollout.coversAllClients == true || rollout.coversAllClients == false && !slow.isEmpty else {
             return (.undecided, "the input does not show all libraries in use, so name them with --client")
         }
         guard slow.isEmpty else { return (.failed, "clients wait longer: \(slow.joined(separator: ", "))") }

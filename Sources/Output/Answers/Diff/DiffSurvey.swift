@@ -162,6 +162,8 @@ package struct DiffSurvey {
         side.input.paths = paths
         var survey = OverviewSurvey(options: side, scope: .events)
         (survey.isStrict, survey.gate) = (isStrict, gate.vouching)
+        survey.gate.clientLimit = gate.clientLimit
+        survey.clients = gate.clients
         return survey
     }
 

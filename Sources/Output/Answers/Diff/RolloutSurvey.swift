@@ -107,6 +107,7 @@ struct RolloutSurvey {
         if let rollout { addRisks(of: rollout, to: &diff, since: ends.old, baseline: baseline) }
         if let planned {
             (diff.affectsServers, diff.rollout) = (true, planned.cost)
+            diff.rollout?.coversAllClients = ClientGate.coversAllClients(of: ends.old.model, named: survey.gate.clients)
             diff.add(fields.withPlan)
             diff.unknown += study?.doubtsAboutAnyOrder ?? []
         } else {

@@ -53,6 +53,12 @@ struct ClientGate {
         return condition(.passed, "in the slowest planned event, \(longest.clause)")
     }
 
+    /// Nil if only stand-ins are simulated.
+    static func coversAllClients(of model: SystemModel, named: [String]) -> Bool? {
+        guard LibrariesInUse(model, named: named).isKnown else { return nil }
+        return !named.isEmpty || doubt(about: model) == nil
+    }
+
     /// Why the libraries that the servers report may not be all; nil if they are.
     static func doubt(about model: SystemModel) -> String? {
         let remedy = "name the libraries with --client"

@@ -165,7 +165,7 @@ package struct WhatIfSurvey {
     /// The libraries that fare worse than the servers in one of the planned events that the answer shows.
     private func clientNote(about events: [String], in report: OverviewReport) throws(Interrupted) -> String? {
         guard let kind = ClientEvent.plannedKinds.last(where: { events.contains($0.rawValue) }),
-            let waits = try ClientForecasts(report.study.assessment).waits(in: kind),
+            let waits = try ClientForecasts(report.study.assessment, named: gate.clients).waits(in: kind),
             let slow = ClientWaitText.sentence(waits.clients.pairs, downtime: waits.downtime)
         else { return nil }
         return "The time of \(kind.rawValue) is the servers'. \(slow)"

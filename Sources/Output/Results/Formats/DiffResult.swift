@@ -29,6 +29,8 @@ package struct DiffResult: CommandResult {
         @OmittedIfNil package var affectsServers: Bool?
         /// The cost of merging the change, or of applying it if the new side is a plan.
         @OmittedIfNil package var rollout: RolloutResult?
+        /// The gate `clients` for the planned events after the change, if it was asked for.
+        @OmittedIfNil package var clientsAfter: OverviewResult.Condition?
         /// The cost of the plan of `--patch`.
         @OmittedIfNil package var plan: RolloutResult?
         /// The reason why `--patch` has found no safe plan.

@@ -34,7 +34,7 @@ package struct RolloutResult: Codable, Sendable {
     package var exposureSeconds: Double?
     /// The longest wait of each client library; nil if no clients were simulated.
     @OmittedIfNil package var clients: [ClientWait]?
-    /// These are all libraries in use, according to CLIENT LIST or `--client`.
+    /// Whether these are all libraries in use or only some, according to CLIENT LIST or `--client`. Nil for stand-ins.
     @OmittedIfNil package var coversAllClients: Bool?
     /// The number of shards that lose all their keys.
     package var lostShards: Int = 0
