@@ -75,7 +75,8 @@ struct WhatIfTests {
 
     @Test func aGainFromSaferRolesIsNotCreditedToTheChange() throws {
         let result = try ask("zones=2 lose-zone", of: "models/valkey-three-zones", runs: 1)
-        #expect(result.output.contains("with zones=2 and safer roles (which you can have today too)"))
+        let text = result.output.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+        #expect(text.contains("WORSE lose-zone") && text.contains("today's roles are made safe too"), "\(result)")
     }
 
     @Test func lostKeysMakeAnEventWorseThatIsDownAlready() throws {

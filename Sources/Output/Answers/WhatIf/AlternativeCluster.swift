@@ -13,6 +13,9 @@ import Wording
 
 /// The cluster with the settings and the steps of one alternative.
 struct AlternativeCluster {
+    /// The settings whose main effect may be on the latency of requests.
+    private static let latencySettings: [String] = ["appendfsync", "nfs-latency", "traffic", "cpu"]
+
     let settings: [Setting]
     let draft: InputDraft
     private(set) var loaded: LoadedModel
@@ -70,7 +73,9 @@ struct AlternativeCluster {
         }
         findObstacle(question, today: today)
         hasSaferRoles = description.obstacle == nil && repairsRoles(of: today.model)
-        if hasSaferRoles { notes.append("To see the gain of safer roles alone, ask for the steps: replicate failover") }
+        if loaded.demand != nil, settings.contains(where: { Self.latencySettings.contains($0.name.text) }) {
+            notes.append("The latency of requests is not compared. For that, run rehearse capacity with --set.")
+        }
     }
 
     private static func draft(of settings: [Setting], _ question: WhatIfQuestion, _ today: LoadedModel) throws
@@ -123,11 +128,8 @@ struct AlternativeCluster {
             Situation(workers: [], shape: model.shape).shards.map { $0.map(model.name(ofProcess:)) }
         }
         let after = shards(loaded.model)
-        guard let now = today.placedPods, !shards(today).allSatisfy({ old in after.contains { $0.starts(with: old) } })
-        else { return false }
-        let domains = today.faultDomains
-        let safest = now.withSafeRoles(domains: domains, keepsShards: today.hasFixedShards)
-        return now.fatalLosses(domains: domains) > 0 && safest.fatalLosses(domains: domains) == 0
+        let keepsRoles = shards(today).allSatisfy { old in after.contains { $0.starts(with: old) } }
+        return !keepsRoles && today.repairedRoles != nil
     }
 
     /// Makes the steps for the cluster with the settings, and reads their patch back as the planner does.
@@ -156,5 +158,14 @@ struct AlternativeCluster {
         }
         loaded = changed
         patch = PlannedPatch(fixes: steps.fixes, reader: reader, input: input)
+    }
+}
+
+extension SystemModel {
+    /// The roles with which no loss is fatal; nil if today's are safe already, or if none are.
+    var repairedRoles: Situation? {
+        guard let now = placedPods, now.fatalLosses(domains: faultDomains) > 0 else { return nil }
+        let safest = now.withSafeRoles(domains: faultDomains, keepsShards: hasFixedShards)
+        return safest.fatalLosses(domains: faultDomains) == 0 ? safest : nil
     }
 }

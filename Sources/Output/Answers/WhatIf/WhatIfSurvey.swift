@@ -14,6 +14,7 @@ import Wording
 /// `what-if`: reads a cluster with and without some changes, and compares the end states as `diff` does.
 package struct WhatIfSurvey {
     private static let maxCorrections: Int = 8
+    private static let repairedRoles: String = "today's roles are made safe too, as by the steps replicate and failover"
 
     private let options: StudyOptions
     private let words: [String]
@@ -110,9 +111,12 @@ package struct WhatIfSurvey {
         let reading = try Self.read(words, about: loaded, input)
         let question = reading.question
         let alternatives = try addingSteps(of: question, to: reading.alternatives)
-        let today = WhatIfSide(loaded, question)
+        // Safer roles need no change of the cluster, so their gain must not be credited to one.
+        let repaired = alternatives.allSatisfy(\.hasSaferRoles) ? loaded.model.repairedRoles : nil
+        let baseline = repaired.map { loaded.replacingModel(by: loaded.model.placed($0)) } ?? loaded
+        let today = WhatIfSide(baseline, question)
         let sides = alternatives.map { WhatIfSide($0.loaded, question) }
-        let sideEffects = SideEffects(of: question, today: loaded, overviewSurvey, sets: sets)
+        let sideEffects = SideEffects(of: question, today: baseline, overviewSurvey, sets: sets)
         var comparison = Comparison()
         let canRun = alternatives.contains { $0.description.obstacle == nil }
         let tradeOffs = canRun ? TradeOffs(today: try today.simulate(with: overviewSurvey, sets: sets)) : nil
@@ -132,7 +136,8 @@ package struct WhatIfSurvey {
                     }
                 }
                 headline = WhatIfHeadline(today: tradeOffs.today.report, alternative: results.report)
-                headline.hasSaferRoles = alternative.hasSaferRoles
+                headline.hasSaferRoles = alternative.hasSaferRoles && repaired == nil
+                if repaired != nil { cluster.alternative?.assumptions.append(Self.repairedRoles) }
             }
             if let words = alternative.nextWords { cluster.alternative?.next = command(words) }
             cluster.headline = "\(cluster.name): \(headline.text(of: cluster))."
