@@ -42,10 +42,12 @@ package struct ClientBehaviour: Sendable, Equatable {
     var lostConnection = LostConnection.reopened
     /// All commands share one connection, so a blocked command blocks those behind it.
     var isShared = false
-    /// A redirection updates the owner of the whole range. Most libraries update at most the one slot, which does not
-    /// help an application with many keys.
-    var learnsFromMoved: Bool = false
+    var learnsFromMoved: Learning = .never
     var refresh = Refresh()
+
+    /// When MOVED updates the owner of a whole range. Otherwise it updates at most the one slot, which does not help an
+    /// application with many keys.
+    enum Learning: Sendable { case never, ifServerIsKnown, always }
 
     /// How commands for a disconnected server are handled.
     enum LostConnection: Sendable, Equatable {
@@ -74,6 +76,8 @@ package struct ClientBehaviour: Sendable, Equatable {
         var seeds: Seeds = .last
         var listed: Listed = .shards
         var shuffles: Bool = true
+        /// After the listed servers, it asks those that MOVED has named.
+        var asksRedirectionTargets: Bool = false
         /// It asks the servers that were listed this long ago, and those listed since then only after that time.
         var listDelay: Int64?
         /// The number of connects before it gives a server up.

@@ -46,7 +46,10 @@ extension ClientBehaviour {
             connectTimeout: 5 * second, answerTimeout: 5 * second, attempts: 11)
         plain.backOff = .fullJitter(first: 20 * millisecond, longest: second)
         plain.refusalPause = 250 * millisecond
+        // The slots of a range share one list of servers, in which `move_slot` swaps the roles.
+        plain.learnsFromMoved = .ifServerIsKnown
         plain.refresh.seeds = .replaced
+        plain.refresh.asksRedirectionTargets = true
         plain.refresh.afterRedirections = 5
         plain.refresh.afterFailures = 1
         plain.refresh.onRefusal = true
@@ -77,6 +80,7 @@ extension ClientBehaviour {
         plain.refusalPause = 250 * millisecond
         plain.refresh = Refresh(connectTimeout: kernelTimeout, answerTimeout: 3_600 * second)
         plain.refresh.seeds = .replaced
+        plain.learnsFromMoved = .ifServerIsKnown
         plain.refresh.shuffles = false
         plain.refresh.afterRedirections = 5
         plain.refresh.afterFailures = 1
@@ -179,7 +183,7 @@ extension ClientBehaviour {
         client.refresh.spacing = 5 * second
         client.refresh.asksAll = true
         client.refresh.listed = .allNodes
-        client.learnsFromMoved = true
+        client.learnsFromMoved = .always
         client.connectsToReplicas = true
         client.silentServerTimeout = 20 * second
         return client
@@ -205,7 +209,7 @@ extension ClientBehaviour {
         client.refresh.period = 60 * second
         client.refresh.afterRedirections = 1
         client.refresh.spacing = 15 * second
-        client.learnsFromMoved = true
+        client.learnsFromMoved = .always
         client.connectsToReplicas = true
         client.silentHostTimeout = 5 * second
         return client

@@ -22,6 +22,7 @@ struct ClientTopology {
     private var isUrgent: Bool = false
     private var notBefore: Int64 = .min
     private var redirections: Int = 0
+    private var redirectionTargets: [Address] = []
     private var query: Query?
     private var rng: RandomStream
 
@@ -97,10 +98,12 @@ struct ClientTopology {
 
     /// Returns whether this MOVED calls for a refresh.
     mutating func noteRedirection(to address: Address) -> Bool {
-        if policy.listed != .allNodes, !servers.contains(address) { servers.append(address) }
+        if policy.asksRedirectionTargets, !redirectionTargets.contains(address) { redirectionTargets.append(address) }
         redirections += 1
         return policy.afterRedirections.map(redirections.isMultiple) ?? false
     }
+
+    mutating func remember(_ address: Address) { if !servers.contains(address) { servers.append(address) } }
 
     mutating func forget(_ address: Address) { servers.removeAll { $0 == address } }
 
@@ -147,6 +150,7 @@ struct ClientTopology {
         var known = policy.listDelay == nil ? servers : delayedServers
         if policy.shuffles { known = shuffled(known) }
         if policy.avoidsFailed, !isUrgent { known = known.filter { !failed($0) } + known.filter(failed) }
+        known += redirectionTargets.filter { !servers.contains($0) }
         switch policy.seeds {
         case .first: return shuffled(seeds) + known.map(Source.server)
         case .last: return known.map(Source.server) + seeds
@@ -255,6 +259,7 @@ struct ClientTopology {
 
     private mutating func adopt(_ answer: TopologyAnswer, at time: Int64) -> Bool {
         foundNoServer = false
+        redirectionTargets = []
         var isNews = false
         for part in owners.indices where part < answer.owners.count {
             let owner = answer.owners[part]

@@ -287,7 +287,12 @@ struct SimulatedClient {
     private mutating func follow(
         _ part: Int, to address: Address, from link: ClientLinks.Link, _ world: ClusterSimulation, at time: Int64
     ) {
-        if behaviour.learnsFromMoved { topology.owners[part] = address }
+        switch behaviour.learnsFromMoved {
+        case .always: topology.owners[part] = address
+        case .ifServerIsKnown where topology.servers.contains(address): topology.owners[part] = address
+        case .ifServerIsKnown, .never: break
+        }
+        if behaviour.lostConnection == .avoided { topology.remember(address) }
         if topology.noteRedirection(to: address) {
             if !behaviour.refresh.asksRedirectingServer {
                 wantRefresh(part, at: time)
