@@ -75,7 +75,7 @@ package struct Plan: Sendable {
     /// The events afterwards. The worst of each kind comes first.
     package internal(set) var events: [OverviewEvent] = []
     package internal(set) var left: [Leftover] = []
-    /// The misses of the best plan without new workers; nil if this plan adds none.
+    /// The misses of the best plan without new workers; nil if this plan adds none, or if it is brief.
     package internal(set) var withoutNewWorkers: [Deficit]?
     /// Changes of roles that make the loss of any worker safe today, if the plan needs new workers for more than that.
     package internal(set) var commandsFirst: [Proposal]?

@@ -73,10 +73,9 @@ extension Planner {
         return before.value - after.value
     }
 
-    /// The misses of the best plan on today's workers; nil if the chosen plan adds none.
-    func missesWithoutNewWorkers(_ choice: Choice) throws(Interrupted) -> [Deficit]? {
+    /// The misses of the best plan on today's workers.
+    func missesWithoutNewWorkers(_ choice: Choice) throws(Interrupted) -> [Deficit] {
         let baseline = choice.search.examiner.baseline
-        guard choice.result.candidate.sequence.cost.workers > baseline.sequence.cost.workers else { return nil }
         var limited = goal
         limited.maxNewWorkers = 0
         let examiner = Examiner(limited, baseline: baseline, thorough: choice.search.examiner.thorough)

@@ -19,13 +19,20 @@ package final class Planner: Sendable {
     }
 
     /// The cheapest steps that meet the goal, as far as that is possible without harm.
-    package func plan() throws(Interrupted) -> Plan {
+    ///
+    /// - Parameter isBrief: leaves out the search for the best plan without new workers, which the screen does not show.
+    package func plan(isBrief: Bool = false) throws(Interrupted) -> Plan {
         let choice = try choose()
         var plan = try plan(of: choice.result, choice.search, offer: choice.offer, helpsClients: true)
-        plan.withoutNewWorkers = try missesWithoutNewWorkers(choice)
-        if plan.withoutNewWorkers != nil { plan.commandsFirst = rolesThatSurviveWorkerLoss }
         plan.safer = try saferStep(than: choice.result.candidate)
+        // Later candidates share the runs of earlier ones, so the optional search comes last.
         plan.stages = stages(of: plan)
+        guard choice.result.candidate.sequence.cost.workers > choice.search.examiner.baseline.sequence.cost.workers
+        else {
+            return plan
+        }
+        plan.commandsFirst = rolesThatSurviveWorkerLoss
+        if !isBrief { plan.withoutNewWorkers = try missesWithoutNewWorkers(choice) }
         return plan
     }
 

@@ -82,6 +82,7 @@ struct OverviewCommand: ParsableCommand {
         (survey.gate, survey.isStrict, survey.counts) = (conditions, gate.strict, try gate.eventCounts())
         (survey.clients, survey.objective, survey.request, survey.precision) = (clients, objective, request, width)
         survey.keepsExamples = try options.output.reporting.file.map(ReportWriter.Form.init) == .html
+        survey.isBrief = options.output.output.format == .table && options.output.reporting.file == nil
         survey.arguments = arguments
         survey.gateArguments = (gate.policy.map { ["--policy", $0] } ?? []) + (gate.strict ? ["--strict"] : [])
         if try Gate().accepting(planning.accepted).acceptedLostKeys != nil {

@@ -109,7 +109,7 @@ extension OverviewSurvey {
         case .plan:
             let reader = options.input.replacing(overrides: overrides).patchReader(
                 of: early.loaded, counts: counts, clients: clients)
-            let plan = try Planner(today, goal: request.goal, year: outlook, reader: reader).plan()
+            let plan = try Planner(today, goal: request.goal, year: outlook, reader: reader).plan(isBrief: isBrief)
             let summary = PlanReport(plan: plan, today: today, reader: reader, conditions: request.conditions)
             let after = ClientForecasts(plan.after, named: clients)
             let waits = plan.steps.isEmpty ? nil : try after.waits(in: .rollingRestart)?.clients

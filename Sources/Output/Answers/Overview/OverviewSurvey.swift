@@ -32,6 +32,8 @@ package struct OverviewSurvey: Sendable {
     package var request = PlanRequest()
     /// Whether to keep a run of each event, for a page.
     package var keepsExamples = false
+    /// Only the brief screen will be shown.
+    package var isBrief: Bool = false
     /// The options that affect the result, for the command that reproduces it.
     package var arguments: [String] = []
 
