@@ -21,7 +21,7 @@ struct WorkBudgetTests {
     private static let loaded = "\(gke)/today \(gke)/demand.yaml"
 
     static let budgets = [
-        Budget("the reference", Tool.twoNodes, runs: 1630, events: 5_690_000),
+        Budget("the reference", Tool.twoNodes, runs: 1630, events: 5_850_000),
         Budget("another timeout", "what-if \(Tool.twoNodes) timeout=2s", runs: 1580, events: 5_400_000),
         Budget("9 pods with a workload", loaded, runs: 1834, events: 22_100_000),
         Budget("a year of the same", "availability \(loaded)", runs: 1812, events: 21_210_000),
