@@ -778,10 +778,10 @@ bestChange:
     value: 8690.973131
     interval: [8454.440941, 9071.39255]
   after:
-    value: 80.609412
-    interval: [59.551893, 180.850093]
-  apply: ["# if the servers have a password: set REDISCLI_AUTH in the container's env, or redis-cli gets NOAUTH", "# in the StatefulSet's spec.template.spec.containers, next to the image", "lifecycle:", "  preStop:", "    exec:", "      command:", "        - sh", "        - -c", "        - |", "          # rehearse-handover v1", "          role() { redis-cli ROLE | head -n 1; }", "          fail() { echo \"preStop: no handover: $1\" | tee /dev/termination-log /proc/1/fd/1; exit 1; }", "          hand_over() (", "            role=$(role)", "            [ \"$role\" != slave ] || exit 0", "            [ \"$role\" = master ] || fail \"ROLE answered: $role\"", "            replica=$(redis-cli INFO replication | tr -d '\\r' |", "              sed -n 's/^slave[0-9]*:ip=\\(.*\\),port=\\(.*\\),state=online.*/-h \\1 -p \\2/p' | head -n 1)", "            [ -n \"$replica\" ] || fail 'no replica is in sync'", "            reply=$(timeout 2 redis-cli $replica CLUSTER FAILOVER)", "            [ \"$reply\" = OK ] || fail \"the replica answered: ${reply:-nothing}\"", "            for turn in $(seq 100); do [ \"$(role)\" != slave ] || exit 0; sleep 0.1; done", "            fail 'the replica did not take over'", "          )", "          hand_over"]
-  outage: 80.609
+    value: 152.802826
+    interval: [62.687689, 219.15073]
+  apply: ["# if the servers have a password: set REDISCLI_AUTH in the container's env, or redis-cli gets NOAUTH", "# in the StatefulSet's spec.template.spec.containers, next to the image", "lifecycle:", "  preStop:", "    exec:", "      command:", "        - sh", "        - -c", "        - |", "          # rehearse-handover v2", "          role() { redis-cli ROLE | head -n 1; }", "          fail() { echo \"preStop: no handover: $1\" | tee /dev/termination-log /proc/1/fd/1; exit 1; }", "          hand_over() (", "            role=$(role)", "            [ \"$role\" != slave ] || exit 0", "            [ \"$role\" = master ] || fail \"ROLE answered: $role\"", "            replica=$(redis-cli INFO replication | tr -d '\\r' |", "              sed -n 's/^slave[0-9]*:ip=\\(.*\\),port=\\(.*\\),state=online.*/-h \\1 -p \\2/p' | head -n 1)", "            [ -n \"$replica\" ] || fail 'no replica is in sync'", "            reply=$(timeout 2 redis-cli $replica CLUSTER FAILOVER)", "            [ \"$reply\" = OK ] || fail \"the replica answered: ${reply:-nothing}\"", "            for turn in $(seq 100); do [ \"$(role)\" != slave ] || break; sleep 0.1; done", "            [ \"$(role)\" = slave ] || fail 'the replica did not take over'", "            # Clients learn of the new master from this server.", "            sleep 12", "          )", "          hand_over"]
+  outage: 152.803
   picture:
     machines:
       -
@@ -885,31 +885,31 @@ bestChange:
         role: "replica"
         shard: 1
       -
-        time: 691.443
+        time: 12629.265
         server: "redis-app-0"
         state: "down"
       -
-        time: 11079.388
+        time: 23025.513
         server: "redis-app-0"
         machine: null
       -
-        time: 11092.032
+        time: 23038.157
         server: "redis-app-0"
         machine: "node1"
       -
-        time: 14104.501
+        time: 26050.626
         server: "redis-app-0"
         state: "loading"
       -
-        time: 14512.067
+        time: 26462.298
         server: "redis-app-0"
         state: "running"
       -
-        time: 20447.77
+        time: 32514.135
         server: "redis-app-0"
         state: "frozen"
       -
-        time: 20525.78
+        time: 32592.145
         server: "redis-app-0"
         state: "running"
 picture:

@@ -13,13 +13,6 @@ package struct HookScript: Sendable, Equatable {
         (self.definition, self.function) = ([Self.markerPrefix + marker] + definition, function)
     }
 
-    /// The user's own part of a handler's command, without an earlier version of this script.
-    package func ownPart(of command: [Fragment]) -> [Fragment] {
-        let name = definition[0].split(separator: " ").dropLast().joined(separator: " ")
-        guard command.count > 2, command[2].text?.hasPrefix(name + " ") == true else { return command }
-        return Array(command.dropFirst(4))
-    }
-
     /// The handler's `exec.command`.
     ///
     /// - Parameter existing: a command that runs afterwards, even if the function fails.
