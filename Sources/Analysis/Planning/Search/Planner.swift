@@ -20,7 +20,7 @@ package final class Planner: Sendable {
 
     /// The cheapest steps that meet the goal, as far as that is possible without harm.
     ///
-    /// - Parameter isBrief: leaves out the search for the best plan without new workers, which the screen does not show.
+    /// - Parameter isBrief: skips the search for the best plan without new workers, which the screen does not show.
     package func plan(isBrief: Bool = false) throws(Interrupted) -> Plan {
         let choice = try choose()
         var plan = try plan(of: choice.result, choice.search, offer: choice.offer, helpsClients: true)
