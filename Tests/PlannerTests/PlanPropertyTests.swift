@@ -1,5 +1,6 @@
 import Assessment
 import Foundation
+import SystemModel
 import Testing
 
 @testable import Answers
@@ -38,7 +39,10 @@ struct PlanPropertyTests {
 
         // The PDB that goes with worker-spread guards against runs that are too rare for this test.
         let kinds = study.plan.recipe.kinds
-        for kind in kinds where kind != .disruptionBudget || !kinds.contains(.hostnameSpread) {
+        // The events judge only servers, so a step for clients is needed if they get old addresses today.
+        #expect(!kinds.contains(.announceAddress) || study.keepsOldAddresses, context)
+        for kind in kinds.subtracting([.announceAddress])
+        where kind != .disruptionBudget || !kinds.contains(.hostnameSpread) {
             let smaller = try study.write(study.fixes(without: kind), as: "without-\(kind)")
             let result = try study.overview(with: smaller, scope: .events)
             let isLessCertain = result.events.contains { $0.status == .unknown && !undecided.contains($0.id) }
@@ -65,6 +69,8 @@ private struct PlanStudy {
     }
 
     var plan: Plan { report.plan }
+
+    var keepsOldAddresses: Bool { report.today.model.kubernetes?.clientEndpoint == .savedAddress }
 
     func overview(with patch: String, scope: OverviewSurvey.Scope) throws -> ClusterOverview {
         var options = options
