@@ -37,7 +37,7 @@ struct ChangeTests {
         let cluster = try Cluster(Self.cache, edit: Self.patchRelease)
         let plain = try cluster.diff("--fail-on worse --patch safe")
         #expect(plain.status == 2 && plain.output.contains("WORSE: the rollout loses"), "\(plain)")
-        #expect(plain.output.contains("stops writes for less than 1 s, loses no key"))
+        #expect(plain.output.contains("stops writes for less than 1 s on the servers, loses no key"))
         #expect(try cluster.diff("--fail-on worse,rollout:1s", new: "safe").status == 0)
         try cluster.scratch.write("policy", "accept rolling-restart: it is a cache\n")
         let accepted = try cluster.diff("--policy policy")
@@ -55,7 +55,7 @@ struct ChangeTests {
         "Versions follow the measured matrix",
         arguments: [
             ("redis:7.2.5", "redis:8", "that can't sync from a new master", true),
-            ("redis:7.2.5", "valkey/valkey:9.1", "s, loses no key, and can't be rolled back. For", true),
+            ("redis:7.2.5", "valkey/valkey:9.1", "s on the servers, loses no key, and can't be rolled back.", true),
             ("redis:7.4", "valkey/valkey:9.1", "never finishes (redis-5 does not start)", false),
             ("redis:7.0", "redis:6.2.6", "redis:6.2.6 can't read the data of redis:7.0", false),
         ])
@@ -200,7 +200,7 @@ struct ChangeTests {
         #expect(try cluster.run("check paused.yaml nodes.txt").output.contains("paused at partition 4: 4 of 6 pods"))
         let plan = try cluster.run("paused.yaml nodes.txt --runs 2 --goal delete-master:2s --patch fix")
         #expect(
-            plan.output.contains("Finish the rollout") && plan.output.contains("less than 1 s of downtime"), "\(plan)")
+            plan.output.contains("Finish the rollout") && plan.output.contains("<1 s of downtime"), "\(plan)")
         #expect(try cluster.run("paused.yaml nodes.txt fix \(gate)").status == 0)
     }
 
