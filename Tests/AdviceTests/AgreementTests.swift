@@ -56,10 +56,11 @@ import Testing
         }
     }
 
-    /// Each step has a reason, and no kind of step occurs twice.
+    /// Each step for the servers has an event as its reason, and no kind of step occurs twice.
     @Test func eachStepIsExplained() throws {
         let plan = try Planner().plan()
-        #expect(plan.steps.count > 1 && plan.steps.allSatisfy { $0.reason != nil })
+        #expect(plan.steps.count > 1)
+        #expect(plan.steps.filter { $0.reason == nil }.map(\.fix.kind) == [.announceAddress])
         #expect(Set(plan.fixes.map(\.kind)).count == plan.steps.count)
     }
 }

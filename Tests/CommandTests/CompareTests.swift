@@ -68,6 +68,7 @@ struct CompareTests {
         let result = try SingleServer.shell(
             """
             redis-cli -h $HOST CLUSTER ADDSLOTSRANGE 0 16383 >/dev/null
+            until redis-cli -h $HOST CLUSTER INFO | grep -q cluster_state:ok; do sleep 0.05; done
             redis-cli -h $HOST CONFIG SET save '3600 1 300 100 60 10000' >/dev/null
             "$REHEARSE" import $HOST -o mine --watch 1s >&2
             compare() {

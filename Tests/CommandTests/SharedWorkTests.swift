@@ -93,7 +93,7 @@ struct SharedWorkTests {
         #expect(
             named.sorted() == [
                 "append-only-on-n-f-s", "clients-from-outside", "full-coverage", "majority-in-one-place", "no-budget",
-                "note", "one-server-for-all", "save-points", "shard",
+                "note", "old-own-address", "one-server-for-all", "save-points", "shard",
             ])
         // Each finding is located in the file of its own object.
         let files = Set(text.matches(of: /"uri": "(.*?)"/).map { String($0.1) })
