@@ -17,7 +17,7 @@ struct DocumentedUserTests {
             MODEL=\(model)
             redis-cli -h $HOST cluster addslotsrange 0 16383 >/dev/null
             until redis-cli -h $HOST set key value | grep -q OK; do sleep 0.05; done
-            WORDS=$("$REHEARSE" help \(command) | grep -A2 'ACL SETUSER' | tr -d '\\\\\\n' | sed 's/>PASSWORD/>pw/')
+            WORDS=$("$REHEARSE" help \(command) | grep -A3 'ACL SETUSER' | tr -d '\\\\\\n' | sed 's/>PASSWORD/>pw/')
             echo "$WORDS" | redis-cli -h $HOST
             export REDIS_PASSWORD=pw
             "$REHEARSE" \(line) --user rehearse --watch 1s >/dev/null

@@ -30,9 +30,10 @@ struct ImportCommand: ParsableCommand {
             them. It also sends CLIENT LIST, and keeps only the number of connections of each client library and
             version. The minimal ACL is:
 
-              ACL SETUSER rehearse on >PASSWORD ~* +cluster|nodes +cluster|info +info +client|list \\
-                +config|get +latency|latest +randomkey +select +type +memory|usage \\
-                +memory|malloc-stats +strlen +hlen +llen +scard +zcard +dump +hello +auth
+              ACL SETUSER rehearse on >PASSWORD ~* +cluster|nodes +cluster|info +info \\
+                +client|list +config|get +latency|latest +randomkey +select +type \\
+                +memory|usage +memory|malloc-stats +strlen +hlen +llen +scard +zcard \\
+                +dump +hello +auth
 
             To keep the user across restarts, run ACL SAVE, or CONFIG REWRITE if no aclfile is configured.
             """.reflowed)
