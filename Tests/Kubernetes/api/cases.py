@@ -62,7 +62,8 @@ def crash_during_aof(cluster):
 
     def crash_once_changed():
         if "appendonly yes" in cluster.pods.call("GET", "configmaps/cache")["data"]["redis.conf"]:
-            cluster.pods.processes[0].kill()
+            # Pod 0 is a replica between its two restarts, while pod 1 has its master role back.
+            cluster.pods.processes[1].kill()
         else:
             cluster.pods.before_start[5] = crash_once_changed
 
