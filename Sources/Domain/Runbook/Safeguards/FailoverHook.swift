@@ -17,8 +17,8 @@ package enum FailoverHook {
         return !command[2].contains(HookScript.markerPrefix) || command[2].contains("handover v1")
     }
 
-    /// How long the server keeps running after its handover, s. A handover takes at most 5 s of the grace period, and
-    /// the server then still needs time to save its data.
+    /// How long the server keeps running after its handover, s. The rest of the grace period must cover the handover
+    /// (at most 5 s), a margin of 3 s, and the time in which the server saves its data.
     package static func pause(for model: SystemModel) -> Int {
         let reserve = 8 + Int(min(model.shardLoad.saveSeconds, 1e6))
         return max(0, min(fullPause, availableSeconds(in: model) - reserve))

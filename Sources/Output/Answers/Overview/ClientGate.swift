@@ -10,8 +10,8 @@ import Wording
 
 /// `--fail-on clients:LIMIT`: no client of a library in use waits longer than that in a planned event.
 struct ClientGate {
-    /// The most workers whose drain is simulated.
-    private static let maxDrains: Int = 6
+    /// The most pods or workers that are simulated as the target of one kind of event.
+    private static let maxTargets: Int = 6
 
     /// In ns.
     let limit: Double
@@ -50,7 +50,9 @@ struct ClientGate {
             undecided.needs = gaps.isEmpty ? nil : gaps
             return undecided
         }
-        return condition(.passed, "in the slowest planned event, \(longest.clause)")
+        let isSample = ClientEvent.plannedKinds.contains { state.faults(of: $0).count > Self.maxTargets }
+        let sample = isSample ? " (from a sample of \(Self.maxTargets) pods or workers)" : ""
+        return condition(.passed, "in the slowest planned event, \(longest.clause)\(sample)")
     }
 
     /// Nil if only stand-ins are simulated.
@@ -96,7 +98,7 @@ struct ClientGate {
         var waits: [Wait] = []
         for kind in ClientEvent.plannedKinds {
             let all = assessment.state.faults(of: kind)
-            let count = min(all.count, Self.maxDrains)
+            let count = min(all.count, Self.maxTargets)
             for index in 0..<count {
                 let event = ClientEvent(all[index * all.count / count], in: model)
                 let study = ClientStudy(model, event, clients: presets, effort.with(runCount: max(2, runs / count)))

@@ -79,7 +79,7 @@ package struct ClientsResult: CommandResult {
     package struct PlannedEvent: Codable, Sendable {
         /// The name of the scenario.
         package var scenario: String
-        /// The total time in which some slot takes no writes, in ms.
+        /// The total time in which at least one slot refuses writes, in ms.
         package var downtime: DurationSummary
         /// The waits of each client library, with a Service as its seed.
         package var clients: [PlannedClient]

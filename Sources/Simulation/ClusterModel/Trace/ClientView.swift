@@ -12,7 +12,8 @@ package struct TopologyAnswer: Sendable {
 
 /// The addresses that servers give to clients. Times are ns after the fault.
 extension ClusterSimulation {
-    /// If clients get host names, a pod's first address stands for its name.
+    /// The address under which clients know a server. If servers announce host names, this is the first address that
+    /// the pod had: like its name, that stays the same across restarts.
     package func addressForClients(_ address: Address) -> Address {
         guard let pods, pods.deployment.clientEndpoint == .hostname, address != noAddress else { return address }
         return pods.firstAddress(ofPodAt: address)
