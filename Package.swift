@@ -36,44 +36,45 @@ func path(_ target: String) -> String? {
     layers.first { $0.value.contains(target) }.map { "Sources/\($0.key)/\(target)" }
 }
 
-let settings: [SwiftSetting] = [
-    .swiftLanguageMode(.v6),
-    .enableUpcomingFeature("InternalImportsByDefault"),
-    .enableUpcomingFeature("MemberImportVisibility"),
-    .enableUpcomingFeature("ExistentialAny"),
-    .treatAllWarnings(as: .error),
-    // Run-time exclusivity checks cost a third of an event's time, so only unoptimised debug code keeps them.
-    .unsafeFlags(["-enforce-exclusivity=unchecked"], .when(configuration: .release)),
-    // A module is written by the job that compiles it, so its declarations are checked only once.
-    .unsafeFlags(["-no-emit-module-separately-wmo"]),
-]
+/// `REHEARSE_BUILD=debugger` turns off the compiler flags below. The build then has debug information, and recompiles
+/// single files, but simulates many times more slowly.
+let isForDebugger: Bool = Context.environment["REHEARSE_BUILD"] == "debugger"
 
-/// Code that runs once per command, file or result. It is never optimised, which halves the first build's time and adds
-/// a second when 5,000 pods are read.
-func seldom(_ name: String, _ dependencies: [Target.Dependency] = [], resources: [Resource]? = nil) -> Target {
-    .target(
-        name: name, dependencies: dependencies, path: path(name), resources: resources,
-        swiftSettings: settings + unoptimised)
+/// CI sets `REHEARSE_WARNINGS=errors`. Elsewhere, a warning of a newer compiler must not break the build.
+let failsOnWarnings: Bool = Context.environment["REHEARSE_WARNINGS"] == "errors"
+
+/// The settings of every Swift target. One build, in the default configuration, serves the program and the tests.
+func settings(optimised: Bool = false) -> [SwiftSetting] {
+    var settings: [SwiftSetting] = [
+        .swiftLanguageMode(.v6),
+        .enableUpcomingFeature("InternalImportsByDefault"),
+        .enableUpcomingFeature("MemberImportVisibility"),
+        .enableUpcomingFeature("ExistentialAny"),
+    ]
+    if failsOnWarnings { settings.append(.treatAllWarnings(as: .error)) }
+    if isForDebugger { return settings }
+
+    // One job for a whole module checks each declaration once. With threads, it writes one object file for each
+    // source file, as SwiftPM expects.
+    var flags = ["-whole-module-optimization", "-num-threads", "2", "-disable-batch-mode"]
+    flags += ["-no-emit-module-separately-wmo", "-index-ignore-system-modules"]
+    // Debug information and the compiler's checks of its own output only slow the build down.
+    flags += ["-Xfrontend", "-gnone", "-Xfrontend", "-disable-llvm-verify", "-Xfrontend", "-sil-verify-none"]
+    if optimised { flags += ["-O"] }
+    // Run-time exclusivity checks cost a third of an event's time. `make soak` turns them on.
+    if Context.environment["CHECK_EXCLUSIVITY"] == nil { flags += ["-enforce-exclusivity=unchecked"] }
+    return settings + [.unsafeFlags(flags)]
 }
 
-/// Compile files one by one, as in a debug build, so that all cores work and only changed files are rebuilt.
-let unoptimised: [SwiftSetting] = [
-    .unsafeFlags(["-Onone", "-no-whole-module-optimization", "-enable-batch-mode"], .when(configuration: .release))
-]
-
-/// Code that runs once per simulation run or per message of a live cluster, but not for each event.
-func busy(_ name: String, _ dependencies: [Target.Dependency] = []) -> Target {
-    .target(name: name, dependencies: dependencies, path: path(name), swiftSettings: settings)
+/// Code that runs once for each command, file or result. Optimising it would double the time of the first build.
+func module(_ name: String, _ dependencies: [Target.Dependency] = [], resources: [Resource]? = nil) -> Target {
+    .target(name: name, dependencies: dependencies, path: path(name), resources: resources, swiftSettings: settings())
 }
 
-/// Code that runs for every event. It gets whole-module optimisation in debug builds too, because the tests run
-/// millions of events. Assertions stay on. `make soak` turns the exclusivity checks on too.
-func hot(_ name: String, _ dependencies: [Target.Dependency] = []) -> Target {
-    // With more than one thread, whole-module optimisation writes one object file per source, as a debug build expects.
-    let whole = ["-O", "-whole-module-optimization", "-num-threads", "2", "-disable-batch-mode"]
-    let unchecked = Context.environment["CHECK_EXCLUSIVITY"] == nil ? ["-enforce-exclusivity=unchecked"] : []
-    let optimised: [SwiftSetting] = [.unsafeFlags(whole + unchecked, .when(configuration: .debug))]
-    return .target(name: name, dependencies: dependencies, path: path(name), swiftSettings: settings + optimised)
+/// Code that runs for each event or run of a simulation, or for each message of a live cluster. It is optimised in
+/// every configuration, because one answer takes millions of events. Use `precondition` there: `assert` does nothing.
+func optimised(_ name: String, _ dependencies: [Target.Dependency] = []) -> Target {
+    .target(name: name, dependencies: dependencies, path: path(name), swiftSettings: settings(optimised: true))
 }
 
 /// A C library of the system, from the Debian package of that name.
@@ -84,7 +85,7 @@ func system(_ name: String, _ library: String, from debian: String) -> Target {
 func c(_ name: String) -> Target { .target(name: name, path: path(name)) }
 
 func tests(_ name: String, _ dependencies: [Target.Dependency], resources: [Resource] = []) -> Target {
-    .testTarget(name: name, dependencies: dependencies, resources: resources, swiftSettings: settings + unoptimised)
+    .testTarget(name: name, dependencies: dependencies, resources: resources, swiftSettings: settings())
 }
 
 let package = Package(
@@ -110,107 +111,108 @@ let package = Package(
         // libevent: a small HTTP server.
         system("CEvent", "libevent_openssl", from: "libevent-dev"),
         // Parses YAML and JSON into trees with source positions, within size limits.
-        hot("YAML", ["CYAML"]),
+        optimised("YAML", ["CYAML"]),
         // The names, units and meanings of a run's results. Imports nothing.
-        busy("Quantities"),
+        optimised("Quantities"),
         // Formats numbers and Markdown, the same way for the terminal and for reports. Imports nothing.
-        seldom("Wording"),
+        module("Wording"),
         // The tree of JSON values, and its parser. Imports nothing.
-        seldom("JSON"),
+        module("JSON"),
         // Named streams of uniforms. Imports nothing.
-        hot("Randomness"),
+        optimised("Randomness"),
         // A property wrapper that keeps large values on the heap. Imports nothing.
-        busy("Indirection"),
+        optimised("Indirection"),
         // A thread pool, and values that threads compute once. Imports nothing.
-        busy("Parallelism"),
+        optimised("Parallelism"),
         // The simulation kernel: event list, distributions and queues. Independent of Redis.
-        hot("DiscreteEvent", ["CGSL", "CProcessor", "Randomness"]),
+        optimised("DiscreteEvent", ["CGSL", "CProcessor", "Randomness"]),
         // Estimates with confidence intervals. Independent of the simulation.
-        busy("Statistics", ["CGSL", "Randomness"]),
+        optimised("Statistics", ["CGSL", "Randomness"]),
         // The protocol of Redis Cluster as a value: no clock, no socket, no file.
-        hot("RedisCluster", ["Randomness"]),
+        optimised("RedisCluster", ["Randomness"]),
         // Kubernetes' rules as functions of objects: scheduler, binder, controllers.
-        hot("Kubernetes", ["Indirection", "Randomness"]),
+        optimised("Kubernetes", ["Indirection", "Randomness"]),
         // The user's validated input: topology, environment and scenario.
-        hot(
+        optimised(
             "SystemModel", ["DiscreteEvent", "Indirection", "Kubernetes", "Parallelism", "Quantities", "RedisCluster"]),
         // Whether a cluster survives a fault, given what is known about it.
-        busy("Survival", ["Kubernetes", "RedisCluster", "SystemModel"]),
+        optimised("Survival", ["Kubernetes", "RedisCluster", "SystemModel"]),
         // A plan as typed steps, and the controller that carries it out. No I/O.
-        hot("Rollouts", ["Kubernetes", "RedisCluster", "SystemModel", "Wording"]),
+        optimised("Rollouts", ["Kubernetes", "RedisCluster", "SystemModel", "Wording"]),
         // The steps of a fix, as commands to paste and as steps of a plan, and the hooks and jobs that fixes add.
-        seldom(
+        module(
             "Runbook", ["Kubernetes", "RedisCluster", "Rollouts", "Survival", "SystemModel", "Wording"],
             resources: ["helm", "failback", "places"].map { .embedInCode("Scripts/\($0).sh") }),
         // Required and available capacity: memory, files, traffic, threads, and simulated load.
-        hot("Capacity", ["DiscreteEvent", "Kubernetes", "Randomness", "RedisCluster", "Statistics", "SystemModel"]),
+        optimised(
+            "Capacity", ["DiscreteEvent", "Kubernetes", "Randomness", "RedisCluster", "Statistics", "SystemModel"]),
         // Parses saved or pasted text into trees with source positions, or reports errors by line.
-        seldom("SavedText", ["CCrypto", "RedisCluster", "YAML"]),
+        module("SavedText", ["CCrypto", "RedisCluster", "YAML"]),
         // Traces a container's commands to the servers that they start and the files that they write.
-        seldom("ContainerScripts", ["Kubernetes", "SavedText"]),
+        module("ContainerScripts", ["Kubernetes", "SavedText"]),
         // Reads manifests and environment files into a SystemModel, or reports diagnostics.
-        seldom(
+        module(
             "ModelFile",
             [
                 "ContainerScripts", "DiscreteEvent", "Indirection", "Kubernetes", "Parallelism", "RedisCluster",
                 "Rollouts", "Runbook", "SavedText", "SystemModel", "YAML",
             ]),
         // Reads scenarios, expectations and experiments, and validates them against a model.
-        seldom(
+        module(
             "Scenarios",
             ["DiscreteEvent", "Kubernetes", "ModelFile", "Quantities", "RedisCluster", "SavedText", "SystemModel"]),
         // Writes changes into a model's files, and compares two models.
-        seldom(
+        module(
             "Patching",
             ["Indirection", "Kubernetes", "ModelFile", "RedisCluster", "Rollouts", "SavedText", "SystemModel"]),
         // Renders a chart by running Helm.
-        seldom("HelmCharts", ["ModelFile", "SavedText", "Wording"]),
+        module("HelmCharts", ["ModelFile", "SavedText", "Wording"]),
         // Static checks of a model: one small file per finding, and one list of them all.
-        seldom(
+        module(
             "Findings",
             [
                 "DiscreteEvent", "Kubernetes", "ModelFile", "Randomness", "RedisCluster", "SavedText", "Scenarios",
                 "Survival", "SystemModel", "Wording",
             ]),
         // Lists the fields that differ between two versions of a cluster, and classifies each.
-        seldom("FieldChanges", ["Kubernetes", "ModelFile", "RedisCluster", "SavedText", "SystemModel", "Wording"]),
+        module("FieldChanges", ["Kubernetes", "ModelFile", "RedisCluster", "SavedText", "SystemModel", "Wording"]),
         // Measures a workload from the servers' replies, and derives the times to load and copy its dataset.
-        seldom("Dataset", ["Capacity", "DiscreteEvent", "ModelFile", "RedisCluster", "SystemModel"]),
+        module("Dataset", ["Capacity", "DiscreteEvent", "ModelFile", "RedisCluster", "SystemModel"]),
         // Turns words such as `workers=3` into edits of the input, for `what-if` and `--set`.
-        seldom(
+        module(
             "Alternatives",
             [
                 "Capacity", "Dataset", "DiscreteEvent", "Kubernetes", "ModelFile", "Patching", "RedisCluster",
                 "Runbook", "SavedText", "SystemModel", "Wording",
             ]),
         // The simulation of processes, network, storage and control plane.
-        hot(
+        optimised(
             "ClusterModel",
             [
                 "CProcessor", "DiscreteEvent", "Kubernetes", "Parallelism", "Quantities", "Randomness", "RedisCluster",
                 "SystemModel",
             ]),
         // Runs on all cores, with summaries and forecasts.
-        busy(
+        optimised(
             "Experiments", ["ClusterModel", "DiscreteEvent", "Parallelism", "Quantities", "Statistics", "SystemModel"]),
         // The downtime that an application's client library sees in a run.
-        hot("Clients", ["ClusterModel", "Randomness", "RedisCluster", "SystemModel"]),
+        optimised("Clients", ["ClusterModel", "Randomness", "RedisCluster", "SystemModel"]),
         // Runs a plan's rollout in the simulator.
-        hot(
+        optimised(
             "RolloutSimulation",
             [
                 "Clients", "ClusterModel", "DiscreteEvent", "Kubernetes", "Quantities", "RedisCluster", "Rollouts",
                 "SystemModel",
             ]),
         // The verdict and the durations of each fault, from runs that are simulated once and on demand.
-        busy(
+        optimised(
             "Assessment",
             [
                 "Capacity", "ClusterModel", "DiscreteEvent", "Kubernetes", "Parallelism", "Quantities", "RedisCluster",
                 "Statistics", "Survival", "SystemModel",
             ]),
         // Years of failures and maintenance, one after another on the same cluster.
-        hot(
+        optimised(
             "Availability",
             [
                 "Assessment", "Capacity", "ClusterModel", "DiscreteEvent", "Kubernetes", "Parallelism", "Randomness",
@@ -218,14 +220,14 @@ let package = Package(
             ]),
         // Single questions about a cluster: timeouts, lost writes, clients and maintenance. It inspects each run, which
         // costs `losses` a second; optimising it would add half a minute to the build.
-        seldom(
+        module(
             "Studies",
             [
                 "Assessment", "Clients", "ClusterModel", "DiscreteEvent", "Experiments", "Kubernetes", "Randomness",
                 "RedisCluster", "Runbook", "Statistics", "Survival", "SystemModel", "Wording",
             ]),
         // The planner: the fixes, and the search for the cheapest that meet a goal.
-        seldom(
+        module(
             "Planning",
             [
                 "Assessment", "Availability", "ClusterModel", "DiscreteEvent", "Indirection", "Kubernetes",
@@ -233,25 +235,26 @@ let package = Package(
                 "SystemModel", "Wording",
             ]),
         // The search for a new cluster that meets a goal, and its files.
-        seldom(
+        module(
             "Design",
             ["Capacity", "ModelFile", "Planning", "RedisCluster", "Rollouts", "Survival", "SystemModel", "Wording"]),
         // Bytes in, values out: RESP2 and RESP3. No I/O.
-        busy("RESP"),
+        optimised("RESP"),
         // One connection to one server: sockets by Dispatch, TLS, AUTH, timeouts.
-        busy("RedisClient", ["COpenSSL", "RESP"]),
+        optimised("RedisClient", ["COpenSSL", "RESP"]),
         // Observations of a live cluster, as a value and as a file of JSON lines.
-        busy("Recording", ["JSON", "RedisCluster"]),
+        optimised("Recording", ["JSON", "RedisCluster"]),
         // The retained history of a cluster, and its metrics. No I/O.
-        busy("FlightRecorder", ["Kubernetes", "ModelFile", "Recording", "RedisCluster", "Survival", "SystemModel"]),
+        optimised(
+            "FlightRecorder", ["Kubernetes", "ModelFile", "Recording", "RedisCluster", "Survival", "SystemModel"]),
         // Pages and metrics over HTTP, on one thread.
-        seldom("StatusServer", ["CEvent", "COpenSSL"]),
+        module("StatusServer", ["CEvent", "COpenSSL"]),
         // Finds, follows and polls a live cluster's nodes. Only reads.
-        busy("LiveCluster", ["RESP", "Recording", "RedisClient", "RedisCluster"]),
+        optimised("LiveCluster", ["RESP", "Recording", "RedisClient", "RedisCluster"]),
         // A live cluster's numbers for sizing.
-        seldom("LiveCapacity", ["Dataset", "LiveCluster", "RESP", "RedisClient", "RedisCluster", "SystemModel"]),
+        module("LiveCapacity", ["Dataset", "LiveCluster", "RESP", "RedisClient", "RedisCluster", "SystemModel"]),
         // Writes a live cluster as the files of a model.
-        seldom(
+        module(
             "LiveModel",
             [
                 "Dataset", "DiscreteEvent", "LiveCapacity", "LiveCluster", "ModelFile", "RESP", "RedisClient",
@@ -262,27 +265,27 @@ let package = Package(
         // Preloaded into a lab's servers to slow down their storage.
         c("SlowStorage"),
         // A proxy between an application and a cluster that records the outcome of its requests.
-        busy("RequestTap", ["RESP", "RedisClient"]),
+        optimised("RequestTap", ["RESP", "RedisClient"]),
         // Starts a real cluster, and injects a scenario's faults into it.
-        seldom(
+        module(
             "Lab",
             [
                 "CLaunch", "DiscreteEvent", "LiveCluster", "Quantities", "RESP", "Randomness", "Recording",
                 "RedisClient", "RedisCluster", "RequestTap", "SystemModel",
             ]),
         // Sizing's formulas, checked on a lab's servers.
-        seldom(
+        module(
             "CapacityChecks",
             ["Capacity", "DiscreteEvent", "Lab", "RESP", "Randomness", "RedisClient", "RedisCluster", "SystemModel"]),
         // Compares a recording with the simulation.
-        hot(
+        optimised(
             "Replay",
             [
                 "ClusterModel", "DiscreteEvent", "Parallelism", "Randomness", "Recording", "RedisCluster", "Statistics",
                 "SystemModel", "Wording",
             ]),
         // Writes fixes as a folder: the changed files, the plan for `apply`, and a README.
-        seldom(
+        module(
             "PatchFolders",
             [
                 "Capacity", "HelmCharts", "Indirection", "Kubernetes", "ModelFile", "Patching", "Planning",
@@ -291,11 +294,9 @@ let package = Package(
             ]),
         // The typed results of all commands, and their JSON. Swift makes memberwise initialisers internal, so the files
         // that build results import it with `@testable`. That saves writing out some 200 initialisers.
-        .target(
-            name: "Results", dependencies: ["JSON", "Quantities", "Wording"], path: path("Results"),
-            swiftSettings: settings + unoptimised + [.unsafeFlags(["-enable-testing"])]),
+        module("Results", ["JSON", "Quantities", "Wording"]),
         // A user's request: the cluster, the effort, the gate and the goal.
-        seldom(
+        module(
             "Requests",
             [
                 "Alternatives", "Parallelism", "Assessment", "Capacity", "Dataset", "Findings", "HelmCharts",
@@ -303,11 +304,11 @@ let package = Package(
                 "Results", "SavedText", "Scenarios", "Studies", "Survival", "SystemModel", "Wording",
             ]),
         // Follows a run or a recording, and keeps the changes that a page draws.
-        seldom(
+        module(
             "SceneCapture",
             ["ClusterModel", "Kubernetes", "Recording", "RedisCluster", "Replay", "Results", "SystemModel"]),
         // Writes a design as manifests or values, and reads it back.
-        seldom(
+        module(
             "DesignFolders",
             [
                 "Alternatives", "Capacity", "Design", "HelmCharts", "Kubernetes", "ModelFile", "PatchFolders",
@@ -315,7 +316,7 @@ let package = Package(
                 "RedisCluster", "Requests", "Rollouts", "Runbook", "SavedText", "Survival", "SystemModel", "Wording",
             ]),
         // Simulates the rollout of a user's change, and writes the plan that makes it safely.
-        seldom(
+        module(
             "SafeChanges",
             [
                 "Assessment", "Capacity", "ClusterModel", "Dataset", "FieldChanges", "HelmCharts", "Indirection",
@@ -324,7 +325,7 @@ let package = Package(
                 "RolloutSimulation", "Rollouts", "SavedText", "Survival", "SystemModel", "Wording",
             ]),
         // The answer of each command: a function from a request to a result.
-        seldom(
+        module(
             "Answers",
             [
                 "Alternatives", "Assessment", "Availability", "Capacity", "Clients", "ClusterModel", "Dataset",
@@ -336,9 +337,9 @@ let package = Package(
                 "Survival", "SystemModel", "Wording",
             ]),
         // Renders results as pages, terminal text and data. It imports no simulation module.
-        seldom("Reports", ["CCrypto", "JSON", "Quantities", "RedisCluster", "Results", "SystemModel", "Wording"]),
+        module("Reports", ["CCrypto", "JSON", "Quantities", "RedisCluster", "Results", "SystemModel", "Wording"]),
         // Monitors a cluster: its incidents, forecasts, metrics and status page.
-        seldom(
+        module(
             "Watch",
             [
                 "Answers", "FlightRecorder", "JSON", "Kubernetes", "LiveCluster", "Recording", "RedisClient",
@@ -346,7 +347,7 @@ let package = Package(
             ]),
         // Runs a plan's rollout on a real cluster. It has every call that changes a user's cluster, and only the
         // command `apply` imports it.
-        seldom(
+        module(
             "Apply",
             [
                 "CLaunch", "JSON", "Kubernetes", "LiveCluster", "LiveModel", "ModelFile", "Patching", "RESP",
@@ -355,7 +356,7 @@ let package = Package(
         // Name resolution for builds that link glibc statically.
         c("CNameLookup"),
         // The command line: options, subcommands and exit statuses.
-        seldom(
+        module(
             "Commands",
             [
                 "Alternatives", "Answers", "Apply", "Assessment", "Clients", "Experiments", "FlightRecorder",
@@ -368,7 +369,7 @@ let package = Package(
             ]),
         .executableTarget(
             name: "rehearse", dependencies: ["Commands", "CNameLookup"], path: path("rehearse"),
-            swiftSettings: settings + unoptimised),
+            swiftSettings: settings()),
         // Wraps glibc's malloc to count allocations in the benchmark.
         c("AllocationCounter"),
         .executableTarget(
@@ -378,10 +379,10 @@ let package = Package(
                 "SystemModel", "Experiments",
             ],
             path: path("rehearse-bench"), exclude: ["rivals"],
-            swiftSettings: settings),
+            swiftSettings: settings(optimised: true)),
         .executableTarget(
             name: "measure-capacity", dependencies: ["CapacityChecks", "Capacity"], path: path("measure-capacity"),
-            swiftSettings: settings),
+            swiftSettings: settings()),
         tests("ParallelismTests", ["Parallelism"]),
         tests("DiscreteEventTests", ["DiscreteEvent", "Statistics"]),
         tests("StatisticsTests", ["Statistics"]),
@@ -392,7 +393,7 @@ let package = Package(
         // Models that tests may break.
         .target(
             name: "ScratchModels", dependencies: ["ModelFile", "Scenarios", "SavedText"], path: "Tests/ScratchModels",
-            swiftSettings: settings),
+            swiftSettings: settings()),
         tests("ModelFileTests", ["Findings", "Patching", "ScratchModels"]),
         tests("FindingsTests", ["Findings", "ScratchModels"]),
         tests(
