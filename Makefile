@@ -8,14 +8,10 @@ CHECKED  := --explicit-target-dependency-import-check error
 BUILD_FLAGS := -debug-info-format none --disable-index-store \
                $(addprefix -Xswiftc ,-Xfrontend -disable-llvm-verify -Xfrontend -sil-verify-none)
 
-REPORTS  := overview failover advice availability placement timeout restart maintenance storage slow-storage capacity live
-
-.PHONY: run build test test-slow test-all test-build quick answers soak reports $(REPORTS:%=%-report) capacity-checks servers lint python-lint
+.PHONY: run build test test-slow test-all test-build quick answers soak capacity-checks servers lint python-lint
 .PHONY: bench bench-overview bench-watch
 .PHONY: install uninstall package standalone package-test kubernetes-test api-test sizing-test static-libraries
 .PHONY: dependencies test-dependencies report-dependencies venv-dependencies package-dependencies system-packages
-# Results are kept beside their pages.
-.PRECIOUS: reports/%.json
 
 ## The overview of the reference deployment: six pods on two workers.
 run: build
@@ -106,25 +102,23 @@ soak: dependencies
 	CHECK_EXCLUSIVITY=1 swift build --product rehearse $(CHECKED) $(BUILD_FLAGS)
 	.ci/soak
 
-## Builds the reports under reports/ and their index. An existing result is rendered without simulating it again.
-reports: $(REPORTS:%=%-report) reports/README.md
+# The first are committed in reports/. The others are written to .build/reports.
+SHIPPED_REPORTS := overview what-if failover capacity live
+OTHER_REPORTS   := advice availability placement timeout restart maintenance storage slow-storage
 
-overview-report:    reports/overview.html
-failover-report:    reports/failover.html
-advice-report:      reports/advice.html
-availability-report: reports/availability.html
-placement-report:   reports/placement.html
-timeout-report:     reports/timeout.html
-restart-report:     reports/restart.html
-maintenance-report: reports/maintenance.html
-storage-report:     reports/storage.html
-slow-storage-report: reports/slow-storage.html
-capacity-report:    reports/capacity.html
-live-report:        reports/live.html
+## Writes the pages of reports/ and their index. An existing result is rendered without simulating it again.
+## REPORTS="advice timeout" or REPORTS=all adds other reports. REHEARSE=PATH uses that program instead of building one.
+reports: reports/README.md $(addsuffix -report,$(REPORTS:all=$(OTHER_REPORTS)))
+
+.PHONY: reports report-tools $(SHIPPED_REPORTS:%=%-report) $(OTHER_REPORTS:%=%-report)
+$(SHIPPED_REPORTS:%=%-report): %-report: reports/%.html
+$(OTHER_REPORTS:%=%-report): %-report: .build/reports/%.html
+report-tools: $(if $(filter file,$(origin REHEARSE)),build) report-dependencies
 
 # The command for each report.
 # An overview keeps the runs to replay only if it writes a page.
 asks_overview     = models/two-nodes-six-pods --slo 99.95% --report $(RESULTS)/overview.html --quiet
+asks_what-if     := what-if models/two-nodes-six-pods workers=3 storage=local --quiet
 asks_failover    := run models/two-nodes-six-pods --scenario delete-pod --sensitivity --quiet
 asks_advice      := advise models/two-nodes-six-pods --quiet
 asks_availability := availability models/two-nodes-six-pods --slo 99.95% --quiet
@@ -141,29 +135,30 @@ asks_slow-storage := sweep models/two-nodes-six-pods --scenario nfs-slow --vary 
 asks_capacity    := capacity models/two-nodes-six-pods
 
 RESULTS := .build/results
-reports/%.json:
-	$(MAKE) --no-print-directory build
-	mkdir -p $(RESULTS)
+INDEXED := $(patsubst %,reports/%.json,$(filter-out live,$(SHIPPED_REPORTS)))
+REPORT_RESULTS := $(INDEXED) $(OTHER_REPORTS:%=.build/reports/%.json)
+$(REPORT_RESULTS): %.json:
+	$(MAKE) --no-print-directory report-tools
+	mkdir -p $(RESULTS) $(@D)
 	@# A missed expectation (2) and an undecided one (3) are valid results too.
-	$(REHEARSE) $(asks_$*) -o json > $(RESULTS)/$*.json || case $$? in 2|3) ;; *) exit 1 ;; esac
-	mv $(RESULTS)/$*.json $@
+	$(REHEARSE) $(asks_$(*F)) -o json > $(RESULTS)/$(@F) || case $$? in 2|3) ;; *) exit 1 ;; esac
+	mv $(RESULTS)/$(@F) $@
 
-reports/%.html: reports/%.json
-	$(MAKE) --no-print-directory build report-dependencies
+$(REPORT_RESULTS:.json=.html): %.html: %.json
+	$(MAKE) --no-print-directory report-tools
 	$(REHEARSE) report $< -o $@
 
 # Replays every committed recording. Writes one result for each set of trials, and one page for all.
 LIVE := $(RESULTS)/live
 reports/live.html:
-	$(MAKE) --no-print-directory build report-dependencies
+	$(MAKE) --no-print-directory report-tools
 	.ci/replay-trials $(REHEARSE) $(LIVE)
 	$(REHEARSE) report $(LIVE)/*.json -o reports/live.md
 	$(REHEARSE) report $(LIVE)/*.json -o $@
 
 # The last line of the index counts the verdicts of live.md.
-# Naming the results here makes a deleted one count as missing.
-INDEXED := $(patsubst %,reports/%.json,$(filter-out live,$(REPORTS)))
-reports/README.md: $(INDEXED) $(REPORTS:%=reports/%.html)
+reports/README.md: $(SHIPPED_REPORTS:%=reports/%.html)
+	$(MAKE) --no-print-directory report-tools
 	$(REHEARSE) report --index $(INDEXED) -o $@
 	@printf '| [Does the simulation match recordings of real clusters?](live.html) | %s of %s sets of trials on real servers agree with the simulation. | [in Markdown](live.md) |\n' \
 		"$$(grep -c '^\*\*.*Compared with.*: agrees' reports/live.md)" "$$(grep -c '^\*\*.*Compared with' reports/live.md)" >> $@

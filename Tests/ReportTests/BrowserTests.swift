@@ -69,7 +69,7 @@ struct BrowserTests {
         let browser = try Browser()
         defer { browser.close() }
         let results = [try Samples.forecast(), try Samples.result(Samples.replay)]
-        let reports = ReportBuilder.reports(of: try results + Samples.shipped.map(Samples.shippedResult))
+        let reports = ReportBuilder.reports(of: try results + Samples.withCharts.map(Samples.shippedResult))
         var page = try HTMLPage(reports, gnuplot: Gnuplot()).text()
         if isNarrow {
             // The browser's window can't be made as narrow as a phone.

@@ -93,8 +93,7 @@ struct DashboardTests {
 
     @Test("A year is undecided if high failure rates would miss the SLO, and has no status without one")
     func availability() throws {
-        let file = try Samples.shippedResult(Samples.package.appending(path: "reports/availability.json"))
-        var result = try #require(file.result as? AvailabilityResult)
+        var result = try Samples.pinned("availability", as: AvailabilityResult.self)
         result.gate = nil
         for (verdict, tone) in [
             (OverviewResult.Condition.Outcome.passed, Tone.ok), (.undecided, .unknown), (.failed, .down),

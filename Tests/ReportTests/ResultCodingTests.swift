@@ -72,7 +72,7 @@ struct ResultCodingTests {
         #expect(fault?.why == "the field \(message)")
     }
 
-    /// The files in OldResults were written by the commit in their names. Their lists are shortened.
+    /// The files in OldResults were written by the commit in their names. Most have shortened lists.
     @Test(
         "Results of earlier releases still open",
         arguments: [

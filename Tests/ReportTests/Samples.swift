@@ -16,6 +16,17 @@ enum Samples {
         return names.filter { $0.hasSuffix(".json") }.sorted().map { directory.appending(path: $0) }
     }()
 
+    /// The shipped results, and results with the other kinds of chart.
+    static let withCharts: [URL] = {
+        let pinned: [URL] = ["advise", "availability", "maintenance", "place", "restart"].map { name in
+            answers.appending(path: "\(name).json")
+        }
+        let saved: [URL] = ["sweep", "tradeoff"].map { name in
+            package.appending(path: "Tests/ReportTests/OldResults/\(name)-5f4686f5.json")
+        }
+        return shipped + pinned + saved
+    }()
+
     static func result(_ text: String, name: String = "result.json") throws -> ResultFile {
         try ResultFile(name: name, bytes: Array(text.utf8))
     }
