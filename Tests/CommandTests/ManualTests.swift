@@ -30,7 +30,7 @@ struct ManualTests {
         #expect(check.output.isEmpty, "\(check.output)")
     }
 
-    @Test("A guide has all headings and all commands of its page", arguments: ["models", "scenarios", "watch"])
+    @Test("A guide has all headings and commands of its page", arguments: ["models", "scenarios", "watch", "what-if"])
     func guide(name: String) throws {
         let page = try #require(ReadmeTests.pages.first { $0.path == "docs/\(name).md" })
         let manual = try Tool.run("man", name).output.replacing("\\-", with: "-")

@@ -24,22 +24,22 @@ enum MainHelp {
         """
 
     private static let short = """
-        Forecast which failures stop writes in a Redis Cluster or Valkey, and the fixes.
-        Usage: rehearse CLUSTER [OPTIONS]          Show every failure, and the fixes
-               rehearse COMMAND CLUSTER [OPTIONS]
+        Simulate failures of a Redis Cluster or Valkey. Only apply changes a cluster.
+
+        Ask "what if", and see before and after:
+          rehearse what-if CLUSTER workers=3 timeout=2s
+        Write a report on capacity or failover time:
+          rehearse capacity CLUSTER --report capacity.html
+          rehearse run CLUSTER delete-master --report failover.html
+        Compare the simulation with a live cluster:
+          rehearse compare HOST:PORT CLUSTER --scenario kill-master
+
+        Show every failure, write the fixes, and carry them out:
+          rehearse CLUSTER --patch fix
+          rehearse apply fix
 
         CLUSTER is your manifests, a Helm chart (--chart), or a dump with its roles:
         \(dump)
-
-        Common commands:
-          what-if        Try a change or an event: timeout=2s, workers=3, drain
-          apply          Carry out the plan that --patch has written, or undo it
-          availability   Forecast a year of downtime, and compare it with an SLO
-          capacity       Size memory, CPU, volumes and workers
-          diff           Show whether a change makes the cluster worse
-          check          List the problems and assumptions in the input
-          run            Forecast one failure in detail
-          watch          Monitor a live cluster, and record its incidents
 
         Example:  rehearse models/two-nodes-six-pods --report cluster.html
         Options:  rehearse help overview, rehearse help COMMAND

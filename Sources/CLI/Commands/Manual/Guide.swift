@@ -7,6 +7,7 @@ enum Guide: String, CaseIterable {
     case liveCluster = "live-cluster"
     case nodeTimeout = "node-timeout"
     case pullRequests = "pull-requests"
+    case whatIf = "what-if"
     case changes, cache, clients, gitops, workers, passwords
 
     init?(file: some StringProtocol) {
@@ -18,7 +19,7 @@ enum Guide: String, CaseIterable {
     var section: Int {
         switch self {
         case .models, .results, .recordings, .settings: 5
-        case .scenarios, .availability, .watch, .capacity, .apply, .clients: 1
+        case .scenarios, .availability, .watch, .capacity, .apply, .clients, .whatIf: 1
         case .cache, .gitops, .workers, .passwords: 7
         case .verdicts, .accuracy, .pullRequests, .changes, .fixes, .operators, .clouds, .design, .load: 7
         case .tutorial, .install, .helm, .validate, .glossary, .liveCluster, .nodeTimeout: 7
@@ -29,6 +30,7 @@ enum Guide: String, CaseIterable {
     var summary: String {
         switch self {
         case .models: "the input files: manifests, redis.conf, environment.yaml, demand.yaml"
+        case .whatIf: "compare a cluster with an alternative"
         case .cache: "run a cache: accept lost keys, cure the downtime, and size it"
         case .clients: "the settings with which client libraries recover quickly"
         case .passwords: "change passwords, or turn TLS on, without downtime"
@@ -45,7 +47,7 @@ enum Guide: String, CaseIterable {
         case .tutorial: "from the example cluster to an applied fix in ten minutes"
         case .install: "build from source, and make packages"
         case .helm: "check a Helm chart before deploying"
-        case .validate: "compare the forecast with your own cluster"
+        case .validate: "compare the forecast with a live cluster"
         case .glossary: "the terms that Rehearse uses"
         case .liveCluster: "check a live cluster"
         case .nodeTimeout: "choose cluster-node-timeout"
