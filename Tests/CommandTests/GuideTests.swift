@@ -44,16 +44,34 @@ struct GuideTests {
     private static let cluster = """
         NET=127.$((RANDOM % 254 + 1)).$((RANDOM % 254 + 1))
         trap 'kill -9 $(cat server-*/pid)' EXIT
-        for N in 1 2 3 4 5 6; do
-          mkdir server-$N
+        start() {
+          local N=$1
+          mkdir -p server-$N
           redis-server --bind $NET.$N --bind-source-addr $NET.$N --cluster-enabled yes --cluster-node-timeout 2000 \\
             --save '' --protected-mode no --repl-diskless-sync-delay 0 --dir $PWD/server-$N \\
             --pidfile $PWD/server-$N/pid --daemonize yes >&2
           until redis-cli -h $NET.$N ping >&2; do sleep 0.05; done
-        done
+        }
+        await_sync() { until redis-cli -h $NET.$1 role | grep -q connected; do sleep 0.1; done; }
+        for N in 1 2 3 4 5 6; do start $N; done
         redis-cli --cluster create $NET.{1..6}:6379 --cluster-replicas 1 --cluster-yes >&2
-        for N in 4 5 6; do until redis-cli -h $NET.$N role | grep -q connected; do sleep 0.1; done; done
-        fault() { until test -s kill.jsonl; do sleep 0.1; done; sleep 2; kill -9 $(cat server-2/pid); }
+        for N in 4 5 6; do await_sync $N; done
+        # fault RECORDING N kills master N after the recording has begun.
+        fault() { until test -s $1; do sleep 0.1; done; sleep 2; kill -9 $(cat server-$2/pid); }
+        # Runs `compare` through a failover, ends it as Ctrl-C does, and restores the cluster's health.
+        compare() {
+          "$REHEARSE" compare "$@" &
+          local comparing=$!
+          fault compare.jsonl 3
+          until redis-cli -h $NET.1 cluster nodes | grep -q 'master,fail .*connected$'; do sleep 0.1; done
+          sleep 1; kill -INT $comparing; wait $comparing
+          local status=$?
+          start 3; await_sync 3
+          while redis-cli --cluster call $NET.1:6379 cluster nodes | grep -qE "fail|$NET.3:.*master"; do
+            sleep 0.1
+          done
+          return $status
+        }
         """
 
     @Test("The commands that validate a model run on real servers", .enabled(if: SingleServer.canRun))
@@ -61,11 +79,12 @@ struct GuideTests {
         let scratch = try Scratch()
         let commands = try commands(of: "validate").map { command in
             let local = command.replacing("10.0.0.7", with: "$NET.1").replacing("--trials 5", with: "--trials 1")
-            if command.hasPrefix("rehearse record") { return "fault & \(local) --duration 10s" }
+            if command.hasPrefix("rehearse compare") { return local.replacing("rehearse compare", with: "compare") }
+            if command.hasPrefix("rehearse record") { return "fault kill.jsonl 2 & \(local) --duration 10s" }
             return command.hasPrefix("rehearse run") ? "\(local) --runs 10" : local
         }
         let statuses = try run(commands, after: Self.cluster, in: scratch)
-        for (command, status) in zip(commands, statuses) where !command.hasPrefix("rehearse replay") {
+        for (command, status) in zip(commands, statuses) where !command.starts(with: /rehearse (compare|replay)/) {
             #expect(status == 0, "\(command)")
         }
     }
