@@ -109,17 +109,21 @@ struct PinnedAnswerTests {
     }
 
     private func hold(_ text: String, against name: String) throws {
-        let file = Self.directory.appending(path: name)
+        try hold(text, against: Self.directory.appending(path: name))
+    }
+
+    /// Expects that the file has this text. Under `make answers`, writes the text to the file instead.
+    func hold(_ text: String, against file: URL) throws {
         guard ProcessInfo.processInfo.environment["REHEARSE_PIN_ANSWERS"] == nil else {
             return try Data(text.utf8).write(to: file)
         }
         let known = try String(contentsOf: file, encoding: .utf8)
         guard text != known else { return }
-        let pairs = zip(text.split(separator: "\n"), known.split(separator: "\n")).enumerated()
+        let pairs = zip(text.components(separatedBy: "\n"), known.components(separatedBy: "\n")).enumerated()
         let first = pairs.first { $0.element.0 != $0.element.1 }
         Issue.record(
             """
-            \(name) is another from line \(first.map { $0.offset + 1 } ?? 0) on. It was
+            \(file.lastPathComponent) differs in line \(first.map { $0.offset + 1 } ?? 0); see `make answers`. It was
             \(first?.element.1 ?? "shorter or longer")
             and is
             \(first?.element.0 ?? "longer or shorter")
