@@ -69,12 +69,11 @@ struct IncidentTests {
         }
     }
 
-    @Test("Every incident in the recommended set has a scenario, or a reason for having none")
+    @Test("The page of incidents has the results of every scenario")
     func coverage() throws {
         #expect(Incidents.all.count >= 22)
         let page = try String(contentsOf: Incidents.root.appending(path: "README.md"), encoding: .utf8)
-        for number in 1...34 { #expect(page.contains("| F\(number) |"), "F\(number)") }
-        for incident in Incidents.all { #expect(page.contains("`\(incident.scenario)`"), "\(incident.scenario)") }
+        for incident in Incidents.all { #expect(page.contains("\n| `\(incident.scenario)` |"), "\(incident.scenario)") }
     }
 
     @Test("Observations outside the forecast are distinguished from those inside")

@@ -1,5 +1,5 @@
 # Three masters and three replicas of Redis 7.0.15 as bare processes on one host's loopback: no Kubernetes, no NFS.
-# This is the model that is held against measured clusters.
+# The simulation is validated against recordings of this cluster.
 apiVersion: rehearse/v1
 kind: Environment
 metadata:

@@ -1,12 +1,12 @@
-# What the applications want of the reference deployment, for `rehearse capacity`. The guide says nothing about it: these
-# are guesses of a small service, to be replaced by yours, or by what `--from HOST:PORT` reads of a live cluster.
+# The workload of the reference. It was not measured: these are estimates for a small service. Replace them with your own
+# numbers, or measure a live cluster with `rehearse capacity --from HOST:PORT`.
 apiVersion: rehearse/v1
 kind: Demand
 metadata:
   name: two-nodes-six-pods
 spec:
   # Add "asOf: DATE" to your own numbers, so that they grow from that date to the current one.
-  # The whole cluster's.
+  # Keys, reads and writes are for the whole cluster.
   keys: {value: 150000, growth: 8%/month, source: guess}
   keySize: {quantiles: {p0: 12, p50: 28, p100: 60}, source: guess}
   values:

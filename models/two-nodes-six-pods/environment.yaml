@@ -1,6 +1,6 @@
-# What the manifests can't say about the reference deployment: how long things take. A value is one duration with its
-# unit, or a distribution given by what people measure (quantiles, means). `source` says where it comes from; `guess` is
-# a legal source, and `rehearse check` lists the guesses.
+# Facts about the reference that its manifests don't contain, mostly latencies. A latency is a duration or a
+# distribution. `source` says where a value comes from. The source `guess` marks an estimate, and `rehearse check`
+# lists the estimates.
 apiVersion: rehearse/v1
 kind: Environment
 metadata:
@@ -9,7 +9,7 @@ spec:
   engine: redis:7.0
   kubernetes:
     version: "1.17"
-    # As observed. Delete this to let the scheduler place the pods anew in each replication: eight placements, 1/8 each.
+    # As observed. Without this, the scheduler places the pods in each run, in one of eight equally likely ways.
     placement:
       redis-app-0: node1
       redis-app-1: node2
@@ -23,7 +23,7 @@ spec:
   cluster:
     masters: 3
     replicasPerMaster: 1
-    # As CLUSTER NODES showed it before the drill. Without this it is as redis-cli --cluster create makes it.
+    # From CLUSTER NODES of the real cluster. Without this, the state is that after redis-cli --cluster create.
     created:
       nodeIds:
         - "07feeb4b72bd9c1c06a69091168a8aa4639eea23"
@@ -49,7 +49,7 @@ spec:
       uniform: {min: 8s, max: 50s}
       source: "Linux net/ipv4/arp.c: reachable for 15 to 45 s, 5 s of delay, 3 probes"
     unreachableAfter: {constant: 3s, source: "Linux net/ipv4/arp.c: 3 probes, one a second"}
-    backend: {value: vxlan, source: "guess: flannel's default; the guide doesn't say"}
+    backend: {value: vxlan, source: "guess: flannel's default"}
 
   process:
     wakeUp: {quantiles: {p1: 110us, p10: 160us, p25: 190us, p50: 220us, p75: 255us, p90: 600us, p95: 1.2ms, p99: 2.6ms}, source: "measured: waits of six idle servers of 7.0.15 on a virtual machine with 2 cores, 3,940 ticks"}
@@ -83,14 +83,14 @@ spec:
     imagePull: {uniform: {min: 10s, max: 25s}, source: "guess: the first start on a node without the image"}
     leaseRenew: {constant: 10s, source: "kubernetes v1.17 kubelet: a quarter of the lease of 40 s"}
     nodeMonitorPeriod: {constant: 5s, source: kube-controller-manager's default}
-    # nodeMonitorGrace is the release's own: 40 s in 1.17, 50 s now.
+    # nodeMonitorGrace follows the release: 40 s before 1.32, and 50 s since.
     toleration: {constant: 300s, source: "kubernetes v1.17 admission plug-in DefaultTolerationSeconds"}
     endpoints: {uniform: {min: 10ms, max: 500ms}, source: guess}
     kubeProxy: {uniform: {min: 0s, max: 100ms}, source: "kubernetes v1.17 kube-proxy: no minimum between syncs"}
     dnsCache: {uniform: {min: 0s, max: 30s}, source: "kubeadm v1.17's Corefile: cache 30"}
     reboot: {lognormal: {p50: 45s, p99: 180s}, source: guess}
 
-  # What makes a healthy server late, in a month of 30 days: only tradeoff and advise ask for it.
+  # Pauses of healthy servers in a month of 30 days. They are used only to estimate false failovers.
   disturbances:
     forkPause:
       lognormal: {p50: 5ms, p99: 50ms}
@@ -106,5 +106,5 @@ spec:
     networkLossesPerMonth: {value: 2, source: "guess, of each machine"}
 
   # Writes per second and master. Under load a stalled NFS server freezes the servers; idle ones don't notice it.
-  # The writes of demand.yaml are higher, so they count. To repeat the drill, add --set environment.load=0.
-  load: {value: 0, source: the reference was idle during its drill}
+  # The higher write rate of demand.yaml takes precedence. For an idle cluster, add --set environment.load=0.
+  load: {value: 0, source: the real cluster was idle when it was observed}

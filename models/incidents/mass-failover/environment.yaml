@@ -1,5 +1,5 @@
-# 60 masters and 60 replicas, spread evenly on three machines (redis/redis#3770, Redis 3.0.4). The oldest modelled engine
-# is 6.2, whose elections have the same delays and retries.
+# 60 masters and 60 replicas, spread evenly over three hosts (redis/redis#3770, Redis 3.0.4). The model uses Redis 6.2,
+# whose elections have the same delays and retries.
 apiVersion: rehearse/v1
 kind: Environment
 metadata: {name: mass-failover}

@@ -1,5 +1,5 @@
-# Six pods on three workers, as an operator makes them, each with a disk of its own that follows it. What the reports
-# (OT-CONTAINER-KIT/redis-operator#1797, #1855, rancher/rke2#3913) leave open is as everywhere: guesses of the model.
+# Six pods of an operator on three workers, each with a disk that follows it. Anything that the reports
+# (OT-CONTAINER-KIT/redis-operator#1797, #1855, rancher/rke2#3913) leave open has its default.
 apiVersion: rehearse/v1
 kind: Environment
 metadata: {name: operator-pods}

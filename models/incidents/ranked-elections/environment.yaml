@@ -1,5 +1,5 @@
-# 128 masters and as many replicas (redis/redis#9801), with elections ranked by the dead master: what that change proposed,
-# Valkey has since 8.1.
+# 128 masters and as many replicas, with elections ranked by the dead master. redis/redis#9801 proposed that, and
+# Valkey has it since 8.1.
 apiVersion: rehearse/v1
 kind: Environment
 metadata: {name: ranked-elections}

@@ -1,5 +1,5 @@
 # Redis 6.2.14, compiled, three masters and three replicas on one machine's loopback (WSL, Ubuntu 24.04), node timeout
-# 15 s: kill9-15s, freeze-15s and the first of three node timeouts. A public report, found as file 56767381386: its sections 1, 9 and 13.
+# 15 s. Sections 1, 9 and 13 of "Redis 6 集群故障转移测试" (a failover test, published on GitHub).
 apiVersion: rehearse/v1
 kind: Environment
 metadata: {name: redis62-15s}

@@ -1,4 +1,4 @@
-# Six pods of the bitnami chart on two workers of kind, node timeout 15 s (a proof of concept, file 61389833798). Masters
+# Six pods of Bitnami's chart on two workers of kind, from "Redis Operator vs Bitnami Helm" (a PoC on GitHub). The masters
 # are pods 0, 1 and 2; their replicas 3, 4 and 5 are where the replicas of 0, 1 and 2 were, under other ordinals.
 apiVersion: rehearse/v1
 kind: Environment

@@ -1,5 +1,5 @@
-# The three machines, as far as the deployment guide describes them. Their size is not in the guide: two cores and 4 GiB
-# are a guess; the placement of the pods is the same for any two equal workers that hold them.
+# The three nodes of the reference. Their size is unknown, so two cores and 4 GiB are an estimate. The placement is the
+# same for any two equal workers that have room for the pods.
 apiVersion: v1
 kind: Node
 metadata:

@@ -1,4 +1,4 @@
-# What `kubectl create configmap redis-conf --from-file=redis.conf` makes of ../redis.conf.
+# Made from ../redis.conf with `kubectl create configmap redis-conf --from-file=redis.conf`.
 apiVersion: v1
 kind: ConfigMap
 metadata:

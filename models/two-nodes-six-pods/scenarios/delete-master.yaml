@@ -6,7 +6,7 @@ spec:
   question: >
     Someone deletes the pod of a random master. Is its replica promoted before the pod is back, and how long are its
     slots without a master?
-  # Names nothing: it fits any model with manifests.
+  # This names no pod, so it works for any model with manifests.
   timeline:
     - at: 0s
       delete: {role: master}

@@ -8,8 +8,8 @@ spec:
     a master?
   parameters:
     pod: {type: pod, default: redis-app-0, description: the pod that is deleted}
-  # The reference's drill. The server stops within a tick of SIGTERM; its replica is promoted only where the pod is gone
-  # for longer than the cluster needs to notice, which its time in Terminating decides.
+  # The server stops within a tick of SIGTERM. Its replica is promoted only if the pod is gone for longer than the
+  # cluster needs to detect the failure. That depends on how long the pod stays Terminating.
   timeline:
     - at: 0s
       delete: {pod: $pod}

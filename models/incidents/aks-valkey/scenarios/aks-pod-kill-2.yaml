@@ -2,7 +2,7 @@ apiVersion: rehearse/v1
 kind: Scenario
 metadata: {name: aks-pod-kill-2}
 spec:
-  question: F3. The pod of a master is deleted and no other is made. When is its replica master?
+  question: The pod of a master is deleted and no other is made. When is its replica master?
   # The clock starts when the replica lost its link, which is when the server exited: hence a kill.
   timeline:
     - at: 0s

@@ -2,7 +2,7 @@ apiVersion: rehearse/v1
 kind: Scenario
 metadata: {name: epoch-tie}
 spec:
-  question: F18. Three of seven primaries freeze together. Can two of their replicas stand in the same epoch, and what does that cost?
+  question: Three of seven primaries freeze together. Can two of their replicas stand in the same epoch, and what does that cost?
   timeline:
     - at: 0s
       freeze: {target: [process/0, process/1, process/2]}

@@ -2,7 +2,7 @@ apiVersion: rehearse/v1
 kind: Scenario
 metadata: {name: lab-nt-15s}
 spec:
-  question: F7. A master is killed (SIGKILL) under a node timeout of 15 s. When is that known, and for how long can a client not write?
+  question: A master is killed (SIGKILL) under a node timeout of 15 s. When is that known, and for how long can a client not write?
   timeline:
     - at: 0s
       kill: {process: 0}

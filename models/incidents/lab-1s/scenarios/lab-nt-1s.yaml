@@ -2,7 +2,7 @@ apiVersion: rehearse/v1
 kind: Scenario
 metadata: {name: lab-nt-1s}
 spec:
-  question: F7. A master is killed (SIGKILL) under a node timeout of 1 s. When is that known, and for how long can a client not write?
+  question: A master is killed (SIGKILL) under a node timeout of 1 s. When is that known, and for how long can a client not write?
   timeline:
     - at: 0s
       kill: {process: 0}

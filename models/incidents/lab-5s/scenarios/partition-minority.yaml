@@ -2,7 +2,7 @@ apiVersion: rehearse/v1
 kind: Scenario
 metadata: {name: partition-minority}
 spec:
-  question: F10. A master is cut off from the five other servers, not from its clients, for 40 s. When does it stop taking writes, and what of them is lost?
+  question: A master is cut off from the five other servers, not from its clients, for 40 s. When does it stop taking writes, and what of them is lost?
   timeline:
     - at: 0s
       cut: {node: c-1, for: 40.217s}

@@ -2,7 +2,7 @@ apiVersion: rehearse/v1
 kind: Scenario
 metadata: {name: quorum-loss}
 spec:
-  question: F8. Two of three masters are killed, 3 s apart, and started again by hand 40 s after the second. Does anybody take over?
+  question: Two of three masters are killed, 3 s apart, and started again by hand 40 s after the second. Does anybody take over?
   timeline:
     - at: 0s
       kill: {process: 0, restartAfter: 43s}

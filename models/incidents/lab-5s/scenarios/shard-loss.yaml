@@ -2,7 +2,7 @@ apiVersion: rehearse/v1
 kind: Scenario
 metadata: {name: shard-loss}
 spec:
-  question: F9. A master and its only replica are killed together, with cluster-require-full-coverage yes. What do the other shards still serve?
+  question: A master and its only replica are killed together, with cluster-require-full-coverage yes. What do the other shards still serve?
   timeline:
     - at: 0s
       kill: {target: [process/0, process/3]}

@@ -2,7 +2,7 @@ apiVersion: rehearse/v1
 kind: Scenario
 metadata: {name: mass-failover}
 spec:
-  question: F13. All 40 servers of one of three machines are stopped. Are all 20 shards taken over at once?
+  question: All 40 servers of one of three machines are stopped. Are all 20 shards taken over at once?
   timeline:
     - at: 0s
       kill: {node: machine-1}

@@ -3,7 +3,7 @@ kind: Scenario
 metadata: {name: nfs-lock}
 spec:
   question: >
-    F21. A worker dies, and somebody deletes its pods by force, so that they are made anew elsewhere. Do the new servers
+    A worker dies, and somebody deletes its pods by force, so that they are made anew elsewhere. Do the new servers
     get the lock on their nodes.conf?
   timeline:
     - at: 0s

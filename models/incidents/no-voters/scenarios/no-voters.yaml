@@ -2,7 +2,7 @@ apiVersion: rehearse/v1
 kind: Scenario
 metadata: {name: no-voters}
 spec:
-  question: F31. The only master that owns slots dies. Can its replica be elected?
+  question: The only master that owns slots dies. Can its replica be elected?
   timeline:
     - at: 0s
       kill: {process: 0}

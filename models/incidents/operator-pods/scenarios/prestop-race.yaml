@@ -3,7 +3,7 @@ kind: Scenario
 metadata: {name: prestop-race}
 spec:
   question: >
-    F27. A pod's preStop hook sends CLUSTER FAILOVER to a replica and returns at once, and SIGTERM follows. Does the old
+    A pod's preStop hook sends CLUSTER FAILOVER to a replica and returns at once, and SIGTERM follows. Does the old
     master live long enough to hand over?
   timeline:
     - at: 0s

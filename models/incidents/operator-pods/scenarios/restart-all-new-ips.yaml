@@ -2,7 +2,7 @@ apiVersion: rehearse/v1
 kind: Scenario
 metadata: {name: restart-all-new-ips}
 spec:
-  question: F28. All six pods are deleted at once and come back under new addresses. Do the servers find each other again?
+  question: All six pods are deleted at once and come back under new addresses. Do the servers find each other again?
   timeline:
     - at: 0s
       delete: {target: all}

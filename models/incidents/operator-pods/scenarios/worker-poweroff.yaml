@@ -2,7 +2,7 @@ apiVersion: rehearse/v1
 kind: Scenario
 metadata: {name: worker-poweroff}
 spec:
-  question: F29. A worker loses power for good. Are the pods of the StatefulSet made anew on another one?
+  question: A worker loses power for good. Are the pods of the StatefulSet made anew on another one?
   timeline:
     - at: 0s
       crash: {node: worker-1, for: forever}

@@ -2,13 +2,13 @@ apiVersion: rehearse/v1
 kind: Scenario
 metadata: {name: freeze-15s}
 spec:
-  question: F5. A master stops silently (SIGSTOP) and goes on 35 s later. When is its replica master, and how soon does the old one give in?
+  question: A master stops silently (SIGSTOP) and goes on 35 s later. When is its replica master, and how soon does the old one give in?
   timeline:
     - at: 0s
       freeze: {process: 2, for: 35.032s}
   until: {atMost: 60s}
   observed:
-    source: "file 56767381386, section 9.B: one run, log lines of all servers"
+    source: "the report that environment.yaml names, section 9.B: one run, log lines of all servers"
     values:
       - quantity: milestones.failed
         seen: 22.552s

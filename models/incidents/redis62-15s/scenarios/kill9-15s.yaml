@@ -2,13 +2,13 @@ apiVersion: rehearse/v1
 kind: Scenario
 metadata: {name: kill9-15s}
 spec:
-  question: F4. A master is killed (kill -9) and started again 35 s later. When is its replica master, and when is the old one its replica?
+  question: A master is killed (kill -9) and started again 35 s later. When is its replica master, and when is the old one its replica?
   timeline:
     - at: 0s
       kill: {process: 0, restartAfter: 35.021s}
   until: {atMost: 60s}
   observed:
-    source: "file 56767381386, section 9.A: one run, log lines of all servers"
+    source: "the report that environment.yaml names, section 9.A: one run, log lines of all servers"
     values:
       - quantity: milestones.failed
         seen: 17.205s

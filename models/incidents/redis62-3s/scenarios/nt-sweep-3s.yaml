@@ -2,13 +2,13 @@ apiVersion: rehearse/v1
 kind: Scenario
 metadata: {name: nt-sweep-3s}
 spec:
-  question: F6. A master is killed (kill -9) under a node timeout of 3 s. For how long can a client not write?
+  question: A master is killed (kill -9) under a node timeout of 3 s. For how long can a client not write?
   timeline:
     - at: 0s
       kill: {process: 0}
   until: {atMost: 60s}
   observed:
-    source: "file 56767381386, section 13.2: one run of a client that measures in ms"
+    source: "the report that environment.yaml names, section 13.2: one run of a client that measures in ms"
     values:
       - quantity: outage.anySlot
         seen: 4.849s

@@ -2,7 +2,7 @@ apiVersion: rehearse/v1
 kind: Scenario
 metadata: {name: half}
 spec:
-  question: F33. Half of a thousand masters, less one, are killed at once. How long until all slots are served again?
+  question: Half of a thousand masters, less one, are killed at once. How long until all slots are served again?
   timeline:
     - at: 0s
       kill: {role: master, count: 249}

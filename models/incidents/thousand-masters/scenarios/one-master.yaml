@@ -2,7 +2,7 @@ apiVersion: rehearse/v1
 kind: Scenario
 metadata: {name: one-master}
 spec:
-  question: F33. One of a thousand masters is killed. How long until all slots are served again?
+  question: One of a thousand masters is killed. How long until all slots are served again?
   timeline:
     - at: 0s
       kill: {role: master, count: 1}

@@ -2,7 +2,7 @@ apiVersion: rehearse/v1
 kind: Scenario
 metadata: {name: tenth}
 spec:
-  question: F33. A tenth of a thousand masters is killed at once. How long until all slots are served again?
+  question: A tenth of a thousand masters is killed at once. How long until all slots are served again?
   timeline:
     - at: 0s
       kill: {role: master, count: 50}

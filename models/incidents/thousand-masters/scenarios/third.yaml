@@ -2,7 +2,7 @@ apiVersion: rehearse/v1
 kind: Scenario
 metadata: {name: third}
 spec:
-  question: F33. A third of a thousand masters is killed at once. How long until all slots are served again?
+  question: A third of a thousand masters is killed at once. How long until all slots are served again?
   timeline:
     - at: 0s
       kill: {role: master, count: 165}

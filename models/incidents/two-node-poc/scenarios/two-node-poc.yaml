@@ -2,13 +2,13 @@ apiVersion: rehearse/v1
 kind: Scenario
 metadata: {name: two-node-poc}
 spec:
-  question: F1. A master's pod is deleted under a node timeout of 15 s. Is its replica promoted before the pod is back?
+  question: A master's pod is deleted under a node timeout of 15 s. Is its replica promoted before the pod is back?
   timeline:
     - at: 0s
       delete: {pod: redis-cluster-0}
   until: {atMost: 5min}
   observed:
-    source: "file 61389833798, the part about the chart: one run, watched by hand"
+    source: "Redis Operator vs Bitnami Helm (PoC), the part about the chart: one run, watched by hand"
     values:
       - {quantity: promoted, seen: no, note: the pod came back as a master; its image was there}
       - {quantity: recovered, seen: yes, note: without anybody's help}

@@ -2,7 +2,7 @@ apiVersion: rehearse/v1
 kind: Scenario
 metadata: {name: unranked-63-of-128}
 spec:
-  question: F34. 63 of 128 masters are killed at once. Are all slots served again within 160 s?
+  question: 63 of 128 masters are killed at once. Are all slots served again within 160 s?
   timeline:
     - at: 0s
       kill: {role: master, count: 63}
