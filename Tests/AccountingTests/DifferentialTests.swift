@@ -1,6 +1,7 @@
 import Experiments
 import Foundation
 import ModelFile
+import OperatingSystem
 import Parallelism
 import ScratchModels
 import Survival
@@ -29,12 +30,7 @@ struct DifferentialTests {
     }
 
     private static func output(_ command: String...) throws -> String {
-        let (process, pipe) = (Process(), Pipe())
-        (process.executableURL, process.arguments) = (URL(filePath: "/bin/sh"), ["-c", "exec \"$@\"", "sh"] + command)
-        (process.standardOutput, process.standardError) = (pipe, FileHandle.nullDevice)
-        try process.run()
-        defer { process.waitUntilExit() }
-        return String(decoding: pipe.fileHandleForReading.readDataToEndOfFile(), as: UTF8.self)
+        try Invocation(command, .background).run(timeout: .seconds(600)).output
     }
 
     private static func image(of server: String) throws -> String {

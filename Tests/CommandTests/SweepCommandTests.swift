@@ -1,4 +1,5 @@
 import Foundation
+import OperatingSystem
 import Testing
 
 @Suite("rehearse sweep, compare-models and expectations")
@@ -76,19 +77,11 @@ struct SweepCommandTests {
         let count = ["--replications", "200", "-o", "json"]
         let expected = try Tool.run(SweepCommandTests.arguments + count + ["--resume", whole.path])
         #expect(expected.status == 0, "\(expected.errors)")
-        let process = Process()
-        process.executableURL = Tool.executable
-        process.arguments = SweepCommandTests.arguments + count + ["--resume", killed.path]
-        process.currentDirectoryURL = Tool.package
-        process.standardOutput = FileHandle.nullDevice
-        process.standardError = FileHandle.nullDevice
-        try process.run()
+        let sweep = Tool.invocation(SweepCommandTests.arguments + count + ["--resume", killed.path])
         func size() -> Int { (try? Data(contentsOf: killed).count) ?? 0 }
         // Some rows are written, and most are not.
-        while size() < 5000, process.isRunning { Thread.sleep(forTimeInterval: 0.005) }
-        kill(process.processIdentifier, SIGKILL)
-        process.waitUntilExit()
-        #expect(process.terminationReason == .uncaughtSignal, "it was killed while it ran")
+        let ending = try sweep.run(timeout: .seconds(300)) { size() >= 5000 }.ending
+        #expect(ending == .cancelled, "it was killed while it ran")
         let rest = try Tool.run(SweepCommandTests.arguments + count + ["--resume", killed.path])
         #expect(rest.status == 0 && rest.output == expected.output, "\(rest.errors)")
         #expect(try Data(contentsOf: killed) == Data(contentsOf: whole))

@@ -1,5 +1,6 @@
 import Commands
 import Foundation
+import OperatingSystem
 import Testing
 
 /// The tool as a user sees it: arguments, two streams and a status.
@@ -21,13 +22,15 @@ enum Tool {
     static let sixProcesses = "models/six-processes"
     static let twoNodes = "models/two-nodes-six-pods"
 
-    /// These start other processes, handle signals or show a terminal's pager.
-    private static let needingProcess: Set = ["lab", "watch", "record", "compare", "import", "man", "--from"]
+    /// These handle signals, show a terminal's pager, or block a thread until tasks have run on the tests' threads.
+    private static let needingProcess: Set = ["apply", "lab", "watch", "record", "compare", "import", "man", "--from"]
 
     /// Runs a command to completion, in the package's directory. It gets a process only if it needs one.
     static func run(_ arguments: [String], environment: [String: String] = [:]) throws -> Result {
         guard environment.isEmpty, needingProcess.isDisjoint(with: arguments) else {
-            return try finish(start(executable, arguments, environment))
+            var tool = invocation(arguments)
+            for (name, value) in environment { tool.setVariable(name, to: value) }
+            return try finish(tool)
         }
         try #require(FileManager.default.changeCurrentDirectoryPath(package.path))
         let (status, output, errors) = Program.capture(arguments)
@@ -38,58 +41,34 @@ enum Tool {
 
     /// A shell line in which `$REHEARSE` is the tool.
     static func shell(_ line: String, in directory: URL = package) throws -> Result {
-        try finish(start(URL(filePath: "/bin/bash"), ["-c", line], ["REHEARSE": executable.path], in: directory))
+        var shell = Invocation(["/bin/bash", "-c", line], .background)
+        shell.directory = directory.path
+        shell.setVariable("REHEARSE", to: executable.path)
+        return try finish(shell)
     }
 
     /// Runs the tool, interrupts it after a delay as Ctrl-C does, and waits for it to exit.
     static func interrupt(after seconds: Double, _ arguments: [String]) throws -> Result {
-        let running = try start(executable, arguments, [:])
-        Thread.sleep(forTimeInterval: seconds)
-        running.process.interrupt()
-        return try finish(running)
+        let output = try OpenFile.inMemory()
+        let errors = try OpenFile.inMemory()
+        let process = try invocation(arguments).start(output: output, errors: errors)
+        Threads.sleep(for: .seconds(seconds))
+        process.send(SIGINT)
+        return Result(status: process.wait(timeout: timeout).status, output: output.text(), errors: errors.text())
     }
 
-    private struct Running {
-        var process: Process
-        var output: URL
-        var errors: URL
-    }
-
-    /// The streams go to files, because an undrained pipe would block the tool.
-    private static func start(
-        _ program: URL, _ arguments: [String], _ environment: [String: String], in place: URL = package
-    ) throws -> Running {
-        let directory = FileManager.default.temporaryDirectory.appending(path: "rehearse-\(UUID().uuidString)")
-        try FileManager.default.createDirectory(at: directory, withIntermediateDirectories: true)
-        let running = Running(
-            process: Process(), output: directory.appending(path: "out"), errors: directory.appending(path: "err"))
-        for file in [running.output, running.errors] { try Data().write(to: file) }
-        running.process.executableURL = program
-        running.process.arguments = arguments
-        running.process.currentDirectoryURL = place
-        running.process.environment = ProcessInfo.processInfo.environment.merging(environment) { $1 }
-        running.process.standardInput = FileHandle.nullDevice
-        running.process.standardOutput = try FileHandle(forWritingTo: running.output)
-        running.process.standardError = try FileHandle(forWritingTo: running.errors)
-        try running.process.run()
-        return running
+    static func invocation(_ arguments: [String]) -> Invocation {
+        var tool = Invocation([executable.path] + arguments, .background)
+        tool.directory = package.path
+        return tool
     }
 
     /// Long enough for any command here on a busy machine. A tool that hangs fails its test instead of blocking it.
-    private static let timeout: TimeInterval = 300
+    private static let timeout: Duration = .seconds(300)
 
-    private static func finish(_ running: Running) throws -> Result {
-        let deadline = Date(timeIntervalSinceNow: timeout)
-        while running.process.isRunning {
-            if Date() > deadline { kill(running.process.processIdentifier, SIGKILL) }
-            Thread.sleep(forTimeInterval: 0.005)
-        }
-        running.process.waitUntilExit()
-        defer { try? FileManager.default.removeItem(at: running.output.deletingLastPathComponent()) }
-        return Result(
-            status: running.process.terminationStatus,
-            output: String(decoding: try Data(contentsOf: running.output), as: UTF8.self),
-            errors: String(decoding: try Data(contentsOf: running.errors), as: UTF8.self))
+    private static func finish(_ invocation: Invocation) throws -> Result {
+        let result = try invocation.run(timeout: timeout)
+        return Result(status: result.ending.status, output: result.output, errors: result.errors)
     }
 }
 

@@ -197,7 +197,7 @@ struct LabTests {
     }
 
     static var labDirectories: [String] {
-        let root = ChildProcess.temporaryDirectory
+        let root = LabDirectory.parent
         let names = (try? FileManager.default.contentsOfDirectory(atPath: root)) ?? []
         return names.filter { $0.hasPrefix("rehearse-lab-") && !$0.hasPrefix("rehearse-lab-test") }.map {
             "\(root)/\($0)"

@@ -1,5 +1,6 @@
 import Foundation
 import ModelFile
+import OperatingSystem
 import Randomness
 import Testing
 
@@ -13,17 +14,12 @@ struct LeftoverTests {
         .appending(path: "rehearse")
 
     /// The tool's lab command, which creates its cluster's directory under `scratch`.
-    private func start(in scratch: Scratch) throws -> Process {
-        let process = Process()
-        process.executableURL = Self.tool
-        process.arguments = ["lab", "--scenario", "kill-master", "--settle", "60s", "-o", scratch.path + "/out"]
-        process.currentDirectoryURL = LabTests.package
-        process.environment = ProcessInfo.processInfo.environment.merging(["TMPDIR": scratch.path]) { $1 }
-        process.standardInput = FileHandle.nullDevice
-        process.standardOutput = FileHandle.nullDevice
-        process.standardError = FileHandle.nullDevice
-        try process.run()
-        return process
+    private func start(in scratch: Scratch) throws -> ChildProcess {
+        let arguments = ["lab", "--scenario", "kill-master", "--settle", "60s", "-o", scratch.path + "/out"]
+        var lab = Invocation([Self.tool.path] + arguments, .detached)
+        lab.directory = LabTests.package.path
+        lab.setVariable("TMPDIR", to: scratch.path)
+        return try lab.start()
     }
 
     @Test("Nothing is left after any signal", arguments: [SIGINT, SIGTERM, SIGKILL])
@@ -34,13 +30,12 @@ struct LeftoverTests {
         #expect(isUp)
         // A stopped server must be cleaned up too.
         if let server = Servers.processes(below: scratch.path).first { kill(server, SIGSTOP) }
-        kill(process.processIdentifier, number)
+        kill(process.pid, number)
         let isClean = await Servers.await(20) {
-            !process.isRunning && Servers.processes(below: scratch.path).isEmpty && scratch.files == ["out"]
+            process.reap() && Servers.processes(below: scratch.path).isEmpty && scratch.files == ["out"]
         }
         #expect(isClean, "\(Servers.processes(below: scratch.path)) \(scratch.files)")
-        if process.isRunning { kill(process.processIdentifier, SIGKILL) }
-        #expect(process.terminationStatus == (number == SIGKILL ? SIGKILL : 130))
+        #expect(process.wait(timeout: .zero) == (number == SIGKILL ? .signalled(SIGKILL) : .exited(130)))
     }
 
     @Test("A cluster that can't be prepared leaves no keeper process")
@@ -65,11 +60,10 @@ struct LeftoverTests {
         let binary = try #require(Servers.binary)
         let directory = try LabDirectory(for: binary)
         let home = try directory.make("0")
-        let foreigner = try ChildProcess("/bin/sleep", ["60"], ChildProcess.Setting(directory: home))
-        let server = try ChildProcess(
-            // A server without a listening address exits at once.
-            binary.path, ["--port", "0", "--unixsocket", "socket", "--save", ""],
-            ChildProcess.Setting(directory: home))
+        let foreigner = try Invocation.inLab(["/bin/sleep", "60"], directory: home).start()
+        // A server without a listening address exits at once.
+        let command = [binary.path, "--port", "0", "--unixsocket", "socket", "--save", ""]
+        let server = try Invocation.inLab(command, directory: home).start()
         #expect(await Servers.await(10) { Servers.processes(below: directory.path).count == 2 })
         await directory.close()
         #expect(!FileManager.default.fileExists(atPath: directory.path))

@@ -1,5 +1,6 @@
 import Foundation
 import ModelFile
+import OperatingSystem
 import Randomness
 import SystemModel
 import Testing
@@ -37,7 +38,7 @@ struct StartTests {
             let usual = getpriority(which, 0)
             setpriority(which, 0, getpriority(which, id_t(getpid())) + 3)
             defer { setpriority(which, 0, usual) }
-            let child = try ChildProcess("/bin/sleep", ["10"])
+            let child = try Invocation.inLab(["/bin/sleep", "10"]).start()
             defer { kill(child.pid, SIGKILL) }
             child.inheritPriority()
             return (getpriority(which, id_t(child.pid)), getpriority(which, id_t(getpid())))

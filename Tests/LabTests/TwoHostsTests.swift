@@ -1,5 +1,6 @@
 import Foundation
 import ModelFile
+import OperatingSystem
 import Quantities
 import Recording
 import Scenarios
@@ -59,12 +60,12 @@ enum NetworkNamespaces {
     static let areAllowed: Bool = {
         let name = "rlabtest\(getpid())"
         guard geteuid() == 0, let ip = ServerBinary.findInPath("ip"),
-            let bridge = try? ChildProcess(ip, ["link", "add", name, "type", "bridge"]), bridge.succeeds(within: 5000)
+            Invocation.inLab([ip, "link", "add", name, "type", "bridge"]).runBriefly() != nil
         else {
             FileHandle.standardError.write(Data("NO NETWORK NAMESPACES HERE: tests of --hosts 2 are skipped\n".utf8))
             return false
         }
-        _ = try? ChildProcess(ip, ["link", "delete", name]).succeeds(within: 5000)
+        Invocation.inLab([ip, "link", "delete", name]).runBriefly()
         return true
     }()
 }

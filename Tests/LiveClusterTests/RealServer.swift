@@ -1,4 +1,5 @@
 import Foundation
+import OperatingSystem
 import RedisClient
 import Synchronization
 
@@ -11,7 +12,7 @@ final class RealServer: Sendable {
 
     private let directory: URL
     private let arguments: [String]
-    private let state: Mutex<(host: String, process: Process)>
+    private let state: Mutex<(host: String, process: ChildProcess)>
 
     struct DidNotStart: Error { var log: String }
 
@@ -23,48 +24,30 @@ final class RealServer: Sendable {
         state = Mutex((host, try RealServer.launch(host, directory, arguments)))
     }
 
-    private static func launch(_ host: String, _ directory: URL, _ arguments: [String]) throws -> Process {
-        let process = Process()
-        // A file, not a pipe: further output is never read, and a full pipe would block the server.
-        let log = directory.appending(path: "server.log")
-        try Data().write(to: log)
-        let output = try FileHandle(forWritingTo: log)
-        defer { try? output.close() }
-        process.executableURL = URL(filePath: binary)
-        process.arguments =
-            [
-                "--bind", host, "--bind-source-addr", host, "--port", "\(port)", "--save", "", "--cluster-enabled",
-                "yes",
-                "--dir", directory.path,
-                "--protected-mode", "no", "--repl-diskless-sync-delay", "0",
-            ]
-            + arguments
-        process.standardOutput = output
-        process.standardError = output
-        try process.run()
-        while true {
-            let isRunning = process.isRunning
-            let text = try String(contentsOf: log, encoding: .utf8)
-            if text.contains("eady to accept connections") { return process }
-            guard isRunning else { throw DidNotStart(log: text) }
-            Thread.sleep(forTimeInterval: 0.005)
+    private static func launch(_ host: String, _ directory: URL, _ arguments: [String]) throws -> ChildProcess {
+        let options = [
+            "--bind", host, "--bind-source-addr", host, "--port", "\(port)", "--save", "", "--cluster-enabled", "yes",
+            "--dir", directory.path, "--protected-mode", "no", "--repl-diskless-sync-delay", "0",
+        ]
+        let log = try OpenFile.inMemory()
+        let process = try Invocation([binary] + options + arguments, .detached).start(output: log, errors: log)
+        let deadline = ContinuousClock.now + .seconds(60)
+        while !process.reap(), .now < deadline {
+            if log.text().contains("eady to accept connections") { return process }
+            Threads.sleep(for: .milliseconds(5))
         }
+        process.wait(timeout: .zero)
+        throw DidNotStart(log: log.text())
     }
 
     var address: ServerAddress { state.withLock { ServerAddress(host: $0.host, port: RealServer.port) } }
-    private var pid: pid_t { state.withLock { $0.process.processIdentifier } }
+    private var process: ChildProcess { state.withLock { $0.process } }
 
-    func freeze() { Foundation.kill(pid, SIGSTOP) }
-    func thaw() { Foundation.kill(pid, SIGCONT) }
+    func freeze() { process.send(SIGSTOP) }
+    func thaw() { process.send(SIGCONT) }
 
     /// Sends SIGKILL, and returns once the process is gone.
-    func kill() {
-        state.withLock {
-            guard $0.process.isRunning else { return }
-            Foundation.kill($0.process.processIdentifier, SIGKILL)
-            $0.process.waitUntilExit()
-        }
-    }
+    func kill() { process.wait(timeout: .zero) }
 
     /// Restarts the server on its existing files, optionally at another address.
     func restart(host: String? = nil) throws {

@@ -1,4 +1,5 @@
 import Foundation
+import OperatingSystem
 
 /// Certificates made by openssl: an authority, a server's and a client's certificate, and an authority that signed
 /// neither. There is also an expired client certificate, and an encrypted client key.
@@ -49,16 +50,8 @@ final class Certificates: Sendable {
     }
 
     private func openssl(_ arguments: [String]) throws {
-        let process = Process()
-        process.executableURL = URL(filePath: "/usr/bin/openssl")
-        process.arguments = arguments
-        let output = Pipe()
-        process.standardError = output
-        process.standardOutput = output
-        try process.run()
-        let text = String(decoding: output.fileHandleForReading.readDataToEndOfFile(), as: UTF8.self)
-        process.waitUntilExit()
-        guard process.terminationStatus == 0 else { throw Failed(arguments: arguments, output: text) }
+        let result = try Invocation(["/usr/bin/openssl"] + arguments, .background).run(timeout: .seconds(120))
+        guard result.ending.isSuccess else { throw Failed(arguments: arguments, output: result.errors) }
     }
 
     deinit { try? FileManager.default.removeItem(at: directory) }

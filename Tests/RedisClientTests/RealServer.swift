@@ -1,4 +1,5 @@
 import Foundation
+import OperatingSystem
 import RedisClient
 
 /// The server binaries that tests run against: `redis-server` on the PATH, and those that the environment variable
@@ -30,7 +31,7 @@ enum ServerBinaries {
 final class RealServer: @unchecked Sendable {
     let address: ServerAddress
     let directory: URL
-    private let process = Process()
+    private let process: ChildProcess
 
     struct DidNotStart: Error { var log: String }
 
@@ -43,35 +44,23 @@ final class RealServer: @unchecked Sendable {
         address = ServerAddress(host: host, port: tlsPort ?? port)
         directory = FileManager.default.temporaryDirectory.appending(path: "rehearse-\(UUID().uuidString)")
         try FileManager.default.createDirectory(at: directory, withIntermediateDirectories: true)
-        let output = Pipe()
-        process.executableURL = URL(filePath: binary)
-        process.arguments =
-            ["--bind", host, "--port", tlsPort == nil ? "\(port)" : "0", "--save", "", "--dir", directory.path]
-            + arguments
-        process.standardOutput = output
-        process.standardError = output
-        try process.run()
-        var log = ""
-        while !log.contains("eady to accept connections") {
-            let data = output.fileHandleForReading.availableData
-            if data.isEmpty {
-                stop()
-                throw DidNotStart(log: log)
-            }
-            log += String(decoding: data, as: UTF8.self)
+        let options = ["--bind", host, "--port", tlsPort == nil ? "\(port)" : "0", "--save", "", "--dir", directory.path]
+        let log = try OpenFile.inMemory()
+        process = try Invocation([binary] + options + arguments, .detached).start(output: log, errors: log)
+        let deadline = ContinuousClock.now + .seconds(60)
+        while !log.text().contains("eady to accept connections") {
+            guard !process.reap(), .now < deadline else { throw DidNotStart(log: log.text()) }
+            Threads.sleep(for: .milliseconds(5))
         }
     }
 
     /// The server stops running, but its connections stay open.
-    func freeze() { kill(process.processIdentifier, SIGSTOP) }
-    func thaw() { kill(process.processIdentifier, SIGCONT) }
+    func freeze() { process.send(SIGSTOP) }
+    func thaw() { process.send(SIGCONT) }
 
     /// Kills the server and waits until it is gone.
     func stop() {
-        if process.isRunning {
-            kill(process.processIdentifier, SIGKILL)
-            process.waitUntilExit()
-        }
+        process.wait(timeout: .zero)
         try? FileManager.default.removeItem(at: directory)
     }
 

@@ -1,4 +1,5 @@
 import Foundation
+import OperatingSystem
 import Testing
 
 /// A headless Chromium that opens a file.
@@ -35,31 +36,21 @@ struct Browser {
         let page = directory.appending(path: "page.html")
         let network = directory.appending(path: "network.json")
         try Data(html.utf8).write(to: page)
-        let browser = Process()
-        browser.executableURL = URL(filePath: try #require(Browser.executable))
-        browser.arguments = [
+        let browser = try #require(Browser.executable)
+        let arguments = [
             "--headless", "--no-sandbox", "--disable-gpu", "--no-first-run", "--disable-background-networking",
             "--disable-component-update", "--disable-sync", "--disable-default-apps", "--disable-extensions",
             "--user-data-dir=\(directory.appending(path: "profile").path)", "--enable-logging=stderr",
             "--log-net-log=\(network.path)", "--blink-settings=preferredColorScheme=\(scheme.rawValue)",
             "--window-size=1000,800", "--timeout=30000", "--dump-dom", page.absoluteString,
         ]
-        let (output, errors) = (directory.appending(path: "out"), directory.appending(path: "err"))
-        for file in [output, errors] { try Data().write(to: file) }
-        browser.standardOutput = try FileHandle(forWritingTo: output)
-        browser.standardError = try FileHandle(forWritingTo: errors)
-        browser.standardInput = FileHandle.nullDevice
-        try browser.run()
-        let deadline = Date(timeIntervalSinceNow: 120)
-        while browser.isRunning, Date() < deadline { Thread.sleep(forTimeInterval: 0.02) }
-        if browser.isRunning { kill(browser.processIdentifier, SIGKILL) }
-        browser.waitUntilExit()
-        let words = try String(contentsOf: errors, encoding: .utf8).split(separator: "\n").map(String.init)
+        let result = try Invocation([browser] + arguments, .background).run(timeout: .seconds(120))
+        let words = result.errors.split(separator: "\n").map(String.init)
         // Each event is a line. A request's line names its initiator, which is "null" for a file.
         let events = try String(contentsOf: network, encoding: .utf8).split(separator: "\n")
         let requests = events.filter { $0.contains("\"initiator\":\"null\"") && $0.contains("\"url\":\"") }
         return Visit(
-            document: try String(contentsOf: output, encoding: .utf8),
+            document: result.output,
             console: words.filter { $0.contains(":CONSOLE:") || $0.contains("CONSOLE(") },
             requests: requests.map(String.init).filter { !$0.contains("\"url\":\"data:") })
     }

@@ -1,4 +1,5 @@
 import Foundation
+import OperatingSystem
 import Testing
 
 /// Python's jsonschema.
@@ -18,15 +19,8 @@ private enum Validator {
     }
 
     private static func run(_ command: [String]) throws -> Outcome {
-        let (process, pipe) = (Process(), Pipe())
-        process.executableURL = URL(filePath: "/usr/bin/env")
-        process.arguments = command
-        process.standardOutput = pipe
-        process.standardError = pipe
-        try process.run()
-        let output = pipe.fileHandleForReading.readDataToEndOfFile()
-        process.waitUntilExit()
-        return (process.terminationStatus, String(decoding: output, as: UTF8.self))
+        let result = try Invocation(command, .background).run(timeout: .seconds(600))
+        return (result.ending.status, result.output + result.errors)
     }
 }
 

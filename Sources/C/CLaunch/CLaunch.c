@@ -1,71 +1,79 @@
-/* What Swift's view of glibc leaves out: the extensions that _GNU_SOURCE names. */
+/* The calls that Swift does not import: vfork, and the extensions of _GNU_SOURCE. */
 #define _GNU_SOURCE
 #include "CLaunch.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <signal.h>
-#include <spawn.h>
 #include <sys/mman.h>
+#include <sys/prctl.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
-static int set_streams(posix_spawn_file_actions_t *actions, const char *directory, int input, const char *output) {
-    int failure = 0;
-    if (input >= 0)
-        failure = posix_spawn_file_actions_adddup2(actions, input, STDIN_FILENO);
-    else
-        failure = posix_spawn_file_actions_addopen(actions, STDIN_FILENO, "/dev/null", O_RDONLY, 0);
-    if (!failure)
-        failure = posix_spawn_file_actions_addopen(actions, STDOUT_FILENO, output, O_WRONLY | O_CREAT | O_APPEND, 0600);
-    if (!failure) failure = posix_spawn_file_actions_adddup2(actions, STDOUT_FILENO, STDERR_FILENO);
-    if (!failure) failure = posix_spawn_file_actions_addclosefrom_np(actions, STDERR_FILENO + 1);
-    if (!failure && directory) failure = posix_spawn_file_actions_addchdir_np(actions, directory);
-    return failure;
-}
-
-static int make_fresh(posix_spawnattr_t *attributes) {
-    sigset_t none, all;
+/* A child in the parent's session goes on ignoring the terminal's signals if the parent does, as under nohup. */
+static void reset_signals(bool has_own_session) {
+    const struct sigaction standard = {.sa_handler = SIG_DFL};
+    for (int number = 1; number < NSIG; number++) {
+        struct sigaction old;
+        if (sigaction(number, NULL, &old) != 0) continue;
+        bool is_from_terminal = !has_own_session && (number == SIGHUP || number == SIGINT || number == SIGQUIT);
+        if (!is_from_terminal || old.sa_handler != SIG_IGN) sigaction(number, &standard, NULL);
+    }
+    sigset_t none;
     sigemptyset(&none);
-    sigfillset(&all);
-    int failure = posix_spawnattr_setsigmask(attributes, &none);
-    if (!failure) failure = posix_spawnattr_setsigdefault(attributes, &all);
-    short flags = POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF | POSIX_SPAWN_SETSID;
-    if (!failure) failure = posix_spawnattr_setflags(attributes, flags);
-    return failure;
+    sigprocmask(SIG_SETMASK, &none, NULL);
 }
 
-static int spawn(
-    pid_t *pid, const char *program, char *const arguments[], char *const environment[],
-    const posix_spawn_file_actions_t *actions) {
-    posix_spawnattr_t attributes;
-    int failure = posix_spawnattr_init(&attributes);
-    if (failure) return failure;
-    failure = make_fresh(&attributes);
-    if (!failure) failure = posix_spawnp(pid, program, actions, &attributes, arguments, environment);
-    posix_spawnattr_destroy(&attributes);
-    return failure;
+static bool set_streams(const struct rehearse_launch_options *options) {
+    int files[3] = {options->input, options->output, options->errors};
+    /* If the parent lacks a standard stream, one of the files has its number, and must not be overwritten. */
+    for (int stream = 0; stream < 3; stream++)
+        if (files[stream] < 3 && (files[stream] = fcntl(files[stream], F_DUPFD, 3)) < 0) return false;
+    for (int stream = 0; stream < 3; stream++)
+        if (dup2(files[stream], stream) < 0) return false;
+    closefrom(3);
+    return true;
 }
 
+/* Returns only on failure, with an errno. It shares the parent's memory, so it may only make system calls, and needs a
+   stack frame of its own. */
+__attribute__((noinline)) static int become_program(
+    pid_t parent, char *const arguments[], char *const environment[], const char *directory,
+    const struct rehearse_launch_options *options) {
+    if (options->has_own_session && setsid() < 0) return errno;
+    if (options->ends_with_parent) {
+        if (prctl(PR_SET_PDEATHSIG, SIGKILL) != 0) return errno;
+        if (getppid() != parent) return ESRCH;
+    }
+    if (!set_streams(options)) return errno;
+    if (directory && chdir(directory) != 0) return errno;
+    reset_signals(options->has_own_session);
+    execvpe(arguments[0], arguments, environment);
+    return errno;
+}
+
+/* It uses vfork, because posix_spawn can't make a child end with its parent. */
 int rehearse_launch(
-    pid_t *pid, const char *program, char *const arguments[], char *const environment[], const char *directory,
-    int input, const char *output) {
-    posix_spawn_file_actions_t actions;
-    int failure = posix_spawn_file_actions_init(&actions);
-    if (failure) return failure;
-    failure = set_streams(&actions, directory, input, output);
-    if (!failure) failure = spawn(pid, program, arguments, environment, &actions);
-    posix_spawn_file_actions_destroy(&actions);
-    return failure;
-}
+    pid_t *pid, char *const arguments[], char *const environment[], const char *directory,
+    struct rehearse_launch_options options) {
+    /* No handler of the parent may run in the child. */
+    sigset_t all, before;
+    sigfillset(&all);
+    pthread_sigmask(SIG_SETMASK, &all, &before);
 
-int rehearse_launch_with_streams(pid_t *pid, char *const arguments[], char *const environment[], const int streams[3]) {
-    posix_spawn_file_actions_t actions;
-    int failure = posix_spawn_file_actions_init(&actions);
-    if (failure) return failure;
-    for (int stream = 0; stream < 3 && !failure; stream++)
-        failure = posix_spawn_file_actions_adddup2(&actions, streams[stream], stream);
-    if (!failure) failure = posix_spawn_file_actions_addclosefrom_np(&actions, STDERR_FILENO + 1);
-    if (!failure) failure = spawn(pid, arguments[0], arguments, environment, &actions);
-    posix_spawn_file_actions_destroy(&actions);
+    volatile int failure = 0;
+    pid_t parent = getpid();
+    pid_t child = vfork();
+    if (child == 0) {
+        failure = become_program(parent, arguments, environment, directory, &options);
+        _exit(127);
+    }
+    if (child < 0)
+        failure = errno;
+    else if (failure)
+        waitpid(child, NULL, 0);
+
+    pthread_sigmask(SIG_SETMASK, &before, NULL);
+    *pid = child;
     return failure;
 }
 

@@ -1,4 +1,5 @@
 package import Foundation
+import OperatingSystem
 
 /// One run of kubectl to its end.
 ///
@@ -6,10 +7,13 @@ package import Foundation
 /// Never pass `--request-timeout`: with it, kubectl in a pod ignores the service account and connects to
 /// localhost:8080 (kubernetes/kubernetes#93474).
 package enum Kubectl {
-    package struct Failure: Error, CustomStringConvertible {
+    package struct Failure: Error, Equatable, CustomStringConvertible {
         package var phrase: String
 
         package init(phrase: String) { self.phrase = phrase }
+
+        /// The caller gave up, or the user pressed Ctrl-C.
+        static let interrupted = Failure(phrase: "interrupted")
 
         package var description: String { "kubectl: \(phrase)" }
     }
@@ -19,56 +23,23 @@ package enum Kubectl {
     /// - Parameters:
     ///   - command: kubectl's path or its name in PATH, and the arguments.
     ///   - timeout: kubectl is killed after this time.
-    ///   - start: starts the process that it is given.
+    ///   - isCancelled: kubectl is killed when this returns true.
     package static func answer(
-        _ command: [String], timeout: Duration, start: (Process) throws -> Void = { try $0.run() }
+        _ command: [String], timeout: Duration, unless isCancelled: () -> Bool = { false }
     ) throws(Failure) -> Data {
-        let kubectl = Process()
-        let (output, errors) = (Pipe(), Pipe())
-        kubectl.executableURL = URL(filePath: "/usr/bin/env")
-        kubectl.arguments = command
-        kubectl.standardInput = FileHandle.nullDevice
-        kubectl.standardOutput = output
-        kubectl.standardError = errors
-        defer { for pipe in [output, errors] { try? pipe.fileHandleForReading.close() } }
+        let result: Invocation.Result
         do {
-            try start(kubectl)
-        } catch let failure as Failure {
-            throw failure
+            // A credential plug-in may ask for a password on the terminal.
+            result = try Invocation(command, .foreground).run(timeout: timeout, unless: isCancelled)
         } catch {
-            throw Failure(phrase: "can't be started: \(error)")
+            throw Failure(phrase: "\(command[0]) can't be started: \(error)")
         }
-        guard let streams = read([output, errors], until: .now + timeout) else {
-            if kubectl.isRunning { kill(kubectl.processIdentifier, SIGKILL) }
-            throw Failure(phrase: "no answer within \(timeout.components.seconds) s")
+        if result.ending.isInterruption { throw .interrupted }
+        if result.ending == .timedOut { throw Failure(phrase: "no answer within \(timeout.components.seconds) s") }
+        guard result.ending.isSuccess else {
+            throw Failure(phrase: reason(in: result.errors) ?? "it failed with status \(result.ending.status)")
         }
-        kubectl.waitUntilExit()
-        guard kubectl.terminationStatus == 0 else {
-            let reason = reason(in: String(decoding: streams[1], as: UTF8.self))
-            throw Failure(phrase: reason ?? "it failed with status \(kubectl.terminationStatus)")
-        }
-        return streams[0]
-    }
-
-    /// Reads all pipes at the same time, so that none fills up. Nil if one is still open at the deadline.
-    private static func read(_ pipes: [Pipe], until deadline: ContinuousClock.Instant) -> [Data]? {
-        var streams = pipes.map { _ in Data() }
-        var open = pipes.map { pollfd(fd: $0.fileHandleForReading.fileDescriptor, events: Int16(POLLIN), revents: 0) }
-        var buffer = [UInt8](repeating: 0, count: 1 << 16)
-        while open.contains(where: { $0.fd >= 0 }) {
-            let milliseconds = (deadline - .now) / .milliseconds(1)
-            guard milliseconds > 0 else { return nil }
-            guard poll(&open, nfds_t(open.count), CInt(milliseconds.rounded(.up))) > 0 else { continue }
-            for index in open.indices where open[index].revents != 0 {
-                let count = Glibc.read(open[index].fd, &buffer, buffer.count)
-                if count > 0 {
-                    streams[index].append(contentsOf: buffer[..<count])
-                } else if count == 0 || errno != EINTR {
-                    open[index].fd = -1
-                }
-            }
-        }
-        return streams
+        return Data(result.output.utf8)
     }
 
     /// kubectl's own message, without the log lines and warnings before it. A log line has a time and a process ID,

@@ -1,13 +1,14 @@
 import Foundation
+import OperatingSystem
 import Synchronization
 
 /// Polls kubectl for the pods of a selector on a dedicated thread, once a second or when requested.
 package final class KubernetesPods: Sendable {
     private let arguments: [String]
-    private let state = Mutex<(isStopped: Bool, kubectl: Process?)>((false, nil))
+    private let stopRequested = Atomic<Bool>(false)
 
     /// The interval between two queries.
-    private static let interval: TimeInterval = 1
+    private static let interval: Duration = .seconds(1)
     /// The first run also discovers the API, which takes a while if the cluster has many custom resources.
     private static let timeout = Duration.seconds(20)
 
@@ -25,41 +26,27 @@ package final class KubernetesPods: Sendable {
         isDue: @escaping @Sendable () -> Bool = { true },
         pods: @escaping @Sendable ([PodObservation]) -> Void, problem: @escaping @Sendable (String) -> Void
     ) {
-        Thread.detachNewThread { [self] in
+        Threads.detach { [self] in
             while !isStopped {
-                let due = Date(timeIntervalSinceNow: KubernetesPods.interval)
-                defer { Thread.sleep(until: due) }
+                let due = ContinuousClock.now + KubernetesPods.interval
+                defer { Threads.sleep(for: due - .now) }
                 guard isDue() else { continue }
                 do {
                     pods(try ask())
                 } catch {
-                    // A kubectl that we stopped fails as expected.
-                    guard !isStopped else { return }
+                    if isStopped || error as? Kubectl.Failure == .interrupted { continue }
                     problem("kubectl: \((error as? Kubectl.Failure)?.phrase ?? "its output is not a list of pods")")
                 }
             }
         }
     }
 
-    private var isStopped: Bool { state.withLock { $0.isStopped } }
+    private var isStopped: Bool { stopRequested.load(ordering: .relaxed) }
 
     private func ask() throws -> [PodObservation] {
-        defer { state.withLock { $0.kubectl = nil } }
-        return try PodList.observations(
-            Kubectl.answer(arguments, timeout: KubernetesPods.timeout) { kubectl in
-                try state.withLock { state in
-                    guard !state.isStopped else { throw Kubectl.Failure(phrase: "stopped") }
-                    try kubectl.run()
-                    state.kubectl = kubectl
-                }
-            })
+        try PodList.observations(Kubectl.answer(arguments, timeout: KubernetesPods.timeout) { isStopped })
     }
 
     /// Stops polling, and ends a running kubectl.
-    package func stop() {
-        state.withLock { state in
-            state.isStopped = true
-            if let kubectl = state.kubectl, kubectl.isRunning { kubectl.terminate() }
-        }
-    }
+    package func stop() { stopRequested.store(true, ordering: .relaxed) }
 }

@@ -1,11 +1,13 @@
 import Foundation
+import OperatingSystem
 import Synchronization
 
 /// Runs this program as a low-priority child process, so that its crashes, leaks and errors don't affect the recorder.
 final class BackgroundJob: Sendable {
     struct Result {
+        /// The exit status, or the negated number of a signal.
         var status: Int32
-        /// The start of the job's standard error.
+        /// The last line of the job's standard error.
         var errorOutput: String
         /// CPU time, µs.
         var cost: Int64
@@ -16,10 +18,10 @@ final class BackgroundJob: Sendable {
 
     /// In seconds.
     struct Limits {
-        /// The CPU limit, which the system enforces even if the parent is gone.
+        /// The CPU limit, which the system enforces.
         var cpu: Int
         /// The wall-clock limit is longer, because a low-priority job may have to wait.
-        var wallClock: TimeInterval
+        var wallClock: Int
 
         static let forecast = Limits(cpu: 600, wallClock: 3600)
         /// For replays and imports. The next forecast may be waiting for them.
@@ -28,7 +30,7 @@ final class BackgroundJob: Sendable {
 
     /// With a niceness of 10, the job gets 10 % of a core that it shares with another busy program.
     private let niceness: Int
-    private let state = Mutex<(process: Process?, isStopped: Bool)>((nil, false))
+    private let state = Mutex<(process: ChildProcess?, isStopped: Bool)>((nil, false))
 
     /// Makes the job the OOM killer's first choice, then runs this program, even if its file has been replaced.
     private func script(_ limits: Limits) -> String {
@@ -45,54 +47,37 @@ final class BackgroundJob: Sendable {
     ///   - output: the file for its result.
     ///   - mayKnowSecrets: whether the job inherits the password from the environment.
     func run(_ arguments: [String], output: String, limits: Limits, mayKnowSecrets: Bool = false) throws -> Result {
-        let process = Process()
-        process.executableURL = URL(filePath: "/bin/sh")
-        process.arguments = ["-c", script(limits), "sh", "/proc/\(getpid())/exe"] + arguments
-        var environment = ProcessInfo.processInfo.environment
-        if !mayKnowSecrets { for name in WatchSettings.passwordVariables { environment[name] = nil } }
-        process.environment = environment
-        process.standardInput = FileHandle.nullDevice
-        let complaints = "\(output).errors"
-        for path in [output, complaints] { try Data().write(to: URL(filePath: path)) }
-        defer { unlink(complaints) }
-        let (answer, errors) = (FileHandle(forWritingAtPath: output), FileHandle(forWritingAtPath: complaints))
-        process.standardOutput = answer
-        process.standardError = errors
-        let before = BackgroundJob.childCPUTime
-        try state.withLock { state in
+        let command = ["/bin/sh", "-c", script(limits), "sh", "/proc/\(getpid())/exe"] + arguments
+        var invocation = Invocation(command, .background)
+        if !mayKnowSecrets {
+            for name in WatchSettings.passwordVariables { invocation.setVariable(name, to: nil) }
+        }
+        let answer = try OpenFile(output, flags: O_WRONLY | O_CREAT | O_TRUNC, mode: 0o666)
+        let errors = try OpenFile.inMemory()
+        let process = try state.withLock { state in
             guard !state.isStopped else { throw CancellationError() }
-            try process.run()
+            let process = try invocation.start(output: answer, errors: errors)
             state.process = process
+            return process
         }
-        let deadline = Date(timeIntervalSinceNow: limits.wallClock)
-        while process.isRunning {
-            if Date() > deadline { kill(process.processIdentifier, SIGKILL) }
-            Thread.sleep(forTimeInterval: 0.1)
-        }
-        try state.withLock { state in
-            state.process = nil
-            if state.isStopped { throw CancellationError() }
-        }
-        let said = (try? String(contentsOfFile: complaints, encoding: .utf8)) ?? ""
+        let ending = process.wait(timeout: .seconds(limits.wallClock))
+        if state.withLock({ $0.isStopped }) { throw CancellationError() }
+        let status: Int32 =
+            switch ending {
+            case .exited(let status): status
+            case .signalled(let number): -number
+            case .timedOut, .cancelled: -SIGKILL
+            }
         return Result(
-            status: process.terminationReason == .exit ? process.terminationStatus : -process.terminationStatus,
-            errorOutput: said.split(whereSeparator: \.isNewline).last.map(String.init) ?? "",
-            cost: BackgroundJob.childCPUTime - before)
+            status: status, errorOutput: errors.text().split(whereSeparator: \.isNewline).last.map(String.init) ?? "",
+            cost: Int64(process.cpuTime / .microseconds(1)))
     }
 
     /// Ends any running job, and prevents new ones from starting.
     func stop() {
         state.withLock { state in
             state.isStopped = true
-            if let process = state.process, process.isRunning { kill(process.processIdentifier, SIGKILL) }
+            state.process?.send(SIGKILL)
         }
-    }
-
-    /// The CPU time of finished child processes, µs.
-    private static var childCPUTime: Int64 {
-        var usage = rusage()
-        getrusage(__rusage_who_t(RUSAGE_CHILDREN.rawValue), &usage)
-        func microseconds(_ time: timeval) -> Int64 { Int64(time.tv_sec) * 1_000_000 + Int64(time.tv_usec) }
-        return microseconds(usage.ru_utime) + microseconds(usage.ru_stime)
     }
 }

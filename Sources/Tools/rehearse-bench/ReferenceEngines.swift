@@ -1,4 +1,5 @@
 import Foundation
+import OperatingSystem
 import Randomness
 
 /// Other simulation engines from PyPI that run the same benchmark as ours: Cimba (C) and SimPy (Python).
@@ -66,21 +67,11 @@ struct ReferenceEngines {
 
     /// Returns a command's output. Throws with its error output if it fails.
     private static func output(_ command: String, _ arguments: [String]) throws -> String {
-        let process = Process()
-        process.executableURL = URL(filePath: "/usr/bin/env")
-        process.arguments = [command] + arguments
-        let (out, err) = (Pipe(), Pipe())
-        process.standardOutput = out
-        process.standardError = err
-        try process.run()
-        // Reading the pipes in turn can't deadlock: each gets a few lines, which fit in its buffer.
-        let text = try out.fileHandleForReading.readToEnd() ?? Data()
-        let errorOutput = try err.fileHandleForReading.readToEnd() ?? Data()
-        process.waitUntilExit()
-        guard process.terminationStatus == 0 else {
-            let phrase = ([command] + arguments).joined(separator: " ")
-            throw Failure(description: "`\(phrase)` failed:\n\(String(decoding: errorOutput, as: UTF8.self))")
+        let commandLine = [command] + arguments
+        let result = try Invocation(commandLine, .foreground).run(timeout: .seconds(1800))
+        guard result.ending.isSuccess else {
+            throw Failure(description: "`\(commandLine.joined(separator: " "))` failed:\n\(result.errors)")
         }
-        return String(decoding: text, as: UTF8.self)
+        return result.output
     }
 }

@@ -1,15 +1,20 @@
 #pragma once
+#include <stdbool.h>
 #include <sys/types.h>
 
-/* Starts `program` in a session of its own, with no signal blocked or ignored and no file of ours but the standard
-   three: `input` (or /dev/null where negative), and `output`, appended to, for both others. `directory` may be NULL.
-   Returns 0 or an errno; what fails in the child before it is the program counts too. */
-int rehearse_launch(
-    pid_t *pid, const char *program, char *const arguments[], char *const environment[], const char *directory,
-    int input, const char *output);
+struct rehearse_launch_options {
+    /* The descriptors that become the standard streams. The child inherits no others. */
+    int input, output, errors;
+    bool has_own_session;
+    /* The kernel kills the child when the thread that started it ends. */
+    bool ends_with_parent;
+};
 
-/* The same for the program `arguments[0]`, with these files as its standard input, output and error. */
-int rehearse_launch_with_streams(pid_t *pid, char *const arguments[], char *const environment[], const int streams[3]);
+/* Starts `arguments[0]`, which is looked up in PATH, with no signal blocked. `directory` may be NULL. Returns 0 or an
+   errno, which includes failures in the child before it becomes the program. */
+int rehearse_launch(
+    pid_t *pid, char *const arguments[], char *const environment[], const char *directory,
+    struct rehearse_launch_options options);
 
 /* A file that exists only in memory, or -1. */
 int rehearse_memory_file(void);

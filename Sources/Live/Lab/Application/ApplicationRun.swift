@@ -1,4 +1,5 @@
 import Glibc
+import OperatingSystem
 import RedisClient
 import RequestTap
 
@@ -29,10 +30,11 @@ final class ApplicationRun: Sendable {
         let (tap, masters) = try await cluster.tap()
         do {
             let endpoint = await cluster.applicationEndpoint
-            var setting = ChildProcess.Setting(output: output)
-            setting.environment = endpoint.environment(application.environment) + [cluster.directory.mark]
+            let environment = endpoint.environment(application.environment) + [cluster.directory.mark]
             let arguments = application.command.dropFirst().map(endpoint.filled)
-            let process = try ChildProcess(program, arguments, setting)
+            var invocation = Invocation.inLab([program] + arguments)
+invocation.environment = environment
+let process = try invocation.start(loggingTo: output)
             cluster.directory.killOnCleanup(process)
             let run = ApplicationRun(tap, process, masters, output)
             do {
@@ -95,10 +97,10 @@ final class ApplicationRun: Sendable {
     func close() async {
         // The keeper cleans up children of a program that has exited: its pid may have been reused.
         if !process.reap() {
-            kill(-process.pid, SIGTERM)
+            process.send(SIGTERM)
             var waitLimit = RetryLimit(ApplicationRun.grace)
             while !process.reap() {
-                if waitLimit.isOver() { kill(-process.pid, SIGKILL) }
+                if waitLimit.isOver() { process.send(SIGKILL) }
                 // The wait is not cancelled if the lab is interrupted.
                 await Task { await pause(.milliseconds(10)) }.value
             }

@@ -1,4 +1,5 @@
 import Glibc
+import OperatingSystem
 import RESP
 package import Randomness
 package import RedisClient
@@ -120,9 +121,9 @@ package actor LabCluster {
     private func spawn(_ index: Int, _ directives: ServerDirectives) throws(LabError) -> ChildProcess {
         let server = servers[index]
         let command = site.prefix(of: index) + [binary.path] + directives.arguments
-        var setting = ChildProcess.Setting(directory: server.directory, output: server.logPath)
-        if let storage { setting.environment += storage.environment(root: server.directory, seed: UInt64(index)) }
-        let process = try ChildProcess(command[0], Array(command.dropFirst()), setting)
+        var invocation = Invocation.inLab(command, directory: server.directory)
+        if let storage { invocation.environment += storage.environment(root: server.directory, seed: UInt64(index)) }
+        let process = try invocation.start(loggingTo: server.logPath)
         process.inheritPriority()
         return process
     }

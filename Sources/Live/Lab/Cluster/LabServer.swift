@@ -1,3 +1,4 @@
+import OperatingSystem
 import RedisCluster
 
 /// One server of a lab's cluster: an address, a directory, and a process while it runs.

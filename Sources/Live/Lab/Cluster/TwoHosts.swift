@@ -1,4 +1,5 @@
 import Glibc
+import OperatingSystem
 import Randomness
 import SystemModel
 
@@ -68,8 +69,7 @@ struct TwoHosts: Sendable {
     }
 
     private func ip(_ arguments: String...) throws(LabError) {
-        let child = try ChildProcess(program, arguments)
-        guard child.succeeds(within: 5000) else {
+        guard Invocation.inLab([program] + arguments).runBriefly() != nil else {
             throw LabError(
                 "ip \(arguments.joined(separator: " "))", "it failed",
                 instead: "check that this host allows network namespaces and bridges")

@@ -1,5 +1,6 @@
-import CLaunch
 import Glibc
+import OperatingSystem
+import Synchronization
 
 /// The lab's temporary directory, with a guarantee that nothing in it survives the lab.
 ///
@@ -11,33 +12,34 @@ import Glibc
 package final class LabDirectory: Sendable {
     package let path: String
     private let cleanupProcess: ChildProcess
-    private let pipe: Int32
+    /// Nil once it is closed.
+    private let pipe: Mutex<OpenFile?>
+
+    /// The folder in which labs create their directories.
+    static var parent: String {
+        let chosen = getenv("TMPDIR").map { String(cString: $0) } ?? ""
+        return chosen.hasPrefix("/") ? chosen : "/tmp"
+    }
 
     package init(for binary: ServerBinary) throws(LabError) {
-        var template = Array("\(ChildProcess.temporaryDirectory)/rehearse-lab-XXXXXX".utf8CString)
+        var template = Array("\(LabDirectory.parent)/rehearse-lab-XXXXXX".utf8CString)
         guard mkdtemp(&template) != nil else {
-            throw .system("can't create a directory in \(ChildProcess.temporaryDirectory)", errno)
+            throw .system("can't create a directory in \(LabDirectory.parent)", errno)
         }
         let made = String(decoding: template.dropLast().map { UInt8(bitPattern: $0) }, as: UTF8.self)
         // /proc reports working directories with symbolic links resolved.
-        path = ServerBinary.withoutLinks(made)
-        var ends: [Int32] = [0, 0]
-        let failure = rehearse_pipe(&ends)
-        guard failure == 0 else {
-            rmdir(path)
-            throw .system("can't create a pipe", failure)
-        }
-        defer { Glibc.close(ends[0]) }
+        let path = ServerBinary.withoutLinks(made)
+        let keeper = ["/bin/sh", "-c", LabDirectory.script, "keeper", path, ServerBinary.withoutLinks(binary.path)]
+        let ends: (reader: OpenFile, writer: OpenFile)
         do {
-            cleanupProcess = try ChildProcess(
-                "/bin/sh", ["-c", LabDirectory.script, "keeper", path, ServerBinary.withoutLinks(binary.path)],
-                ChildProcess.Setting(directory: "/", input: ends[0]))
+            ends = try OpenFile.pipe()
+            cleanupProcess = try Invocation.inLab(keeper, directory: "/").start(input: ends.reader)
         } catch {
-            Glibc.close(ends[1])
             rmdir(path)
-            throw error
+            throw .system("/bin/sh can't be started", error.code)
         }
-        pipe = ends[1]
+        self.path = path
+        pipe = Mutex(ends.writer)
     }
 
     /// $1 is the directory and $2 the server's executable. Each line on the pipe is a cleanup command.
@@ -79,8 +81,7 @@ package final class LabDirectory: Sendable {
 
     /// A shell command to run at the end, after the servers are gone.
     func runOnCleanup(_ command: String) {
-        let line = Array((command + "\n").utf8)
-        _ = line.withUnsafeBytes { write(pipe, $0.baseAddress, $0.count) }
+        try? pipe.withLock { try $0?.write(command + "\n") }
     }
 
     /// Creates a subdirectory.
@@ -94,7 +95,7 @@ package final class LabDirectory: Sendable {
 
     /// Removes everything. The lab's servers should be reaped first. Must be called once.
     package func close() async {
-        Glibc.close(pipe)
+        pipe.withLock { $0 = nil }
         await cleanupProcess.awaitEnd()
     }
 }

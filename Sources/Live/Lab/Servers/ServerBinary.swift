@@ -1,4 +1,5 @@
 import Glibc
+import OperatingSystem
 import RedisCluster
 package import SystemModel
 
@@ -34,7 +35,7 @@ package struct ServerBinary: Sendable, Equatable {
                 "no server \(name)", "no executable has this name",
                 instead: "install it (Debian: apt install redis-server), or specify one with --server PATH")
         }
-        let answer = ChildProcess.output(of: path, ["--version"]) ?? ""
+        let answer = Invocation.inLab([path, "--version"]).runBriefly() ?? ""
         guard let (product, version) = ServerBinary.identity(answer) else {
             throw LabError(
                 "\(path) is not a server", "it answers --version with \"\(answer.prefix { $0 != "\n" }.prefix(80))\"",

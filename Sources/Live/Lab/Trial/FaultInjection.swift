@@ -1,4 +1,5 @@
 import Glibc
+import OperatingSystem
 import SystemModel
 
 /// Fault injection. Each function returns the time taken right before its system call.
@@ -23,10 +24,8 @@ extension LabCluster {
     /// Deletes all files of a stopped server.
     func loseFiles(of process: Int) {
         let path = servers[process].directory
-        guard servers[process].process == nil, let remover = try? ChildProcess("/bin/rm", ["-rf", "--", path]) else {
-            return
-        }
-        _ = remover.succeeds(within: 10_000)
+        guard servers[process].process == nil else { return }
+        Invocation.inLab(["/bin/rm", "-rf", "--", path]).runBriefly()
         mkdir(path, 0o700)
     }
 
