@@ -34,7 +34,7 @@ struct ObjectFilterTests {
     @Test("The filtered objects give the same model as the whole dump")
     func sameModel() throws {
         let items = try SharedNamespace.items()
-        let dump = try JSONSerialization.data(withJSONObject: ["kind": "List", "items": items])
+        let dump = try JSONEncoder().encode(UntypedJSON(["kind": "List", "items": items] as JSONObject))
         let (whole, kept) = (try model(String(decoding: dump, as: UTF8.self)), try model(filtered(items)))
         // Only secrets differ, and the parts of another workload that the scheduler doesn't read.
         let differences = ModelDifference.all(whole, kept).filter { difference in
@@ -61,9 +61,9 @@ struct ObjectFilterTests {
     @Test("A second cluster in the namespace is not mistaken for the servers")
     func secondCluster() throws {
         let items = try SharedNamespace.items()
-        let data = try JSONSerialization.data(withJSONObject: items.filter { $0.kind == "StatefulSet" })
+        let data = try JSONEncoder().encode(UntypedJSON(items.filter { $0.kind == "StatefulSet" }))
         let renamed = String(decoding: data, as: UTF8.self).replacing("cache", with: "queue")
-        let second = try #require(JSONSerialization.jsonObject(with: Data(renamed.utf8)) as? [[String: Any]])
+        let second = try #require(UntypedJSON(parsing: Data(renamed.utf8)).value as? [[String: Any]])
         #expect(ModelDifference.all(try model(filtered(items)), try model(filtered(items + second))) == [])
     }
 

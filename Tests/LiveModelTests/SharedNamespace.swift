@@ -1,5 +1,7 @@
 import Foundation
 
+@testable import LiveModel
+
 /// The kubectl listing of a namespace in which a Redis Cluster runs beside other workloads. Each secret begins with
 /// "leak".
 enum SharedNamespace {
@@ -7,8 +9,8 @@ enum SharedNamespace {
 
     static func items() throws -> [[String: Any]] {
         let objects = (1...3).map(node) + [statefulSet] + (0..<6).flatMap { [pod($0), claim($0), volume($0)] } + others
-        let list = try JSONSerialization.jsonObject(with: Data("[\(objects.joined(separator: ","))]".utf8))
-        return list as? [[String: Any]] ?? []
+        let list = try UntypedJSON(parsing: Data("[\(objects.joined(separator: ","))]".utf8))
+        return list.value as? [[String: Any]] ?? []
     }
 
     static var clusterNodes: String {

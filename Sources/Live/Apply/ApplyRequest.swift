@@ -1,6 +1,7 @@
 import Foundation
 package import RedisClient
 import Rollouts
+import Wording
 
 /// The options of `rehearse apply`.
 package struct ApplyRequest {
@@ -54,7 +55,7 @@ final class Prompts {
     func value(of variable: String, _ prompt: String) throws(CallFailure) -> String {
         if let known = answers[variable] { return known }
         terminal.show("MANUAL STEP: enter \(prompt)")
-        guard let answer = terminal.readLine()?.trimmingCharacters(in: .whitespacesAndNewlines), !answer.isEmpty else {
+        guard let answer = terminal.readLine()?.trimming(where: \.isWhitespace), !answer.isEmpty else {
             throw CallFailure("no answer; you can also set the variable \(variable)", isFinal: true)
         }
         answers[variable] = answer

@@ -1,4 +1,5 @@
 import Foundation
+import OperatingSystem
 import RedisClient
 import Rollouts
 import SavedText
@@ -106,7 +107,7 @@ package struct ApplySession {
         show([""])
         if !request.isApproved {
             show(["\(request.isUndo ? "Undo the plan" : "Apply this plan")? Type \"yes\" to continue:"])
-            guard prompts.terminal.readLine()?.trimmingCharacters(in: .whitespacesAndNewlines) == "yes" else {
+            guard prompts.terminal.readLine()?.trimming(where: \.isWhitespace) == "yes" else {
                 throw CallFailure("cancelled, because the answer was not \"yes\"")
             }
         }
@@ -168,7 +169,7 @@ package struct ApplySession {
     private func showForecast(_ driver: LiveDriver) {
         show(["", "The cluster as it is now (Ctrl-C skips this forecast):"])
         let options = ["--no-advice", "--quiet"] + plan.forecastOptions
-        let program = Bundle.main.executableURL?.path ?? "rehearse"
+        let program = Invocation.ownProgram
         let scratch = FileManager.default.temporaryDirectory.appending(path: "rehearse-\(UUID().uuidString)").path
         // The plug-in's own files go there too, so none is left if it is cancelled.
         mkdir(scratch, 0o700)

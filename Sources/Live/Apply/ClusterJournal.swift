@@ -1,5 +1,6 @@
 import Foundation
 import ModelFile
+import OperatingSystem
 import Rollouts
 import Synchronization
 import SystemModel
@@ -95,7 +96,7 @@ private final class Lease: Sendable {
 
     /// Process IDs are comparable between runs that have the same value.
     private static let machine: String = {
-        let boot = try? FileHandle(forReadingAtPath: "/proc/sys/kernel/random/boot_id")?.read(upToCount: 36)
+        let boot = try? OpenFile("/proc/sys/kernel/random/boot_id").read(upTo: 36)
         let namespace = try? FileManager.default.destinationOfSymbolicLink(atPath: "/proc/self/ns/pid")
         return (boot.map { String(decoding: $0, as: UTF8.self) } ?? UUID().uuidString) + (namespace ?? "")
     }()
@@ -139,7 +140,7 @@ private final class Lease: Sendable {
 
     /// A manual step or a Helm upgrade may take longer than the lease.
     func keepRenewing() {
-        Thread.detachNewThread { [self] in
+        Threads.detach { [self] in
             while stop.wait(timeout: .now() + Self.seconds / 4) == .timedOut { try? renew() }
         }
     }

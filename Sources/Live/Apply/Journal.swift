@@ -1,4 +1,5 @@
 import Foundation
+import OperatingSystem
 import Rollouts
 
 /// Everything that a later run needs in order to finish a rollout or to undo it.
@@ -80,7 +81,7 @@ final class FileJournal: Journal {
             guard let json else { return try FileManager.default.removeItem(atPath: location) }
             try Data(json.utf8).write(to: URL(filePath: location), options: .atomic)
         } catch {
-            throw CallFailure("\(location) can't be written: \(error.localizedDescription)", isFinal: true)
+            throw CallFailure("\(location) can't be written: \(error.systemMessage)", isFinal: true)
         }
     }
 

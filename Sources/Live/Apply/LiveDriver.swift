@@ -253,7 +253,8 @@ private struct ProgressLog {
 
     mutating func line(for event: RolloutRunner.Event, at now: Double) -> String? {
         let seconds = max(0, Int(now - (start ?? now)))
-        let clock = String(format: "%3d:%02d", seconds / 60, seconds % 60)
+        let time = "\(seconds / 60):\(seconds % 60 / 10)\(seconds % 10)"
+        let clock = String(repeating: " ", count: max(0, 6 - time.count)) + time
         let (text, silence): (String?, Double) =
             switch event {
             case .section(let number, let total, let title): ("[\(number)/\(total)] \(title)", 0)

@@ -1,5 +1,6 @@
 import Foundation
 import ModelFile
+import OperatingSystem
 import Rollouts
 import Runbook
 import SystemModel
@@ -52,7 +53,7 @@ struct PostRenderers {
     func keepEarlier() throws(CallFailure) {
         guard let earlier else { return }
         do { try Self.append(earlier, to: own) } catch {
-            throw CallFailure("\(earlier) can't be copied to \(own): \(error.localizedDescription)", isFinal: true)
+            throw CallFailure("\(earlier) can't be copied to \(own): \(error.systemMessage)", isFinal: true)
         }
     }
 
@@ -81,7 +82,7 @@ struct PostRenderers {
             }
             for folder in folders { try Self.append(folder, to: chain) }
         } catch {
-            throw CallFailure("\(chain) can't be written: \(error.localizedDescription)", isFinal: true)
+            throw CallFailure("\(chain) can't be written: \(error.systemMessage)", isFinal: true)
         }
         return try body(["sh", "\(chain)/helm.sh"])
     }

@@ -41,7 +41,7 @@ indirect enum AllowList: Sendable, ExpressibleByDictionaryLiteral, ExpressibleBy
     }
 }
 
-/// A Kubernetes object, or a part of one, as JSONSerialization returns it.
+/// A Kubernetes object, or a part of one, as `UntypedJSON` reads it.
 typealias JSONObject = [String: Any]
 
 extension JSONObject {

@@ -38,7 +38,7 @@ package struct KubernetesObjects: @unchecked Sendable {
         func list(_ kinds: [String], _ options: [String]) throws(Kubectl.Failure) -> [JSONObject] {
             let command = [kubectl, "get", kinds.joined(separator: ","), "--output", "json"] + options
             let answer = try Kubectl.answer(command, timeout: timeout)
-            let object = try? JSONSerialization.jsonObject(with: answer) as? JSONObject
+            let object = try? UntypedJSON(parsing: answer).value as? JSONObject
             guard let items = object?["items"] as? [JSONObject] else {
                 throw Kubectl.Failure(phrase: "its output is not a list of objects")
             }
@@ -98,8 +98,6 @@ package struct KubernetesObjects: @unchecked Sendable {
         let filter = ObjectFilter(items, serverPods: selected.union(others))
         guard filter.hasController else { return nil }
         let list: JSONObject = ["apiVersion": "v1", "kind": "List", "items": filter.objects(without: password)]
-        let data = try? JSONSerialization.data(
-            withJSONObject: list, options: [.prettyPrinted, .sortedKeys, .withoutEscapingSlashes])
-        return String(decoding: data ?? Data(), as: UTF8.self) + "\n"
+        return try? UntypedJSON(list).text() + "\n"
     }
 }

@@ -1,4 +1,5 @@
 import Foundation
+import OperatingSystem
 
 /// The directory that an imported model is written to. It is created atomically with all its files.
 package struct ModelFolder: Sendable {
@@ -37,9 +38,9 @@ package struct ModelFolder: Sendable {
     private var present: [String] { (try? FileManager.default.contentsOfDirectory(atPath: path)) ?? [] }
 
     private func check() throws(Failure) {
-        var isDirectory: ObjCBool = false
-        guard FileManager.default.fileExists(atPath: path, isDirectory: &isDirectory) else { return }
-        guard isDirectory.boolValue else {
+        let kind = FileKind(at: path)
+        guard kind != .missing else { return }
+        guard kind == .folder else {
             throw Failure(description: "\(path): is a file; specify a directory for the model", isOccupied: true)
         }
         if let others = try? FileManager.default.contentsOfDirectory(atPath: "\(path)/\(KubernetesObjects.folder)"),
@@ -71,7 +72,7 @@ package struct ModelFolder: Sendable {
                 try Self.create(url, file.text, mode: isPrivate ? 0o600 : 0o666)
             }
         } catch {
-            throw Failure(description: "\(path): can't be written: \(error.localizedDescription)")
+            throw Failure(description: "\(path): can't be written: \(error.systemMessage)")
         }
         if present.isEmpty { return try move(staged, to: path) }
         // The user's other files are kept.
@@ -90,11 +91,7 @@ package struct ModelFolder: Sendable {
     /// Sets the file's mode before writing any content.
     private static func create(_ url: URL, _ text: String, mode: mode_t) throws {
         unlink(url.path)
-        let descriptor = open(url.path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode)
-        guard descriptor >= 0 else { throw POSIXError(POSIXErrorCode(rawValue: errno) ?? .EIO) }
-        let file = FileHandle(fileDescriptor: descriptor, closeOnDealloc: true)
-        try file.write(contentsOf: Data(text.utf8))
-        try file.close()
+        try OpenFile(url.path, flags: O_WRONLY | O_CREAT | O_EXCL, mode: mode).write(text)
     }
 
     /// rename(2) replaces files and empty directories, and nothing else.

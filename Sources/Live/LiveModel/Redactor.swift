@@ -61,7 +61,7 @@ struct Redactor {
             result.replace(/(?s)(PRIVATE KEY-----\s*).+?(\s*-----END)/) { "\($0.1)\(ImportedText.placeholder)\($0.2)" }
         }
         for password in passwords.sorted(by: { ($0.count, $0) > ($1.count, $1) }) {
-            result = result.replacingOccurrences(of: password, with: ImportedText.placeholder)
+            result = result.replacing(password, with: ImportedText.placeholder)
         }
         if findingCount == findings { cache[text] = result }
         return result

@@ -1,4 +1,5 @@
 import Foundation
+import OperatingSystem
 
 /// The source of a password. It is never a flag's value, which every process on the machine could read.
 package enum PasswordSource: Sendable, Equatable {
@@ -28,9 +29,7 @@ package enum PasswordSource: Sendable, Equatable {
     private static func firstLine(of path: String) throws(PasswordError) -> Password {
         let data: Data
         do {
-            let file = try FileHandle(forReadingFrom: URL(filePath: path))
-            defer { try? file.close() }
-            data = try file.read(upToCount: longest + 1) ?? Data()
+            data = Data(try OpenFile(path).read(upTo: longest + 1))
         } catch {
             throw .unreadable(path)
         }

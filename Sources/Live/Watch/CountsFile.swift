@@ -1,6 +1,7 @@
 import Answers
 import FlightRecorder
 import Foundation
+import OperatingSystem
 import Results
 
 /// The file in which `watch` adds up its counts of events, across its own restarts.
@@ -27,7 +28,7 @@ struct CountsFile: Sendable {
             encoder.outputFormatting = [.prettyPrinted, .sortedKeys, .withoutEscapingSlashes]
             try (encoder.encode(counts) + Data("\n".utf8)).write(to: URL(filePath: path), options: .atomic)
         } catch {
-            log.say(.warn, "the event counts can't be updated", ("file", path), ("reason", "\(error)"))
+            log.say(.warn, "the event counts can't be updated", ("file", path), ("reason", error.systemMessage))
         }
     }
 }

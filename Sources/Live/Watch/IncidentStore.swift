@@ -1,5 +1,6 @@
 import FlightRecorder
 import Foundation
+import OperatingSystem
 import Recording
 import Synchronization
 
@@ -120,7 +121,7 @@ package final class IncidentStore: Sendable {
             writing.hasLoggedError = false
         } catch {
             status.withLock { $0.errors += 1 }
-            if !writing.hasLoggedError { log.say(.error, "an incident can't be written", ("reason", "\(error)")) }
+            if !writing.hasLoggedError { log.say(.error, "an incident can't be written", ("reason", error.systemMessage)) }
             writing.hasLoggedError = true
         }
         // The start of an incident matters most.

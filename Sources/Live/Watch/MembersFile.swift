@@ -1,4 +1,5 @@
 import Foundation
+import OperatingSystem
 import RedisClient
 import RedisCluster
 import Synchronization
@@ -39,7 +40,7 @@ final class MembersFile: Sendable {
         do {
             try Data((heading + "\n" + rows.joined()).utf8).write(to: URL(filePath: path), options: .atomic)
         } catch {
-            log.say(.warn, "the server list can't be saved", ("file", path), ("reason", "\(error)"))
+            log.say(.warn, "the server list can't be saved", ("file", path), ("reason", error.systemMessage))
         }
     }
 }

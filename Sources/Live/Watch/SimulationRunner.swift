@@ -1,5 +1,6 @@
 import FlightRecorder
 import Foundation
+import OperatingSystem
 import Recording
 import RedisClient
 import Synchronization
@@ -76,7 +77,7 @@ final class SimulationRunner: Sendable {
         }
         guard let next else { return }
         let addresses = addresses()
-        Thread.detachNewThread { [self] in
+        Threads.detach { [self] in
             let (cost, hasFailed) = answer(next, cluster ?? "", addresses)
             schedule.withLock { $0.end(at: now, cost: cost, hasFailed: hasFailed) }
         }
@@ -103,7 +104,7 @@ final class SimulationRunner: Sendable {
         } catch is CancellationError {
             return (spent.cost, false)
         } catch {
-            log.say(.warn, "the simulation failed", ("reason", "\(error)"))
+            log.say(.warn, "the simulation failed", ("reason", error.systemMessage))
             return (spent.cost, true)
         }
     }
@@ -146,7 +147,7 @@ final class SimulationRunner: Sendable {
                 ["import"] + addresses + ["-o", model, "--force"] + access, to: phrase, &spent, limits: .short,
                 mayKnowSecrets: true)
         } catch  where !(error is CancellationError) {
-            listener.imported(.failure(error as? Refusal ?? Refusal(description: "\(error)")))
+            listener.imported(.failure(error as? Refusal ?? Refusal(description: error.systemMessage)))
             throw error
         }
         unlink(phrase)

@@ -1,4 +1,5 @@
 import Foundation
+import OperatingSystem
 
 /// Writes the files of a patch: all of them, or none.
 package struct PatchFolder {
@@ -25,7 +26,7 @@ package struct PatchFolder {
             try FileManager.default.moveItem(atPath: partial, toPath: path)
         } catch {
             try? FileManager.default.removeItem(atPath: partial)
-            throw OutputError(description: "--patch \(path): can't write the folder: \(error.localizedDescription)")
+            throw OutputError(description: "--patch \(path): can't write the folder: \(error.systemMessage)")
         }
     }
 

@@ -3,6 +3,7 @@ package import HelmCharts
 import Indirection
 import Kubernetes
 package import ModelFile
+import OperatingSystem
 package import Patching
 package import Planning
 package import Rollouts
@@ -166,7 +167,7 @@ extension RolloutPlan {
         let launcher = """
             #!/bin/sh
             # Runs "rehearse apply" on this folder, and passes its arguments on. See README.md.
-            program=\(Phrase.shellQuoted(Bundle.main.executableURL?.path ?? "rehearse"))
+            program=\(Phrase.shellQuoted(Invocation.ownProgram))
             [ -x "$program" ] || program=$(command -v rehearse) ||
               { echo 'error: rehearse is not in PATH' >&2; exit 1; }
             [ -t 0 ] || { echo 'There is no terminal to ask on, so this script adds --yes.' >&2; set -- --yes "$@"; }

@@ -1,6 +1,7 @@
 import Foundation
 package import SavedText
 import Survival
+import Wording
 
 /// A risk that the user accepts: `lose-nfs: this is a test cluster`.
 package struct AcceptedRisk {
@@ -21,7 +22,7 @@ package struct AcceptedRisk {
     static let keyword = "accept"
 
     package init(_ text: String, at location: InputLocation, needsReason: Bool) throws {
-        let trimmed = text.trimmingCharacters(in: .whitespaces.union(["\"", "'"]))
+        let trimmed = text.trimming { $0.isWhitespace || "\"'".contains($0) }
         let name = trimmed.prefix { !$0.isWhitespace && !":=,".contains($0) }
         subject =
             switch String(name) {

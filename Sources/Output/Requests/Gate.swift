@@ -4,6 +4,7 @@ package import SavedText
 import Studies
 package import Survival
 package import SystemModel
+import Wording
 
 /// The faults that must be survived, and their downtime limits: `--fail-on` and policy files.
 package struct Gate: Sendable {
@@ -109,7 +110,7 @@ package struct Gate: Sendable {
     }
 
     private mutating func add(_ text: String, _ location: InputLocation) throws {
-        let parts = text.split(separator: ":", maxSplits: 1).map { $0.trimmingCharacters(in: .whitespaces) }
+        let parts = text.split(separator: ":", maxSplits: 1).map { $0.trimming(where: \.isWhitespace) }
             .filter { !$0.isEmpty }
         texts.append(parts.joined(separator: ":"))
         if parts.first == Self.clientsID {

@@ -3,6 +3,7 @@ package import Recording
 import RedisCluster
 package import Replay
 import SystemModel
+import Wording
 
 @testable package import Results
 
@@ -151,7 +152,7 @@ package struct RecordedScene {
 
     package var timeline: ReplayResult.Timeline {
         let (unserved, isServed) = life.unserved(until: horizon)
-        let workers = Set(cast.map(\.worker)).sorted { $0.compare($1, options: .numeric) == .orderedAscending }
+        let workers = Set(cast.map(\.worker)).sorted { $0.precedesNumerically($1) }
         // Sorting is stable, so events of one moment keep their order.
         return ReplayResult.Timeline(
             horizon: horizon.inMilliseconds, recovered: isServed, anySlotUnserved: unserved.inMilliseconds,

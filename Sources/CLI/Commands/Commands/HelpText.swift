@@ -1,4 +1,5 @@
 import Foundation
+import Wording
 
 extension String {
     /// The help text with each paragraph on one line, so that a terminal of any width can wrap it. Indented lines, such
@@ -22,13 +23,13 @@ enum HelpText {
     static func fitted(_ line: String, width: Int = 79) -> String {
         guard line.count > width else { return line }
         let indent = String(line.prefix { $0 == " " })
-        if let comment = line.range(of: "  #") {
-            let command = line[..<comment.lowerBound].trimmingCharacters(in: .whitespaces)
-            return "\(indent)\(line[comment.lowerBound...].trimmingCharacters(in: .whitespaces))\n"
+        if let comment = line.firstRange(of: "  #") {
+            let command = line[..<comment.lowerBound].trimming(where: \.isWhitespace)
+            return "\(indent)\(line[comment.lowerBound...].trimming(where: \.isWhitespace))\n"
                 + fitted(indent + command, width: width)
         }
         let room = line.index(line.startIndex, offsetBy: width - 2)
-        guard let end = line[..<room].range(of: " -", options: .backwards),
+        guard let end = line[..<room].ranges(of: " -").last,
             line[..<end.lowerBound].contains(where: { $0 != " " })
         else { return line }
         return "\(line[..<end.lowerBound]) \\\n"

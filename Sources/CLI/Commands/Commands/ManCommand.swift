@@ -1,5 +1,6 @@
 import ArgumentParser
 import Foundation
+import OperatingSystem
 import SavedText
 
 /// Generates the manual from the command definitions and the guides in docs/.
@@ -30,7 +31,7 @@ struct ManCommand: ParsableCommand {
         do {
             if let into { return try manual.write(into: into) }
         } catch let error as CocoaError {
-            Console.error("\(into ?? ""): the manual can't be written: \(error.localizedDescription)")
+            Console.error("\(into ?? ""): the manual can't be written: \(error.systemMessage)")
             throw ExitCode(ResultStream.writeFailure)
         }
         let page = try page(of: manual)

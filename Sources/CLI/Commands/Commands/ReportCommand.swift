@@ -1,5 +1,6 @@
 import ArgumentParser
 import Foundation
+import OperatingSystem
 import Reports
 import SavedText
 
@@ -83,14 +84,12 @@ struct ReportCommand: ParsableCommand {
 
     private static func bytes(of path: String, _ name: String) throws -> [UInt8] {
         do {
-            let isStandardInput = path == "-"
-            let file =
-                try isStandardInput ? FileHandle.standardInput : FileHandle(forReadingFrom: URL(filePath: path))
-            let data = try file.read(upToCount: sizeLimit + 1) ?? Data()
+            let file = try path == "-" ? OpenFile(duplicating: STDIN_FILENO) : OpenFile(path)
+            let data = try file.read(upTo: sizeLimit + 1)
             guard data.count <= sizeLimit else {
                 throw refusal(name, "more than \(sizeLimit >> 20) MiB", "reports need results without --samples")
             }
-            return Array(data)
+            return data
         } catch let error as ModelError {
             throw error
         } catch {

@@ -69,7 +69,8 @@ struct WhatIfCommand: ParsableCommand {
     private static var wordList: String {
         Word.all.map { word in
             let choices = (1...4).contains(word.choices.count) ? ": \(word.choices.joined(separator: ", "))" : ""
-            return "  " + "\(word.name)=\(word.example)".padding(toLength: 25, withPad: " ", startingAt: 0) + word.label
+            let example = "\(word.name)=\(word.example)"
+return "  " + example + String(repeating: " ", count: max(0, 25 - example.count)) + word.label
                 + choices
         }.joined(separator: "\n")
     }

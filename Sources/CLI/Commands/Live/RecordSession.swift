@@ -1,5 +1,6 @@
 import Foundation
 import LiveCluster
+import OperatingSystem
 import Recording
 import RedisClient
 import Wording
@@ -102,9 +103,9 @@ enum TypedNotes {
         let (lines, source) = AsyncStream.makeStream(of: String.self)
         // Reading from the terminal would stop a background process. With the signal ignored, the input just ends.
         signal(SIGTTIN, SIG_IGN)
-        Thread.detachNewThread {
+        Threads.detach {
             while let line = readLine() {
-                let text = line.trimmingCharacters(in: .whitespacesAndNewlines)
+                let text = line.trimming(where: \.isWhitespace)
                 if !text.isEmpty { source.yield(String(text.prefix(longest))) }
             }
             source.finish()

@@ -1,5 +1,6 @@
 import Foundation
 import LiveCluster
+import OperatingSystem
 import Recording
 import SavedText
 import Synchronization
@@ -40,8 +41,8 @@ final class WatchScreen: Sendable {
     func open() {
         state.withLock { $0.isOpen = true }
         write("\u{1b}[2J")
-        Thread.detachNewThread { [self] in
-            while draw() { Thread.sleep(forTimeInterval: 1 / WatchScreen.drawsPerSecond) }
+        Threads.detach { [self] in
+            while draw() { Threads.sleep(for: .seconds(1 / WatchScreen.drawsPerSecond)) }
         }
     }
 

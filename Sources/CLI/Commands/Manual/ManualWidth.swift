@@ -21,7 +21,7 @@ enum ManualWidth {
                 }
             }
             if isShell { return HelpText.fitted(line, width: room).components(separatedBy: "\n") }
-            guard let comment = line.range(of: "  #") else { return [line] }
+            guard let comment = line.firstRange(of: "  #") else { return [line] }
             let margin = String(line.prefix { $0 == " " })
             return [
                 margin + line[comment.lowerBound...].drop { $0 == " " },

@@ -8,7 +8,7 @@ enum ShippedFolder {
         let program = URL(filePath: "/proc/self/exe").resolvingSymlinksInPath()
         let prefix = program.deletingLastPathComponent().deletingLastPathComponent()
         var paths = [prefix.appending(path: "share/rehearse/\(name)").path]
-        if let build = program.path.range(of: "/.build/", options: .backwards) {
+        if let build = program.path.ranges(of: "/.build/").last {
             paths.append(program.path[..<build.lowerBound] + "/\(name)")
         }
         return paths.first { FileManager.default.fileExists(atPath: $0) }

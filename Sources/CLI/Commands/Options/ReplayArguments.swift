@@ -1,6 +1,7 @@
 import Answers
 import ArgumentParser
 import Foundation
+import OperatingSystem
 import Requests
 import SavedText
 
@@ -41,15 +42,15 @@ extension ReplayInputs {
     }
 
     private static func recordings(at path: String) throws -> [String] {
-        var isDirectory: ObjCBool = false
-        guard FileManager.default.fileExists(atPath: path, isDirectory: &isDirectory) else {
+        let kind = FileKind(at: path)
+        guard kind != .missing else {
             throw ModelError([
                 Diagnostic(
                     at: .start(of: path), "no such recording", "the path does not exist",
                     instead: "use a file from rehearse record or rehearse lab, or a directory of such files")
             ])
         }
-        guard isDirectory.boolValue else { return [path] }
+        guard kind == .folder else { return [path] }
         let names = (try? FileManager.default.contentsOfDirectory(atPath: path)) ?? []
         // A lab keeps its trials' milestones beside the recordings.
         let files = names.filter { $0.hasSuffix(".jsonl") && $0 != "trials.jsonl" && !$0.hasPrefix(".") }.sorted()

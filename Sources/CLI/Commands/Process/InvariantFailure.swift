@@ -15,7 +15,7 @@ enum InvariantFailure {
         var action = sigaction()
         action.sa_flags = SA_ONSTACK
         action.__sigaction_handler.sa_handler = { _ in
-            _ = Foundation.write(STDERR_FILENO, lastWords.baseAddress, lastWords.count)
+            _ = Glibc.write(STDERR_FILENO, lastWords.baseAddress, lastWords.count)
             // EX_SOFTWARE of sysexits.h.
             _exit(70)
         }

@@ -28,7 +28,7 @@ enum StandardStream: Int32 {
     /// Like write(2), returns the number of bytes that were written, or -1.
     func write(_ bytes: ArraySlice<UInt8>) -> Int {
         if Self.buffers.withLock({ $0?[self, default: []].append(contentsOf: bytes) }) != nil { return bytes.count }
-        return bytes.withUnsafeBytes { Foundation.write(rawValue, $0.baseAddress, $0.count) }
+        return bytes.withUnsafeBytes { Glibc.write(rawValue, $0.baseAddress, $0.count) }
     }
 
     var isTerminal: Bool { !Self.areCaptured && isatty(rawValue) == 1 }

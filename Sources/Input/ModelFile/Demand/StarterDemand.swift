@@ -1,6 +1,7 @@
 import DiscreteEvent
 import Foundation
 package import SystemModel
+import Wording
 
 /// Writes a demand.yaml from measured numbers rather than targets.
 package enum StarterDemand {
@@ -52,7 +53,7 @@ package enum StarterDemand {
 
     private static func command(_ command: Demand.SlowCommand, _ source: String) -> String {
         "{name: \(StarterEnvironment.quoted(command.name)), "
-            + "share: {value: \(String(format: "%.6f", command.share * 100))%, source: \(source)}, "
+            + "share: {value: \(Digits.fixed(command.share * 100, 6))%, source: \(source)}, "
             + "time: {value: \(QuantityUnit.seconds.text(command.time)), source: \(source)}}"
     }
 

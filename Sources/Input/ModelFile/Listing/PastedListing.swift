@@ -76,7 +76,7 @@ package struct PastedListing {
     private static func escaped(_ lines: [Substring]) -> [Substring]? {
         let escaped = lines.filter { $0.contains("\\n") && words(of: $0).count >= 8 }
         guard escaped.count == 1, !lines.contains(where: { !$0.contains("\\n") && isNode($0) }) else { return nil }
-        return escaped[0].replacingOccurrences(of: "\\r", with: "").components(separatedBy: "\\n").map { $0[...] }
+        return escaped[0].replacing("\\r", with: "").components(separatedBy: "\\n").map { $0[...] }
     }
 
     /// A node's role and slots, without the fields that differ between observers.

@@ -181,7 +181,7 @@ extension ModelDirectory {
     private mutating func skipUnrendered(_ source: UnrenderedManifests) {
         unrendered.append(source)
         if let file = source.refusal.location.file { files[file] = nil }
-        let name = source.name.replacingOccurrences(of: path + "/", with: "")
+        let name = source.name.replacing(path + "/", with: "")
         unread.append(IgnoredField(path: name, count: 1, first: source.refusal.location))
     }
 }

@@ -1,4 +1,5 @@
 import Foundation
+import OperatingSystem
 import SavedText
 
 /// A model from files that the user names one by one or pipes in. Each is recognised by its content.
@@ -43,10 +44,8 @@ extension ModelDirectory {
             let found = try? FileManager.default.contentsOfDirectory(atPath: folder.isEmpty ? "/" : folder)
         else { return nil }
         let names = paths.map { String($0.dropFirst(prefix.count)) }
-        var isDirectory: ObjCBool = false
         let isMixed = paths.contains { path in
-            FileManager.default.fileExists(atPath: path, isDirectory: &isDirectory) && isDirectory.boolValue
-                || hasOtherSuffix(path)
+            FileKind(at: path) == .folder || hasOtherSuffix(path)
         }
         // Reading a folder skips copies and backups, but a backup that is named explicitly must be read.
         guard isMixed, !paths.contains(where: isBackup), Set(names) == Set(found.filter { !$0.hasPrefix(".") })
@@ -71,13 +70,10 @@ extension ModelDirectory {
         case directory, file
 
         init(_ path: String) throws(ModelError) {
-            var isDirectory: ObjCBool = false
             if path == "-" {
                 self = .file
-            } else if !path.isEmpty, !path.contains("\0"),
-                FileManager.default.fileExists(atPath: path, isDirectory: &isDirectory)
-            {
-                self = isDirectory.boolValue ? .directory : .file
+            } else if !path.isEmpty, !path.contains("\0"), FileKind(at: path) != .missing {
+                self = FileKind(at: path) == .folder ? .directory : .file
             } else {
                 throw ModelError([
                     Diagnostic(

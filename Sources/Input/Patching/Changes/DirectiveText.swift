@@ -54,7 +54,7 @@ struct DirectiveText {
         var found: [Occurrence] = []
         for name in names {
             var start = line.startIndex
-            while let range = line.range(of: name, options: .caseInsensitive, range: start..<line.endIndex) {
+            while let range = Self.firstRange(ofName: name, in: line[start...]) {
                 start = range.upperBound
                 let rest = line[start...].drop { $0 == " " || $0 == "\t" }
                 guard rest.startIndex > start, !rest.isEmpty, isOwn(rest),
@@ -179,6 +179,15 @@ struct DirectiveText {
     }
 
     private func mentions(_ text: String) -> Bool { names.contains(where: text.lowercased().contains) }
+
+    /// Like the server, it ignores the case of ASCII letters only.
+    private static func firstRange(ofName name: String, in text: Substring) -> Range<String.Index>? {
+        let wanted = Array(name.lowercased().utf8)
+        let lowercased = text.utf8.map { UInt8(tolower(Int32($0))) }
+        guard !wanted.isEmpty, let found = lowercased.firstRange(of: wanted) else { return nil }
+        let start = text.utf8.index(text.startIndex, offsetBy: found.lowerBound)
+        return start..<text.utf8.index(start, offsetBy: found.count)
+    }
 
     private static func lines(of text: String) -> [String] { text.components(separatedBy: "\n") }
 }

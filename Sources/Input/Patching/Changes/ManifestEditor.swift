@@ -77,7 +77,7 @@ struct ManifestEditor {
     private func comments(from key: TextPatch.Position, to end: Int, besides value: YAMLNode) -> [String] {
         let texts = Fragment(value).texts
         return patch.lines[(key.line - 1)..<(end - 1)].compactMap { line in
-            guard let sign = (" " + line).range(of: " #") else { return nil }
+            guard let sign = (" " + line).firstRange(of: " #") else { return nil }
             let comment = (" " + line)[sign.lowerBound...].dropFirst()
             let firstWords = comment.prefix { !"\"'\\".contains($0) }
             return texts.contains { $0.contains(firstWords) }
@@ -127,7 +127,7 @@ struct ManifestEditor {
         }
         // In brackets a script would be one long line, so the caller writes the list again.
         if patch.sign(at: start) == "[", items.count > old.count,
-            items.contains(where: { $0.text?.contains("\n") == true })
+            items.contains(where: { $0.text?.unicodeScalars.contains("\n") == true })
         {
             return false
         }
@@ -189,7 +189,7 @@ struct ManifestEditor {
     private mutating func changeScalar(at start: TextPatch.Position, _ old: String, _ target: Fragment) -> Bool {
         let new = target.text ?? ""
         let sign = patch.sign(at: start)
-        guard !new.contains("\n") || sign == "\"" else { return false }
+        guard !new.unicodeScalars.contains("\n") || sign == "\"" else { return false }
         if sign == "\"" || sign == "'" {
             guard let end = patch.end(ofFlowAt: start) else { return false }
             patch.replace(start, end, by: sign == "'" && !new.contains("'") ? "'\(new)'" : target.json)

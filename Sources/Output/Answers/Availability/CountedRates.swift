@@ -1,5 +1,6 @@
 import Availability
 import Foundation
+import OperatingSystem
 import Results
 package import SavedText
 import SystemModel
@@ -8,9 +9,7 @@ import Wording
 extension EventCounts {
     /// - Parameter path: the file, or the `watch` folder that contains it.
     package init(readingFrom path: String) throws(ModelError) {
-        var isFolder: ObjCBool = false
-        _ = FileManager.default.fileExists(atPath: path, isDirectory: &isFolder)
-        let file = isFolder.boolValue ? "\(path)/\(Self.fileName)" : path
+        let file = FileKind(at: path) == .folder ? "\(path)/\(Self.fileName)" : path
         func refusal(_ why: String) -> ModelError {
             let instead = "pass the recordings folder of rehearse watch, or its \(Self.fileName)"
             return ModelError([Diagnostic(at: .start(of: file), "no event counts", why, instead: instead)])

@@ -6,7 +6,7 @@ extension DiffResult.Cluster {
     /// Regressions first, in one line.
     package var summary: String {
         let subject = rollout?.atNextRestart == true ? "the next restart" : "the rollout"
-        let harm = damages.prefix(1).map { "\(subject) \($0.words.prefix { $0 != "(" }.trimmingCharacters(in: [" "]))" }
+        let harm = damages.prefix(1).map { "\(subject) \($0.words.prefix { $0 != "(" }.trimming { $0 == " " })" }
         let limits = exceededLimits.isEmpty ? [] : ["\(Phrase.count(exceededLimits.count, "limit")) exceeded"]
         let others =
             harm + limits + Self.counts(newFindings, of: [.problem, .warning], "new") + yearPhrases(.worse, "rises")

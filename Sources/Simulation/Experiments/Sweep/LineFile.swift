@@ -1,4 +1,5 @@
 import Foundation
+import OperatingSystem
 
 /// An append-only file of JSON lines, from which an interrupted process can resume.
 ///
@@ -24,7 +25,12 @@ final class LineFile {
         }
     }
 
-    deinit { if descriptor >= 0 { close(descriptor) } }
+    deinit {
+        guard descriptor >= 0 else { return }
+        // A child that is just starting has a copy of the descriptor, and would keep the lock.
+        flock(descriptor, LOCK_UN)
+        close(descriptor)
+    }
 
     /// Passes the existing lines with their numbers to `take`, and writes the header if the file has none.
     ///
@@ -32,7 +38,7 @@ final class LineFile {
     func begin(header: some Encodable, _ take: (Data, Int) throws(JournalError) -> Void) throws(JournalError) {
         let data: Data
         do {
-            data = try FileHandle(fileDescriptor: descriptor, closeOnDealloc: false).readToEnd() ?? Data()
+            data = Data(try OpenFile(duplicating: descriptor).read())
         } catch {
             throw JournalError(path, why: "it can't be read")
         }

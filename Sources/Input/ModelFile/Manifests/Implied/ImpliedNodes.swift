@@ -1,6 +1,7 @@
 import Foundation
 import Kubernetes
 import SavedText
+import Wording
 
 /// Infers the workers if there are no Node objects, which few users may read. Pods, volumes and environment.yaml may
 /// name workers; otherwise as many identical ones are assumed as the pods' rules need.
@@ -35,7 +36,7 @@ struct ImpliedNodes {
         for name in namedByRules where homes[name] == nil { homes[name] = [] }
         let placed = Set(homes.values.flatMap { $0.map(\.name) })
         let isPlaced = pods.allSatisfy { placed.contains($0.name) }
-        var names = homes.keys.sorted().sorted { $0.compare($1, options: .numeric) == .orderedAscending }
+        var names = homes.keys.sorted().sorted { $0.precedesNumerically($1) }
         if !isPlaced {
             let needed = max(Self.fewest, topologies.map { self.needed(by: $0) }.max() ?? 0, minWorkersForTopology)
             let free = (1...needed + names.count).lazy.map { "worker-\($0)" }.filter { homes[$0] == nil }

@@ -1,5 +1,6 @@
 import Foundation
 import Kubernetes
+import Wording
 
 /// The role of a StatefulSet's pods, according to labels and names.
 enum SetRole: Equatable {
@@ -73,5 +74,5 @@ extension StatefulSet {
     }
 
     /// Compares names in numeric order: `shard-2` before `shard-10`.
-    func precedes(_ other: StatefulSet) -> Bool { name.compare(other.name, options: .numeric) == .orderedAscending }
+    func precedes(_ other: StatefulSet) -> Bool { name.precedesNumerically(other.name) }
 }
