@@ -8,7 +8,7 @@ import PackageDescription
 let layers: [String: [String]] = [
     "Foundations": [
         "Randomness", "Indirection", "Parallelism", "DiscreteEvent", "Statistics", "Quantities", "JSON", "YAML",
-        "Wording",
+        "Wording", "OperatingSystem",
     ],
     "Domain": ["RedisCluster", "Kubernetes", "SystemModel", "Survival", "Rollouts", "Runbook", "Recording"],
     "Input": ["SavedText", "ContainerScripts", "ModelFile", "Scenarios", "Patching", "HelmCharts"],
@@ -85,7 +85,8 @@ func system(_ name: String, _ library: String, from debian: String) -> Target {
 func c(_ name: String) -> Target { .target(name: name, path: path(name)) }
 
 func tests(_ name: String, _ dependencies: [Target.Dependency], resources: [Resource] = []) -> Target {
-    .testTarget(name: name, dependencies: dependencies, resources: resources, swiftSettings: settings())
+    let shared: [Target.Dependency] = ["OperatingSystem", "TestTraits"]
+    return .testTarget(name: name, dependencies: dependencies + shared, resources: resources, swiftSettings: settings())
 }
 
 let package = Package(
@@ -124,6 +125,10 @@ let package = Package(
         optimised("Indirection"),
         // A thread pool, and values that threads compute once. Imports nothing.
         optimised("Parallelism"),
+        // Starts a program, using the parts of glibc that Swift does not import.
+        c("CLaunch"),
+        // Child processes, open files and threads.
+        module("OperatingSystem", ["CLaunch"]),
         // The simulation kernel: event list, distributions and queues. Independent of Redis.
         optimised("DiscreteEvent", ["CGSL", "CProcessor", "Randomness"]),
         // Estimates with confidence intervals. Independent of the simulation.
@@ -154,8 +159,9 @@ let package = Package(
         module(
             "ModelFile",
             [
-                "ContainerScripts", "DiscreteEvent", "Indirection", "Kubernetes", "Parallelism", "RedisCluster",
-                "Rollouts", "Runbook", "SavedText", "SystemModel", "YAML",
+                "ContainerScripts", "DiscreteEvent", "Indirection", "Kubernetes", "OperatingSystem", "Parallelism",
+                "RedisCluster",
+                "Rollouts", "Runbook", "SavedText", "SystemModel", "Wording", "YAML",
             ]),
         // Reads scenarios, expectations and experiments, and validates them against a model.
         module(
@@ -166,7 +172,7 @@ let package = Package(
             "Patching",
             ["Indirection", "Kubernetes", "ModelFile", "RedisCluster", "Rollouts", "SavedText", "SystemModel"]),
         // Renders a chart by running Helm.
-        module("HelmCharts", ["ModelFile", "SavedText", "Wording"]),
+        module("HelmCharts", ["ModelFile", "OperatingSystem", "SavedText", "Wording"]),
         // Static checks of a model: one small file per finding, and one list of them all.
         module(
             "Findings",
@@ -194,7 +200,11 @@ let package = Package(
             ]),
         // Runs on all cores, with summaries and forecasts.
         optimised(
-            "Experiments", ["ClusterModel", "DiscreteEvent", "Parallelism", "Quantities", "Statistics", "SystemModel"]),
+            "Experiments",
+            [
+                "ClusterModel", "DiscreteEvent", "OperatingSystem", "Parallelism", "Quantities", "Statistics",
+                "SystemModel",
+            ]),
         // The downtime that an application's client library sees in a run.
         optimised("Clients", ["ClusterModel", "Randomness", "RedisCluster", "SystemModel"]),
         // Runs a plan's rollout in the simulator.
@@ -241,7 +251,7 @@ let package = Package(
         // Bytes in, values out: RESP2 and RESP3. No I/O.
         optimised("RESP"),
         // One connection to one server: sockets by Dispatch, TLS, AUTH, timeouts.
-        optimised("RedisClient", ["COpenSSL", "RESP"]),
+        optimised("RedisClient", ["COpenSSL", "OperatingSystem", "RESP"]),
         // Observations of a live cluster, as a value and as a file of JSON lines.
         optimised("Recording", ["JSON", "RedisCluster"]),
         // The retained history of a cluster, and its metrics. No I/O.
@@ -250,18 +260,17 @@ let package = Package(
         // Pages and metrics over HTTP, on one thread.
         module("StatusServer", ["CEvent", "COpenSSL"]),
         // Finds, follows and polls a live cluster's nodes. Only reads.
-        optimised("LiveCluster", ["RESP", "Recording", "RedisClient", "RedisCluster"]),
+        optimised("LiveCluster", ["OperatingSystem", "RESP", "Recording", "RedisClient", "RedisCluster"]),
         // A live cluster's numbers for sizing.
         module("LiveCapacity", ["Dataset", "LiveCluster", "RESP", "RedisClient", "RedisCluster", "SystemModel"]),
         // Writes a live cluster as the files of a model.
         module(
             "LiveModel",
             [
-                "Dataset", "DiscreteEvent", "LiveCapacity", "LiveCluster", "ModelFile", "RESP", "RedisClient",
+                "Dataset", "DiscreteEvent", "LiveCapacity", "LiveCluster", "ModelFile", "OperatingSystem", "RESP",
+                "RedisClient",
                 "RedisCluster", "SavedText", "SystemModel",
             ]),
-        // Starts a program, using the parts of glibc that Swift does not import.
-        c("CLaunch"),
         // Preloaded into a lab's servers to slow down their storage.
         c("SlowStorage"),
         // A proxy between an application and a cluster that records the outcome of its requests.
@@ -270,7 +279,7 @@ let package = Package(
         module(
             "Lab",
             [
-                "CLaunch", "DiscreteEvent", "LiveCluster", "Quantities", "RESP", "Randomness", "Recording",
+                "DiscreteEvent", "LiveCluster", "OperatingSystem", "Quantities", "RESP", "Randomness", "Recording",
                 "RedisClient", "RedisCluster", "RequestTap", "SystemModel",
             ]),
         // Sizing's formulas, checked on a lab's servers.
@@ -288,7 +297,8 @@ let package = Package(
         module(
             "PatchFolders",
             [
-                "Capacity", "HelmCharts", "Indirection", "Kubernetes", "ModelFile", "Patching", "Planning",
+                "Capacity", "HelmCharts", "Indirection", "Kubernetes", "ModelFile", "OperatingSystem", "Patching",
+                "Planning",
                 "RedisCluster",
                 "Rollouts", "Runbook", "SavedText", "Survival", "SystemModel", "Wording",
             ]),
@@ -306,7 +316,7 @@ let package = Package(
         // Follows a run or a recording, and keeps the changes that a page draws.
         module(
             "SceneCapture",
-            ["ClusterModel", "Kubernetes", "Recording", "RedisCluster", "Replay", "Results", "SystemModel"]),
+            ["ClusterModel", "Kubernetes", "Recording", "RedisCluster", "Replay", "Results", "SystemModel", "Wording"]),
         // Writes a design as manifests or values, and reads it back.
         module(
             "DesignFolders",
@@ -331,18 +341,22 @@ let package = Package(
                 "Alternatives", "Assessment", "Availability", "Capacity", "Clients", "ClusterModel", "Dataset",
                 "Design", "DesignFolders", "DiscreteEvent", "Experiments", "FieldChanges", "Findings", "HelmCharts",
                 "Indirection", "JSON",
-                "Kubernetes", "ModelFile", "Parallelism", "PatchFolders", "Patching", "Planning", "Quantities",
+                "Kubernetes", "ModelFile", "OperatingSystem", "Parallelism", "PatchFolders", "Patching", "Planning",
+                "Quantities",
                 "Randomness", "Recording", "RedisCluster", "Replay", "Requests", "Results", "RolloutSimulation",
                 "Rollouts", "Runbook", "SafeChanges", "SavedText", "Scenarios", "SceneCapture", "Statistics", "Studies",
                 "Survival", "SystemModel", "Wording",
             ]),
         // Renders results as pages, terminal text and data. It imports no simulation module.
-        module("Reports", ["CCrypto", "JSON", "Quantities", "RedisCluster", "Results", "SystemModel", "Wording"]),
+        module(
+            "Reports",
+            ["CCrypto", "JSON", "OperatingSystem", "Quantities", "RedisCluster", "Results", "SystemModel", "Wording"]),
         // Monitors a cluster: its incidents, forecasts, metrics and status page.
         module(
             "Watch",
             [
-                "Answers", "FlightRecorder", "JSON", "Kubernetes", "LiveCluster", "Recording", "RedisClient",
+                "Answers", "FlightRecorder", "JSON", "Kubernetes", "LiveCluster", "OperatingSystem", "Recording",
+                "RedisClient",
                 "RedisCluster", "Reports", "Results", "SavedText", "StatusServer", "SystemModel", "Wording", "YAML",
             ]),
         // Runs a plan's rollout on a real cluster. It has every call that changes a user's cluster, and only the
@@ -350,7 +364,7 @@ let package = Package(
         module(
             "Apply",
             [
-                "CLaunch", "JSON", "Kubernetes", "LiveCluster", "LiveModel", "ModelFile", "Patching", "RESP",
+                "JSON", "Kubernetes", "LiveCluster", "LiveModel", "ModelFile", "OperatingSystem", "Patching", "RESP",
                 "RedisClient", "RedisCluster", "Rollouts", "Runbook", "SavedText", "SystemModel", "Wording",
             ], resources: [.embedInCode("kubectl-rehearse")]),
         // Name resolution for builds that link glibc statically.
@@ -361,7 +375,8 @@ let package = Package(
             [
                 "Alternatives", "Answers", "Apply", "Assessment", "Clients", "Experiments", "FlightRecorder",
                 "HelmCharts", "JSON",
-                "Kubernetes", "Lab", "LiveCapacity", "LiveCluster", "LiveModel", "ModelFile", "PatchFolders",
+                "Kubernetes", "Lab", "LiveCapacity", "LiveCluster", "LiveModel", "ModelFile", "OperatingSystem",
+                "PatchFolders",
                 "Planning", "Quantities", "Recording", "RedisClient", "RedisCluster", "Replay", "Reports", "Requests",
                 "Results", "Runbook", "SafeChanges", "SavedText", "Scenarios", "SceneCapture", "Statistics",
                 "StatusServer", "Survival", "SystemModel", "Watch", "Wording",
@@ -375,7 +390,8 @@ let package = Package(
         .executableTarget(
             name: "rehearse-bench",
             dependencies: [
-                "AllocationCounter", "DiscreteEvent", "Randomness", "ModelFile", "Scenarios", "ClusterModel",
+                "AllocationCounter", "DiscreteEvent", "OperatingSystem", "Randomness", "ModelFile", "Scenarios",
+                "ClusterModel",
                 "SystemModel", "Experiments",
             ],
             path: path("rehearse-bench"), exclude: ["rivals"],
@@ -383,6 +399,9 @@ let package = Package(
         .executableTarget(
             name: "measure-capacity", dependencies: ["CapacityChecks", "Capacity"], path: path("measure-capacity"),
             swiftSettings: settings()),
+        // The traits that mark slow suites.
+        .target(name: "TestTraits", path: "Tests/TestTraits", swiftSettings: settings()),
+        tests("OperatingSystemTests", []),
         tests("ParallelismTests", ["Parallelism"]),
         tests("DiscreteEventTests", ["DiscreteEvent", "Statistics"]),
         tests("StatisticsTests", ["Statistics"]),

@@ -6,6 +6,7 @@ import Parallelism
 import ScratchModels
 import Survival
 import SystemModel
+import TestTraits
 import Testing
 
 @testable import Planning
@@ -17,7 +18,7 @@ private let servers =
     .filter(FileManager.default.isExecutableFile)
 
 /// `ACCESS_SEEDS=200` draws more configurations.
-@Suite("Real servers judge the readers", .enabled(if: !servers.isEmpty, "install redis-server"))
+@Suite("Real servers judge the readers", .slow, .enabled(if: !servers.isEmpty, "install redis-server"))
 struct DifferentialTests {
     private struct Trial: Sendable {
         let context: String

@@ -7,13 +7,15 @@ import Randomness
 import Statistics
 import Survival
 import SystemModel
+import TestTraits
 import Testing
 
 @testable import Planning
 @testable import Studies
 
 /// The rules and the simulation give the same verdict for a fault on randomly generated clusters.
-@Suite struct AgreementTests {
+@Suite(.slow)
+struct AgreementTests {
     private let effort = Effort(runCount: 3, seed: 1, threads: 2)
 
     /// Three to five masters with zero to two replicas, on two to five hosts, in any order.

@@ -9,6 +9,7 @@ import ScratchModels
 import Statistics
 import Survival
 import SystemModel
+import TestTraits
 import Testing
 
 @testable import Planning
@@ -16,7 +17,8 @@ import Testing
 @testable import Studies
 
 /// The headline of a result: how long an operation takes, the problems that remain at its end, and the best fix.
-@Suite struct HeadlineTests {
+@Suite(.slow)
+struct HeadlineTests {
     private let effort = Effort(runCount: 12, seed: 1, threads: 2)
     /// Long times for loading the dataset and for a full resync.
     private let large = ["environment.process.loading=100s", "environment.process.fullCopy=120s"]

@@ -8,12 +8,13 @@ import ScratchModels
 import Statistics
 import Survival
 import SystemModel
+import TestTraits
 import Testing
 
 @testable import Answers
 @testable import Planning
 
-@Suite("Advice against drift")
+@Suite("Advice against drift", .slow)
 struct DriftAdviceTests {
     private func plan(_ ring: Ring, _ overrides: [String] = [], goal: PlanGoal = PlanGoal()) throws -> Plan {
         let files = try ring.files()

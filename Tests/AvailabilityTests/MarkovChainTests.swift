@@ -3,11 +3,12 @@ import DiscreteEvent
 import Statistics
 import Survival
 import SystemModel
+import TestTraits
 import Testing
 
 /// Hosts fail and are repaired at exponential times, and no operator acts in time, so the year is a Markov chain whose
 /// states are the masters and the hosts that are down. Repairs are slow, so that second faults are common.
-@Suite("A year agrees with exact Markov chains")
+@Suite("A year agrees with exact Markov chains", .slow)
 struct MarkovChainTests {
     private struct Chain {
         let shards: Int

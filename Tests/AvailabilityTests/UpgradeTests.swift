@@ -4,9 +4,10 @@ import ClusterModel
 import Statistics
 import Survival
 import SystemModel
+import TestTraits
 import Testing
 
-@Suite("Upgrades, spot interruptions, and the placements that they leave")
+@Suite("Upgrades, spot interruptions, and the placements that they leave", .slow)
 struct UpgradeTests {
     private func result(_ kind: FaultKind, _ state: ClusterState) throws -> FaultResult {
         try #require(Assessment(state, .forTests).results(of: kind, runs: 6).worst)

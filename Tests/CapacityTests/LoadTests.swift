@@ -2,11 +2,12 @@ import DiscreteEvent
 import RedisCluster
 import Statistics
 import SystemModel
+import TestTraits
 import Testing
 
 @testable import Capacity
 
-@Suite("Load by simulation")
+@Suite("Load by simulation", .slow)
 struct LoadTests {
     /// One master without files and with negligible housekeeping. A request takes 10 µs.
     static func setup(

@@ -5,11 +5,12 @@ import ModelFile
 import SavedText
 import Statistics
 import SystemModel
+import TestTraits
 import Testing
 
 @testable import Capacity
 
-@Suite("Sizing the reference deployment")
+@Suite("Sizing the reference deployment", .slow)
 struct PlanTests {
     static let models = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
         .deletingLastPathComponent().appending(path: "models")

@@ -6,11 +6,12 @@ import RedisClient
 import RedisCluster
 import Statistics
 import SystemModel
+import TestTraits
 import Testing
 
 /// Measurements on a real redis-server during the tests. `make capacity-checks` measures more, and for longer.
 @Suite(
-    "The formulas hold on a real server",
+    "The formulas hold on a real server", .slow,
     .enabled(
         if: FileManager.default.isExecutableFile(atPath: FormulaMeasurements.defaultBinary),
         "NO SERVER BINARY: formulas are not checked; install redis-server"))

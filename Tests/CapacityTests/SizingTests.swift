@@ -4,11 +4,12 @@ import ModelFile
 import Randomness
 import RedisCluster
 import SystemModel
+import TestTraits
 import Testing
 
 @testable import Capacity
 
-@Suite("The table of sizes")
+@Suite("The table of sizes", .slow)
 struct SizingTests {
     private func table(_ model: CapacityModel, months: Double) -> Sizing? {
         let limits = LimitForecast.all(of: model).sorted { $0.months ?? .infinity < $1.months ?? .infinity }

@@ -3,12 +3,13 @@ import ModelFile
 import RedisCluster
 import Scenarios
 import SystemModel
+import TestTraits
 import Testing
 
 @testable import ClusterModel
 
 /// The bus may only sleep if gossip would change nothing. These runs keep it awake, and count the changes.
-@Suite("No server learns anything while the bus could sleep")
+@Suite("No server learns anything while the bus could sleep", .slow)
 struct BusRestTests {
     private static let models = URL(filePath: #filePath).appending(path: "../../../models").standardized
 

@@ -6,11 +6,13 @@ import Quantities
 import Scenarios
 import Statistics
 import SystemModel
+import TestTraits
 import Testing
 
 /// Validates the simulation against real clusters of Redis 7.0.15 on loopback (3 + 3 nodes, node timeout 5 s, idle).
 ///
 /// Each file holds the milestones of measured trials in ms after the fault, read from the servers' own logs.
+@Suite(.slow)
 struct MeasuredTruthTests {
     struct Case: CustomTestStringConvertible, Sendable {
         let file: String

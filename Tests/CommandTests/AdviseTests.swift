@@ -1,8 +1,9 @@
 import Foundation
 import Rollouts
+import TestTraits
 import Testing
 
-@Suite("rehearse advise reports simulated results")
+@Suite("rehearse advise reports simulated results", .verySlow)
 struct AdviseTests {
     private func advise(_ arguments: String...) throws -> String {
         let result = try Tool.run(["advise"] + arguments + ["--quiet"])

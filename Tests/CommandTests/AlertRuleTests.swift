@@ -1,7 +1,8 @@
 import Foundation
+import TestTraits
 import Testing
 
-@Suite("The shipped alerts and dashboard")
+@Suite("The shipped alerts and dashboard", .slow)
 struct AlertRuleTests {
     private func text(_ name: String) throws -> String {
         try String(contentsOf: Tool.package.appending(path: "packaging/watch/\(name)"), encoding: .utf8)

@@ -1,4 +1,5 @@
 import Foundation
+import TestTraits
 import Testing
 
 @Suite("rehearse apply before it reaches a cluster")
@@ -45,7 +46,7 @@ struct ApplyCommandTests {
     }
 }
 
-@Suite("rehearse apply on real servers", .enabled(if: SingleServer.canRun, SingleServer.advice))
+@Suite("rehearse apply on real servers", .slow, .enabled(if: SingleServer.canRun, SingleServer.advice))
 struct ApplyOnServersTests {
     @Test("It previews, refuses, locks, resumes after kill -9, repeats nothing, and undoes")
     func wholeLife() throws {

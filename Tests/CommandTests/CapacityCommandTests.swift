@@ -1,11 +1,12 @@
 import Answers
 import Foundation
 import Reports
+import TestTraits
 import Testing
 
 @testable import Results
 
-@Suite("rehearse capacity")
+@Suite("rehearse capacity", .slow)
 struct CapacityCommandTests {
     static let command = ["capacity", "models/two-nodes-six-pods", "--replications", "2"]
 

@@ -1,7 +1,8 @@
 import Foundation
+import TestTraits
 import Testing
 
-@Suite("rehearse run draws the effect of its best change")
+@Suite("rehearse run draws the effect of its best change", .slow)
 struct ChangePictureTests {
     @Test("The same run with a preStop hook appears in the JSON and on the page")
     func picture() throws {

@@ -1,9 +1,10 @@
 import Foundation
 import ScratchModels
+import TestTraits
 import Testing
 
 /// Six pods on six workers. The masters are the last three pods, so a rolling update restarts them first.
-@Suite("diff forecasts the rollout of a change, and plans a safe one")
+@Suite("diff forecasts the rollout of a change, and plans a safe one", .slow)
 struct ChangeTests {
     private final class Cluster {
         let scratch: Scratch

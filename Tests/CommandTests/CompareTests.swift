@@ -1,7 +1,8 @@
 import Foundation
+import TestTraits
 import Testing
 
-@Suite("rehearse compare", .enabled(if: SingleServer.canRun, SingleServer.advice))
+@Suite("rehearse compare", .slow, .enabled(if: SingleServer.canRun, SingleServer.advice))
 struct CompareTests {
     /// Starts a comparison with a model's single-step scenario `x`, and runs the shell lines once it is recording.
     /// `$TOOL` is its pid, and `shown` its output. Without replicas the forecast takes a quarter of the time.

@@ -1,9 +1,10 @@
 import Foundation
+import TestTraits
 import Testing
 
 @testable import Reports
 
-@Suite("Pages of results with absurd numbers")
+@Suite("Pages of results with absurd numbers", .slow)
 struct DamagedAnswerTests {
     /// The same text with a third of its numbers replaced. Whole numbers stay whole, so that it can still be decoded.
     private func damaged(_ json: String, round: Int) -> String {

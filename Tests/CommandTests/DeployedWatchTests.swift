@@ -1,7 +1,8 @@
 import Foundation
+import TestTraits
 import Testing
 
-@Suite("import and watch, as they are deployed")
+@Suite("import and watch, as they are deployed", .slow)
 struct DeployedWatchTests {
     /// A kubectl that lists one pod and its StatefulSet. It lists their ConfigMap if the file `admin` exists.
     private static let kubectl = #"""

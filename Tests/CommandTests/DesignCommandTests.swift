@@ -1,7 +1,8 @@
 import Foundation
+import TestTraits
 import Testing
 
-@Suite("capacity --goal")
+@Suite("capacity --goal", .slow)
 struct DesignCommandTests {
     private static let capacity = "\"$REHEARSE\" capacity --set demand.keys=100k --set demand.writes=1k"
 

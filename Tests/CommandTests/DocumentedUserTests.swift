@@ -1,8 +1,9 @@
 import Foundation
+import TestTraits
 import Testing
 
 @Suite(
-    "The ACLs that the help recommends are valid and sufficient",
+    "The ACLs that the help recommends are valid and sufficient", .slow,
     .enabled(if: SingleServer.canRun, SingleServer.advice))
 struct DocumentedUserTests {
     @Test(

@@ -1,7 +1,8 @@
 import Foundation
+import TestTraits
 import Testing
 
-@Suite("The overview shows what it knows as soon as it can")
+@Suite("The overview shows what it knows as soon as it can", .slow)
 struct EarlyAnswerTests {
     private static let cache = "Tests/FixedModels/session-cache"
 

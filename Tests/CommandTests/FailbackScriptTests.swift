@@ -1,9 +1,10 @@
 import Foundation
 import Randomness
 import SystemModel
+import TestTraits
 import Testing
 
-@Suite("The failback script on real servers", .enabled(if: SingleServer.canRun, SingleServer.advice))
+@Suite("The failback script on real servers", .slow, .enabled(if: SingleServer.canRun, SingleServer.advice))
 struct FailbackScriptTests {
     /// Six servers with a password, of which the masters 1 and 2 share host a.
     static let cluster = #"""
@@ -90,7 +91,7 @@ struct FailbackScriptTests {
     }
 }
 
-@Suite("The failback script follows the rule in Swift")
+@Suite("The failback script follows the rule in Swift", .slow)
 struct FailbackRuleTests {
     @Test("It promotes the same replicas as FailbackPlan, in the same order")
     func sameChoice() throws {

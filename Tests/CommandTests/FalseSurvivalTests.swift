@@ -1,7 +1,8 @@
 import Foundation
+import TestTraits
 import Testing
 
-@Suite("No command falsely reports survival")
+@Suite("No command falsely reports survival", .slow)
 struct FalseSurvivalTests {
     private static func few(_ count: Int) -> [String] { ["--replications", "\(count)", "--quiet"] }
 

@@ -1,8 +1,9 @@
 import Foundation
 import Rollouts
+import TestTraits
 import Testing
 
-@Suite("Advice holds when it is followed")
+@Suite("Advice holds when it is followed", .verySlow)
 struct FollowedAdviceTests {
     private static let few = ["--replications", "12", "--quiet"]
 

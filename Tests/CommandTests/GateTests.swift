@@ -1,7 +1,8 @@
 import Foundation
+import TestTraits
 import Testing
 
-@Suite("Gates pass only on evidence")
+@Suite("Gates pass only on evidence", .slow)
 struct GateTests {
     private static let quickly = ["--no-advice", "--quiet", "-o", "json", "--set", "cluster-node-timeout=1000"]
 

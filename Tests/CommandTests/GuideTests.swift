@@ -1,8 +1,9 @@
 import Foundation
+import TestTraits
 import Testing
 
 /// Runs the commands of the guides that need a chart, a pull request or servers. `ReadmeTests` runs the others.
-@Suite("The how-to guides")
+@Suite("The how-to guides", .slow)
 struct GuideTests {
     private func commands(of guide: String) throws -> [String] {
         let page = try #require(ReadmeTests.pages.first { $0.path == "docs/\(guide).md" })

@@ -1,7 +1,8 @@
 import Foundation
+import TestTraits
 import Testing
 
-@Suite("The commands that hints suggest work")
+@Suite("The commands that hints suggest work", .verySlow)
 struct HintTests {
     /// Wrong command lines, each with the command that its error suggests. M is the reference model.
     static let corrections: [(typed: String, meant: String)] = [

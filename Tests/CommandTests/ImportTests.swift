@@ -1,7 +1,8 @@
 import Foundation
+import TestTraits
 import Testing
 
-@Suite("rehearse import")
+@Suite("rehearse import", .slow)
 struct ImportTests {
     /// A master with all slots at `$HOST`, and its replica at port 6380.
     private static let pair = """

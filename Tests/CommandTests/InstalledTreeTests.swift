@@ -1,8 +1,9 @@
 import Foundation
+import TestTraits
 import Testing
 
 /// Uses the files that `make install` and the packages install, in an empty directory and with no other program.
-@Suite("The installed tree")
+@Suite("The installed tree", .verySlow)
 struct InstalledTreeTests {
     /// Installs the built program under `prefix`, and creates the empty directory `home` beside it.
     private func install(in folder: URL) throws {

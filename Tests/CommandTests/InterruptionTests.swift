@@ -1,8 +1,9 @@
 import Foundation
+import TestTraits
 import Testing
 
 /// Ctrl-C during commands that have several stages.
-@Suite("Output after Ctrl-C")
+@Suite("Output after Ctrl-C", .slow)
 struct InterruptionTests {
     @Test("capacity prints the results of its formulas")
     func capacity() throws {

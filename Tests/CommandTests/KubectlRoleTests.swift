@@ -1,9 +1,10 @@
 import Foundation
+import TestTraits
 import Testing
 
 /// The plug-in asks a server for the roles. Here a script stands in for kubectl: it prints the objects of six pods on
 /// three workers, and replies as a server would.
-@Suite("kubectl rehearse asks a server for the roles")
+@Suite("kubectl rehearse asks a server for the roles", .slow)
 struct KubectlRoleTests {
     private static let objects = """
         apiVersion: apps/v1

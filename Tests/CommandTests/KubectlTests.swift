@@ -1,9 +1,10 @@
 import Foundation
+import TestTraits
 import Testing
 
 /// The plug-in with the real kubectl, which queries a small API server that this test runs.
 @Suite(
-    "kubectl rehearse",
+    "kubectl rehearse", .slow,
     .enabled(
         if: FileManager.default.isExecutableFile(atPath: "/usr/bin/kubectl"), "NO KUBECTL: install kubernetes-client"))
 struct KubectlTests {

@@ -1,7 +1,8 @@
 import Foundation
+import TestTraits
 import Testing
 
-@Suite("The manual")
+@Suite("The manual", .slow)
 struct ManualTests {
     /// The pages under docs/ without a man page: those for developers, and the index.
     static let developersPages: Set = ["architecture", "contributing", "README"]

@@ -1,6 +1,7 @@
 import Foundation
 import JSON
 import Results
+import TestTraits
 import Testing
 
 extension ClusterOverview {
@@ -15,7 +16,7 @@ extension ClusterOverview {
     func event(_ id: String) throws -> Event { try #require(events.first { $0.id == id }) }
 }
 
-@Suite("The loss of the NFS server")
+@Suite("The loss of the NFS server", .slow)
 struct NFSLossTests {
     private static let redundant: String = "environment.nfs.server=redundant"
     private static let gate: [String] = ["--fail-on", "lose-nfs", "--no-advice", "--runs", "2"]

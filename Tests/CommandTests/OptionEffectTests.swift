@@ -1,11 +1,12 @@
 import ArgumentParser
 import Foundation
+import TestTraits
 import Testing
 
 @testable import Commands
 
 /// Adds each declared option to a command line. The output must change, or a message must say why it doesn't.
-@Suite("No option is silently ignored")
+@Suite("No option is silently ignored", .verySlow)
 struct OptionEffectTests {
     /// A cheap command line for each command, and for each mode that skips a part of its work.
     static let lines = [

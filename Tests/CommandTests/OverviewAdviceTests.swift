@@ -1,8 +1,9 @@
 import Foundation
 import Results
+import TestTraits
 import Testing
 
-@Suite("The overview's advice agrees with its figures")
+@Suite("The overview's advice agrees with its figures", .slow)
 struct OverviewAdviceTests {
     @Test func recoveryFromAnyWorkerTouchesOnlyTheDeadOne() throws {
         let event = try ClusterOverview.of(Tool.twoNodes, "--no-advice").event("lose-worker")

@@ -1,7 +1,8 @@
 import Foundation
+import TestTraits
 import Testing
 
-@Suite("The overview as a page")
+@Suite("The overview as a page", .slow)
 struct OverviewPageTests {
     @Test("The page has its parts in order, and each event has a replay that matches its line")
     func page() throws {

@@ -1,7 +1,8 @@
 import Foundation
+import TestTraits
 import Testing
 
-@Suite("rehearse CLUSTER: the whole cluster on one screen")
+@Suite("rehearse CLUSTER: the whole cluster on one screen", .slow)
 struct OverviewTests {
     private static let few = ["--replications", "4", "--quiet"]
 

@@ -1,8 +1,9 @@
 import Foundation
 import Rollouts
+import TestTraits
 import Testing
 
-@Suite("The folder of --patch")
+@Suite("The folder of --patch", .verySlow)
 struct PatchFolderTests {
     /// The objects after the one Node.
     private static func manifests(_ directives: [String] = []) -> String {

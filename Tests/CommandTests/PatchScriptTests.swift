@@ -1,7 +1,8 @@
 import Foundation
+import TestTraits
 import Testing
 
-@Suite("The plan of a patch matches its input")
+@Suite("The plan of a patch matches its input", .slow)
 struct PatchScriptTests {
     private static let masters = [" 0-5460", " 5461-10922", " 10923-16383"]
 

@@ -1,10 +1,11 @@
 import Foundation
+import TestTraits
 import Testing
 
 /// Pins the exact output of commands on the shipped models, so that the effects of a code change are visible.
 ///
 /// `make answers` regenerates the files, and git shows what has changed.
-@Suite("Results match the pinned files")
+@Suite("Results match the pinned files", .verySlow)
 struct PinnedAnswerTests {
     static let directory = URL(filePath: #filePath).deletingLastPathComponent().appending(path: "Answers")
 

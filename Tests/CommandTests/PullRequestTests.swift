@@ -1,8 +1,9 @@
 import Foundation
+import TestTraits
 import Testing
 
 /// Six pods on six workers with a PodDisruptionBudget, and changes of their manifests.
-@Suite("Manifests over a dump, and diff as a gate")
+@Suite("Manifests over a dump, and diff as a gate", .slow)
 struct PullRequestTests {
     private static let budget = """
         ---

@@ -1,8 +1,9 @@
 import Foundation
+import TestTraits
 import Testing
 
 /// Checks the README and the pages under docs/: commands work as printed, and links resolve.
-@Suite("The README and the docs")
+@Suite("The README and the docs", .verySlow)
 struct ReadmeTests {
     struct Page: Sendable, CustomTestStringConvertible {
         /// Relative to the package's directory.

@@ -1,7 +1,8 @@
 import Foundation
+import TestTraits
 import Testing
 
-@Suite("rehearse record")
+@Suite("rehearse record", .slow)
 struct RecordTests {
     @Test(
         "Invalid command lines are rejected with a reason",

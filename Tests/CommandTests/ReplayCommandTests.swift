@@ -1,7 +1,8 @@
 import Foundation
+import TestTraits
 import Testing
 
-@Suite("rehearse replay")
+@Suite("rehearse replay", .slow)
 struct ReplayCommandTests {
     @Test("A recording's error is printed on its own line, not after the progress bar")
     func progress() throws {

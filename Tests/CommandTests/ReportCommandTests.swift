@@ -1,8 +1,9 @@
 import Foundation
+import TestTraits
 import Testing
 
 /// ReportTests checks the content of reports. This suite checks how the tool produces them.
-@Suite("report, completion and man")
+@Suite("report, completion and man", .slow)
 struct ReportCommandTests {
     private static let forecast = ["run", Tool.sixProcesses, "--scenario", "kill-master", "--replications", "4"]
 

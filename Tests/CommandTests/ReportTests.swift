@@ -1,7 +1,8 @@
 import Foundation
+import TestTraits
 import Testing
 
-@Suite("check, scenarios and timeline")
+@Suite("check, scenarios and timeline", .slow)
 struct ReportTests {
     @Test("check summarises the model and finds the majority of masters on one worker")
     func check() throws {

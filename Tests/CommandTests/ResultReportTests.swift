@@ -1,13 +1,14 @@
 import Answers
 import Foundation
 import Reports
+import TestTraits
 import Testing
 import Wording
 
 @testable import Results
 
 /// Runs the real commands, and checks that the content of their JSON appears in the reports made from it.
-@Suite("Every command's result makes a report")
+@Suite("Every command's result makes a report", .slow)
 struct ResultReportTests {
     /// A result, and the Markdown that `report` makes of it.
     private struct Reported {

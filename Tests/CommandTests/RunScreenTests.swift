@@ -1,8 +1,9 @@
 import Foundation
 import Reports
+import TestTraits
 import Testing
 
-@Suite("run and timeline in a terminal")
+@Suite("run and timeline in a terminal", .verySlow)
 struct RunScreenTests {
     private func screen(_ result: SavedResult, _ room: Report.Room = .narrow) -> [String] {
         TerminalPage(result.file.result.report(in: room)).lines(width: 100)

@@ -1,7 +1,8 @@
 import Foundation
+import TestTraits
 import Testing
 
-@Suite("rehearse run")
+@Suite("rehearse run", .slow)
 struct RunTests {
     static let milestones = [
         "firstSuspected", "lastSuspected", "failed", "stateDown", "electionScheduled", "electionStarted", "promoted",

@@ -1,7 +1,8 @@
 import Foundation
+import TestTraits
 import Testing
 
-@Suite("Settings and users that a restart would lose")
+@Suite("Settings and users that a restart would lose", .slow)
 struct RuntimeSettingTests {
     /// A report's own lines continue this.
     private static let config: String = """

@@ -1,7 +1,8 @@
 import Foundation
+import TestTraits
 import Testing
 
-@Suite("rehearse on several machines and in CI systems")
+@Suite("rehearse on several machines and in CI systems", .slow)
 struct SharedWorkTests {
     private static let sweep = [
         "sweep", Tool.sixProcesses, "--scenario", "kill-master", "--vary", "cluster-node-timeout=2000,5000",

@@ -1,8 +1,9 @@
 import Foundation
 import OperatingSystem
+import TestTraits
 import Testing
 
-@Suite("rehearse sweep, compare-models and expectations")
+@Suite("rehearse sweep, compare-models and expectations", .slow)
 struct SweepCommandTests {
     private static let arguments = [
         "sweep", Tool.sixProcesses, "--scenario", "kill-master", "--vary", "cluster-node-timeout=2000,5000",

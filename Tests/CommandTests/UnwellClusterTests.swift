@@ -1,8 +1,9 @@
 import Foundation
+import TestTraits
 import Testing
 
 /// The output of commands for live clusters that are unhealthy, or are not clusters.
-@Suite("Unhealthy clusters", .enabled(if: SingleServer.canRun, SingleServer.advice))
+@Suite("Unhealthy clusters", .slow, .enabled(if: SingleServer.canRun, SingleServer.advice))
 struct UnwellClusterTests {
     /// A master with all slots and a key at `$HOST`, and its replica at port 6380, which announces another port if
     /// `$ANNOUNCED` is set. `serve PORT` restarts a server.

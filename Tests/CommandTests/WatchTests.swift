@@ -1,7 +1,8 @@
 import Foundation
+import TestTraits
 import Testing
 
-@Suite("rehearse watch")
+@Suite("rehearse watch", .verySlow)
 struct WatchTests {
     @Test(
         "Invalid command lines are rejected with a reason",

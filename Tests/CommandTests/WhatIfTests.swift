@@ -1,7 +1,8 @@
 import Foundation
+import TestTraits
 import Testing
 
-@Suite("rehearse what-if")
+@Suite("rehearse what-if", .verySlow)
 struct WhatIfTests {
     private static let dump: String = "Tests/FixedModels/gke-sessions/fixed"
 

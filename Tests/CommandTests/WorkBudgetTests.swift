@@ -1,10 +1,11 @@
+import TestTraits
 import Testing
 
 /// Counts of runs and events are the same on every machine, so a test can keep the commands fast without a clock.
 ///
 /// Each budget is the count that `--verbose` printed, plus 10 %. If you raise one, say why in the commit. If a change
 /// saves more than 10 %, lower the budget.
-@Suite("The usual questions stay within their budgets of work")
+@Suite("The usual questions stay within their budgets of work", .verySlow)
 struct WorkBudgetTests {
     struct Budget: CustomTestStringConvertible {
         let testDescription: String

@@ -1,7 +1,8 @@
 import Foundation
+import TestTraits
 import Testing
 
-@Suite("The current date, and today's capacity")
+@Suite("The current date, and today's capacity", .slow)
 struct WorkloadDateTests {
     /// 2026-12-30.
     private static let today: [String: String] = ["SOURCE_DATE_EPOCH": "1798588800"]

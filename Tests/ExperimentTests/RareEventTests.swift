@@ -5,9 +5,10 @@ import Quantities
 import Randomness
 import Statistics
 import SystemModel
+import TestTraits
 import Testing
 
-@Suite("Rare events")
+@Suite("Rare events", .slow)
 struct RareEventTests {
     /// The sum of `count` exponential delays with mean 1 s, alongside as many irrelevant ones, compared with a limit in
     /// seconds.

@@ -4,9 +4,10 @@ import ModelFile
 import SavedText
 import ScratchModels
 import SystemModel
+import TestTraits
 import Testing
 
-@Suite("No field of the examples can change unnoticed")
+@Suite("No field of the examples can change unnoticed", .slow)
 struct EveryFieldTests {
     /// The value with one scalar changed, for each of its scalars.
     private func variants(of value: Fragment, at path: String) -> [(path: String, value: Fragment)] {

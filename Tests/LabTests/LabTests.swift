@@ -5,12 +5,13 @@ import Recording
 import RedisCluster
 import Scenarios
 import SystemModel
+import TestTraits
 import Testing
 
 @testable import Lab
 
 /// Serialized, because each test runs a cluster of six servers and the machine may be small.
-@Suite("Labs with real servers", .serialized, .enabled(if: Servers.canRun), .timeLimit(.minutes(5)))
+@Suite("Labs with real servers", .verySlow, .serialized, .enabled(if: Servers.canRun), .timeLimit(.minutes(5)))
 struct LabTests {
     static let package = URL(filePath: #filePath).deletingLastPathComponent().deletingLastPathComponent()
         .deletingLastPathComponent()

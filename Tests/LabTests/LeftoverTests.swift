@@ -2,12 +2,13 @@ import Foundation
 import ModelFile
 import OperatingSystem
 import Randomness
+import TestTraits
 import Testing
 
 @testable import Lab
 
 /// A lab that ends early leaves nothing behind.
-@Suite("A terminated lab leaves nothing behind", .serialized, .enabled(if: Servers.canRun), .timeLimit(.minutes(3)))
+@Suite("A terminated lab leaves nothing behind", .slow, .serialized, .enabled(if: Servers.canRun), .timeLimit(.minutes(3)))
 struct LeftoverTests {
     /// `swift test` builds products into the directory of the test bundle.
     private static let tool = URL(filePath: "/proc/self/exe").resolvingSymlinksInPath().deletingLastPathComponent()

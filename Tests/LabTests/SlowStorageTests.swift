@@ -2,11 +2,12 @@ import Foundation
 import ModelFile
 import Randomness
 import SystemModel
+import TestTraits
 import Testing
 
 @testable import Lab
 
-@Suite("Injected storage latency", .serialized, .enabled(if: Servers.canRun), .timeLimit(.minutes(3)))
+@Suite("Injected storage latency", .slow, .serialized, .enabled(if: Servers.canRun), .timeLimit(.minutes(3)))
 struct SlowStorageTests {
     /// The durations in ms of a command whose reply waits for a save of nodes.conf, and of PING.
     private func measure(_ settings: [String], isSlow: Bool) async throws -> (save: Double, ping: Double) {

@@ -3,11 +3,12 @@ import ModelFile
 import OperatingSystem
 import Randomness
 import SystemModel
+import TestTraits
 import Testing
 
 @testable import Lab
 
-@Suite("Servers start independently", .serialized, .enabled(if: Servers.canRun), .timeLimit(.minutes(2)))
+@Suite("Servers start independently", .slow, .serialized, .enabled(if: Servers.canRun), .timeLimit(.minutes(2)))
 struct StartTests {
     /// Servers that start together keep sending their random pings in step. In 60 trials whose servers had started
     /// within 0.1 s, the pings of all nodes still fell within the same 0.1 s after a minute.

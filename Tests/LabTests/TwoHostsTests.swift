@@ -4,11 +4,12 @@ import OperatingSystem
 import Quantities
 import Recording
 import Scenarios
+import TestTraits
 import Testing
 
 @testable import Lab
 
-@Suite("Partitioning two hosts", .serialized, .enabled(if: Servers.canRun && NetworkNamespaces.areAllowed))
+@Suite("Partitioning two hosts", .slow, .serialized, .enabled(if: Servers.canRun && NetworkNamespaces.areAllowed))
 struct TwoHostsTests {
     private static var spaces: Set<String> {
         let names = try? FileManager.default.contentsOfDirectory(atPath: "/run/netns")

@@ -2,13 +2,14 @@ import Foundation
 import RESP
 import RedisClient
 import RedisCluster
+import TestTraits
 import Testing
 
 @testable import LiveCluster
 @testable import Recording
 
 @Suite(
-    "Real clusters are recorded", .serialized,
+    "Real clusters are recorded", .slow, .serialized,
     .enabled(if: RealServer.isAvailable, Comment(rawValue: RealServer.none)))
 struct RealClusterTests {
     @Test("A master's death is recorded as silence, PFAIL, FAIL and promotion, in that order")

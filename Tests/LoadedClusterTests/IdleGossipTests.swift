@@ -5,11 +5,12 @@ import ModelFile
 import ScratchModels
 import Survival
 import SystemModel
+import TestTraits
 import Testing
 
 /// Runs share their warm-up, and the bus sleeps while nothing happens. That changes each run's random numbers, so the
 /// runs are compared as distributions. GOSSIP_RUNS sets the size of the samples.
-@Suite("Skipping idle gossip keeps the distributions")
+@Suite("Skipping idle gossip keeps the distributions", .verySlow)
 struct IdleGossipTests {
     private static let runs = ProcessInfo.processInfo.environment["GOSSIP_RUNS"].flatMap(Int.init) ?? 2000
 

@@ -2,12 +2,14 @@ import Foundation
 import Kubernetes
 import ScratchModels
 import SystemModel
+import TestTraits
 import Testing
 
 @testable import ModelFile
 @testable import SavedText
 
 /// Input that could be misinterpreted, or that is too large to be intended.
+@Suite(.slow)
 struct RefusedInputTests {
     static let scenarios: [BadModel] = [
         BadModel(

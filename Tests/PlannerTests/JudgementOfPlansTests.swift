@@ -2,13 +2,14 @@ import Assessment
 import Foundation
 import Planning
 import Survival
+import TestTraits
 import Testing
 
 @testable import Answers
 @testable import Requests
 @testable import Results
 
-@Suite("A plan weighs costs and benefits")
+@Suite("A plan weighs costs and benefits", .verySlow)
 struct JudgementOfPlansTests {
     private func overview(of model: String, _ settings: [String] = [], _ choose: (inout PlanGoal) -> Void) throws
         -> ClusterOverview

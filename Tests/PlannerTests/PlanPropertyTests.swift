@@ -1,6 +1,7 @@
 import Assessment
 import Foundation
 import SystemModel
+import TestTraits
 import Testing
 
 @testable import Answers
@@ -10,7 +11,7 @@ import Testing
 
 /// Plans for drawn clusters, and judges each written patch as a user would: with the overview and `diff`.
 /// `PLAN_SEEDS=30` draws more clusters.
-@Suite("Every plan ends green or says why not, and does no harm")
+@Suite("Every plan ends green or says why not, and does no harm", .verySlow)
 struct PlanPropertyTests {
     @Test(arguments: DrawnCluster.seeds)
     func plan(seed: Int) throws {

@@ -5,6 +5,7 @@ import ModelFile
 import RolloutSimulation
 import Survival
 import SystemModel
+import TestTraits
 import Testing
 
 @testable import PatchFolders
@@ -13,7 +14,7 @@ import Testing
 
 /// Runs the code of `rehearse apply` in the simulator, on drawn clusters and plans, with each fault at each action.
 /// `ROLLOUT_SEEDS=1-50` draws others.
-@Suite("A rollout survives a fault at any action")
+@Suite("A rollout survives a fault at any action", .verySlow)
 struct RolloutFaultTests {
     /// The usual seeds reassign replicas, add a worker, and add replicas.
     private static let seeds: [Int] = {

@@ -4,6 +4,7 @@ import ModelFile
 import Randomness
 import Survival
 import SystemModel
+import TestTraits
 import Testing
 
 @testable import Answers
@@ -13,7 +14,7 @@ import Testing
 
 /// Each event begins with the placement and the roles that the last one left, after the failback job has run.
 /// `PLAN_SEEDS=200` draws more clusters, and `PLAN_SEEDS=101-200` a part of them.
-@Suite("A green cluster stays green")
+@Suite("A green cluster stays green", .verySlow)
 struct StaysGreenTests {
     @Test(arguments: DrawnCluster.seeds)
     func fiveEvents(seed: Int) throws {

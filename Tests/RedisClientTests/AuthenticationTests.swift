@@ -1,8 +1,9 @@
 import RESP
 import RedisClient
+import TestTraits
 import Testing
 
-@Suite("Users and passwords", .serialized)
+@Suite("Users and passwords", .slow, .serialized)
 struct AuthenticationTests {
     private static func options(_ user: String?, _ password: String) -> ConnectionOptions {
         ConnectionOptions(credentials: Credentials(user: user, password: Password(password)))

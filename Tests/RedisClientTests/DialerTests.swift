@@ -1,9 +1,10 @@
 import Foundation
 import Glibc
 import RedisClient
+import TestTraits
 import Testing
 
-@Suite("Connecting to a server")
+@Suite("Connecting to a server", .realTime)
 struct DialerTests {
     /// `localhost` resolves to ::1 first if the system has both addresses.
     @Test("A host name's next address is tried if one refuses")

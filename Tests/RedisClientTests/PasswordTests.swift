@@ -1,10 +1,11 @@
 import Foundation
 import Glibc
+import TestTraits
 import Testing
 
 @testable import RedisClient
 
-@Suite("Passwords")
+@Suite("Passwords", .slow)
 struct PasswordTests {
     private static func withFile(_ contents: [UInt8], _ body: (String) throws -> Void) throws {
         let file = FileManager.default.temporaryDirectory.appending(path: "rehearse-\(UUID().uuidString)")

@@ -1,8 +1,9 @@
 import RESP
 import RedisClient
+import TestTraits
 import Testing
 
-@Suite("Real servers", .enabled(if: !ServerBinaries.all.isEmpty, Comment(rawValue: ServerBinaries.none)))
+@Suite("Real servers", .slow, .enabled(if: !ServerBinaries.all.isEmpty, Comment(rawValue: ServerBinaries.none)))
 struct RealServerTests {
     @Test("Connects, gets a reply and closes", arguments: ServerBinaries.all)
     func answers(binary: String) async throws {
@@ -143,7 +144,7 @@ struct RealServerTests {
     }
 }
 
-@Suite("Unreachable servers")
+@Suite("Unreachable servers", .slow)
 struct NobodyThereTests {
     @Test("A host name that does not exist is an error")
     func unknownName() async throws {

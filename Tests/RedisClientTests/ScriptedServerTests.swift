@@ -1,8 +1,9 @@
 import RESP
 import RedisClient
+import TestTraits
 import Testing
 
-@Suite("Scripted server replies")
+@Suite("Scripted server replies", .realTime)
 struct ScriptedServerTests {
     static let helloReply = "%1\r\n$5\r\nproto\r\n:3\r\n"
     static let credentials = Credentials(user: nil, password: Password("sesame"))

@@ -1,8 +1,9 @@
 import Foundation
 import RedisClient
+import TestTraits
 import Testing
 
-@Suite("A listener of the wrong kind is reported")
+@Suite("A listener of the wrong kind is reported", .slow)
 struct StrangerTests {
     private static func failure(
         at address: ServerAddress, _ options: ConnectionOptions = ConnectionOptions()

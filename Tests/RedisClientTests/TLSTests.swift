@@ -1,10 +1,11 @@
 import Foundation
 import RESP
 import RedisClient
+import TestTraits
 import Testing
 
 @Suite(
-    "TLS", .serialized, .enabled(if: Certificates.isPossible, "NO OPENSSL: TLS is not tested; install openssl"),
+    "TLS", .slow, .serialized, .enabled(if: Certificates.isPossible, "NO OPENSSL: TLS is not tested; install openssl"),
     .enabled(if: !ServerBinaries.withTLS.isEmpty, "NO SERVER WITH TLS"))
 struct TLSTests {
     private static func host() -> String {

@@ -4,9 +4,11 @@ import Recording
 import Replay
 import Statistics
 import SystemModel
+import TestTraits
 import Testing
 
 /// Recordings of the simulated cluster itself must be found to agree with it, with the nominal coverage.
+@Suite(.slow)
 struct CalibrationTests {
     static let recordings = 16
 

@@ -2,9 +2,11 @@ import Recording
 import RedisCluster
 import Replay
 import SystemModel
+import TestTraits
 import Testing
 
 /// The recorder's own problems must not be mistaken for the cluster's.
+@Suite(.slow)
 struct RecorderTroubleTests {
     private static let still = Scenario(
         name: "still", question: "", parameters: [], timeline: [], horizon: 9_000_000_000)

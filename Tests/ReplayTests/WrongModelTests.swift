@@ -3,9 +3,11 @@ import Recording
 import RedisCluster
 import Replay
 import SystemModel
+import TestTraits
 import Testing
 
 /// Deliberately wrong models must be rejected, and for the right reason.
+@Suite(.slow)
 struct WrongModelTests {
     static let options = ReplayOptions(runCount: 1000, seed: 9, jobs: 2)
 

@@ -1,9 +1,10 @@
 import Foundation
+import TestTraits
 import Testing
 
 @testable import Reports
 
-@Suite("Reports in a browser", .needsBrowser, .needsGnuplot, .serialized)
+@Suite("Reports in a browser", .verySlow, .needsBrowser, .needsGnuplot, .serialized)
 struct BrowserTests {
     /// Runs in a copy of the page that allows it. It finds texts that are clipped by a drawing or overlap, and texts
     /// with too little contrast to the background.

@@ -1,10 +1,11 @@
 import Foundation
 import FoundationXML
+import TestTraits
 import Testing
 
 @testable import Reports
 
-@Suite("Charts")
+@Suite("Charts", .slow)
 struct ChartTests {
     @Test("Text and marks have enough contrast on both backgrounds")
     func contrast() throws {

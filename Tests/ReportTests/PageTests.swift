@@ -1,10 +1,11 @@
 import Foundation
+import TestTraits
 import Testing
 
 @testable import Reports
 @testable import Results
 
-@Suite("Reports of results")
+@Suite("Reports of results", .slow)
 struct PageTests {
     @Test("A report has its parts in their order")
     func order() throws {
@@ -188,7 +189,7 @@ struct PageTests {
 }
 
 /// Cases in which a report once misled an engineer who had no other information.
-@Suite("Charts and answers match the results")
+@Suite("Charts and answers match the results", .slow)
 struct TruthfulPageTests {
     private func figures(_ text: String) throws -> [Report.Picture] {
         ReportBuilder.reports(of: [try Samples.result(text)]).flatMap(\.sections).flatMap(\.blocks).compactMap {
@@ -322,7 +323,7 @@ struct TruthfulPageTests {
     }
 }
 
-@Suite("Invalid results")
+@Suite("Invalid results", .slow)
 struct DamagedResultTests {
     @Test("Errors are reported with their location")
     func places() {

@@ -1,9 +1,10 @@
+import TestTraits
 import Testing
 
 @testable import Reports
 @testable import Results
 
-@Suite("Pictures of a placement")
+@Suite("Pictures of a placement", .slow)
 struct PlacedClusterTests {
     private func cluster(replicaOfA machine: String) throws -> PlacedCluster {
         let servers = [("a0", "w0", true, 0), ("b0", "w1", true, 1), ("c0", "w2", true, 2), ("a1", machine, false, 0)]

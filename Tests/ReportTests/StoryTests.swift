@@ -1,6 +1,7 @@
 import Foundation
 import FoundationXML
 import Results
+import TestTraits
 import Testing
 
 @testable import Reports
@@ -55,7 +56,7 @@ enum SampleStory {
     }
 }
 
-@Suite("Stories as pages")
+@Suite("Stories as pages", .slow)
 struct StoryTests {
     @Test("Moments have their text, state changes and chapter titles")
     func moments() throws {
@@ -146,7 +147,7 @@ struct StoryTests {
     }
 }
 
-@Suite("Stories in a browser", .needsBrowser, .serialized)
+@Suite("Stories in a browser", .slow, .needsBrowser, .serialized)
 struct StoryPlayerTests {
     private func visit(_ page: String, _ scheme: Browser.Scheme = .light) throws -> Browser.Visit {
         let browser = try Browser()

@@ -2,11 +2,13 @@ import Glibc
 import RESP
 import RedisClient
 import Synchronization
+import TestTraits
 import Testing
 
 @testable import RequestTap
 
 /// The data that passes between two ends, and how it is recorded.
+@Suite(.realTime)
 struct TapConnectionTests {
     private final class Collector: Sendable {
         let events = Mutex<[String]>([])

@@ -1,5 +1,6 @@
 import Foundation
 import OperatingSystem
+import TestTraits
 import Testing
 
 /// Python's jsonschema.
@@ -25,7 +26,7 @@ private enum Validator {
 }
 
 @Suite(
-    "Results match their schemas", .serialized,
+    "Results match their schemas", .slow, .serialized,
     .enabled(if: Validator.python != nil, "NO JSONSCHEMA: results are not validated; install python3-jsonschema"))
 struct ValidationTests {
     private static let pinned = "Tests/CommandTests/Answers"

@@ -8,6 +8,7 @@ import ScratchModels
 import Statistics
 import Survival
 import SystemModel
+import TestTraits
 import Testing
 
 @testable import Answers
@@ -15,7 +16,7 @@ import Testing
 @testable import Studies
 
 /// Draws a true cluster, prints its files, drops some of them, and reads the rest with the real readers.
-@Suite("With less evidence, a cluster that truly fails never passes")
+@Suite("With less evidence, a cluster that truly fails never passes", .slow)
 struct EvidencePropertyTests {
     private static func read(_ cluster: TrueCluster, _ evidence: EvidenceKinds) throws -> LoadedModel? {
         let scratch = try ScratchModel()
