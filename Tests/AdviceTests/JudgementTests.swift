@@ -13,11 +13,11 @@ import Testing
 @Suite("A proposal's measures and commands match the simulated change")
 struct JudgementTests {
     private static func kubernetes(
-        _ name: String = "two-nodes-six-pods", _ change: (inout KubernetesDeployment) -> Void
+        _ name: String = "two-nodes-six-pods", _ change: (inout KubernetesDeployment) throws -> Void
     ) throws -> SystemModel {
         var model = try Models.load(name)
-        guard case .kubernetes(var deployment) = model.deployment else { return model }
-        change(&deployment)
+        var deployment = try #require(model.kubernetes)
+        try change(&deployment)
         model.deployment = .kubernetes(deployment)
         return model
     }
@@ -61,7 +61,7 @@ struct JudgementTests {
         #expect(
             try Array(model.instructions(.workerPerPod).filter { !$0.hasPrefix("#") }.suffix(4))
                 == lines.map { String(repeating: " ", count: 10) + $0 })
-        guard case .kubernetes(let simulated) = try model.layout(after: .workerPerPod).deployment else { return }
+        let simulated = try #require(try model.layout(after: .workerPerPod).kubernetes)
         let rules = simulated.roster.sets[0].template.spec.affinity.podAnti
         #expect(rules.preferred == [preferred])
         #expect(rules.required.map(\.labelSelector) == [simulated.roster.sets[0].selector.excludingJobs])
@@ -111,7 +111,7 @@ struct JudgementTests {
         let scaled = grown.filter { $0.hasPrefix("kubectl scale") }
         #expect(scaled == (0..<3).map { "kubectl scale statefulset/redis-shard-\($0) --replicas=3" })
         #expect(grown.contains { $0.contains("add-node") && $0.contains("redis-shard-2-2 ") })
-        guard case .kubernetes(let deployment) = try model.layout(after: .anotherReplica).deployment else { return }
+        let deployment = try #require(try model.layout(after: .anotherReplica).kubernetes)
         #expect(deployment.objects.statefulSets.map(\.replicas) == [3, 3, 3])
         let budget = try model.instructions(.disruptionBudget)
         #expect(budget.dropLast().last?.hasSuffix("{key: shard, operator: In, values: [\"0\", \"1\", \"2\"]}") == true)
@@ -120,7 +120,7 @@ struct JudgementTests {
     @Test("One StatefulSet per shard, with anti-affinity, keeps each shard on two workers")
     func setPerShard() throws {
         let before = try Self.kubernetes { $0.placement = nil }
-        guard case .kubernetes(var deployment) = before.deployment else { return }
+        var deployment = try #require(before.kubernetes)
         let sets = (0..<3).map { shard in
             var set = deployment.roster.sets[0]
             set.name += "-shard-\(shard)"
@@ -159,7 +159,7 @@ struct JudgementTests {
     @Test("An empty cordoned worker is used before a new one is proposed")
     func idle() throws {
         let model = try Self.kubernetes { deployment in
-            guard var idle = deployment.objects.nodes.last else { return }
+            var idle = try #require(deployment.objects.nodes.last)
             idle.name = "idle"
             idle.labels["kubernetes.io/hostname"] = "idle"
             idle.unschedulable = true

@@ -124,7 +124,7 @@ import Testing
 
     @Test func aBudgetRefusesUntilTheLastPodIsReady() throws {
         let loaded = try ModelReader.read(directory: "\(Models.directory)/two-nodes-six-pods")
-        guard case .kubernetes(let deployment) = loaded.model.deployment else { return }
+        let deployment = try #require(loaded.model.kubernetes)
         let scenario = try loaded.scenario(named: "drain")
         let simulation = ClusterSimulation(
             model: loaded.model.withPDBs([deployment.oneAtATime]), scenario: scenario, seed: 3)
@@ -142,7 +142,7 @@ import Testing
 
     @Test func aDrainThatABudgetNeverAllowsGoesOn() throws {
         let loaded = try ModelReader.read(directory: "\(Models.directory)/two-nodes-six-pods")
-        guard case .kubernetes(let deployment) = loaded.model.deployment else { return }
+        let deployment = try #require(loaded.model.kubernetes)
         var budget = deployment.oneAtATime
         budget.rule = .minAvailable(.count(6))
         let scenario = try loaded.scenario(named: "drain")
@@ -161,7 +161,7 @@ import Testing
 
     private func changed(_ change: (inout KubernetesDeployment) -> Void) throws -> SystemModel {
         var model = try Models.load("two-nodes-six-pods")
-        guard case .kubernetes(var deployment) = model.deployment else { return model }
+        var deployment = try #require(model.kubernetes)
         change(&deployment)
         model.deployment = .kubernetes(deployment)
         return model

@@ -112,7 +112,7 @@ import Testing
 
     @Test func weighsPlacementsByTheirProbability() throws {
         var model = try Models.load("two-nodes-six-pods")
-        guard case .kubernetes(var deployment) = model.deployment else { return }
+        var deployment = try #require(model.kubernetes)
         deployment.placement = nil
         model.deployment = .kubernetes(deployment)
         let table = SafetyTable(model)

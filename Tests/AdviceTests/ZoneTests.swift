@@ -18,7 +18,7 @@ struct ZoneTests {
         _ placement: [Int]?, _ change: (inout KubernetesDeployment) -> Void = { _ in }
     ) throws -> SystemModel {
         var model = try Models.load("two-nodes-six-pods")
-        guard case .kubernetes(var deployment) = model.deployment else { return model }
+        var deployment = try #require(model.kubernetes)
         let node = try #require(deployment.objects.nodes.first { $0.name == "node1" })
         deployment.objects.nodes = (0..<6).map { index in
             var worker = node
@@ -51,13 +51,13 @@ struct ZoneTests {
                 }
             }
         }
-        guard case .kubernetes(let before) = model.deployment else { return }
+        let before = try #require(model.kubernetes)
         let now = Situations(model).likeliest
         var shards = now.shards
         let replica = shards[0][1]
         shards[0].swapAt(0, 1)
         let situation = Situation(workers: now.workers, shards: shards)
-        guard case .kubernetes(let after) = model.placed(situation).deployment else { return }
+        let after = try #require(model.placed(situation).kubernetes)
         func volume(_ pod: Int, _ deployment: KubernetesDeployment) -> String? {
             let set = deployment.roster.set(of: pod)
             let name = set.claimName(

@@ -41,8 +41,8 @@ struct OperatorVerdictTests {
         try #require(try assessment(model).results(of: kind, runs: 2).worst)
     }
 
-    private func withoutOperator(_ model: SystemModel) -> SystemModel {
-        guard case .kubernetes(var deployment) = model.deployment else { return model }
+    private func withoutOperator(_ model: SystemModel) throws -> SystemModel {
+        var deployment = try #require(model.kubernetes)
         var model = model
         deployment.clusterOperator = nil
         model.deployment = .kubernetes(deployment)

@@ -220,7 +220,10 @@ struct PlanTests {
         let loaded = try ModelReader.read(
             directory: directory, overrides: ["cluster.masters=200", "cluster.replicas-per-master=1"])
         var system = loaded.model
-        guard case .processes(var processes) = system.deployment else { return }
+        guard case .processes(var processes) = system.deployment else {
+Issue.record("the servers are not on hosts")
+return
+}
         processes.hosts = (0..<40).map { "host\($0)" }
         processes.placement = (0..<400).map { $0 % 40 }
         system.deployment = .processes(processes)
@@ -244,7 +247,7 @@ struct PlanTests {
 
     @Test("A lost worker takes no pods, not even those that tolerate a cordon")
     func fitWithTolerations() throws {
-        guard case .kubernetes(var deployment) = try Self.model().model.deployment else { return }
+        var deployment = try #require(try Self.model().model.kubernetes)
         deployment.changeRoster { roster in
             roster.changeSets { $0.template.spec.tolerations = [Toleration(operator: .exists)] }
         }
@@ -255,9 +258,7 @@ struct PlanTests {
     @Test("Room for more pods of other sets does not hide a pod that stays pending")
     func fitOfSeveralSets() throws {
         let shards = Self.models.deletingLastPathComponent().appending(path: "Tests/FixedModels/three-shards").path
-        guard case .kubernetes(var deployment) = try Self.model(shards).model.deployment else {
-            throw CancellationError()
-        }
+        var deployment = try #require(try Self.model(shards).model.kubernetes)
         for index in deployment.objects.nodes.indices { deployment.objects.nodes[index].allocatablePods = 5 }
         deployment.changeRoster { roster in
             roster.changeSets { set in

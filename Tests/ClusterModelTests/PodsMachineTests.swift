@@ -81,7 +81,7 @@ struct PodsMachineTests {
         // Since 1.34 the first worker is tainted before the others are found unresponsive.
         let settings = Self.quickMonitor.dropFirst() + ["kubernetes=1.33"]
         var model = try ModelReader.read(directory: PodsReference.path, overrides: Array(settings)).model
-        guard case .kubernetes(var deployment) = model.deployment else { return }
+        var deployment = try #require(model.kubernetes)
         for name in ["node3", "node4"] {
             var node = deployment.objects.nodes[1]
             node.name = name

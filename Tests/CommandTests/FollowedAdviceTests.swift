@@ -103,9 +103,11 @@ struct FollowedAdviceTests {
 
     @Test("A later step is shown with the earlier steps applied")
     func steps() throws {
-        // PinnedAnswerTests checks that advise prints this.
-        let answer = try Tool.shell("cat Tests/CommandTests/Answers/advise.json").object()
-        let hook = try #require((answer["proposals"] as? [[String: Any]])?.first { $0["step"] as? Int == 3 })
+        let answer = try Tool.run("advise", Tool.twoNodes, "--runs", "6", "--quiet", "-o", "json").object()
+        let proposals = try #require(answer["proposals"] as? [[String: Any]])
+        let hook = try #require(proposals.first { ($0["apply"] as? [String])?.joined().contains("preStop:") == true })
+        #expect(try #require(hook["step"] as? Int) > 1)
+        // A hook alone leaves both workers dangerous. The steps before it have made their loss survivable.
         #expect((hook["dangerous"] as? [String])?.count == 2)
         #expect((hook["afterEarlierSteps"] as? [String: Any])?["dangerous"] as? [String] == [])
     }

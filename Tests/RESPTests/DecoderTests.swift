@@ -48,7 +48,7 @@ struct DecoderTests {
             case 1: bytes[position] = Array("+-:$*_,#(!=%~>|;.?\r\n0123456789".utf8).randomElement(using: &rng) ?? 0
             default: bytes.removeSubrange(position..<min(bytes.count, position + 3))
             }
-            if bytes.isEmpty { return }
+            if bytes.isEmpty { break }
         }
         let limits = RESPLimits(depth: 3, elements: 40, bulkBytes: 64, lineBytes: 48, valueBytes: 128)
         let chunks = (0..<50).map { _ in Int.random(in: 1...20, using: &rng) }
