@@ -1,73 +1,55 @@
 # Each target works on a fresh Debian with Swift, git and make, and skips work that is already done.
 
-REHEARSE := .build/release/rehearse
-# Makes it an error to import a module that the target does not declare.
-CHECKED  := --explicit-target-dependency-import-check error
-# Debug information, the index for editors and the compiler's checks of its own output only slow a build down. For a
-# debugger, add BUILD_FLAGS= to the command.
-BUILD_FLAGS := -debug-info-format none --disable-index-store \
-               $(addprefix -Xswiftc ,-Xfrontend -disable-llvm-verify -Xfrontend -sil-verify-none)
+# One plain `swift build` serves every target; Package.swift has the compiler's flags. The program that is installed and
+# packaged is linked from the same objects as the one that is tested.
+BUILT    := .build/debug
+REHEARSE := .build/install/rehearse
+LIBRARY  := .build/install/libSlowStorage.so
 
 .PHONY: run build test test-slow test-all test-build quick answers soak capacity-checks servers lint python-lint
 .PHONY: bench bench-overview bench-watch
-.PHONY: install uninstall package standalone package-test kubernetes-test api-test sizing-test static-libraries
+.PHONY: install uninstall package standalone package-test kubernetes-test api-test sizing-test announcement
 .PHONY: dependencies test-dependencies report-dependencies venv-dependencies package-dependencies system-packages
 
 ## The overview of the reference deployment: six pods on two workers.
-run: build
-	$(REHEARSE) models/two-nodes-six-pods
+run: announcement dependencies
+	@packaging/compile rehearse
+	$(BUILT)/rehearse models/two-nodes-six-pods
 
-build: dependencies static-libraries
-	$(RELEASED) rehearse
-	$(RELEASED) SlowStorage
+## The program as it is installed. It needs only glibc, and runs without Swift or GSL.
+build: announcement dependencies
+	@packaging/compile rehearse SlowStorage
+	packaging/link $(BUILT) .build/install/rehearse
+	@install -m 644 $(BUILT)/libSlowStorage.so $(LIBRARY)
 
-# All release builds use the same flags, so that one target does not recompile the output of another.
-RELEASED = PKG_CONFIG_PATH="$(STATIC)" swift build -c release --static-swift-stdlib $(CHECKED) $(BUILD_FLAGS) --product
-
-# pkg-config files for GSL, OpenSSL, libyaml and libevent that point to a folder with only static libraries. The program
-# then needs only glibc, and runs without Swift or GSL installed. The shared libraries are used if the system has no
-# static ones, or if this folder's path contains a space, which pkg-config files don't support.
-STATIC := $(CURDIR)/.build/static
-static-libraries: dependencies
-	@mkdir -p "$(STATIC)"
-	@case "$(STATIC)" in *" "*) exit 0 ;; esac; \
-	for name in gsl libcrypto libssl yaml-0.1 libevent libevent_openssl; do \
-		from=$$(pkg-config --variable=libdir $$name); \
-		[ -f $$from/libgsl.a ] && [ -f $$from/libssl.a ] || continue; \
-		sed "s|^libdir=.*|libdir=$(STATIC)|; s|^Libs:.*|Libs: -L$(STATIC) $$(pkg-config --static --libs-only-l $$name)|" \
-			"$$(pkg-config --variable=pcfiledir $$name)/$$name.pc" >$(STATIC)/$$name.pc; \
-		for library in gsl gslcblas ssl crypto yaml event event_openssl crypt z zstd; do \
-			if [ -f $$from/lib$$library.a ]; then ln -sf $$from/lib$$library.a $(STATIC)/; fi; \
-		done; \
-	done; \
-	for library in /usr/lib/gcc/*/*/libstdc++.a; do if [ -f $$library ]; then ln -sf $$library $(STATIC)/; fi; done
+announcement:
+	@command -v swift >/dev/null || { echo "install Swift 6.2 or later: https://www.swift.org/install/linux/" >&2; exit 1; }
+	@[ -e $(BUILT)/rehearse ] || \
+	echo "The first build downloads swift-argument-parser, and takes about 10 minutes on two cores."
 
 ## Installs into, or uninstalls from, $(DESTDIR)$(PREFIX).
 PREFIX := /usr/local
 PLACE := $(DESTDIR)$(PREFIX)
-install: $(REHEARSE) .build/release/libSlowStorage.so
+install: $(REHEARSE) $(LIBRARY)
 	@if mkdir -p "$(PLACE)" 2>/dev/null && [ -w "$(PLACE)" ]; then as_root=; else as_root=sudo; fi; \
-	$$as_root packaging/tree $(REHEARSE) .build/release/libSlowStorage.so "$(PLACE)"
+	$$as_root packaging/tree $(REHEARSE) $(LIBRARY) "$(PLACE)"
 	@[ -n "$(DESTDIR)" ] || $(MAKE) --no-print-directory report-dependencies || echo "without gnuplot, reports have no charts"
 
 # Built only if it is missing or older than a source file, so `sudo make install` after `make build` needs no compiler.
-$(REHEARSE) .build/release/libSlowStorage.so &: Package.swift $(shell find Sources -type f)
+.build/install/rehearse $(LIBRARY) &: Package.swift $(shell find Sources -type f)
 	$(MAKE) --no-print-directory build
-	@touch $(REHEARSE) .build/release/libSlowStorage.so
 
 uninstall:
 	@if [ -w "$(PLACE)" ]; then as_root=; else as_root=sudo; fi; $$as_root packaging/remove "$(PLACE)"
 
+STANDALONE := .build/standalone/rehearse
+
 ## Builds a .deb, a tarball and a wheel in .build/packages. The program is statically linked, and runs on any Linux.
 package: standalone package-dependencies
-	packaging/packages $(STANDALONE) .build/release/libSlowStorage.so .build/packages
+	packaging/packages $(STANDALONE) $(LIBRARY) .build/packages
 
-# Links the objects from `build` again, with a static glibc.
-STANDALONE := .build/standalone/rehearse
 standalone: build
-	@mkdir -p $(dir $(STANDALONE))
-	swiftc -static-executable -use-ld=lld -L "$(STATIC)" @.build/release/rehearse.product/Objects.LinkFileList \
-		-Xlinker --gc-sections -Xlinker --defsym -Xlinker main=rehearse_main -o $(STANDALONE)
+	packaging/link --static-glibc $(BUILT) $(STANDALONE)
 
 ## Installs each package on a clean Debian, runs a forecast there, and removes the package. Needs root.
 package-test: package
@@ -79,19 +61,20 @@ kubernetes-test: $(if $(filter file,$(origin REHEARSE)),build)
 	REHEARSE="$(REHEARSE)" Tests/Kubernetes/run.sh
 
 ## Tests `apply` with a real API server, kubectl and Helm on loopback. Needs micromamba. CASES selects cases.
-api-test: test-build test-dependencies
-	Tests/Kubernetes/api/run.sh .build/debug/rehearse $(CASES)
+api-test: build test-dependencies
+	Tests/Kubernetes/api/run.sh $(REHEARSE) $(CASES)
 
 ## The fast tests, which need no server and no browser. ONLY=PATTERN selects tests.
-test quick: test-build
-	.ci/test fast '$(ONLY)'
+test quick: dependencies
+	swift test $(if $(ONLY),--filter '$(ONLY)')
 
-## The suites in Tests/slow.txt, or all tests.
+## The suites that `swift test` skips, or all tests. Each suite gets a process of its own.
 test-slow test-all: test-build test-dependencies
 	.ci/test $(@:test-%=%) '$(ONLY)'
 
+# The check makes it an error to import a module that the target does not declare. It changes no compiler flag.
 test-build: dependencies
-	swift build --build-tests $(CHECKED) $(BUILD_FLAGS)
+	swift build --build-tests --explicit-target-dependency-import-check error
 
 ## Regenerates the pinned output in Tests/CommandTests/Answers, and docs/schemas. `git diff` shows the changes.
 answers: test-build
@@ -99,7 +82,7 @@ answers: test-build
 
 ## Simulates with one seed after another, until one fails or you press Ctrl-C.
 soak: dependencies
-	CHECK_EXCLUSIVITY=1 swift build --product rehearse $(CHECKED) $(BUILD_FLAGS)
+	CHECK_EXCLUSIVITY=1 swift build --product rehearse --scratch-path .build/soak
 	.ci/soak
 
 # The first are committed in reports/. The others are written to .build/reports.
@@ -165,28 +148,27 @@ reports/README.md: $(SHIPPED_REPORTS:%=reports/%.html)
 
 ## Benchmarks the event kernel against Cimba and SimPy, the cluster model, and the overview.
 bench: bench-overview bench-watch venv-dependencies
-	.build/release/rehearse-bench
+	$(BUILT)/rehearse-bench
 
-## Times the overview of 6 to 300 pods, `availability`, `diff` and a design. AGAINST names a build of 890ef6d9, to which
+## Times the overview of 6 to 300 pods, `availability`, `diff` and a design. AGAINST names a build of 02e8ed39, to which
 ## the goals refer. CHART adds a Helm chart, and CASE selects the cases with that word in their name.
 bench-overview: build
-	$(RELEASED) rehearse-bench
-	.build/release/rehearse-bench --overview $(REHEARSE) $(AGAINST:%=--against %) $(CHART:%=--chart %) $(CASE:%=--case %)
+	@packaging/compile rehearse-bench
+	$(BUILT)/rehearse-bench --overview $(REHEARSE) $(AGAINST:%=--against %) $(CHART:%=--chart %) $(CASE:%=--case %)
 
 ## Measures the CPU and memory of `watch` with 60 idle servers. Takes five minutes.
 bench-watch: build
 	@command -v redis-server >/dev/null || $(MAKE) --no-print-directory system-packages PACKAGES=redis-server
-	$(RELEASED) rehearse-bench
-	.build/release/rehearse-bench --watch $(REHEARSE)
+	@packaging/compile rehearse-bench
+	$(BUILT)/rehearse-bench --watch $(REHEARSE)
 
 ## Validates the sizing formulas against the local redis-server (five minutes), and the memory formulas against each
 ## server in SERVERS (one minute). SERVERS defaults to the servers that `make servers` has downloaded.
 SERVERS ?= $(wildcard .build/servers/redis-*/bin/redis-server .build/servers/valkey-*/bin/valkey-server)
-capacity-checks: dependencies static-libraries
-	$(RELEASED) measure-capacity
-	$(RELEASED) SlowStorage
+capacity-checks: dependencies
+	@packaging/compile measure-capacity SlowStorage
 	mkdir -p $(RESULTS)
-	.build/release/measure-capacity redis-server $(SERVERS) >$(RESULTS)/MeasuredOn.swift
+	$(BUILT)/measure-capacity redis-server $(SERVERS) >$(RESULTS)/MeasuredOn.swift
 	mv $(RESULTS)/MeasuredOn.swift Sources/Analysis/Capacity/Checks/MeasuredOn.swift
 
 ## Checks the forecasts of `capacity` on this machine's redis-server and on SERVERS from 7.0 on. Needs root and cgroup v1.
@@ -209,6 +191,7 @@ lint: python-lint
 	swift format lint --strict --recursive Package.swift Sources Tests
 	@command -v shellcheck >/dev/null || $(MAKE) --no-print-directory system-packages PACKAGES=shellcheck
 	shellcheck .ci/run .ci/test Tests/AccountingTests/trial.sh Sources/Domain/Runbook/Scripts/*.sh
+	shellcheck packaging/compile packaging/link
 	shellcheck packaging/tree packaging/remove packaging/packages packaging/test packaging/test-tutorial
 	shellcheck --external-sources Tests/Kubernetes/*.sh Tests/Kubernetes/*/*.sh
 
@@ -253,5 +236,7 @@ package-dependencies:
 system-packages:
 	@command -v apt-get >/dev/null || { echo "install $(PACKAGES) with your package manager" >&2; exit 1; }
 	@if [ "$$(id -u)" = 0 ]; then as_root=; else as_root=sudo; fi; \
-	$$as_root apt-get update -qq && \
-	$$as_root env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends $(PACKAGES)
+	echo "Installing with $${as_root:+sudo }apt-get: $(PACKAGES)"; \
+	log=$$($$as_root apt-get update -qq 2>&1 && \
+		$$as_root env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends $(PACKAGES) 2>&1) || \
+	{ printf '%s\n' "$$log" >&2; exit 1; }

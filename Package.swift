@@ -82,7 +82,9 @@ func system(_ name: String, _ library: String, from debian: String) -> Target {
     .systemLibrary(name: name, path: path(name), pkgConfig: library, providers: [.apt([debian])])
 }
 
-func c(_ name: String) -> Target { .target(name: name, path: path(name)) }
+func c(_ name: String) -> Target {
+    .target(name: name, path: path(name), cSettings: isForDebugger ? [] : [.unsafeFlags(["-O2"])])
+}
 
 func tests(_ name: String, _ dependencies: [Target.Dependency], resources: [Resource] = []) -> Target {
     let shared: [Target.Dependency] = ["OperatingSystem", "TestTraits"]

@@ -6,6 +6,8 @@ on:
   pull_request:
 permissions:
   contents: read
+env:
+  REHEARSE_WARNINGS: errors
 jobs:
   check:
     strategy:
@@ -37,9 +39,10 @@ jobs:
           path: .build
           key: tests-${{ hashFiles('Package.*', 'Makefile') }}-${{ github.sha }}
           restore-keys: tests-${{ hashFiles('Package.*', 'Makefile') }}-
-      - run: make test-build
+      - run: make test-build build
+      - run: swift test
 
-  test:
+  slow-tests:
     needs: build
     strategy:
       fail-fast: false
@@ -58,7 +61,7 @@ jobs:
           key: tests-${{ hashFiles('Package.*', 'Makefile') }}-${{ github.sha }}
           fail-on-cache-miss: true
       - run: make dependencies test-dependencies
-      - run: PART=${{ matrix.part }}/3 .ci/test all
+      - run: PART=${{ matrix.part }}/3 .ci/test slow
 
   api-test:
     needs: build
@@ -75,4 +78,4 @@ jobs:
           key: tests-${{ hashFiles('Package.*', 'Makefile') }}-${{ github.sha }}
           fail-on-cache-miss: true
       - run: make dependencies test-dependencies
-      - run: Tests/Kubernetes/api/run.sh .build/debug/rehearse
+      - run: Tests/Kubernetes/api/run.sh .build/install/rehearse

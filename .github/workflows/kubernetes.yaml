@@ -24,7 +24,7 @@ jobs:
       # Each run kills the program at other moments.
       - run: >-
           sudo env PATH="$PATH" make kubernetes-test
-          REHEARSE=.build/release/rehearse CASES=apply-reference SEED="$GITHUB_RUN_NUMBER"
+          REHEARSE=.build/install/rehearse CASES=apply-reference SEED="$GITHUB_RUN_NUMBER"
       - name: Give the lab's files back to the runner
         if: always()
         run: sudo chown -R "$(id -u):$(id -g)" .

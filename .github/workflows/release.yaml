@@ -15,6 +15,9 @@ jobs:
       # The packages are tried in systems of their own, with /proc.
       options: --privileged
     timeout-minutes: 120
+    env:
+      # As in .ci/run, so that everything is compiled once.
+      REHEARSE_WARNINGS: errors
     steps:
       - run: apt-get update -qq && apt-get install -y -qq make
       - uses: actions/checkout@v6
@@ -22,7 +25,7 @@ jobs:
       - run: make build
       - name: The tag is the program's version
         run: |
-          version=$(.build/release/rehearse --version)
+          version=$(.build/install/rehearse --version)
           [ "$GITHUB_REF_NAME" = "v$version" ] || {
             echo "::error::the tag is $GITHUB_REF_NAME, but rehearse --version says $version"
             exit 1
