@@ -1,8 +1,11 @@
 # Each target works on a fresh Debian with Swift, git and make, and skips work that is already done.
 
-# One plain `swift build` serves every target; Package.swift has the compiler's flags. The program that is installed and
-# packaged is linked from the same objects as the one that is tested.
-BUILT    := .build/debug
+# One build serves every target; Package.swift has the compiler's flags. The program that is installed and packaged is
+# linked from the same objects as the one that is tested.
+# CONFIGURATION=debug shares the build of plain `swift build` and `swift test`. That program takes a second longer to
+# start, because its argument parser validates every command first.
+export CONFIGURATION ?= release
+BUILT    := .build/$(CONFIGURATION)
 REHEARSE := .build/install/rehearse
 LIBRARY  := .build/install/libSlowStorage.so
 
@@ -64,9 +67,12 @@ kubernetes-test: $(if $(filter file,$(origin REHEARSE)),build)
 api-test: build test-dependencies
 	Tests/Kubernetes/api/run.sh $(REHEARSE) $(CASES)
 
+# Package.swift makes the modules testable already. SwiftPM would compile them all again to do so.
+test_options_release := -c release --disable-testable-imports
+
 ## The fast tests, which need no server and no browser. ONLY=PATTERN selects tests.
 test quick: dependencies
-	swift test $(if $(ONLY),--filter '$(ONLY)')
+	swift test $(test_options_$(CONFIGURATION)) $(if $(ONLY),--filter '$(ONLY)')
 
 ## The suites that `swift test` skips, or all tests. Each suite gets a process of its own.
 test-slow test-all: test-build test-dependencies
@@ -74,7 +80,7 @@ test-slow test-all: test-build test-dependencies
 
 # The check makes it an error to import a module that the target does not declare. It changes no compiler flag.
 test-build: dependencies
-	swift build --build-tests --explicit-target-dependency-import-check error
+	swift build -c $(CONFIGURATION) --build-tests --explicit-target-dependency-import-check error
 
 ## Regenerates the pinned output in Tests/CommandTests/Answers, and docs/schemas. `git diff` shows the changes.
 answers: test-build
@@ -82,7 +88,7 @@ answers: test-build
 
 ## Simulates with one seed after another, until one fails or you press Ctrl-C.
 soak: dependencies
-	CHECK_EXCLUSIVITY=1 swift build --product rehearse --scratch-path .build/soak
+	CHECK_EXCLUSIVITY=1 swift build -c release --product rehearse --scratch-path .build/soak
 	.ci/soak
 
 # The first are committed in reports/. The others are written to .build/reports.

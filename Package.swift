@@ -43,7 +43,7 @@ let isForDebugger: Bool = Context.environment["REHEARSE_BUILD"] == "debugger"
 /// CI sets `REHEARSE_WARNINGS=errors`. Elsewhere, a warning of a newer compiler must not break the build.
 let failsOnWarnings: Bool = Context.environment["REHEARSE_WARNINGS"] == "errors"
 
-/// The settings of every Swift target. One build, in the default configuration, serves the program and the tests.
+/// The settings of every Swift target. They are the same in both configurations, for the program and the tests.
 func settings(optimised: Bool = false) -> [SwiftSetting] {
     var settings: [SwiftSetting] = [
         .swiftLanguageMode(.v6),
@@ -58,9 +58,13 @@ func settings(optimised: Bool = false) -> [SwiftSetting] {
     // source file, as SwiftPM expects.
     var flags = ["-whole-module-optimization", "-num-threads", "2", "-disable-batch-mode"]
     flags += ["-no-emit-module-separately-wmo", "-index-ignore-system-modules"]
+    // All code goes into the first of them. Otherwise each repeats the functions that copy and destroy values.
+    flags += ["-Xfrontend", "-enable-single-module-llvm-emission"]
     // Debug information and the compiler's checks of its own output only slow the build down.
     flags += ["-Xfrontend", "-gnone", "-Xfrontend", "-disable-llvm-verify", "-Xfrontend", "-sil-verify-none"]
-    if optimised { flags += ["-O"] }
+    flags += [optimised ? "-O" : "-Onone"]
+    // The tests use the same objects as the program, in the release configuration too.
+    flags += ["-enable-testing"]
     // Run-time exclusivity checks cost a third of an event's time. `make soak` turns them on.
     if Context.environment["CHECK_EXCLUSIVITY"] == nil { flags += ["-enforce-exclusivity=unchecked"] }
     return settings + [.unsafeFlags(flags)]

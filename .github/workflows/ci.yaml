@@ -7,6 +7,7 @@ on:
 permissions:
   contents: read
 env:
+  CONFIGURATION: debug
   REHEARSE_WARNINGS: errors
 jobs:
   check:

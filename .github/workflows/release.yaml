@@ -16,7 +16,8 @@ jobs:
       options: --privileged
     timeout-minutes: 120
     env:
-      # As in .ci/run, so that everything is compiled once.
+      # Every step uses one build, so the tested code is the published code.
+      CONFIGURATION: release
       REHEARSE_WARNINGS: errors
     steps:
       - run: apt-get update -qq && apt-get install -y -qq make
