@@ -24,9 +24,9 @@ import Testing
     @Test func aShardThatWasOnOneMachineIsGoneWithIt() throws {
         var model = try Models.load("two-hosts")
         guard case .processes(var processes) = model.deployment else {
-Issue.record("the servers are not on hosts")
-return
-}
+            Issue.record("the servers are not on hosts")
+            return
+        }
         processes.placement = [0, 0, 1, 0, 1, 0]
         model.deployment = .processes(processes)
         let study = WriteLossStudy(model, load: 100, Effort(runCount: 3, seed: 1, threads: 2))

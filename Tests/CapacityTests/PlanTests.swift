@@ -221,9 +221,9 @@ struct PlanTests {
             directory: directory, overrides: ["cluster.masters=200", "cluster.replicas-per-master=1"])
         var system = loaded.model
         guard case .processes(var processes) = system.deployment else {
-Issue.record("the servers are not on hosts")
-return
-}
+            Issue.record("the servers are not on hosts")
+            return
+        }
         processes.hosts = (0..<40).map { "host\($0)" }
         processes.placement = (0..<400).map { $0 % 40 }
         system.deployment = .processes(processes)

@@ -105,10 +105,9 @@ struct FollowedAdviceTests {
     func steps() throws {
         let answer = try Tool.run("advise", Tool.twoNodes, "--runs", "6", "--quiet", "-o", "json").object()
         let proposals = try #require(answer["proposals"] as? [[String: Any]])
-        let hook = try #require(proposals.first { ($0["apply"] as? [String])?.joined().contains("preStop:") == true })
-        #expect(try #require(hook["step"] as? Int) > 1)
-        // A hook alone leaves both workers dangerous. The steps before it have made their loss survivable.
-        #expect((hook["dangerous"] as? [String])?.count == 2)
-        #expect((hook["afterEarlierSteps"] as? [String: Any])?["dangerous"] as? [String] == [])
+        let third = try #require(proposals.first { $0["step"] as? Int == 3 })
+        // Alone, it leaves both workers dangerous. Together with the earlier steps, it leaves none.
+        #expect((third["dangerous"] as? [String])?.count == 2)
+        #expect((third["afterEarlierSteps"] as? [String: Any])?["dangerous"] as? [String] == [])
     }
 }

@@ -3,7 +3,8 @@ import TestTraits
 import Testing
 
 @Suite(
-    "Servers whose certificates are issued for host names", .slow, .enabled(if: SingleServer.canRun, SingleServer.advice),
+    "Servers whose certificates are issued for host names", .slow,
+    .enabled(if: SingleServer.canRun, SingleServer.advice),
     .enabled(if: FileManager.default.isExecutableFile(atPath: "/usr/bin/openssl"), "NO OPENSSL: install openssl"))
 struct NamedServerTests {
     /// Two masters at `$NET.1` and `$NET.2` that accept only TLS and announce the names in their certificates.

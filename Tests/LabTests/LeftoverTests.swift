@@ -8,7 +8,8 @@ import Testing
 @testable import Lab
 
 /// A lab that ends early leaves nothing behind.
-@Suite("A terminated lab leaves nothing behind", .slow, .serialized, .enabled(if: Servers.canRun), .timeLimit(.minutes(3)))
+@Suite(
+    "A terminated lab leaves nothing behind", .slow, .serialized, .enabled(if: Servers.canRun), .timeLimit(.minutes(3)))
 struct LeftoverTests {
     /// `swift test` builds products into the directory of the test bundle.
     private static let tool = URL(filePath: "/proc/self/exe").resolvingSymlinksInPath().deletingLastPathComponent()

@@ -44,7 +44,9 @@ final class RealServer: @unchecked Sendable {
         address = ServerAddress(host: host, port: tlsPort ?? port)
         directory = FileManager.default.temporaryDirectory.appending(path: "rehearse-\(UUID().uuidString)")
         try FileManager.default.createDirectory(at: directory, withIntermediateDirectories: true)
-        let options = ["--bind", host, "--port", tlsPort == nil ? "\(port)" : "0", "--save", "", "--dir", directory.path]
+        let options = [
+            "--bind", host, "--port", tlsPort == nil ? "\(port)" : "0", "--save", "", "--dir", directory.path,
+        ]
         let log = try OpenFile.inMemory()
         process = try Invocation([binary] + options + arguments, .detached).start(output: log, errors: log)
         let deadline = ContinuousClock.now + .seconds(60)

@@ -25,7 +25,7 @@ package enum Threads {
     package static func sleep(for duration: Duration) {
         guard duration > .zero else { return }
         var requested = timespec(duration)
-        var remaining = timespec()
+        var remaining = requested
         while nanosleep(&requested, &remaining) != 0, errno == EINTR { requested = remaining }
     }
 }

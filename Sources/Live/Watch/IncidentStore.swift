@@ -121,7 +121,9 @@ package final class IncidentStore: Sendable {
             writing.hasLoggedError = false
         } catch {
             status.withLock { $0.errors += 1 }
-            if !writing.hasLoggedError { log.say(.error, "an incident can't be written", ("reason", error.systemMessage)) }
+            if !writing.hasLoggedError {
+                log.say(.error, "an incident can't be written", ("reason", error.systemMessage))
+            }
             writing.hasLoggedError = true
         }
         // The start of an incident matters most.

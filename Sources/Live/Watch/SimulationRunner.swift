@@ -171,8 +171,8 @@ final class SimulationRunner: Sendable {
         let now = Int64(Date().timeIntervalSince1970)
         var growth = KeyGrowth((try? String(contentsOfFile: known, encoding: .utf8)) ?? "")
         if let rate = growth.perMonth(at: now, keys: keys) {
-            let grown = text.replacingCharacters(
-                in: match.range, with: "\(match.0), growth: \(Int64(min(rate, 1e15)))/month")
+            var grown = text
+            grown.replaceSubrange(match.range, with: "\(match.0), growth: \(Int64(min(rate, 1e15)))/month")
             try? Data(grown.utf8).write(to: URL(filePath: demand))
         }
         growth.add(KeyGrowth.Day(time: now, keys: keys))

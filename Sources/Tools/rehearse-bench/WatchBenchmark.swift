@@ -70,7 +70,9 @@ struct WatchBenchmark {
         let create = try Self.start(
             ["redis-cli", "--cluster", "create"] + hosts.map { $0 + ":6379" } + ["--cluster-replicas", "1"]
                 + ["--cluster-yes"], log: folder + "/create.log")
-        guard create.wait(timeout: .seconds(600)).isSuccess else { throw Failure(description: Self.text(folder + "/create.log")) }
+        guard create.wait(timeout: .seconds(600)).isSuccess else {
+            throw Failure(description: Self.text(folder + "/create.log"))
+        }
         // Gossip needs about a node timeout to spread the replicas' roles.
         sleep(20)
     }

@@ -28,9 +28,8 @@ enum Completion {
 
     private static func zsh(_ script: String) -> String {
         let call = #"        __rehearse_complete "${completions[@]:0:-1}""#
-        guard let range = script.firstRange(of: call) else { return script }
-        return script.replacingCharacters(
-            in: range,
+        return script.replacing(
+            call,
             with: #"""
                         local -a keys=("${(M)completions[@]:#*=}")
                         if [[ "${#keys[@]}" -gt 0 ]]; then
@@ -38,6 +37,6 @@ enum Completion {
                         else
                             __rehearse_complete "${completions[@]:0:-1}"
                         fi
-                """#)
+                """#, maxReplacements: 1)
     }
 }

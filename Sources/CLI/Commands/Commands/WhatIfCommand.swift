@@ -70,7 +70,7 @@ struct WhatIfCommand: ParsableCommand {
         Word.all.map { word in
             let choices = (1...4).contains(word.choices.count) ? ": \(word.choices.joined(separator: ", "))" : ""
             let example = "\(word.name)=\(word.example)"
-return "  " + example + String(repeating: " ", count: max(0, 25 - example.count)) + word.label
+            return "  " + example + String(repeating: " ", count: max(0, 25 - example.count)) + word.label
                 + choices
         }.joined(separator: "\n")
     }

@@ -81,7 +81,8 @@ struct UnrenderedManifests {
         let markers = [".Values.", ".Release.", ".Chart.", "include \"", "template \""]
         guard TextBytes.has("{{", in: file.text), markers.contains(where: file.text.contains) else { return nil }
         for (index, line) in file.lines.enumerated() {
-            guard let start = line.firstRange(of: "{{"), markers.contains(where: line[start.upperBound...].contains) else {
+            guard let start = line.firstRange(of: "{{"), markers.contains(where: line[start.upperBound...].contains)
+            else {
                 continue
             }
             let column = line[..<start.lowerBound].unicodeScalars.count + 1

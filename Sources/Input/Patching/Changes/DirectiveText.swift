@@ -158,7 +158,9 @@ struct DirectiveText {
             case .printed where tail.hasPrefix("\\n"): lines[index] = "\(head)\\n\(name) \(value)\(tail)"
             case .printed where !tail.contains(">>"): continue
             case .printed:
-                lines.insert(line.replacingCharacters(in: found.whole, with: "\(name) \(value)"), at: index + 1)
+                var copy = line
+                copy.replaceSubrange(found.whole, with: "\(name) \(value)")
+                lines.insert(copy, at: index + 1)
             case .line where !tail.allSatisfy(\.isWhitespace): continue
             case .line: lines.insert("\(line[..<found.whole.lowerBound])\(name) \(value)", at: index + 1)
             }

@@ -33,8 +33,8 @@ final class ApplicationRun: Sendable {
             let environment = endpoint.environment(application.environment) + [cluster.directory.mark]
             let arguments = application.command.dropFirst().map(endpoint.filled)
             var invocation = Invocation.inLab([program] + arguments)
-invocation.environment = environment
-let process = try invocation.start(loggingTo: output)
+            invocation.environment = environment
+            let process = try invocation.start(loggingTo: output)
             cluster.directory.killOnCleanup(process)
             let run = ApplicationRun(tap, process, masters, output)
             do {
