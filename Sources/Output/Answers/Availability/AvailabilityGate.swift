@@ -17,6 +17,7 @@ struct AvailabilityGate {
     let cluster: String
     let evidence: MissingEvidenceText
 
+    /// The reason why the cluster has no year to simulate.
     static func obstacle(_ state: ClusterState) -> String {
         if state.hasYear, let overload = Overload(state.model) { return overload.verdict }
         return CurrentDowntime(state)?.clause ?? "the servers can't work as a cluster with these files"
@@ -32,7 +33,8 @@ struct AvailabilityGate {
             "\(YearFormat.availability(range.value)) (\(YearFormat.availability(range.low)) to "
             + "\(YearFormat.availability(range.high)) at \(ratesText))"
         func undecided(_ gaps: [EvidenceGap]) {
-            (condition.verdict, condition.needs) = (.undecided, gaps)
+            condition.verdict = .undecided
+            condition.needs = gaps
             condition.found += "; unknown: \(gaps.map(\.text).joined(separator: "; "))"
         }
         switch study.verdict(for: target) {
@@ -42,8 +44,8 @@ struct AvailabilityGate {
         case .dependsOnZones: undecided([evidence.gap(.zones)])
         case .dependsOnRates(let cause):
             let setting = "--set environment.rates.\(cause.rawValue)=N/year"
-            undecided([EvidenceGap(id: "rates", text: "your own rates, especially \(cause.rawValue)", command: setting)]
-            )
+            let text = "your own rates, especially \(cause.rawValue)"
+            undecided([EvidenceGap(id: "rates", text: text, command: setting)])
         case .tooClose:
             let text = "whether the mean is above or below the target"
             undecided([
@@ -57,8 +59,8 @@ struct AvailabilityGate {
 
     private var ratesText: String {
         let rates = EventRate.Cause.allCases.map(state.model.rate).filter { $0.high > 0 }
-        return rates.contains { [.published, .estimate].contains($0.basis) }
-            ? "high and low default rates" : "your rates"
+        let usesDefaults = rates.contains { [.published, .estimate].contains($0.basis) }
+        return usesDefaults ? "high and low default rates" : "your rates"
     }
 }
 
@@ -68,7 +70,8 @@ extension AvailabilityStudy {
     /// The range also covers the sampling error. The error of the shorter forecasts is left out at the low end, where
     /// it would often reach zero.
     func range(decimals: Int, _ figure: (YearForecast) -> Estimate) -> RateRange {
-        let (all, middle) = ([low, expected, high].map(figure), figure(expected))
+        let all = [low, expected, high].map(figure)
+        let middle = figure(expected)
         let lowest = min(all.map(\.value).min() ?? 0, middle.interval.low)
         return RateRange(
             value: middle.value.rounded(decimals: decimals), low: lowest.rounded(decimals: decimals),

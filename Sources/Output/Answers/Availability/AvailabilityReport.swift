@@ -14,10 +14,12 @@ struct AvailabilityReport {
     let loaded: LoadedModel
     let options: StudyOptions
     let arguments: [String]
+    /// The required availability, as a fraction.
     let target: Double?
     let gate: Gate
     let requirements: [RequirementResult]
     var plan: PlanReport?
+    /// The forecast after the plan's steps.
     var withFixes: YearForecast?
 
     private var state: ClusterState { study.state }
@@ -62,6 +64,7 @@ struct AvailabilityReport {
         study.range(decimals: 5) { Estimate(exactly: figure($0)) }
     }
 
+    /// The fraction of the year in which this loss would be fatal, with today's verdict on it.
     private func exposure(_ loss: FaultKind, _ figure: (YearForecast) -> Estimate?) -> AvailabilityResult.Exposure {
         let found = figure(study.expected).map { known in study.range(decimals: 6) { figure($0) ?? known } }
         return .init(
@@ -73,12 +76,12 @@ struct AvailabilityReport {
         let added = (withFixes?.causes ?? []).map(\.cause).filter { cause in !today.contains { $0.cause == cause } }
         return (today.map(\.cause) + added).map { cause in
             let now = today.first { $0.cause == cause }
-            let then = withFixes.map { $0.causes.first { $0.cause == cause }?.downtime ?? 0 }
+            let fixedDowntime = withFixes.map { forecast in forecast.causes.first { $0.cause == cause }?.downtime ?? 0 }
             return DowntimeByCause(
                 cause: cause.id, lasting: cause.isLasting, words: text.name(of: cause),
                 perYear: (now?.count ?? 0).rounded(decimals: 5),
                 minutes: ((now?.downtime ?? 0) / 60).rounded(decimals: 5),
-                minutesWithFixes: then.map { ($0 / 60).rounded(decimals: 5) },
+                minutesWithFixes: fixedDowntime.map { ($0 / 60).rounded(decimals: 5) },
                 budgetUsed: budgetSeconds.map { ((now?.downtime ?? 0) / $0).rounded(decimals: 5) })
         }
     }
@@ -97,11 +100,12 @@ struct AvailabilityReport {
     private var rates: [YearlyRate] {
         EventRate.Cause.allCases.filter { $0 != .nfsFailure || state.model.hasSingleNFSServer }.map { cause in
             let rate = state.model.rate(of: cause)
-            let perYear = [rate.value, rate.low, rate.high].map { $0.rounded(decimals: 6) }
+            let perYear = RateRange(
+                value: rate.value.rounded(decimals: 6), low: rate.low.rounded(decimals: 6),
+                high: rate.high.rounded(decimals: 6))
             return YearlyRate(
-                id: cause.rawValue, perYear: RateRange(value: perYear[0], low: perYear[1], high: perYear[2]),
-                per: cause.unit,
-                count: study.units[cause] ?? 0, basis: rate.basis.rawValue, source: rate.source)
+                id: cause.rawValue, perYear: perYear, per: cause.unit, count: study.units[cause] ?? 0,
+                basis: rate.basis.rawValue, source: rate.source)
         }
     }
 

@@ -30,9 +30,9 @@ package struct AvailabilityRequest: Sendable {
     package init(_ options: StudyOptions) { self.options = options }
 
     /// - Parameter onToday: gets the forecast without the plan as soon as it is known, on any thread.
-    package func answer(onToday: @escaping @Sendable (AvailabilityResult) -> Void = { _ in }) throws -> Answer<
-        AvailabilityResult
-    > {
+    package func answer(
+        onToday: @escaping @Sendable (AvailabilityResult) -> Void = { _ in }
+    ) throws -> Answer<AvailabilityResult> {
         guard gate.clientLimit == nil else {
             throw UsageError("availability does not simulate clients; give that condition to rehearse CLUSTER")
         }
@@ -46,8 +46,8 @@ package struct AvailabilityRequest: Sendable {
                     found: AvailabilityGate.obstacle(state), allowed: "-"))
         }
         let options = options.withDefaultRuns(to: loaded.model)
-        var report = try options.study(total: nil) {
-            try self.report(reader, Assessment(state, $0), options, onToday)
+        var report = try options.study(total: nil) { effort in
+            try self.report(reader, Assessment(state, effort), options, onToday)
         }
         // An interruption may also have cut short a year that the verdict on a target needs.
         report.isComplete = report.isComplete && !options.host.isInterrupted
@@ -79,7 +79,8 @@ package struct AvailabilityRequest: Sendable {
         guard var report = today else { throw Interrupted() }
         let study = report.study
         guard let request = plan else { return report }
-        guard case let plan?? = planned else {
+        // The search has no result if it was interrupted.
+        guard let planned, let plan = planned else {
             report.isComplete = false
             return report
         }

@@ -55,6 +55,7 @@ struct AvailabilityText {
         }
     }
 
+    /// The operating procedures and repair times that the forecast uses, each with its source.
     var settings: [YearSetting] {
         func setting(_ id: String, _ value: String, byDefault source: String) -> YearSetting {
             YearSetting(id: id, value: value, source: operations.stated.contains(id) ? "stated" : source)
@@ -67,27 +68,31 @@ struct AvailabilityText {
         let upgrade = UpgradeProcedure(state.model)
         let source = upgrade.service.map { "default for \($0.rawValue)" } ?? "estimate"
         let timeSource = upgrade.hasDocumentedTimes ? source : "estimate"
-        let batch =
-            upgrade.workersAtOnce > 1 ? setting("upgradeAtOnce", "\(upgrade.workersAtOnce)", byDefault: source) : nil
-        let procedure =
-            isKubernetes
-            ? setting(
-                "upgradeStrategy", state.model.upgradeStrategy.rawValue, byDefault: "from the workers")
-            : setting("failoverFirst", "\(operations.failoverFirst)", byDefault: "default")
-        let hasSpot = isKubernetes && state.model.rate(of: .spotInterruption).high > 0
-        let notice =
-            hasSpot
-            ? setting("spotNotice", time(Double(SpotInterruption(state.model).notice)), byDefault: "the cloud's") : nil
-        let failback = operations.failback.map { job in
-            setting("failbackAfter", time(Double(job.quietTime)), byDefault: "the failback job in the manifests")
-        }
-        return [
+        var settings: [YearSetting] = [
             setting("responseTime", mean(operations.responseTime), byDefault: "estimate"),
             setting("repairTime", mean(operations.repairTime), byDefault: "published"),
             setting("zoneRepairTime", mean(operations.zoneRepairTime), byDefault: "published"),
             setting("upgradeTime", time(Double(upgrade.time)), byDefault: timeSource),
-            setting("upgradePause", time(Double(upgrade.pause)), byDefault: timeSource), procedure,
-        ] + [batch, notice, failback].compactMap(\.self)
+            setting("upgradePause", time(Double(upgrade.pause)), byDefault: timeSource),
+        ]
+        if isKubernetes {
+            settings.append(
+                setting("upgradeStrategy", state.model.upgradeStrategy.rawValue, byDefault: "from the workers"))
+        } else {
+            settings.append(setting("failoverFirst", "\(operations.failoverFirst)", byDefault: "default"))
+        }
+        if upgrade.workersAtOnce > 1 {
+            settings.append(setting("upgradeAtOnce", "\(upgrade.workersAtOnce)", byDefault: source))
+        }
+        if isKubernetes, state.model.rate(of: .spotInterruption).high > 0 {
+            let notice = time(Double(SpotInterruption(state.model).notice))
+            settings.append(setting("spotNotice", notice, byDefault: "the cloud's"))
+        }
+        if let job = operations.failback {
+            let quietTime = time(Double(job.quietTime))
+            settings.append(setting("failbackAfter", quietTime, byDefault: "the failback job in the manifests"))
+        }
+        return settings
     }
 
     func notes(_ evidence: MissingEvidenceText) -> [String] {
@@ -106,8 +111,8 @@ struct AvailabilityText {
                 "Hosts are assumed to reboot without CLUSTER FAILOVER first. If you run it, add --set "
                     + "environment.operations.failoverFirst=true.")
         }
-        let ofServers: [EvidenceGap] = state.isStrict ? [] : state.assumptions.map(evidence.assumption)
-        var assumed: [String] = (ofServers + evidence.vouched).map(\.text)
+        let serverAssumptions: [EvidenceGap] = state.isStrict ? [] : state.assumptions.map(evidence.assumption)
+        var assumed: [String] = (serverAssumptions + evidence.vouched).map(\.text)
         if let nfs = PlatformAssumptions(state.model).nfsServer { assumed.append(nfs) }
         let storage: String = state.model.hasSingleNFSServer ? "other storage" : "the storage"
         if !assumed.isEmpty { notes.append("Assumed: \(assumed.joined(separator: "; ")).") }

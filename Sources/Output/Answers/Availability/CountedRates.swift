@@ -18,10 +18,11 @@ extension EventCounts {
         guard let counts = try? JSONDecoder().decode(EventCounts.self, from: Data(source.text.utf8)),
             counts.format == Self.currentFormat
         else { throw refusal("the file is not \(Self.currentFormat)") }
-        let numbers = [counts.workerFailures, counts.drains, counts.rollingRestarts, counts.serverCrashes].map(
-            Double.init)
-        guard (numbers + [counts.seconds, counts.workerSeconds, counts.serverSeconds]).allSatisfy((0...1e15).contains)
-        else { throw refusal("a number in it is negative or too large") }
+        let events = [counts.workerFailures, counts.drains, counts.rollingRestarts, counts.serverCrashes]
+        let durations = [counts.seconds, counts.workerSeconds, counts.serverSeconds]
+        guard (events.map(Double.init) + durations).allSatisfy((0...1e15).contains) else {
+            throw refusal("a number in it is negative or too large")
+        }
         self = counts
     }
 }

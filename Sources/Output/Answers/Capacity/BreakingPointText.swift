@@ -49,10 +49,12 @@ extension BreakingPoint {
 
 extension EventLimit {
     init(_ point: BreakingPoint, in model: SystemModel, events: [OverviewEvent]) {
+        let isSizeKnown = model.workload?.isSizeKnown == true
+        // Rounding down never overstates the workload that is survived.
+        let factor: Double = (point.factor * 1000).rounded(.down) / 1000
         self.init(
             id: point.kind.rawValue,
-            factor: model.workload?.isSizeKnown == true
-                ? ((point.factor * 1000).rounded(.down) / 1000).finite(decimals: 3) : nil,
+            factor: isSizeKnown ? factor.finite(decimals: 3) : nil,
             usedMemory: point.usedMemory.rounded(), months: point.months?.finite(decimals: 1),
             date: point.months.flatMap { months in model.workload?.demand.asOf.map { "\($0.adding(months: months))" } },
             cause: point.cause.id, consequence: point.cause.phrase)

@@ -16,7 +16,10 @@ struct CacheText {
         guard let limit = limits.first(where: { $0.limit.kind == .eviction }),
             let forecast = CacheForecast(model, at: model.demand.after(months: months))
         else { return nil }
-        (self.model, self.limit, self.months, self.forecast) = (model, limit, months, forecast)
+        self.model = model
+        self.limit = limit
+        self.months = months
+        self.forecast = forecast
     }
 
     private var demand: Demand { model.demand }
@@ -40,7 +43,8 @@ struct CacheText {
         guard let months = limit.months else {
             return "From \(Phrase.factor(limit.factor)) times today's workload, \(evicted)"
         }
-        return "\(date.map { "From \($0)" } ?? "After \(Digits.shortest(months, 1)) months"), \(evicted)"
+        let when = date.map { "From \($0)" } ?? "After \(Digits.shortest(months, 1)) months"
+        return "\(when), \(evicted)"
     }
 
     private var lifetime: String {

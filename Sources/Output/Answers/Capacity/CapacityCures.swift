@@ -15,12 +15,14 @@ struct CapacityCures {
     private let capacity: CapacityModel
     /// Nil if the servers are not full by the requested time, so that the sizing changes nothing.
     private let sizing: Sizing?
-    /// The numbers of shards before and after.
-    private let today: Int
-    private let shards: Int
+    private let shardsToday: Int
+    /// The smallest number of shards that holds the workload on servers of today's size.
+    private let shardsNeeded: Int
 
     private static let limitNames: [String] = ["memory.limit", "memory.maxmemory"]
     private static let maxShards: Int = 1000
+    /// Memory sizes are rounded up to a multiple of 64 MiB.
+    private static let memoryStep: Double = 64 * 1024 * 1024
 
     /// Nil unless the servers' memory is full by the requested time, or within a year.
     init?(_ report: CapacityReport) {
@@ -28,7 +30,8 @@ struct CapacityCures {
         // A cache whose keys never expire fills any memory that it gets.
         let curable = limits.filter { $0.limit.kind != .eviction || !$0.isExceeded || report.demand.lifetime != nil }
         guard curable.contains(where: { $0.months ?? .infinity <= max(12, report.months) }) else { return nil }
-        let (capacity, demand) = (report.plan.model, report.demand.largest(within: report.months))
+        let capacity = report.plan.model
+        let demand = report.demand.largest(within: report.months)
         let today = capacity.shardShares.count
         let fitting = (today...max(today, Self.maxShards)).dropFirst().first { shards in
             let share = ServerSizes.memoryMargin * Double(today) / Double(shards)
@@ -37,7 +40,10 @@ struct CapacityCures {
         guard let fitting else { return nil }
         let isSized =
             limits.contains { $0.isReached(within: report.months) } && report.sizing?[.shards]?.needed == Double(today)
-        (self.capacity, sizing, self.today, shards) = (capacity, isSized ? report.sizing : nil, today, fitting)
+        self.capacity = capacity
+        sizing = isSized ? report.sizing : nil
+        shardsToday = today
+        shardsNeeded = fitting
     }
 
     private static func limits(of capacity: CapacityModel, _ amounts: Demand) -> [LimitUse] {
@@ -50,6 +56,7 @@ struct CapacityCures {
 
     private var serverMemory: Double { capacity.site.memoryLimit ?? capacity.directives.maxMemory }
 
+    /// The time to replace one pod; 0 without Kubernetes.
     private var podSeconds: Double {
         model.kubernetes.map { Double(PodReplacementTime(model, $0).all) / 1e9 / Double(model.shape.nodes) } ?? 0
     }
@@ -57,20 +64,20 @@ struct CapacityCures {
     /// Without a sizing, it adds as much memory as the other cure.
     private var moreMemory: CapacityCure {
         func raised(_ size: Double, isLimit: Bool) -> Double {
-            sizing?[isLimit ? .memoryLimit : .maxMemory]?.needed
-                ?? (size * Double(shards) / Double(today) / 0x1p26).rounded(.up) * 0x1p26
+            if let needed = sizing?[isLimit ? .memoryLimit : .maxMemory]?.needed { return needed }
+            let scaled: Double = size * Double(shardsNeeded) / Double(shardsToday)
+            return (scaled / Self.memoryStep).rounded(.up) * Self.memoryStep
         }
-        let (each, servers) = (raised(serverMemory, isLimit: capacity.site.memoryLimit != nil), model.shape.nodes)
+        let each = raised(serverMemory, isLimit: capacity.site.memoryLimit != nil)
+        let servers = model.shape.nodes
         let added = max(0, each - serverMemory) * Double(servers)
         let resync = model.environment.process.fullCopy.mean / 1e9
-        let restarts = model.shape.isReplicated ? "each pod restarts and resyncs" : "each restart stops writes"
-        let risk = model.conf.appendOnly || model.conf.savePoints ? restarts : "a plain rollout loses all keys"
+        let order = "\(KubernetesUnits.bytes(each)) for each of \(servers) servers"
         let cure = CapacityCure(
-            id: .moreMemory, shards: today, serverMemory: each, addedMemory: added,
-            order: added > 0
-                ? "\(KubernetesUnits.bytes(each)) for each of \(servers) servers" : "nothing: raise maxmemory",
+            id: .moreMemory, shards: shardsToday, serverMemory: each, addedMemory: added,
+            order: added > 0 ? order : "nothing: raise maxmemory",
             seconds: model.kubernetes == nil ? 0 : (Double(servers) * (podSeconds + resync)).rounded(),
-            risk: model.kubernetes == nil ? "later resyncs take longer" : risk)
+            risk: riskOfMoreMemory)
         return dated(cure) { amounts in
             Self.limits(of: capacity, amounts).contains {
                 $0.use > raised($0.capacity, isLimit: $0.name == "memory.limit")
@@ -78,23 +85,36 @@ struct CapacityCures {
         }
     }
 
+    private var riskOfMoreMemory: String {
+        guard model.kubernetes != nil else { return "later resyncs take longer" }
+        guard model.conf.appendOnly || model.conf.savePoints else { return "a plain rollout loses all keys" }
+        return model.shape.isReplicated ? "each pod restarts and resyncs" : "each restart stops writes"
+    }
+
     private var moreShards: CapacityCure {
-        let servers = (shards - today) * (1 + model.shape.replicasPerMaster)
+        let addedShards = shardsNeeded - shardsToday
+        let servers = addedShards * (1 + model.shape.replicasPerMaster)
         let method = MigrationMethod(model.engine.version)
-        let slots = SlotLayout.slotCount * (shards - today) / shards
+        let slots = SlotLayout.slotCount * addedShards / shardsNeeded
+        let moveSeconds = ReshardingTime(model).seconds(toMove: slots, method, masters: shardsNeeded)
         let workers = ClusterState(model).usableWorkers.count
-        let losesQuorum = [today, shards].map { $0 > Quorum(of: $0).tolerated * workers } == [false, true]
+        func quorumSurvivesWorkerLoss(masters: Int) -> Bool { masters <= Quorum(of: masters).tolerated * workers }
+        let needsWorker =
+            quorumSurvivesWorkerLoss(masters: shardsToday) && !quorumSurvivesWorkerLoss(masters: shardsNeeded)
         let cure = CapacityCure(
-            id: .moreShards, shards: shards, serverMemory: serverMemory, addedMemory: serverMemory * Double(servers),
+            id: .moreShards, shards: shardsNeeded, serverMemory: serverMemory,
+            addedMemory: serverMemory * Double(servers),
             order: "\(Phrase.count(servers, "more server")) of \(KubernetesUnits.bytes(serverMemory))"
-                + (losesQuorum ? ", 1 worker" : ""),
-            seconds: (podSeconds + ReshardingTime(model).seconds(toMove: slots, method, masters: shards)).rounded(),
+                + (needsWorker ? ", 1 worker" : ""),
+            seconds: (podSeconds + moveSeconds).rounded(),
             risk: method == .keyByKey ? "a failure leaves a slot open" : "a failure restarts the move")
         return dated(cure) { amounts in
-            Self.limits(of: capacity, amounts.scaled(by: Double(today) / Double(shards))).contains { $0.ratio > 1 }
+            let resharded = amounts.scaled(by: Double(shardsToday) / Double(shardsNeeded))
+            return Self.limits(of: capacity, resharded).contains { $0.ratio > 1 }
         }
     }
 
+    /// Adds the time at which the servers are full again despite the cure.
     private func dated(_ cure: CapacityCure, isFull: (Demand) -> Bool) -> CapacityCure {
         var cure = cure
         let months = LimitForecast.firstMonth { isFull(capacity.demand.after(months: $0)) }

@@ -15,7 +15,7 @@ struct CapacityHeadline {
     private var span: String { "\(Digits.shortest(months, 1)) month\(months == 1 ? "" : "s")" }
     private var period: String { months > 0 ? "for \(span)" : "today" }
 
-    /// Otherwise the stated growth reaches a limit with other amounts than a multiple of all of today's.
+    /// True if reads and writes grow as the keys do. Only then is a future workload a multiple of today's.
     private var growsAlike: Bool {
         [demand.reads, demand.writes].allSatisfy { $0.value == 0 || $0.growth == demand.keys.growth }
     }
@@ -35,9 +35,10 @@ struct CapacityHeadline {
     }
 
     private var firstLimit: String {
-        plan.limitsByDate.first { $0.limit.kind != .eviction }.map {
-            $0.factor.isFinite ? " First limit: \(sentence($0))" : ""
-        } ?? ""
+        guard let first = plan.limitsByDate.first(where: { $0.limit.kind != .eviction }), first.factor.isFinite else {
+            return ""
+        }
+        return " First limit: \(sentence(first))"
     }
 
     private func sentence(_ forecast: LimitForecast) -> String {
@@ -72,15 +73,16 @@ struct CapacityHeadline {
         let isGuess = demand.provenance.contains { $0.path == "keys" && $0.isGuess }
         let values = demand.provenance.first { $0.path == "values" && $0.source == "default" }
         let statesGrowth = [demand.keys, demand.reads, demand.writes].contains { $0.growth != .none }
-        let guesses = [
-            isGuess ? "\(Phrase.amount(demand.keys.value)) keys" : nil, values?.value,
-            demand.writes.value == 0 ? "no writes" : nil,
-            demand.writes.value > 0 && demand.source(of: "writes") == nil
-                ? "\(Phrase.amount(demand.writes.value)) writes a second" : nil,
-            demand.unexplainedClause,
-            months > 0 && !statesGrowth ? "no growth (set it with --set demand.growth=5%/month)" : nil,
-        ].compactMap(\.self)
-        return guesses.isEmpty ? "" : " Assumed: \(guesses.joined(separator: "; "))."
+        var assumed: [String] = []
+        if isGuess { assumed.append("\(Phrase.amount(demand.keys.value)) keys") }
+        if let values { assumed.append(values.value) }
+        if demand.writes.value == 0 { assumed.append("no writes") }
+        if demand.writes.value > 0, demand.source(of: "writes") == nil {
+            assumed.append("\(Phrase.amount(demand.writes.value)) writes a second")
+        }
+        if let clause = demand.unexplainedClause { assumed.append(clause) }
+        if months > 0, !statesGrowth { assumed.append("no growth (set it with --set demand.growth=5%/month)") }
+        return assumed.isEmpty ? "" : " Assumed: \(assumed.joined(separator: "; "))."
     }
 
     /// A failed condition for each limit that is reached. If there is none, one passed or undecided condition.
@@ -92,9 +94,7 @@ struct CapacityHeadline {
             return .init(id: id, cluster: plan.model.model.name, verdict: verdict, found: found, allowed: allowed)
         }
         guard reached.isEmpty else { return reached.map { condition($0.limit.name, .failed, finding($0)) } }
-        return [
-            unknown.isEmpty
-                ? condition("full", .passed, "nothing is full." + basis) : condition("full", .undecided, missing)
-        ]
+        guard unknown.isEmpty else { return [condition("full", .undecided, missing)] }
+        return [condition("full", .passed, "nothing is full." + basis)]
     }
 }

@@ -46,7 +46,10 @@ struct CapacityReport {
         return kinds.isEmpty ? nil : FaultKind.allCases.filter(kinds.contains).map(\.rawValue)
     }
 
-    var notes: [String] { sizing == nil ? [] : [levelNote, slowCommandNote, shardNote, marginNote].compactMap(\.self) }
+    var notes: [String] {
+        guard sizing != nil else { return [] }
+        return [levelNote, slowCommandNote, shardNote, marginNote].compactMap(\.self)
+    }
 
     /// Each new key takes a write, so the writes and the TTL bound the keys that the stated growth can reach.
     private var levelNote: String? {
@@ -57,9 +60,8 @@ struct CapacityReport {
             return "At \(Phrase.amount(then.newKeys.value)) new keys a second with a TTL of \(life), the keys "
                 + "that expire level off at \(Phrase.amount(level)), unless they are evicted."
         }
-        let (later, isStated) = (
-            demand.largest(within: max(12, months)), demand.source(of: "lifetime") != WorkloadMeasurement.lifetimeSource
-        )
+        let later = demand.largest(within: max(12, months))
+        let isStated = demand.source(of: "lifetime") != WorkloadMeasurement.lifetimeSource
         let level = later.writes.value * lifetime
         guard isStated, later.keys.value * demand.expiring > 1.01 * level else { return nil }
         return "At \(Phrase.amount(later.writes.value)) writes a second with a TTL of \(life), the keys level off at "
@@ -87,14 +89,15 @@ struct CapacityReport {
     }
 
     private var slowCommandNote: String? {
-        let causes = (plan.model.loadSetup(demand)?.causesOfWait ?? []).filter { $0.fraction >= 0.1 }.map {
-            command, fraction in
+        let waits = plan.model.loadSetup(demand)?.causesOfWait ?? []
+        let causes = waits.filter { $0.fraction >= 0.1 }.map { command, fraction in
             "\(command.name) is \(Digits.shortest(command.share * 100, 3)) % of requests, takes "
                 + "\(Phrase.duration(command.time * 1e9)), and causes \(Digits.fixed(fraction * 100, 0)) % of the wait."
         }
         return causes.isEmpty ? nil : "Slow commands delay all others. " + causes.joined(separator: " ")
     }
 
+    /// The recommended change, with which the report ends.
     var ending: BestChangeReport {
         var change: BestChange?
         if let sizing, let resizing {
@@ -118,14 +121,11 @@ struct CapacityReport {
 
     /// Estimates first, then stated values, then published ones.
     var assumptions: [Assumption] {
-        let used = ["nfs.", "disk.", "process."].filter {
-            $0 == "process." || ($0 == "nfs.") == plan.model.site.onNFS
-        }
+        // Only these timings of the environment affect a sizing.
+        let groups = ["process.", plan.model.site.onNFS ? "nfs." : "disk."]
+        let names = ["rtt", "commit", "service", "export", "sync", "tickCost", "packetCost"]
         let timings = plan.model.model.environment.provenance.filter { line in
-            used.contains { line.path.hasPrefix($0) }
-                && ["rtt", "commit", "service", "export", "sync", "tickCost", "packetCost"].contains {
-                    line.path.hasSuffix($0)
-                }
+            groups.contains { line.path.hasPrefix($0) } && names.contains { line.path.hasSuffix($0) }
         }
         let all =
             demand.provenance.map { Assumption("demand", $0) } + timings.map { Assumption("environment", $0) }
@@ -148,11 +148,11 @@ struct CapacityReport {
     var memoryNeeded: CapacityResult.MemoryNeeded? {
         guard let largest = plan.now.max(by: { $0.largest.resident < $1.largest.resident }) else { return nil }
         let today = months > 0 ? Sizing(plan.model, limits: plan.limitsByDate, months: 0) : sizing
-        let pure = ServerSizes(plan.model, for: demand)
+        let fromFormulas = ServerSizes(plan.model, for: demand)
         return CapacityResult.MemoryNeeded(
             server: largest.server.name, state: largest.largest.state.rawValue,
-            request: today?[.memoryRequest]?.needed ?? pure.memoryRequest,
-            limit: today?[.memoryLimit]?.needed ?? pure.memoryLimit)
+            request: today?[.memoryRequest]?.needed ?? fromFormulas.memoryRequest,
+            limit: today?[.memoryLimit]?.needed ?? fromFormulas.memoryLimit)
     }
 }
 

@@ -100,7 +100,8 @@ extension CapacityReport {
     }
 
     private func usage(ofServer use: ServerUse) -> ServerUsage {
-        let (site, maxMemory) = (plan.model.site, plan.model.directives.maxMemory)
+        let site = plan.model.site
+        let maxMemory = plan.model.directives.maxMemory
         let states = use.stacks().map { stack in
             ServerUsage.MemoryState(
                 state: stack.state.rawValue, resident: stack.resident.rounded(),

@@ -12,13 +12,16 @@ struct Resizing {
     private let model: CapacityModel
     private var rows: [ResourceSize]
 
+    private static let mebibyte: Double = 1024 * 1024
+
     /// Nil if nothing has to change.
     init?(_ sizing: Sizing, of model: CapacityModel) {
         self.model = model
         // A pod without a request is evicted first. An unset limit or maxmemory stays unset, because the workload is
         // only a forecast.
-        rows = SizeRows(sizing: sizing, model: model).rows.filter {
-            $0.isShort || $0.today == nil && $0.resource == Sizing.Resource.memoryRequest.rawValue
+        rows = SizeRows(sizing: sizing, model: model).rows.filter { row in
+            let isMissingRequest = row.today == nil && row.resource == Sizing.Resource.memoryRequest.rawValue
+            return row.isShort || isMissingRequest
         }
         if rows.isEmpty { return nil }
     }
@@ -38,10 +41,11 @@ struct Resizing {
             sizing[.shards]?.isShort != true
         else { return nil }
         self.init(sizing, of: model)
+        var resources: [Sizing.Resource] = []
         // A dataset that is assumed to fill a limit would grow with it.
-        let resources: [Sizing.Resource] =
-            (scale.isSizedByMemoryLimit ? [] : [.memoryRequest, .memoryLimit])
-            + (scale.workload.isSizeKnown ? [.maxMemory, .backlog] : []) + [.replicaBuffer]
+        if !scale.isSizedByMemoryLimit { resources += [.memoryRequest, .memoryLimit] }
+        if scale.workload.isSizeKnown { resources += [.maxMemory, .backlog] }
+        resources.append(.replicaBuffer)
         rows = resources.compactMap(row).filter(\.isShort)
         if rows.isEmpty { return nil }
     }
@@ -64,10 +68,10 @@ struct Resizing {
             volumeStep: text(.volume).map { "enlarge each server's volume to \($0); --patch writes a plan for that" })
     }
 
-    /// The same with the larger volumes, or with the reason why the plan leaves them to the user.
+    /// The proposal with the larger volumes, or with the reason why the plan leaves them to the user.
     func proposal(for loaded: LoadedModel) -> (proposal: Proposal, omission: String?) {
         guard let needed = row(.volume)?.needed, let size = text(.volume) else { return (proposal, nil) }
-        let bytes = Int((needed / 0x1p20).rounded(.up)) << 20
+        let bytes = Int((needed / Self.mebibyte).rounded(.up)) << 20
         let volumes = LargerVolumes(of: loaded, bytes: bytes)
         if let obstacle = volumes.obstacle {
             return (
@@ -82,7 +86,8 @@ struct Resizing {
     }
 
     private func proposal(volumeStep: String?) -> Proposal {
-        let (shell, cli) = (ServerShell(model.model), RedisCLI(model.model))
+        let shell = ServerShell(model.model)
+        let cli = RedisCLI(model.model)
         let resizes = resizingInPlace(shell)
         let settings = (0..<model.model.shape.nodes).flatMap { server in
             directives.map { shell.configure(server, $0.name, $0.value, afterResize: !resizes.isEmpty) }
@@ -99,7 +104,8 @@ struct Resizing {
     /// A pod's QoS class can't change in place, so a request that equals the limit rises with it.
     private func resizingInPlace(_ shell: ServerShell) -> [Step] {
         guard !model.site.isBare, let limit = text(.memoryLimit), let today = model.site.memoryLimit else { return [] }
-        let request = model.site.memoryRequest.flatMap { $0 < today ? KubernetesUnits.bytes($0) : nil } ?? limit
+        var request = limit
+        if let current = model.site.memoryRequest, current < today { request = KubernetesUnits.bytes(current) }
         return (0..<model.model.shape.nodes).map { shell.resize($0, request: request, limit: limit) }
     }
 
@@ -109,18 +115,18 @@ struct Resizing {
                 text(resource).map { Fragment.Entry(key, .string($0)) }
             }
         }
-        let groups = [
-            ("requests", entries(cpu: .cpuRequest, memory: .memoryRequest)),
-            ("limits", entries(cpu: .cpuLimit, memory: .memoryLimit)),
-        ]
-        let resources = groups.filter { !$0.1.isEmpty }.map { Fragment.Entry($0.0, .map($0.1)) }
+        let requests = entries(cpu: .cpuRequest, memory: .memoryRequest)
+        let limits = entries(cpu: .cpuLimit, memory: .memoryLimit)
+        var resources: [Fragment.Entry] = []
+        if !requests.isEmpty { resources.append(Fragment.Entry("requests", .map(requests))) }
+        if !limits.isEmpty { resources.append(Fragment.Entry("limits", .map(limits))) }
         return resources.isEmpty ? [] : [.container([.init("resources", .map(resources))])]
     }
 
     private var directives: [(name: String, value: String)] {
         // In redis.conf, gb and mb are powers of 1024 too.
         func amount(_ bytes: Double) -> String {
-            let mebibytes = Int((bytes / 0x1p20).rounded(.up))
+            let mebibytes = Int((bytes / Self.mebibyte).rounded(.up))
             return mebibytes.isMultiple(of: 1024) ? "\(mebibytes / 1024)gb" : "\(mebibytes)mb"
         }
         var directives = [Sizing.Resource.maxMemory, .backlog].compactMap { resource in
@@ -139,12 +145,15 @@ struct Resizing {
     /// Hardware and shards can't be added by a patch.
     private func manualSteps(volume: String?) -> [Step] {
         let workers = [Sizing.Resource.workers, .workerMemory, .workerCores, .workerDisk].compactMap(row)
-        let texts = [
-            workers.isEmpty ? nil : "provision for the servers: \(Phrase.list(workers.map(Self.phrase)))", volume,
-            text(.shards).map {
-                "add servers and move slots until there are \($0) shards; the other sizes assume this shard count"
-            },
-        ]
-        return texts.compactMap(\.self).map { Step.manual($0) }
+        var steps: [Step] = []
+        if !workers.isEmpty {
+            steps.append(.manual("provision for the servers: \(Phrase.list(workers.map(Self.phrase)))"))
+        }
+        if let volume { steps.append(.manual(volume)) }
+        if let shards = text(.shards) {
+            let resharding = "add servers and move slots until there are \(shards) shards"
+            steps.append(.manual("\(resharding); the other sizes assume this shard count"))
+        }
+        return steps
     }
 }

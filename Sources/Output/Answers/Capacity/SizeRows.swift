@@ -12,6 +12,11 @@ struct SizeRows {
     private var isBare: Bool { model.site.isBare }
     private var worker: String { isBare ? "host" : "worker" }
     private var server: String { isBare ? "server" : "pod" }
+    private var needsMoreShards: Bool { sizing[.shards]?.isShort == true }
+
+    private var hasShortBacklog: Bool {
+        model.uses(sizing.demand).contains { $0.backlogSeconds < ServerSizes.backlogSeconds }
+    }
 
     var rows: [ResourceSize] {
         sizing.sizes.map { size in
@@ -50,8 +55,8 @@ struct SizeRows {
 
     private func reason(for size: Sizing.Size) -> String {
         switch (size.cause, size.resource) {
-        case (.moreShards, _): "enough with more \(sizing[.shards]?.isShort == true ? "shards" : "\(worker)s")"
-        case (.otherSizes, .workers): sizing[.shards]?.isShort == true ? "for the new shards" : "limits their size"
+        case (.moreShards, _): needsMoreShards ? "enough with more shards" : "enough with more \(worker)s"
+        case (.otherSizes, .workers): needsMoreShards ? "for the new shards" : "limits their size"
         case (.otherSizes, .workerMemory), (.otherSizes, .workerCores): "for the larger \(server)s"
         case (.otherSizes, _): "for the larger backlog and buffer"
         case (.advice, .shards): "limits the size of a server"
@@ -62,16 +67,14 @@ struct SizeRows {
             "today's request; the peak fits \(KubernetesUnits.bytes(sizing.limitForPeak))"
         case (nil, .replicaBuffer) where size.today != model.directives.replicaBufferHard:
             "the soft limit, for a full resync"
-        case (nil, .backlog)
-        where model.uses(sizing.demand).contains(where: { $0.backlogSeconds < ServerSizes.backlogSeconds })
-            && sizing[.shards]?.isShort != true:
+        case (nil, .backlog) where hasShortBacklog && !needsMoreShards:
             "a longer one would need more memory"
         case (nil, _): purpose(of: size.resource)
         }
     }
 
     private func purpose(of resource: Sizing.Resource) -> String {
-        let crowd = Phrase.count(sizing.serversPerWorker, server)
+        let serversPerWorker = Phrase.count(sizing.serversPerWorker, server)
         return switch resource {
         case .memoryRequest: "the peak (\(sizing.peak.rawValue))"
         case .memoryLimit: "the peak, with a margin"
@@ -83,12 +86,12 @@ struct SizeRows {
         case .volume: model.model.conf.appendOnly ? "the peak of an AOF rewrite" : "two snapshots"
         case .shards: "one thread each"
         case .workers: "for \(Phrase.count(sizing.servers, server))"
-        case .workerMemory where isBare: crowd
+        case .workerMemory where isBare: serversPerWorker
         case .workerMemory where model.site.servers.contains(where: \.fallbackWorkers.isEmpty):
-            "\(crowd); lost pods may stay Pending"
-        case .workerMemory: "\(crowd), even with one worker lost"
-        case .workerCores: "\(crowd) and a snapshot"
-        case .workerDisk: crowd
+            "\(serversPerWorker); lost pods may stay Pending"
+        case .workerMemory: "\(serversPerWorker), even with one worker lost"
+        case .workerCores: "\(serversPerWorker) and a snapshot"
+        case .workerDisk: serversPerWorker
         }
     }
 }

@@ -19,7 +19,8 @@ package struct CheckAnswer {
     private let roles: RoleNotice
 
     package init(_ loaded: LoadedModel, from input: ClusterInput, gate: FindingGate? = nil) {
-        (self.loaded, report) = (loaded, loaded.checkReport())
+        self.loaded = loaded
+        report = loaded.checkReport()
         roles = RoleNotice("check", loaded, arguments: input.arguments, settings: input.overrides)
         result = CheckResult(report, roles: roles, command: input.command("check"))
         let evidence = MissingEvidenceText(state: ClusterState(loaded.model), rolesCommand: roles.source.command)

@@ -24,15 +24,13 @@ enum SARIF {
 
     /// The notice comes first, because all findings about masters depend on the roles.
     private static func notice(_ roles: RoleNotice, _ loaded: LoadedModel) -> [JSONValue] {
-        roles.text.map { text in
-            [
-                .object([
-                    ("ruleId", .text(rolesRule)), ("level", .text("note")),
-                    ("message", .object([("text", .text(text))])),
-                    ("locations", locations(loaded.locations.model, loaded)),
-                ])
-            ]
-        } ?? []
+        guard let text = roles.text else { return [] }
+        let notice = JSONValue.object([
+            ("ruleId", .text(rolesRule)), ("level", .text("note")),
+            ("message", .object([("text", .text(text))])),
+            ("locations", locations(loaded.locations.model, loaded)),
+        ])
+        return [notice]
     }
 
     private static let rolesRule = "assumed-roles"
@@ -78,7 +76,9 @@ enum SARIF {
         path.utf8.map { byte in
             let character = Character(Unicode.Scalar(byte))
             let isPlain = byte < 0x80 && (character.isLetter || character.isNumber || "-._~/".contains(character))
-            return isPlain ? String(character) : "%" + (byte < 16 ? "0" : "") + String(byte, radix: 16).uppercased()
+            if isPlain { return String(character) }
+            let hex = String(byte, radix: 16, uppercase: true)
+            return byte < 16 ? "%0\(hex)" : "%\(hex)"
         }.joined()
     }
 }

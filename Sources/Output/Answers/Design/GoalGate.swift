@@ -30,7 +30,9 @@ struct GoalGate {
     private static let quick = (runs: 4, years: 300)
 
     init(_ gate: Gate, _ options: StudyOptions) {
-        (self.gate, self.options, seed) = (gate, options, UInt64(options.seed))
+        self.gate = gate
+        self.options = options
+        seed = UInt64(options.seed)
     }
 
     func effort(for model: SystemModel, seed: UInt64, runs: Int? = nil) -> Effort {
@@ -39,6 +41,8 @@ struct GoalGate {
             pool: options.pool, shouldStop: options.shouldStop)
     }
 
+    /// A quick test with few runs. Returns nil if the model may meet the goal.
+    ///
     /// Stops at the first condition that does not pass. A year that is near its target is left to the proof.
     func screen(_ model: SystemModel) throws(Interrupted) -> Shortfall? {
         let assessment = Assessment(
@@ -53,10 +57,10 @@ struct GoalGate {
         }
         guard let target = gate.availabilityTargets.max() else { return nil }
         let study = assessment.hasYear ? try AvailabilityStudy(assessment, years: Self.quick.years) : nil
+        let allowedDowntime: Double = (1 - target) * YearForecast.secondsPerYear
         switch study?.verdict(for: target) {
         case .tooClose?: return nil
-        case .dependsOnRates? where study?.high.downtime.value ?? 0 <= (1 - target) * YearForecast.secondsPerYear:
-            return nil
+        case .dependsOnRates? where (study?.high.downtime.value ?? 0) <= allowedDowntime: return nil
         default: return Self.shortfall(in: report.conditions([], targets: [target], year: study))
         }
     }

@@ -10,7 +10,8 @@ extension GoalRequest {
     package func answer() throws -> GoalOutput {
         let gate = GoalGate(try Gate(text, file: nil, option: "--goal").accepting(accepted), options)
         input.host.willSimulate(context: "It happened in capacity --goal \(text) with --seed \(options.seed).")
-        return try input.paths.isEmpty ? NewCluster(self, gate).answer() : SmallestChange(self, gate).answer()
+        if input.paths.isEmpty { return try NewCluster(self, gate).answer() }
+        return try SmallestChange(self, gate).answer()
     }
 }
 
@@ -33,12 +34,14 @@ package struct GoalOutput {
     package func write(to folder: String) throws { try PatchFolder(path: folder).write(files) }
 
     mutating func accept(_ proof: GoalGate.Judgement) {
-        (result.outcome, result.proofSeed) = (.met, proof.seed)
+        result.outcome = .met
+        result.proofSeed = proof.seed
         result.gate = OverviewResult.Gate(passed: true, conditions: proof.conditions)
     }
 
     mutating func refuse(because obstacle: Rejection) {
-        (result.outcome, result.obstacle) = (obstacle.isUndecided ? .undecided : .unmet, .init(obstacle))
+        result.outcome = obstacle.isUndecided ? .undecided : .unmet
+        result.obstacle = .init(obstacle)
     }
 }
 

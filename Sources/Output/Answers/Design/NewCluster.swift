@@ -34,7 +34,9 @@ struct NewCluster {
         }
         var gate = gate
         gate.maxRuns = Self.maxRuns
-        (self.request, self.settings, self.gate) = (request, settings, gate)
+        self.request = request
+        self.settings = settings
+        self.gate = gate
         writer = DesignWriter(form: form, settings: settings, gate: gate.gate, months: request.months)
     }
 
@@ -42,9 +44,9 @@ struct NewCluster {
 
     func answer() throws -> GoalOutput {
         let sample = writer.form.sample
-        let menu = DesignSpace(
+        let space = DesignSpace(
             like: sample.model, directives: try sample.sizingDirectives(), demand: demand, fixed: settings.fixed)
-        if menu.designs.isEmpty, menu.tooSmall.isEmpty {
+        if space.designs.isEmpty, space.tooSmall.isEmpty {
             throw UsageError(
                 "--goal: no layout matches these numbers. The worker count must be a multiple of the zone count or "
                     + "equal the server count, and there can't be more workers or zones than servers")
@@ -53,16 +55,19 @@ struct NewCluster {
             writer: writer, gate: gate, bar: request.input.host.progress(total: nil, unit: "design"))
         defer { judge.bar?.clear() }
         let goal = Goal(events: gate.gate.conditions.map { ($0.kind, $0.limit) })
-        var (search, answer) = (DesignSearch(menu, goal: goal), GoalOutput(gate))
+        var search = DesignSearch(space, goal: goal)
+        var answer = GoalOutput(gate)
         do { try search.run(judge: &judge) } catch is Interrupted { answer.result.interrupted = true }
         answer.result.header.platform = .kubernetes
         answer.result.rejected = search.rejections.filter { $0 != search.obstacle }.map { .init($0) }
         answer.result.notes = [workload]
         if let best = judge.proofs.first {
             describe(best, safer: judge.proofs.dropFirst().first, in: &answer)
-            let (claim, cost) = (search.skipped > 0 ? "found" : "that meets the goal", best.design.cost)
+            let claim = search.skipped > 0 ? "found" : "that meets the goal"
+            let cores = best.design.cost[1]
+            let gibibytes = best.design.cost[2]
             answer.result.answer =
-                "The cheapest design \(claim) has \(best.design.layout.summary): \(cost[1]) cores and \(cost[2]) GiB."
+                "The cheapest design \(claim) has \(best.design.layout.summary): \(cores) cores and \(gibibytes) GiB."
             if answer.isInterrupted { answer.result.notes.append("Interrupted during the search for a safer design.") }
         } else if answer.isInterrupted {
             describe(unproven: judge.screened, in: &answer)
@@ -92,9 +97,9 @@ struct NewCluster {
     private func describe(_ best: FileEvaluator.Proof, safer: FileEvaluator.Proof?, in answer: inout GoalOutput) {
         let design = best.design
         answer.accept(best.judgement)
-        answer.result.designs = [(best, .cheapest), (safer, .safer)].compactMap {
-            (proof: FileEvaluator.Proof?, role: DesignResult.Design.Role) in
-            proof.map { .init($0.design, conditions: $0.judgement.conditions, as: role) }
+        answer.result.designs = [.init(design, conditions: best.judgement.conditions, as: .cheapest)]
+        if let safer {
+            answer.result.designs.append(.init(safer.design, conditions: safer.judgement.conditions, as: .safer))
         }
         answer.result.notes += best.written.notes
         let judgesUpgrades = gate.gate.conditions.contains { $0.kind == .upgradeWorkers }
@@ -110,7 +115,8 @@ struct NewCluster {
                     + DesignSettings.options(choosing: other.layout))
         }
         guard let folder = request.patchFolder else {
-            return answer.result.notes.append("--patch FOLDER writes the files, and a plan that creates the cluster.")
+            answer.result.notes.append("--patch FOLDER writes the files, and a plan that creates the cluster.")
+            return
         }
         let check =
             writer.form.arguments(reading: folder) + ["--policy", "\(folder)/\(Gate.policyName)", "--no-advice"]
@@ -125,7 +131,10 @@ struct NewCluster {
     /// - Parameter design: the cheapest design that is not ruled out, if it has passed the quick test.
     private func describe(unproven design: ClusterDesign?, in answer: inout GoalOutput) {
         answer.result.outcome = .undecided
-        guard let design else { return answer.result.answer = "Interrupted before any design passed." }
+        guard let design else {
+            answer.result.answer = "Interrupted before any design passed."
+            return
+        }
         answer.result.designs = [.init(design, conditions: [], as: .cheapest)]
         answer.result.answer =
             "Interrupted. The best design so far has \(design.layout.summary). It passed a quick test, but the whole "
@@ -134,25 +143,29 @@ struct NewCluster {
 
     private var workload: String {
         let demand = demand
-        let amounts = [(demand.keys, "keys"), (demand.writes, "writes/s"), (demand.reads, "reads/s")].map {
-            "\(Digits.grouped(Int(min($0.0.value, 1e18).rounded()))) \($0.1)"
-        }
+        func count(_ value: Double) -> String { Digits.grouped(Int(min(value, 1e18).rounded())) }
+        let amounts = [
+            "\(count(demand.keys.value)) keys", "\(count(demand.writes.value)) writes/s",
+            "\(count(demand.reads.value)) reads/s",
+        ]
         var time = request.later.map { " after \($0)" } ?? ""
         if request.later != nil, !demand.grows { time = " (no growth is set: add --set demand.growth=5%/month)" }
-        let bytes = demand.values.reduce(0) { $0 + $1.share * $1.elements * $1.size.mean }
+        let bytes: Double = demand.values.reduce(0) { sum, kind in sum + kind.share * kind.elements * kind.size.mean }
         return "Sized for \(Phrase.list(amounts))\(time), with values of \(Phrase.bytes(bytes)) on average, on "
             + "\(writer.form.sample.model.engine.rawValue). Latencies and failure rates are estimates."
     }
 
     private func provenance(_ written: DesignWriter.Written?) -> ResultProvenance {
-        let names = [("--release", request.release), ("--namespace", request.namespace)].flatMap { option, value in
-            value.map { [option, $0] } ?? []
+        var arguments: [String] = []
+        if let source = request.chart {
+            arguments += ["--chart", source.chart] + source.valuesFiles.flatMap { ["--values", $0] }
         }
-        let chart = request.chart.map { ["--chart", $0.chart] + $0.valuesFiles.flatMap { ["--values", $0] } } ?? []
-        let ofDemand = demand.provenance.map {
+        if let release = request.release { arguments += ["--release", release] }
+        if let namespace = request.namespace { arguments += ["--namespace", namespace] }
+        let workloadAssumptions = demand.provenance.map {
             Assumption(subject: "demand.\($0.path)", value: $0.value, source: $0.source, kind: .init(source: $0.source))
         }
-        let ofModel = (written?.loaded.assumptions ?? []).map { assumption in
+        let modelAssumptions = (written?.loaded.assumptions ?? []).map { assumption in
             let folder = "\(written?.folder ?? "")/"
             return Assumption(
                 subject: assumption.subject, value: assumption.value.replacing(folder, with: ""),
@@ -160,8 +173,8 @@ struct NewCluster {
         }
         let charts = writer.form.createsCluster ? writer.form.sample.inputFiles(scenario: nil) : []
         return ResultEnvelope(
-            "capacity", arguments: chart + names + request.arguments, inputs: charts + settings.inputs.files,
-            settings: request.input.overrides, assumptions: ofDemand + ofModel,
+            "capacity", arguments: arguments + request.arguments, inputs: charts + settings.inputs.files,
+            settings: request.input.overrides, assumptions: workloadAssumptions + modelAssumptions,
             evidence: SimulatorLimitations.evidence(for: writer.form.sample.model)
         ).provenance
     }
@@ -183,6 +196,7 @@ private struct FileEvaluator: DesignEvaluator {
     var screened: ClusterDesign?
     var bar: (any ProgressDisplay)?
     var tests = 0
+    /// The latest files, which the proof reuses after the quick test.
     var last: (design: ClusterDesign, written: DesignWriter.Written)?
 
     mutating func screen(_ design: ClusterDesign) throws -> Shortfall? {
@@ -211,16 +225,24 @@ private struct FileEvaluator: DesignEvaluator {
 
 extension DesignResult.Design {
     fileprivate init(_ design: ClusterDesign, conditions: [OverviewResult.Condition], as role: Role) {
-        let (layout, sizes) = (design.layout, design.sizes)
+        let layout = design.layout
+        let sizes = design.sizes
         self.init(role: role)
-        (shards, replicasPerMaster, workers, zones) = (layout.shards, layout.replicas, layout.workers, layout.zones)
-        (nodeTimeoutMs, workerCores, workerGiB) = (
-            Int(design.nodeTimeout), design.worker.cores, design.worker.gibibytes
-        )
+        shards = layout.shards
+        replicasPerMaster = layout.replicas
+        workers = layout.workers
+        zones = layout.zones
+        nodeTimeoutMs = Int(design.nodeTimeout)
+        workerCores = design.worker.cores
+        workerGiB = design.worker.gibibytes
         memoryRequest = ClusterDesign.quantity(sizes.memoryRequest)
         memoryLimit = ClusterDesign.quantity(sizes.memoryLimit)
-        (maxmemory, cpuRequest, volume) = (ClusterDesign.quantity(sizes.maxMemory), design.cpu, design.volume)
-        (hook, disruptionBudget, failback) = (layout.replicas > 0, design.hasWorkerPerPod, design.hasFailback)
+        maxmemory = ClusterDesign.quantity(sizes.maxMemory)
+        cpuRequest = design.cpu
+        volume = design.volume
+        hook = layout.replicas > 0
+        disruptionBudget = design.hasWorkerPerPod
+        failback = design.hasFailback
         self.conditions = conditions
     }
 }

@@ -33,11 +33,14 @@ struct SmallestChange {
             settings: request.input.overrides)
         var gate = gate
         gate.rolesCommand = envelope.header.roles?.command
-        (self.request, self.gate) = (request, gate)
+        self.request = request
+        self.gate = gate
     }
 
     func answer() throws -> GoalOutput {
-        var (answer, gate, model) = (GoalOutput(gate), gate, loaded.model)
+        var answer = GoalOutput(gate)
+        var gate = gate
+        var model = loaded.model
         answer.result.header = envelope.header
         answer.result.header.format = DesignResult.format
         answer.result.provenance = envelope.provenance
@@ -62,26 +65,28 @@ struct SmallestChange {
             answer.result.notes += plan.summary.left.map { "\($0.finding.capitalizedFirst). \($0.reason)" }
         }
         answer.refuse(because: obstacle)
-        answer.result.answer =
-            lacksInput
-            ? "The input is not enough to decide \(shortfall.condition) for \(model.name)."
-            : "No plan makes \(model.name) meet \(obstacle.condition ?? shortfall.condition). "
+        if lacksInput {
+            answer.result.answer = "The input is not enough to decide \(shortfall.condition) for \(model.name)."
+        } else {
+            answer.result.answer =
+                "No plan makes \(model.name) meet \(obstacle.condition ?? shortfall.condition). "
                 + "Leave out the model to design a new cluster."
+        }
         answer.result.gate = OverviewResult.Gate(passed: false, conditions: today.conditions)
         return answer
     }
 
     /// Nil if it has no steps.
     private func plan(for model: SystemModel) throws -> PlanReport? {
-        var wishes = PlanRequest(goal: request.steps)
-        wishes.replaceGoal(by: gate.gate)
+        var planRequest = PlanRequest(goal: request.steps)
+        planRequest.replaceGoal(by: gate.gate)
         let today = Assessment(ClusterState(gate.gate.declared(for: model)), gate.effort(for: model, seed: gate.seed))
         let reader = input.patchReader(of: loaded)
-        let plan = try Planner(today, goal: wishes.goal, reader: reader).plan()
+        let plan = try Planner(today, goal: planRequest.goal, reader: reader).plan()
         return plan.steps.isEmpty ? nil : PlanReport(plan: plan, today: today, reader: reader)
     }
 
-    /// The plan without each of its steps.
+    /// For each step, the reason why the plan would miss the goal without it.
     private static func rejections(in report: PlanReport) -> [DesignResult.Rejection] {
         let text = DeficitText(state: report.today.state)
         return report.plan.steps.compactMap { step in
@@ -95,8 +100,7 @@ struct SmallestChange {
     private func prove(_ plan: PlanReport, _ gate: inout GoalGate, _ answer: inout GoalOutput) throws
         -> Shortfall?
     {
-        let patch = plan.patch(for: input).contents(
-            of: request.patchFolder ?? "")
+        let patch = plan.patch(for: input).contents(of: request.patchFolder ?? "")
         let files = patch.files + [gate.gate.policyFile]
         let changed = try PatchFolder.withTemporary(files) { folder in
             var texts: [String: String] = [:]
@@ -113,7 +117,8 @@ struct SmallestChange {
         answer.result.changes = plan.fixes.map { .init(title: $0.title, apply: $0.apply) }
         answer.result.notes +=
             plan.fixes.map { "Change \($0.id): \($0.benefit ?? $0.title)" } + Self.drift(of: changed.model)
-        (answer.files, answer.instructions) = (files, patch.summary)
+        answer.files = files
+        answer.instructions = patch.summary
         return nil
     }
 

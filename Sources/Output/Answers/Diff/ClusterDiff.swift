@@ -14,12 +14,14 @@ import SystemModel
 /// One version of one cluster.
 struct DiffSide {
     var overview: ClusterOverview
-    /// Both are nil for a saved overview.
+    /// Nil for a saved overview.
     var loaded: LoadedModel?
+    /// Nil for a saved overview, which has only a summary of the year.
     var year: YearForecast?
     /// Findings besides those of the model.
     var findings: [Finding] = []
     var limits: [LimitForecast] = []
+    /// The result of `--fail-on clients:LIMIT`, if it was given.
     var clientCondition: OverviewResult.Condition?
 }
 
@@ -31,18 +33,24 @@ extension DiffSide {
 }
 
 /// The differences between two versions of a cluster: in events, in findings and over a year.
+///
+/// The initialiser compares the two end states. The caller then adds the changed fields and the rollout that leads from
+/// one state to the other, and reads `result`.
 struct ClusterDiff {
     private static let clientsAfterID: String = "\(Gate.clientsID)-afterwards"
 
+    /// The events that get better or worse.
     var changes: [DiffResult.Change]
     /// Possible regressions that the input can't decide.
     var unknown: [String] = []
     var notes: [String] = []
+    /// True if the change has a rollout, false if it is known to have none, and nil if the input does not show that.
     var affectsServers: Bool?
     var rollout: RolloutResult?
     private let gate: DiffGate
     private var sizes: [DiffResult.Size]
     private let name: String
+    /// The gate's condition for clients, judged on the new version.
     private var clientsAfter: OverviewResult.Condition?
     private let events: OverviewDifference
     private var figures: DiffFigures
@@ -51,7 +59,8 @@ struct ClusterDiff {
     private var year: [DiffResult.YearFigure]
 
     init(from old: DiffSide, to new: DiffSide, gate: DiffGate) {
-        (self.gate, sizes) = (gate, DiffResult.Size.all(from: old, to: new))
+        self.gate = gate
+        sizes = DiffResult.Size.all(from: old, to: new)
         name = new.overview.name
         clientsAfter = new.clientCondition
         clientsAfter?.id = Self.clientsAfterID
@@ -68,9 +77,17 @@ struct ClusterDiff {
             unknown.append("A saved overview has no findings, so they are not compared: pass the cluster's files.")
             return
         }
-        let names = [before, after].map { Set($0.editable.workloads.map(\.name)) }
-        if !names[0].isDisjoint(with: names[1]), before.model.defect == nil { affectsServers = false }
+        // The same workloads stay untouched, unless the caller adds a rollout.
+        let oldWorkloads = Set(before.editable.workloads.map(\.name))
+        let keepsWorkloads = after.editable.workloads.contains { oldWorkloads.contains($0.name) }
+        if keepsWorkloads, before.model.defect == nil { affectsServers = false }
         findings = FindingChanges(from: before, to: after, more: (old.findings, new.findings))
+        addUnreadChanges(from: before, to: after)
+        if findings?.losesPDB == true { discountDrains() }
+    }
+
+    /// Records the parts of the change that no reader understands, unless the policy vouches for them.
+    private mutating func addUnreadChanges(from before: LoadedModel, to after: LoadedModel) {
         if ClusterState(after.model).hasUnknownConfiguration, !after.startsServers(like: before),
             gate.vouching.vouched["configuration"] == nil
         {
@@ -84,7 +101,6 @@ struct ClusterDiff {
                 "The change adds something that is not understood, at \(item.location): \(item.clause). "
                     + "If it is harmless, write \"vouch \(item.id): REASON\" in the file of --policy.")
         }
-        if findings?.losesPDB == true { discountDrains() }
     }
 
     /// A drain that was blocked to protect the cluster is not improved by removing the protection.
@@ -99,12 +115,15 @@ struct ClusterDiff {
         notes.append("Drains no longer wait for a PodDisruptionBudget. That does not count as better.")
     }
 
+    /// Adds the classification of each field that differs.
     mutating func add(_ account: FieldAccount) {
         fields = account
         unknown += account.doubts
         notes += account.notes + account.vouchedChanges
     }
 
+    /// Adds the changed fields, and the simulated rollout that follows if the change is merged without a plan.
+    ///
     /// - Parameter study: nil if there is nothing to roll out.
     mutating func addMerge(_ study: MergeStudy?, _ account: FieldAccount, _ effort: Effort) throws(Interrupted) {
         add(account)
@@ -118,19 +137,24 @@ struct ClusterDiff {
         guard let study else { return }
         var result = try study.result(effort)
         result.coversAllClients = ClientGate.coversAllClients(of: study.change.today, named: gate.clients)
-        (affectsServers, rollout) = (true, result)
+        affectsServers = true
+        rollout = result
         unknown += study.doubts
         let isStuck = result.harms.contains { $0.id == .neverFinishes }
-        if study.mover == nil || isStuck, !study.change.removedPods.isEmpty {
+        let leavesSlotsInPlace = study.mover == nil || isStuck
+        if leavesSlotsInPlace, !study.change.removedPods.isEmpty {
             // The smaller cluster exists only after somebody has moved the slots and the roles.
             changes.removeAll { $0.verdict == .better }
             year.removeAll { $0.verdict == .better }
         }
         guard isDown else { return }
-        (changes, year, sizes) = ([], [], [])
+        changes = []
+        year = []
+        sizes = []
         notes.append("The events are not compared, because the cluster is down after this change.")
     }
 
+    /// True if the rollout leaves slots without a master.
     private var isDown: Bool { rollout?.harms.contains { $0.id == .unownedSlots } == true }
 
     /// Leaves an event undecided that was simulated on one side only.
@@ -147,19 +171,26 @@ struct ClusterDiff {
             name: name, headline: "", rest: isDown ? "" : events.rest,
             changes: changes.filter { $0.verdict == .worse } + changes.filter { $0.verdict == .better },
             unchanged: events.unchanged, stillDown: events.stillDown)
-        cluster.newFindings = findings.map { ((fields?.findings ?? []) + $0.added).map(\.inResults) }
+        if let findings {
+            let added = (fields?.findings ?? []) + findings.added
+            cluster.newFindings = added.map(\.inResults)
+            cluster.resolvedFindings = findings.resolved.map(\.inResults)
+        }
         if let fields, !fields.entries.isEmpty {
             cluster.fields = fields.entries.map { .init($0, vouched: fields.vouched) }
         }
-        cluster.resolvedFindings = findings?.resolved.map(\.inResults)
-        (cluster.year, cluster.unknown, cluster.notes) = (year, unknown, notes)
+        cluster.year = year
+        cluster.unknown = unknown
+        cluster.notes = notes
         for (index, change) in cluster.changes.enumerated() where change.verdict == .worse {
             cluster.changes[index].accepted = gate.reason(forAccepting: change.id)
         }
-        (cluster.affectsServers, cluster.rollout) = (affectsServers, rollout.map(gate.accepting))
+        cluster.affectsServers = affectsServers
+        cluster.rollout = rollout.map(gate.accepting)
         cluster.clientsAfter = clientsAfter
-        cluster.sizes = sizes.isEmpty ? nil : sizes
-        cluster.figures = isDown ? nil : figures.figures(of: cluster)
+        if !sizes.isEmpty { cluster.sizes = sizes }
+        // The table and the headline are derived from the fields above.
+        if !isDown { cluster.figures = figures.figures(of: cluster) }
         cluster.headline = "\(name): \(cluster.summary)."
         return cluster
     }

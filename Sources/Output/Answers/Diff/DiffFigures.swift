@@ -33,7 +33,9 @@ struct DiffFigures {
         var figure = Figure(
             id: id, kind: .event, words: id, before: cell(id, in: old), after: cell(id, in: new),
             differs: change != nil || incomparable.contains(id), verdict: change?.verdict)
-        if [old, new].count(where: { $0.events.contains { $0.id == id } }) == 1 { figure.differs = true }
+        let isInOld = old.events.contains { $0.id == id }
+        let isInNew = new.events.contains { $0.id == id }
+        if isInOld != isInNew { figure.differs = true }
         // The short texts don't show every kind of difference.
         if let change, figure.before.text == figure.after.text {
             figure.before.text = change.before
@@ -72,9 +74,16 @@ struct DiffFigures {
         func cell(_ growth: ClusterOverview.Growth?) -> Figure.Cell {
             guard let growth else { return .init(text: "unknown") }
             guard let factor = growth.factor else { return .init(text: "none") }
+            // The cell has no room for the server's name or for a remark in parentheses.
             let name = growth.what.replacing(/\s(of|on)\s.*|\s\(.*/, with: "")
-            let months = growth.months.map { " in \(Phrase.small($0)) months" }
-            let distance = factor < 1 ? ", exceeded" : months ?? " at \(Phrase.factor(factor))x the load"
+            let distance: String =
+                if factor < 1 {
+                    ", exceeded"
+                } else if let months = growth.months {
+                    " in \(Phrase.small(months)) months"
+                } else {
+                    " at \(Phrase.factor(factor))x the load"
+                }
             return .init(text: name + distance, value: factor, detail: growth.what)
         }
         guard old.growth != nil || new.growth != nil else { return [] }
@@ -91,7 +100,9 @@ struct DiffFigures {
 extension DiffResult.Figure.Cell {
     fileprivate init(_ event: ClusterOverview.Event) {
         let median = event.ends == .alone ? Self.time(event.downtime.p50) : event.downtimeColumns.p50
-        let remarks = [Self.damage(of: event), event.isUndecided ? "undecided" : nil].compactMap(\.self)
+        var remarks: [String] = []
+        if let damage = Self.damage(of: event) { remarks.append(damage) }
+        if event.isUndecided { remarks.append("undecided") }
         var effect: String =
             switch event.ends {
             case .alone: event.downtime.p99 == 0 ? "stops no writes" : "stops writes for \(median)"
@@ -99,16 +110,20 @@ extension DiffResult.Figure.Cell {
             case .never: "never finishes"
             }
         if !remarks.isEmpty { effect += " (\(remarks.joined(separator: ", ")))" }
-        let tail = event.ends == .alone && event.downtime.p99 != 0 ? "p99 \(Self.time(event.downtime.p99))" : ""
-        // If there is an action that ends the downtime, the consequence names only that.
-        let cause = event.then == nil ? "" : event.verdict.harm.flatMap(Harm.init)?.phrase ?? ""
-        let details = [event.subject == nil ? "" : event.words, tail, cause, event.thenColumn].filter { !$0.isEmpty }
+        var details: [String] = []
+        if event.subject != nil { details.append(event.words) }
+        if event.ends == .alone, event.downtime.p99 != 0 { details.append("p99 \(Self.time(event.downtime.p99))") }
+        // If there is an action that ends the downtime, the consequence names only that, so the cause is added.
+        if event.then != nil, let harm = event.verdict.harm.flatMap(Harm.init) { details.append(harm.phrase) }
+        details.append(event.thenColumn)
+        details.removeAll(where: \.isEmpty)
         self.init(
             text: ([median] + remarks).joined(separator: ", "), value: event.ends == .alone ? event.downtime.p50 : nil,
             effect: effect, detail: details.isEmpty ? nil : details.joined(separator: "; "),
             isDown: event.status == .down)
     }
 
+    /// Times below 10 s get a decimal, so that small differences show.
     private static func time(_ milliseconds: Double?) -> String {
         guard let milliseconds, (50..<9950).contains(milliseconds) else {
             return ClusterOverview.Event.time(milliseconds)

@@ -6,6 +6,8 @@ import Wording
 
 /// `--fail-on`, `--accept` and `--policy` of `diff`.
 package struct DiffGate {
+    private typealias Judgement = (verdict: OverviewResult.Condition.Outcome, found: String)
+
     private(set) var failsOnWorse: Bool = false
     /// The most downtime that the rollout may have, s.
     private var limit: Double?
@@ -13,6 +15,7 @@ package struct DiffGate {
     private(set) var clientLimit: Int64?
     /// The presets of `--client`.
     private(set) var clients: [String] = []
+    /// The policy file, with the risks of `--accept`.
     private var file = Gate()
     /// Only the policy's `vouch` lines, and the acceptance of lost keys.
     private(set) var vouching = Gate()
@@ -25,9 +28,11 @@ package struct DiffGate {
         self.clients = clients
         file = try Gate(nil, file: policy).accepting(accept)
         vouching.acceptedLostKeys = file.acceptedLostKeys
-        (vouching.vouched, failsOnWorse) = (file.vouched, policy != nil && failOn.isEmpty)
+        vouching.vouched = file.vouched
+        failsOnWorse = policy != nil && failOn.isEmpty
         var limits = file.conditions.filter { $0.kind == .rollingRestart }.compactMap(\.limit)
         var clientLimits = [file.clientLimit].compactMap(\.self)
+        // A comma before a digit is a decimal comma, not a separator.
         for part in failOn.flatMap({ $0.split(separator: /,(?![0-9])/, omittingEmptySubsequences: false) }) {
             let word = part.filter { !$0.isWhitespace }.replacing(",", with: ".")
             if word == "worse" {
@@ -72,8 +77,8 @@ package struct DiffGate {
     /// not hide a harm that is new.
     func accepting(_ rollout: RolloutResult) -> RolloutResult {
         var rollout = rollout
-        for (index, damage) in rollout.harms.enumerated() where damage.id == .lostKeys || damage.evictedFraction != nil
-        {
+        for (index, damage) in rollout.harms.enumerated() {
+            guard damage.id == .lostKeys || damage.evictedFraction != nil else { continue }
             rollout.harms[index].accepted = damage.accepted ?? reason(forAccepting: AcceptedRisk.lostKeys)
         }
         for (index, damage) in rollout.harms.enumerated() where [.lostKeys, .emptiedReplicas].contains(damage.id) {
@@ -107,25 +112,22 @@ package struct DiffGate {
         return .init(conditions)
     }
 
-    private static func judgeClients(of cluster: DiffResult.Cluster, within limit: Double)
-        -> (OverviewResult.Condition.Outcome, String)
-    {
+    private static func judgeClients(of cluster: DiffResult.Cluster, within limit: Double) -> Judgement {
         let servers = judge(cluster, within: .infinity)
-        guard let rollout = cluster.rollout, servers.0 != .failed else { return servers }
+        guard let rollout = cluster.rollout, servers.verdict != .failed else { return servers }
         guard let waits = rollout.clients else { return (.undecided, "no clients were simulated in this rollout") }
         let slow = waits.filter { $0.seconds ?? .infinity > limit }.map {
             "\($0.client) \(ClientWaitText.time($0.seconds))"
         }
-        guard rollout.coversAllClients == true || rollout.coversAllClients == false && !slow.isEmpty else {
+        // One slow library fails the gate, even if other libraries are unknown.
+        guard let coversAllClients = rollout.coversAllClients, coversAllClients || !slow.isEmpty else {
             return (.undecided, "the input does not show all libraries in use, so name them with --client")
         }
         guard slow.isEmpty else { return (.failed, "clients wait longer: \(slow.joined(separator: ", "))") }
-        return servers.0 == .passed ? (.passed, "no client waits longer") : servers
+        return servers.verdict == .passed ? (.passed, "no client waits longer") : servers
     }
 
-    private static func judge(_ cluster: DiffResult.Cluster, within limit: Double)
-        -> (OverviewResult.Condition.Outcome, String)
-    {
+    private static func judge(_ cluster: DiffResult.Cluster, within limit: Double) -> Judgement {
         if let harm = cluster.fields?.first(where: { $0.class == .harmful }) {
             return (.failed, "\(harm.object): \(harm.reason)")
         }
@@ -133,13 +135,15 @@ package struct DiffGate {
             if let doubt = cluster.fields?.first(where: { $0.class == .notUnderstood && $0.vouched == nil }) {
                 return (.undecided, "\(doubt.object): \(doubt.reason)")
             }
-            return cluster.affectsServers == false
-                ? (.passed, "no pod restarts") : (.undecided, "the input has no rollout to simulate")
+            if cluster.affectsServers == false { return (.passed, "no pod restarts") }
+            return (.undecided, "the input has no rollout to simulate")
         }
         guard let downtime = rollout.downtimeSeconds else {
             return (rollout.harms.isEmpty ? .undecided : .failed, rollout.summary)
         }
-        let isBroken = rollout.harms.contains { $0.id == .neverFinishes || $0.id == .doesNotFit && $0.accepted == nil }
+        let isBroken = rollout.harms.contains { harm in
+            harm.id == .neverFinishes || (harm.id == .doesNotFit && harm.accepted == nil)
+        }
         let isInDoubt = cluster.unknown?.isEmpty == false
         if downtime > limit || isBroken { return (.failed, rollout.summary) }
         return (isInDoubt ? .undecided : .passed, rollout.summary)

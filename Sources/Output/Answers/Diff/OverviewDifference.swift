@@ -28,7 +28,8 @@ package struct OverviewDifference {
         for id in (new.events + old.events).map(\.id) where !ids.contains(id) { ids.append(id) }
         for id in ids {
             // If the outcome differs between workers, the worst counts. Events are sorted worst first.
-            let (before, after) = (old.events.first { $0.id == id }, new.events.first { $0.id == id })
+            let before = old.events.first { $0.id == id }
+            let after = new.events.first { $0.id == id }
             if let before, let after {
                 if let change = Self.change(from: before, to: after, countsLostKeys: new.acceptedLostKeys == nil)
                     ?? Self.newDrift(from: before, to: after, in: old)
@@ -38,21 +39,26 @@ package struct OverviewDifference {
                     unchanged.append(after)
                 }
             } else if Self.verdictChange(id, from: old, to: new) == nil,
-                let change = Self.single(before, after, old, new)
+                let change = Self.oneSidedChange(before, after, old, new)
             {
                 changes.append(change)
             }
         }
-        for id in (new.verdicts ?? []).map(\.id) where ![old, new].allSatisfy({ $0.events.contains { $0.id == id } }) {
-            changes += [Self.verdictChange(id, from: old, to: new)].compactMap(\.self)
+        for id in (new.verdicts ?? []).map(\.id) {
+            let isSimulatedOnBothSides = old.events.contains { $0.id == id } && new.events.contains { $0.id == id }
+            if !isSimulatedOnBothSides, let change = Self.verdictChange(id, from: old, to: new) {
+                changes.append(change)
+            }
         }
-        (self.changes, self.unchanged) = (changes, unchanged.count)
+        self.changes = changes
+        self.unchanged = unchanged.count
         stillDown = unchanged.count { $0.status == .down }
     }
 
     /// The change if slots are down before any fault on one side only.
     private static func presentOutage(from old: ClusterOverview, to new: ClusterOverview) -> Change? {
-        let (before, after) = (old.roles.outage, new.roles.outage)
+        let before = old.roles.outage
+        let after = new.roles.outage
         guard (before == nil) != (after == nil) else { return nil }
         return Change(
             id: "now", words: "no fault at all", verdict: after == nil ? .better : .worse, before: before ?? "0",
@@ -63,11 +69,11 @@ package struct OverviewDifference {
     private static func verdictChange(_ id: String, from old: ClusterOverview, to new: ClusterOverview) -> Change? {
         func kind(_ cluster: ClusterOverview) -> ClusterOverview.Kind? { cluster.verdicts?.first { $0.id == id } }
         guard let before = kind(old), let after = kind(new),
-            before.remark != nil || after.remark != nil
-                || id == "lose-zone" && (after.verdict.verdict != .fails || before.verdict.verdict == .survives),
-            let (from, to) = before.verdict.verdict.flatMap({ from in after.verdict.verdict.map { (from, $0) } }),
-            let isWorse = to.isWorse(than: from)
+            let from = before.verdict.verdict, let to = after.verdict.verdict
         else { return nil }
+        let hasRemark = before.remark != nil || after.remark != nil
+        let isZoneChange = id == FaultKind.loseZone.rawValue && (to != .fails || from == .survives)
+        guard hasRemark || isZoneChange, let isWorse = to.isWorse(than: from) else { return nil }
         var change = Change(
             id: id, words: id, verdict: isWorse ? .worse : .better,
             before: before.remark ?? from.rawValue, after: after.remark ?? to.rawValue)
@@ -76,7 +82,9 @@ package struct OverviewDifference {
     }
 
     /// An event that can happen on one side only; nil if its downtime is negligible.
-    private static func single(_ before: Event?, _ after: Event?, _ old: ClusterOverview, _ new: ClusterOverview)
+    private static func oneSidedChange(
+        _ before: Event?, _ after: Event?, _ old: ClusterOverview, _ new: ClusterOverview
+    )
         -> Change?
     {
         guard let event = before ?? after else { return nil }
@@ -84,9 +92,8 @@ package struct OverviewDifference {
         let isScenarioWithDowntime = FaultKind(rawValue: event.id) == nil && event.downtime.p50 ?? 0 > 1000
         guard event.status != .ok || isScenarioWithDowntime else { return nil }
         // The other side has the event too, but did not simulate it.
-        guard (before == nil ? old : new).verdicts?.first(where: { $0.id == event.id })?.simulated != false else {
-            return nil
-        }
+        let otherSide = before == nil ? old : new
+        if otherSide.verdicts?.first(where: { $0.id == event.id })?.simulated == false { return nil }
         // An event that the new input no longer shows can still happen.
         if after == nil, new.verdicts?.first(where: { $0.id == event.id })?.verdict.verdict == .undecided { return nil }
         // Without a usable worker no event can happen, but only because no pod runs.
@@ -105,8 +112,7 @@ package struct OverviewDifference {
             id: new.id, words: subject(new), verdict: isWorse ? .worse : .better, before: phrase(old),
             after: phrase(new),
             undecided: new.isUndecided)
-        let isAsQuick =
-            new.ends == old.ends && !isSlower(new, than: old)
+        let isAsQuick = new.ends == old.ends && !isSlower(new, than: old)
         if isWorse, old.verdict.verdict == .survives, new.verdict.verdict == .undecided, isAsQuick {
             change.becomesUndecided = true
         }
@@ -176,20 +182,27 @@ package struct OverviewDifference {
         // Writes continue while kubectl waits.
         if event.ends == .never { return "it never ends" }
         let (p50, p99) = event.downtimeColumns
-        let time = event.ends == .alone && p99 != p50 ? "\(p50) (p99 \(p99))" : p50
+        var time = p50
+        if event.ends == .alone, p99 != p50 { time += " (p99 \(p99))" }
         if event.ends == .alone, event.verdict.verdict == .fails { return "\(time); \(event.thenColumn)" }
         if event.ends != .alone, event.withoutKeys?.value ?? 0 > 0.5 { return "\(time); keys are lost" }
         let fraction = event.withoutReplica.value ?? 0
-        let runs = fraction > 0.95 ? "" : "in \(Int((10 * fraction).rounded())) of 10 runs "
-        let text = fraction > 0.05 ? "\(time); \(runs)a shard is left without a replica" : time
-        return event.verdict.verdict == .undecided ? "\(text); undecided" : text
+        var text = time
+        if fraction > 0.05 {
+            let runs = fraction > 0.95 ? "" : "in \(Int((10 * fraction).rounded())) of 10 runs "
+            text += "; \(runs)a shard is left without a replica"
+        }
+        if event.verdict.verdict == .undecided { text += "; undecided" }
+        return text
     }
 }
 
 extension VerdictValue.Outcome {
     /// Nil if it is the same, or if a failure has only become unknown: less evidence is not an improvement.
     fileprivate func isWorse(than old: Self) -> Bool? {
-        self == old || self == .undecided && old == .fails ? nil : severity > old.severity
+        if self == old { return nil }
+        if self == .undecided, old == .fails { return nil }
+        return severity > old.severity
     }
 
     private var severity: Int {

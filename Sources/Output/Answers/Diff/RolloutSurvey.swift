@@ -25,9 +25,8 @@ struct RolloutSurvey {
     private typealias EndStates = (old: LoadedModel, new: LoadedModel)
 
     func comparison() throws -> DiffSurvey.Comparison {
-        let (old, new) = (
-            survey.overviewSurvey(of: change.live + change.old), survey.overviewSurvey(of: change.live + change.new)
-        )
+        let old = survey.overviewSurvey(of: change.live + change.old)
+        let new = survey.overviewSurvey(of: change.live + change.new)
         var comparison = DiffSurvey.Comparison()
         var reports: (old: [OverviewReport], new: [OverviewReport]) = ([], [])
         var reporter = WarningReporter(host: survey.options.host)
@@ -45,9 +44,10 @@ struct RolloutSurvey {
             let ends = try endStates(of: today, overrides)
             reporter.warn(today.warnings + (plan == nil ? ends.new.warnings : []))
             let fields = survey.fields(from: ends.old, to: ends.new, change: change)
-            let study =
-                change.summary == nil
-                ? nil : MergeStudy(from: today, to: ends.new, fields: fields, clients: survey.gate.clients)
+            var study: MergeStudy?
+            if change.summary != nil {
+                study = MergeStudy(from: today, to: ends.new, fields: fields, clients: survey.gate.clients)
+            }
             var (cluster, before, after) = try compare(ends, study, fields, sets: sets)
             if survey.makesPlan { cluster.noPlan = fields.obstacleToPlan }
             if survey.makesPlan, let study {
@@ -64,7 +64,8 @@ struct RolloutSurvey {
                 cluster.plan = comparison.folder?.cost
             }
             comparison.clusters.append(cluster)
-            reports = (reports.old + [before], reports.new + [after])
+            reports.old.append(before)
+            reports.new.append(after)
         }
         if choices.count > 1 {
             comparison.added = new.choices.filter { !choices.contains($0) }.compactMap { $0?.joined(separator: "+") }
@@ -76,18 +77,19 @@ struct RolloutSurvey {
     /// If an operator or a Job changes the shards, today's roles say nothing about the result. Both sides are then
     /// read without them.
     private func endStates(of today: LoadedModel, _ overrides: [String]) throws -> EndStates {
-        var bare = change
-        bare.ignoresServers = true
+        var withoutRoles = change
+        withoutRoles.ignoresServers = true
         let mayMoveSlots =
             today.model.kubernetes?.resource != nil || change.changedObjects.contains { $0.key.kind == "Job" }
-        if mayMoveSlots, let new = try? bare.after(overrides: overrides), SlotMover(from: today, to: new) != nil {
-            return (try bare.before(overrides: overrides).withDataset, new.withDataset)
+        if mayMoveSlots, let new = try? withoutRoles.after(overrides: overrides), SlotMover(from: today, to: new) != nil
+        {
+            return (try withoutRoles.before(overrides: overrides).withDataset, new.withDataset)
         }
         return (today, try change.after(overrides: overrides).withDataset)
     }
 
     private func compare(_ ends: EndStates, _ study: MergeStudy?, _ fields: FieldAccount, sets: [String]?) throws
-        -> (DiffResult.Cluster, OverviewReport, OverviewReport)
+        -> (cluster: DiffResult.Cluster, before: OverviewReport, after: OverviewReport)
     {
         func report(_ paths: [String], _ loaded: LoadedModel) throws -> OverviewReport {
             try DiffSurvey.complete(survey.overviewSurvey(of: change.live + paths).report(of: loaded, sets: sets))
@@ -96,6 +98,7 @@ struct RolloutSurvey {
         let planned = try plan.flatMap { plan in try study.map { try SafeChange(plan, for: $0, effort) } }
         func restarts(_ set: StatefulSet) -> Bool { planned == nil && study?.templates.contains(set.name) == true }
         let rollout = Rollout(of: ends.new, restarting: restarts)
+        // The same restart without the change.
         let baseline = rollout.flatMap { _ in Rollout(of: ends.old, restarting: restarts) }
         let before = try report(change.old, baseline?.after ?? ends.old)
         let after = try report(change.new, planned?.end ?? rollout?.after ?? ends.new)
@@ -106,7 +109,8 @@ struct RolloutSurvey {
         describe(rollout, of: ends.new, in: &diff)
         if let rollout { addRisks(of: rollout, to: &diff, since: ends.old, baseline: baseline) }
         if let planned {
-            (diff.affectsServers, diff.rollout) = (true, planned.cost)
+            diff.affectsServers = true
+            diff.rollout = planned.cost
             diff.rollout?.coversAllClients = ClientGate.coversAllClients(of: ends.old.model, named: survey.gate.clients)
             diff.add(fields.withPlan)
             diff.unknown += study?.doubtsAboutAnyOrder ?? []
@@ -145,7 +149,8 @@ struct RolloutSurvey {
     /// the same risk, it is only a note.
     private func addRisks(of rollout: Rollout, to diff: inout ClusterDiff, since today: LoadedModel, baseline: Rollout?)
     {
-        let (now, then) = (ClusterState(today.model), ClusterState(rollout.after.model))
+        let now = ClusterState(today.model)
+        let then = ClusterState(rollout.after.model)
         let unchanged = baseline.map { (state: ClusterState($0.after.model), probability: $0.probability) }
         for (kind, domainNoun) in [(FaultKind.loseWorker, "worker"), (.loseZone, "zone")] {
             let verdict = then.verdict(of: kind)
@@ -153,13 +158,12 @@ struct RolloutSurvey {
             let rollouts = "\(Int((100 * rollout.probability).rounded())) % of rollouts"
             let doubt = verdict.harm == nil ? "that depends on the new roles" : "it is fatal in \(rollouts)"
             let risk = "The loss of a \(domainNoun) is survived today. After the restart, \(doubt)."
-            let isOfAnyRestart = unchanged.map { old in
+            let isRiskOfAnyRestart = unchanged.map { old in
                 let severity = old.state.verdict(of: kind).severity
-                return severity > verdict.severity
-                    || severity == verdict.severity
-                        && (verdict.harm == nil || rollout.probability <= old.probability + 0.1)
+                if severity != verdict.severity { return severity > verdict.severity }
+                return verdict.harm == nil || rollout.probability <= old.probability + 0.1
             }
-            if isOfAnyRestart == true {
+            if isRiskOfAnyRestart == true {
                 diff.notes.append("\(risk) Any restart has that risk, with or without this change.")
             } else if let harm = verdict.harm, rollout.probability >= 0.5 {
                 diff.changes.append(

@@ -29,10 +29,11 @@ struct YearChange {
         guard let before = old.overview.year.flatMap(value), let after = new.overview.year.flatMap(value) else {
             return nil
         }
-        let (from, to) = (sampled(old, before), sampled(new, after))
-        let counts = to.isWorse(than: from, as: kind) || from.isWorse(than: to, as: kind)
+        let from = sampled(old, before)
+        let to = sampled(new, after)
+        let isSignificant = to.isWorse(than: from, as: kind) || from.isWorse(than: to, as: kind)
         let direction: DiffResult.Change.Direction = after > before ? .worse : .better
-        return DiffResult.YearFigure(id: id, before: before, after: after, verdict: counts ? direction : nil)
+        return DiffResult.YearFigure(id: id, before: before, after: after, verdict: isSignificant ? direction : nil)
     }
 
     /// A saved overview has no interval.

@@ -18,13 +18,16 @@ package struct ModelComparisonRequest {
     ///   - options: its input has a path for each model.
     ///   - names: the two models as the user named them.
     ///   - scenario: nil for every scenario that both models have.
-    package init(_ options: StudyOptions, names: (String, String), scenario: String?) {
-        (self.options, self.scenario) = (options, scenario)
-        (first, second) = names
+    package init(_ options: StudyOptions, names: (first: String, second: String), scenario: String?) {
+        self.options = options
+        self.scenario = scenario
+        first = names.first
+        second = names.second
     }
 
     package func answer(statistics: [Statistic], plan: RunCountPlan) throws -> Answer<ModelComparisonResult> {
-        let (one, other) = (try load(options.input.paths[0]), try load(options.input.paths[1]))
+        let one = try load(options.input.paths[0])
+        let other = try load(options.input.paths[1])
         let names = try scenarioNames(one, other)
         options.host.willSimulate(context: "It happened with \(first) or \(second) and seed \(options.seed).")
         var comparisons: [ModelComparison] = []
@@ -46,6 +49,17 @@ package struct ModelComparisonRequest {
     private struct Side {
         let input: ClusterInput
         let loaded: LoadedModel
+        /// The files of these scenarios, each once, with paths relative to the working directory.
+        func inputFiles(scenarios: [String]) -> [InputFile] {
+            var files: [InputFile] = []
+            for name in scenarios {
+                for file in loaded.inputFiles(scenario: name) {
+                    let located = file.path == input.demand ? file : file.below(input.name)
+                    if !files.contains(located) { files.append(located) }
+                }
+            }
+            return files
+        }
     }
 
     private func load(_ path: String) throws -> Side {
@@ -57,15 +71,7 @@ package struct ModelComparisonRequest {
         _ one: Side, _ other: Side, _ statistics: [Statistic], _ plan: RunCountPlan
     ) throws -> ResultEnvelope {
         let names = try scenarioNames(one, other)
-        // Both models' files, with paths relative to the working directory.
-        let inputs = [one, other].flatMap { side in
-            names.reduce(into: [InputFile]()) { files, name in
-                for file in side.loaded.inputFiles(scenario: name).map({
-                    $0.path == side.input.demand ? $0 : $0.below(side.input.name)
-                })
-                where !files.contains(file) { files.append(file) }
-            }
-        }
+        let inputs = one.inputFiles(scenarios: names) + other.inputFiles(scenarios: names)
         let others = other.loaded.assumptions.filter { !one.loaded.assumptions.contains($0) }
         let assumptions = one.loaded.assumptions + others
         var arguments = [first, second] + options.input.demandOption
@@ -112,7 +118,7 @@ package struct ModelComparisonRequest {
         bar?.label = name
         let result = try sweep.run(
             threads: options.threads, shouldStop: options.shouldStop,
-            onProgress: { bar?.show($1, inPart: $0, size: plan.fixedCount) })
+            onProgress: { alternative, runs in bar?.show(runs, inPart: alternative, size: plan.fixedCount) })
         bar?.clear()
         guard result.findings.count == 2 else { return nil }
         return ModelComparison(

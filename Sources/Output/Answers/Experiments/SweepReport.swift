@@ -28,7 +28,7 @@ package struct SweepReport {
     }
 
     private func alternative(_ finding: SweepResult.Row) -> SweepTable.Alternative {
-        let settings = zip(request.factors, finding.alternative.values).map { ($0.key, $1) }
+        let settings = zip(request.factors, finding.alternative.values).map { factor, value in (factor.key, value) }
         let statistics = result.statistics.indices.map { ("\(result.statistics[$0])", statistic($0, of: finding)) }
         return SweepTable.Alternative(
             set: OrderedMap(settings), replications: finding.runCount, complete: finding.isComplete,
@@ -60,15 +60,19 @@ package struct SweepReport {
         let width = result.statistics.count
         return DataTable(header: header, rows: result.findings.count * width) { row in
             let finding = result.findings[row / width]
-            let (statistic, estimate) = (result.statistics[row % width], finding.estimates[row % width])
+            let statistic = result.statistics[row % width]
+            let estimate = finding.estimates[row % width]
             let kind = statistic.kind
-            let difference = finding.differences[row % width]
-            return finding.alternative.values.map { .text($0) }
-                + [.integer(finding.runCount), .text("\(statistic)"), .text(kind.unit.rawValue)]
-                + [estimate.value, estimate.possibleInterval.low, estimate.possibleInterval.high].map(kind.cell)
-                + (difference.map { [$0.estimate.value, $0.estimate.interval.low, $0.estimate.interval.high] }
-                    .map { $0.map(kind.cell) } ?? [.null, .null, .null])
-                + [difference.map { .boolean($0.isVisible) } ?? .null]
+            var cells: [JSONValue] = finding.alternative.values.map { .text($0) }
+            cells += [.integer(finding.runCount), .text("\(statistic)"), .text(kind.unit.rawValue)]
+            cells += [estimate.value, estimate.possibleInterval.low, estimate.possibleInterval.high].map(kind.cell)
+            guard let difference = finding.differences[row % width] else {
+                return cells + [.null, .null, .null, .null]
+            }
+            let change = difference.estimate
+            cells += [change.value, change.interval.low, change.interval.high].map(kind.cell)
+            cells.append(.boolean(difference.isVisible))
+            return cells
         }
     }
 }

@@ -34,9 +34,12 @@ package struct SweepRequest {
         statistics chosen: [Statistic],
         expectations: [ForecastExpectation], plan: RunCountPlan, baseline: String?
     ) throws {
-        (self.model, overrides, self.factors) = (model, options.input.overrides, factors)
+        self.model = model
+        overrides = options.input.overrides
+        self.factors = factors
         var (alternatives, first, digest) = try SweepRequest.alternatives(options.input, scenario: name, factors)
-        (loaded, modelOptions) = (first, options.input.demandOption)
+        loaded = first
+        modelOptions = options.input.demandOption
         if let horizon = SweepRequest.horizon(of: alternatives, first, options.effort()) {
             for index in alternatives.indices { alternatives[index].scenario.horizon = horizon }
             digest.add(line: "watched for \(horizon) ns")
@@ -70,18 +73,20 @@ package struct SweepRequest {
     ) -> Int64? {
         guard !loaded.setsHorizon(ofScenario: alternatives[0].scenario.name) else { return nil }
         let needed = alternatives.map { MaintenanceDuration.withFullHorizon($0.scenario, $0.model, effort).horizon }
-        return needed.max().flatMap { $0 > alternatives[0].scenario.horizon ? $0 : nil }
+        guard let longest = needed.max(), longest > alternatives[0].scenario.horizon else { return nil }
+        return longest
     }
 
+    /// Reads one model for each combination of the factors' values.
     private static func alternatives(
         _ base: ClusterInput, scenario: String?, _ factors: [Factor]
-    ) throws -> ([Alternative], first: LoadedModel, InputDigest) {
+    ) throws -> (alternatives: [Alternative], first: LoadedModel, digest: InputDigest) {
         var alternatives: [Alternative] = []
         var first: LoadedModel?
         var digest = InputDigest()
         var reporter = WarningReporter(host: base.host)
         for values in Grid.combinations(of: factors.map(\.values)) {
-            let settings = zip(factors, values).map { "\($0.key)=\($1)" }
+            let settings = zip(factors, values).map { factor, value in "\(factor.key)=\(value)" }
             let input = base.replacing(overrides: base.overrides + settings)
             let loaded = try reporter.readForSimulation(input, scenario: scenario)
             let found = try input.scenario(scenario, of: loaded)
@@ -139,10 +144,11 @@ enum ComparedStatistics {
     static func usual(_ alternatives: [Alternative], grid: Bool) -> [Statistic] {
         let event = { (quantity: Quantity) in Statistic.probability(RunEvent(quantity, .holds(true))) }
         if grid { return [.quantile(.anySlotUnserved, 0.99), event(.promoted)] }
-        let writes = alternatives.contains { $0.model.environment.load > 0 }
-        return [
+        var statistics: [Statistic] = [
             event(.promoted), event(.recovered), .quantile(.anySlotUnserved, 0.5), .quantile(.anySlotUnserved, 0.99),
-        ] + (writes ? [.mean(.figure(.writesLost))] : [])
-            + [.mean(.figure(.elections)), .mean(.figure(.falseFailovers))]
+        ]
+        let hasWrites = alternatives.contains { $0.model.environment.load > 0 }
+        if hasWrites { statistics.append(.mean(.figure(.writesLost))) }
+        return statistics + [.mean(.figure(.elections)), .mean(.figure(.falseFailovers))]
     }
 }

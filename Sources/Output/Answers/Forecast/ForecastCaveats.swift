@@ -12,7 +12,8 @@ extension ForecastReport {
         return sentences.isEmpty ? nil : sentences
     }
 
-    /// Later steps are left out, because pods may have moved by then.
+    /// A warning if the first steps hit workers without servers. Later steps are left out, because pods may have moved
+    /// by then.
     private var emptyWorkers: String? {
         let workers = scenario.timeline.filter { $0.at == 0 && $0.action.victims != nil }.flatMap(\.action.workers)
         // A worker without servers matters if it has their storage.

@@ -13,12 +13,12 @@ extension ForecastReport {
 
     /// The probabilities at which the distribution is reported: dense in the tail, and only as far as the number of
     /// runs allows.
-    private static let shares: [Double] = {
-        var shares: [Double] = [0, 0.01, 0.02]
-        for step in 1...18 { shares.append(Double(step) * 0.05) }
-        for percent in 91...99 { shares.append(Double(percent) / 100) }
-        for permille in 991...999 { shares.append(Double(permille) / 1000) }
-        return shares + [0.9995, 0.9999, 0.99995, 0.99999, 0.999995, 0.999999]
+    private static let probabilities: [Double] = {
+        var probabilities: [Double] = [0, 0.01, 0.02]
+        for step in 1...18 { probabilities.append(Double(step) * 0.05) }
+        for percent in 91...99 { probabilities.append(Double(percent) / 100) }
+        for permille in 991...999 { probabilities.append(Double(permille) / 1000) }
+        return probabilities + [0.9995, 0.9999, 0.99995, 0.99999, 0.999995, 0.999999]
     }()
 
     /// The cumulative distribution of a downtime.
@@ -28,7 +28,7 @@ extension ForecastReport {
             return row.unservedAtHorizon ? .infinity : Double(length(row))
         }
         guard let summary = Summary(lengths) else { return [] }
-        let reached = ForecastReport.shares.filter { $0 == 0 || (1 - $0) * Double(table.count) >= 1 } + [1]
+        let reached = ForecastReport.probabilities.filter { $0 == 0 || (1 - $0) * Double(table.count) >= 1 } + [1]
         return reached.map {
             CumulativePoint(fraction: $0.rounded(decimals: 6), time: summary.quantile($0).inMilliseconds)
         }

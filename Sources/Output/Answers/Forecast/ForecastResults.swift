@@ -51,7 +51,8 @@ extension ForecastReport {
     }
 
     private var minReplicas: Int? {
-        let (wanted, lag) = (model.conf.minReplicasToWrite, model.conf.minReplicasMaxLagSeconds)
+        let wanted = model.conf.minReplicasToWrite
+        let lag = model.conf.minReplicasMaxLagSeconds
         return wanted > 0 && lag > 0 ? Int(wanted) : nil
     }
 
@@ -63,7 +64,8 @@ extension ForecastReport {
     }
 
     private var isPlacementDrawn: Bool {
-        if case .kubernetes(let deployment) = model.deployment { deployment.placement == nil } else { false }
+        guard let deployment = model.kubernetes else { return false }
+        return deployment.placement == nil
     }
 
     /// Nil if the scenario targets servers, because the stages then refer to those.
@@ -75,10 +77,10 @@ extension ForecastReport {
     // MARK: Final state
 
     private func summary(of remains: EndState) -> RunResult.Remains {
-        let wrong = (0..<table.count).count { !table[$0].recovered || !table[$0].missing.isEmpty }
+        let damagedRuns = (0..<table.count).count { !table[$0].recovered || !table[$0].missing.isEmpty }
         return RunResult.Remains(
-            sentence: remains.sentence, count: remains.same, of: remains.count, wrong: wrong < table.count ? wrong : nil
-        )
+            sentence: remains.sentence, count: remains.same, of: remains.count,
+            wrong: damagedRuns < table.count ? damagedRuns : nil)
     }
 
     private func finalPlacement(_ end: FinalStates) -> FinalPlacement {
@@ -123,8 +125,10 @@ extension ForecastReport {
 
     private func downtime(_ outage: Durations, _ length: (OutcomeTable.Row) -> Int64) -> Downtime {
         let mean = outage.mean.map(EstimateValue.init(duration:))
-        let (p50, p90) = (EstimateValue(duration: outage.p50), EstimateValue(duration: outage.p90))
-        let (p95, p99) = (EstimateValue(duration: outage.p95), EstimateValue(duration: outage.p99))
+        let p50 = EstimateValue(duration: outage.p50)
+        let p90 = EstimateValue(duration: outage.p90)
+        let p95 = EstimateValue(duration: outage.p95)
+        let p99 = EstimateValue(duration: outage.p99)
         return Downtime(
             unended: outage.unended, mean: mean?.value, p50: p50.value, p90: p90.value, p95: p95.value, p99: p99.value,
             intervals: Spread.Intervals(

@@ -17,7 +17,7 @@ struct Sensitivity {
         var high: SensitivityStudy.Effect?
 
         /// The larger change of the mean in either direction, in ns.
-        var reach: Double {
+        var largestEffect: Double {
             [low, high].compactMap { $0?.difference.value.magnitude }.max() ?? 0
         }
     }
@@ -53,9 +53,8 @@ struct Sensitivity {
         }
         bar?.clear()
         isComplete = !options.host.isInterrupted
-        self.settings = settings.enumerated().sorted {
-            ($1.element.reach, $0.offset) < ($0.element.reach, $1.offset)
-        }.map(\.element)
+        // The sort is stable.
+        self.settings = settings.sorted { $0.largestEffect > $1.largestEffect }
     }
 
     var table: SensitivityTable {

@@ -18,10 +18,10 @@ extension ShardRecovery {
             moments: moments, fullCoverage: needsAll)
     }
 
-    private func recovery(_ course: RecoveryCurve) -> ShardDowntime.Recovery {
+    private func recovery(_ curve: RecoveryCurve) -> ShardDowntime.Recovery {
         ShardDowntime.Recovery(
-            most: EstimateValue(course.most, decimals: 1), halfBack: DurationSummary(course.half),
-            allBack: DurationSummary(course.none))
+            most: EstimateValue(curve.most, decimals: 1), halfBack: DurationSummary(curve.half),
+            allBack: DurationSummary(curve.none))
     }
 
     private func counts(_ range: Range) -> ShardDowntime.Counts {

@@ -17,11 +17,10 @@ extension Action {
             "No server fails here. The stages show when the new cluster is ok, and when its replicas are in sync."
         case .maintenance, .preparation:
             "Stages refer to the first master; cluster_state:ok, in sync and last PFAIL to the last one."
+        case .order where isFailover:
+            "No server fails here: the replica starts an election on command, and the old master becomes its replica."
         case .order:
-            isFailover
-                ? "No server fails here: the replica starts an election on command, and the old "
-                    + "master becomes its replica."
-                : "No server fails here: the servers run the command, and a reassigned replica syncs last."
+            "No server fails here: the servers run the command, and a reassigned replica syncs last."
         case .storageFault:
             "The fault affects all servers. Any that are flagged FAIL were only waiting for storage."
         case .serverFault, .workerFault, .networkFault:

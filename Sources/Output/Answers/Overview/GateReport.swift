@@ -20,11 +20,11 @@ struct GateReport {
     private static let maxListedRuns = 10
 
     /// - Parameter year: nil if the cluster has no meaningful year.
-    func conditions(_ requirements: [RequirementResult], targets: [Double], year: AvailabilityStudy?) -> [OverviewResult
-        .Condition]
-    {
-        conditions(requirements)
-            + targets.map(AvailabilityGate(state: state, study: year, cluster: cluster, evidence: evidence).condition)
+    func conditions(
+        _ requirements: [RequirementResult], targets: [Double], year: AvailabilityStudy?
+    ) -> [OverviewResult.Condition] {
+        let availability = AvailabilityGate(state: state, study: year, cluster: cluster, evidence: evidence)
+        return conditions(requirements) + targets.map(availability.condition)
     }
 
     private func conditions(_ requirements: [RequirementResult]) -> [OverviewResult.Condition] {
@@ -51,7 +51,8 @@ struct GateReport {
         let matters = requirement.verdict == .fails(.tooSlow) || requirement.verdict.needs.contains(.moreRuns)
         guard matters, !requirement.slowRuns.isEmpty else { return nil }
         return requirement.slowRuns.sorted { $0.downtime > $1.downtime }.prefix(Self.maxListedRuns).map { faultRun in
-            let (run, subject) = (faultRun.outcome.runNumber, state.subject(of: faultRun.fault))
+            let run = faultRun.outcome.runNumber
+            let subject = state.subject(of: faultRun.fault)
             return OverviewResult.SlowRun(
                 run: run, subject: subject, downtime: faultRun.downtime.inMilliseconds,
                 command: replay?.command(requirement.kind, subject: subject, run: run))
@@ -63,16 +64,17 @@ struct GateReport {
         let times = requirement.slowRuns.map(\.downtime)
         guard let shortest = times.min().map(Phrase.duration), let longest = times.max().map(Phrase.duration)
         else { return nil }
-        return "\(times.count) of \(Phrase.count(runs, "run")) (\(Phrase.percent(Double(times.count) / Double(runs)))) "
-            + "\(times.count == 1 ? "exceeds the limit and takes" : "exceed the limit and take") "
-            + "\(shortest == longest ? longest : "\(shortest) to \(longest)"); for this number of runs, that is too "
-            + "close to the allowed \(Phrase.percent(Assessment.allowedExcess)) to decide"
+        let percentage = Phrase.percent(Double(times.count) / Double(runs))
+        let verbs = times.count == 1 ? "exceeds the limit and takes" : "exceed the limit and take"
+        let range = shortest == longest ? longest : "\(shortest) to \(longest)"
+        return "\(times.count) of \(Phrase.count(runs, "run")) (\(percentage)) \(verbs) \(range); for this number of "
+            + "runs, that is too close to the allowed \(Phrase.percent(Assessment.allowedExcess)) to decide"
     }
 
+    /// The evidence for a condition's verdict, as a clause.
     private func finding(_ requirement: RequirementResult) -> String {
-        let unknown =
-            "unknown: "
-            + requirement.verdict.needs.map { evidence.about(requirement.kind).gap($0).text }.joined(separator: "; ")
+        let gaps = requirement.verdict.needs.map { evidence.about(requirement.kind).gap($0).text }
+        let unknown = "unknown: " + gaps.joined(separator: "; ")
         if requirement.verdict == .fails(.downAlready), let outage = CurrentDowntime(state) { return outage.clause }
         guard let result = requirement.worst else {
             guard requirement.verdict.isSurvival else { return unknown }
@@ -86,10 +88,7 @@ struct GateReport {
             "downtime p99 \(tail.isFinite ? Phrase.duration(tail) : "is unbounded") in "
             + Phrase.count(result.runs.count, "run")
         let shortLimit = min(requirement.limit, result.kind.defaultLimit(in: state.model))
-        let names = result.faults.compactMap(state.subject)
-        let subject =
-            names.isEmpty
-            ? "" : " (\(names.count > 3 ? "\(names[0]) and \(names.count - 1) more" : Phrase.list(names, "or")))"
+        let subject = subjectSuffix(of: result)
         switch requirement.verdict {
         case .survives where result.aftermath.withoutKeys.value > 0:
             return "\(downtime); \(result.lostKeysClause(in: state.model)), as accepted"
@@ -98,25 +97,32 @@ struct GateReport {
             return "\(downtime); \(result.kind.unavoidableDelay), so consider \(result.generousCondition)"
         case .fails(.tooSlow): return downtime + subject
         case .fails(let harm):
-            return
-                (reason(for: result.kind, state) ?? result.clause(for: harm, in: state.model))
-                + (harm == .doesNotFit ? "" : subject)
+            let cause = reason(for: result.kind) ?? result.clause(for: harm, in: state.model)
+            return harm == .doesNotFit ? cause : cause + subject
         case .undecided(let needs):
             guard needs == [.moreRuns] else { return unknown }
             return closeCall(requirement, runs: result.runs.count) ?? "\(downtime), too close to the limit"
         }
     }
 
-    private func reason(for kind: FaultKind, _ state: ClusterState) -> String? {
+    /// The workers, zones or masters that the faults hit, in parentheses; empty if they have no names.
+    private func subjectSuffix(of result: FaultResult) -> String {
+        let names = result.faults.compactMap(state.subject)
+        if names.isEmpty { return "" }
+        if names.count > 3 { return " (\(names[0]) and \(names.count - 1) more)" }
+        return " (\(Phrase.list(names, "or")))"
+    }
+
+    /// A property of the whole cluster that explains a failure better than the harm in its runs does.
+    private func reason(for kind: FaultKind) -> String? {
         if let defect = state.model.defect {
             return defect.rawValue + (state.model.evidence.remedy.map { "; \($0)" } ?? "")
         }
         if kind == .loseZone, state.zones.count == 1, state.workersWithoutZone.isEmpty {
             return "all servers are in one zone"
         }
-        let isOfWorker = kind == .loseWorker || kind == .loseZone
-        return isOfWorker && state.occupiedWorkers.count == 1
-            ? "all servers are on one \(state.kubernetes == nil ? "host" : "worker")" : nil
+        guard kind == .loseWorker || kind == .loseZone, state.occupiedWorkers.count == 1 else { return nil }
+        return "all servers are on one \(state.kubernetes == nil ? "host" : "worker")"
     }
 }
 
@@ -129,5 +135,8 @@ extension FaultKind {
 
 extension FaultResult {
     /// A condition with twice the p99 as its limit, because a gate's many runs find a longer tail.
-    var generousCondition: String { "\(kind.rawValue):\(Int(min(2 * downtime.p99.value / 1e9, 1e9).rounded(.up)))s" }
+    var generousCondition: String {
+        let seconds: Double = min(2 * downtime.p99.value / 1e9, 1e9)
+        return "\(kind.rawValue):\(Int(seconds.rounded(.up)))s"
+    }
 }

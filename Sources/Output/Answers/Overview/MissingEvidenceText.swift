@@ -29,8 +29,9 @@ struct MissingEvidenceText {
 
     private var unreadItems: String {
         let items = state.unreadItems(affecting: kind)
-        let shown = items.prefix(3).map { "\($0.id) at \($0.location) (\($0.clause))" }
-        return Phrase.list(shown + (items.count > 3 ? ["\(items.count - 3) more that rehearse check lists"] : []))
+        var shown = items.prefix(3).map { "\($0.id) at \($0.location) (\($0.clause))" }
+        if items.count > 3 { shown.append("\(items.count - 3) more that rehearse check lists") }
+        return Phrase.list(shown)
     }
 
     func gap(_ missing: MissingEvidence) -> EvidenceGap {
@@ -58,10 +59,8 @@ struct MissingEvidenceText {
         switch missing {
         case .roles: "which servers are masters"
         case .replicaCount: "whether each master has a replica"
-        case .placement:
-            state.kubernetes == nil
-                ? "which servers share a worker or host"
-                : "which pods share a worker"
+        case .placement where state.kubernetes == nil: "which servers share a worker or host"
+        case .placement: "which pods share a worker"
         case .zones: "the zone of \(workersWithoutZone)"
         case .configuration:
             "the servers' configuration" + (model.evidence.unreadConfiguration.first.map { " (\($0))" } ?? "")
@@ -85,9 +84,8 @@ struct MissingEvidenceText {
     /// A stated workload is known not to fit. The open question is whether an event reaches that peak.
     private var unknownCapacity: String {
         guard let overload = Overload(model) else { return "whether the servers hold their workload" }
-        return overload.isAssumed
-            ? "whether the servers hold their workload (\(overload.clause))"
-            : "how much worse the events get, because \(overload.verdict)"
+        if overload.isAssumed { return "whether the servers hold their workload (\(overload.clause))" }
+        return "how much worse the events get, because \(overload.verdict)"
     }
 
     private var release: OperatorRelease? { state.kubernetes?.resource?.release }
@@ -116,21 +114,22 @@ struct MissingEvidenceText {
     }
 
     private var workersWithoutZone: String {
-        let (names, noun) = (state.workersWithoutZone, state.kubernetes == nil ? "host" : "worker")
+        let names = state.workersWithoutZone
+        let noun = state.kubernetes == nil ? "host" : "worker"
         if names.count == state.occupiedWorkers.count || names.isEmpty { return "each \(noun)" }
         return names.count > 3 ? Phrase.count(names.count, noun) : Phrase.list(names)
     }
 
     private func command(_ missing: MissingEvidence) -> String? {
         switch missing {
-        case .roles, .replicaCount: rolesCommand ?? askingServers
+        case .roles, .replicaCount: rolesCommand ?? serverQuery
         case .placement where state.kubernetes != nil, .manifests: kubernetesQuery
         case .storage where model.isOnNFS: "rehearse CLUSTER --set \(NFSService.setting)=redundant    # or single"
         case .storage: "kubectl get storageclass,pv -o yaml > storage.yaml    # and pass that file too"
-        case .zones: addingZones
+        case .zones: zonesCommand
         case .capacity where model.workload?.isSizeKnown == true:
             "rehearse capacity CLUSTER    # lists the sizes that it needs"
-        case .dataset, .capacity: "\(askingServers)    # or add --set demand.keys=2M --set demand.writes=5k"
+        case .dataset, .capacity: "\(serverQuery)    # or add --set demand.keys=2M --set demand.writes=5k"
         case .notUnderstood:
             state.unreadItems(affecting: kind).first.map { item in
                 "echo \(Phrase.shellQuoted("vouch \(item.id): REASON")) >> rehearse.policy"
@@ -138,7 +137,7 @@ struct MissingEvidenceText {
             }
         case .placement, .separateHosts:
             "\(kubernetesQuery)    # if they are pods; else add --set cluster.addresses=hosts"
-        case .configuration, .settings, .replicaSync, .writeHealth, .slotMigrations: askingServers
+        case .configuration, .settings, .replicaSync, .writeHealth, .slotMigrations: serverQuery
         case .clusterOperator where release?.isKnown == false && release?.tag != nil:
             "echo 'vouch operator: REASON' >> rehearse.policy    # if it acts like \(release?.simulatedTag ?? ""); "
                 + "pass that file with --policy"
@@ -152,13 +151,13 @@ struct MissingEvidenceText {
         "kubectl rehearse -n \(state.kubernetes.map { Phrase.shellQuoted($0.roster.namespace) } ?? "NAMESPACE")"
     }
 
-    private var askingServers: String {
+    private var serverQuery: String {
         guard state.kubernetes == nil, model.evidence.placement != .unknown else { return kubernetesQuery }
         let address = state.servers.first { $0.health.value != .down && $0.id.contains(":") }?.id
         return "rehearse import \(address.map(Phrase.shellQuoted) ?? "HOST:PORT") -o cluster && rehearse cluster"
     }
 
-    private var addingZones: String {
+    private var zonesCommand: String {
         guard state.kubernetes != nil else {
             guard model.evidence.placement != .unknown else { return kubernetesQuery }
             return
@@ -193,7 +192,8 @@ extension Harm {
 extension FaultKind {
     /// Any event of this kind, as a clause.
     func phrase(in state: ClusterState) -> String {
-        "\(self == .loseWorker && state.kubernetes == nil ? "a host" : facts.subject) \(facts.verb)"
+        if self == .loseWorker, state.kubernetes == nil { return "a host \(facts.verb)" }
+        return "\(facts.subject) \(facts.verb)"
     }
 }
 

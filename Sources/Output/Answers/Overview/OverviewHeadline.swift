@@ -52,12 +52,14 @@ struct OverviewHeadline {
         return names.count == 1 ? "worker \(names[0]) is empty" : "\(names.count) workers are empty"
     }
 
+    /// The worst outcome among the events, as a clause.
     private var worst: String {
         let events = events
         guard let first = events.first else {
             return study.events.isEmpty ? "no event was simulated" : "every event is an accepted risk"
         }
-        if first.result.isDown || first.verdict.harm?.stopsWrites == true && first.result.endless == 0 {
+        let stopsWritesForAWhile = first.verdict.harm?.stopsWrites == true && first.result.endless == 0
+        if first.result.isDown || stopsWritesForAWhile {
             return "\(condition(first))if \(first.phrase), \(scope(first)) \(duration(first))\(extent(first))"
         }
         // Even if the median run recovers, up to half of the runs may not.
@@ -68,14 +70,10 @@ struct OverviewHeadline {
         if let failed = events.first(where: { $0.status == .down || $0.verdict.harm != nil }),
             let harm = failed.verdict.harm ?? failed.result.runs.harm
         {
-            return harm == .hangs
-                ? "kubectl hangs if \(failed.kind.phrase(in: state))"
-                : "\(condition(failed))if \(failed.phrase), \(failure(failed, harm))"
+            if harm == .hangs { return "kubectl hangs if \(failed.kind.phrase(in: state))" }
+            return "\(condition(failed))if \(failed.phrase), \(failure(failed, harm))"
         }
-        let hasAccepted = events.count < study.events.count
-        let all = [1: "this event", 2: "both events"][events.count] ?? "all \(events.count) events"
-        let count =
-            hasAccepted ? "all events but the accepted \(study.events.count - events.count == 1 ? "one" : "ones")" : all
+        let count = survivedEvents(count: events.count)
         let prefix = events.lazy.map(condition).first { !$0.isEmpty } ?? ""
         let zones = placementCaveat
         guard let warning = events.first(where: { $0.status == .warn }), let problem = warning.problem() else {
@@ -85,6 +83,16 @@ struct OverviewHeadline {
         return
             "\(prefix)recovers by itself from \(count), but "
             + DeficitText(state: state).clause(.event(warning.kind, problem)) + zones
+    }
+
+    private func survivedEvents(count: Int) -> String {
+        let acceptedCount = study.events.count - count
+        if acceptedCount > 0 { return "all events but the accepted \(acceptedCount == 1 ? "one" : "ones")" }
+        switch count {
+        case 1: return "this event"
+        case 2: return "both events"
+        default: return "all \(count) events"
+        }
     }
 
     /// A loss that is not survived or not decided, although no event shows it.
@@ -99,32 +107,33 @@ struct OverviewHeadline {
 
     /// The rules find a harm in some of the scheduler's placements that no run has sampled.
     private func failure(_ event: OverviewEvent, _ harm: Harm) -> String {
-        harm.stopsWrites && !state.situations.isKnown
-            ? "\(harm.phrase) with some placements" : event.result.clause(for: harm, in: state.model)
+        if harm.stopsWrites, !state.situations.isKnown { return "\(harm.phrase) with some placements" }
+        return event.result.clause(for: harm, in: state.model)
     }
 
+    /// The words that precede a claim about an undecided event; empty for a decided one.
     private func condition(_ event: OverviewEvent) -> String {
         let needs = event.verdict.needs
         if needs.isEmpty { return "" }
-        return needs.allSatisfy { $0 == .roles || $0 == .replicaCount }
-            ? "if the roles are as assumed, " : "undecided (see *); as simulated, "
+        let lacksOnlyRoles = needs.allSatisfy { $0 == .roles || $0 == .replicaCount }
+        return lacksOnlyRoles ? "if the roles are as assumed, " : "undecided (see *); as simulated, "
     }
 
     /// Without a quorum every master sets cluster_state:fail, whatever `cluster-require-full-coverage` says.
     private func scope(_ event: OverviewEvent) -> String {
         let harm = event.verdict.harm ?? event.result.runs.lazy.compactMap(\.harm).first
         let isIsolated = [.addressesLost, .neverFormed].contains(event.result.obstacle)
-        let isAll =
-            harm == .noQuorum || harm == .storageLost || isIsolated
-            || state.model.conf.requireFullCoverage && harm != .writesRefused
-        return isAll ? "all writes stop" : "some slots refuse writes"
+        let losesCoverage = state.model.conf.requireFullCoverage && harm != .writesRefused
+        let stopsAllWrites = harm == .noQuorum || harm == .storageLost || isIsolated || losesCoverage
+        return stopsAllWrites ? "all writes stop" : "some slots refuse writes"
     }
 
     /// Mentions it if the scheduler may also place the pods safely.
     private func extent(_ event: OverviewEvent) -> String {
         guard !state.situations.isKnown else { return "" }
         let survival = state.survivalProbability(of: event.result.faults)
-        return survival > 0 && survival < 1 - 1e-9 ? ", in \(Phrase.percent(1 - survival)) of the placements" : ""
+        guard survival > 0, survival < 1 - 1e-9 else { return "" }
+        return ", in \(Phrase.percent(1 - survival)) of the placements"
     }
 
     private func duration(_ event: OverviewEvent) -> String {
@@ -137,7 +146,8 @@ struct OverviewHeadline {
 
     /// The state that an event leaves, or the action that ends it; nil if there is nothing to say.
     func consequence(of event: OverviewEvent) -> String? {
-        let (result, aftermath) = (event.result, event.result.aftermath)
+        let result = event.result
+        let aftermath = event.result.aftermath
         if event.verdict.harm == .doesNotFit, !result.isDown { return Harm.doesNotFit.phrase }
         if let failure = result.resyncFailure { return failure.phrase }
         if let run = result.failureIfFull {
@@ -158,7 +168,10 @@ struct OverviewHeadline {
         if result.hangs { return "a PodDisruptionBudget or a pod that is not Ready blocks it" }
         if result.obstacle == .addressesLost { return "all pods get new addresses at once: run CLUSTER MEET" }
         if result.obstacle == .filesLost { return "a server comes back with a new node ID, and does not rejoin" }
-        if let harm = event.verdict.harm { return harm == .noRecovery && result.isDown ? nil : failure(event, harm) }
+        if let harm = event.verdict.harm {
+            if harm == .noRecovery, result.isDown { return nil }
+            return failure(event, harm)
+        }
         if event.kind == .loseNFS { return "writes go on, but failovers and restarts hang until it is back" }
         guard event.kind != .freeze else { return nil }
         if event.isSlowByNature, event.problem() == nil {
@@ -166,8 +179,8 @@ struct OverviewHeadline {
         }
         if aftermath.withoutReplica.value > 0.5 { return "a shard has no replica in the meantime" }
         if aftermath.withoutPod.value > 0.5 { return "a pod stays Pending" }
-        let restored = result.restoredAfter.flatMap { $0 > 60e9 && event.kind.isLasting ? $0 : nil }
-        return restored.map { "its pods are back in sync after \(Phrase.workingTime($0))" }
+        guard let restored = result.restoredAfter, restored > 60e9, event.kind.isLasting else { return nil }
+        return "its pods are back in sync after \(Phrase.workingTime(restored))"
     }
 
     /// A verdict that no event shows, as a clause; nil if the fault is survived, or if the verdict follows from that of
@@ -175,7 +188,8 @@ struct OverviewHeadline {
     func remark(on kind: FaultKind) -> String? {
         let verdict = study.verdict(of: kind)
         if pending.contains(kind) {
-            return "\(kind.phrase(in: state)): \(verdict.harm.map { "\($0.phrase); " } ?? "")not simulated"
+            let harm = verdict.harm.map { "\($0.phrase); " } ?? ""
+            return "\(kind.phrase(in: state)): \(harm)not simulated"
         }
         let shown = Verdict.worst(of: study.events.filter { $0.kind == kind }.map(\.verdict))?.severity ?? 0
         guard kind == .loseZone || kind == .loseWorker, verdict.severity > shown, !state.isDownAlready else {

@@ -106,7 +106,8 @@ struct OverviewReport {
         overview.restartWaits = restartWaits
         overview.restartWaitsAfterPlan = restartWaitsAfterPlan
         overview.connections = ClientForecasts(study.assessment).inUse
-        (overview.cache, overview.acceptedLostKeys) = (cacheNote, acceptedLostKeys)
+        overview.cache = cacheNote
+        overview.acceptedLostKeys = acceptedLostKeys
         if isGreen(overview) {
             let slowInRestart = ClientWaitText.slow(restartWaits?.pairs ?? [], downtime: 0)
             let scope = applications.contains { $0.cure != nil } || !slowInRestart.isEmpty ? " on the servers" : ""
@@ -122,37 +123,40 @@ struct OverviewReport {
         let advice =
             "If you can afford to lose the keys, add --accept \(AcceptedRisk.lostKeys): downtime is still judged."
         let isAdvised = model.looksLikeCache && losesKeys && acceptedLostKeys == nil
-        let sentences = [text?.eviction, isAdvised ? advice : nil].compactMap(\.self)
+        var sentences: [String] = []
+        if let text { sentences.append(text.eviction) }
+        if isAdvised { sentences.append(advice) }
         return sentences.isEmpty ? nil : sentences.joined(separator: " ")
     }
 
     /// Everything was simulated and decided, and neither the events, the input nor a goal asks for a change.
     private func isGreen(_ overview: ClusterOverview) -> Bool {
         let isDecided = !study.events.contains { $0.status == .unknown && accepted[$0.kind] == nil }
-        return isComplete && isDecided && overview.counts.down + overview.counts.warn == 0 && problems.isEmpty
-            && overview.fixes.isEmpty && overview.plan?.meetsGoal == true && overview.slo?.verdict ?? .passed == .passed
-            && conditions.allSatisfy { $0.verdict == .passed } && CurrentDowntime(state) == nil
-            && model.initialState.unownedSlots == 0
+        guard isComplete, isDecided, overview.counts.down + overview.counts.warn == 0, problems.isEmpty else {
+            return false
+        }
+        guard overview.fixes.isEmpty, overview.plan?.meetsGoal == true else { return false }
+        if let objective = overview.slo, objective.verdict != .passed { return false }
+        guard conditions.allSatisfy({ $0.verdict == .passed }) else { return false }
+        return CurrentDowntime(state) == nil && model.initialState.unownedSlots == 0
     }
 
     /// A gate on every event that is not accepted.
     private var gateCommand: String {
         let conditions = FaultKind.allCases.filter { accepted[$0] == nil }.compactMap { kind -> String? in
             guard let event = study.events.first(where: { $0.kind == kind }) else { return nil }
-
-            let tail = event.result.downtime.p99.value
-            guard event.status == .close || event.isSlowByNature || kind == .restartAll && 2 * tail > event.limit else {
-                return kind.rawValue
-            }
-            return event.result.generousCondition
+            let isSlowRestart = kind == .restartAll && 2 * event.result.downtime.p99.value > event.limit
+            let needsOwnLimit = event.status == .close || event.isSlowByNature || isSlowRestart
+            return needsOwnLimit ? event.result.generousCondition : kind.rawValue
         }
         return "\(command) --no-advice --fail-on \(conditions.joined(separator: ","))"
     }
 
     /// The user's reason if a risk is accepted. An outage that has already begun can't be accepted.
     private func acceptance(of kind: FaultKind, _ status: ClusterOverview.Status?) -> String? {
-        [.down, .warn, .unknown].contains(status) && !state.isDownAlready
-            && study.assessment.overload?.isCertain != true ? accepted[kind] : nil
+        guard [.down, .warn, .unknown].contains(status) else { return nil }
+        if state.isDownAlready || study.assessment.overload?.isCertain == true { return nil }
+        return accepted[kind]
     }
 
     private func judge(objective target: Double) -> ClusterOverview.Objective {
@@ -166,10 +170,10 @@ struct OverviewReport {
     private func counts(_ kinds: [ClusterOverview.Kind]) -> ClusterOverview.Counts {
         // The capacity line counts unless it is OK.
         let capacity = limits.mostUrgent.map { ClusterOverview.Growth($0).status } ?? .unknown
-        let lines: [(kind: FaultKind, status: ClusterOverview.Status)] =
-            study.events.map { (kind: $0.kind, status: ClusterOverview.Status($0.status)) }
-            + kinds.compactMap { line in FaultKind(rawValue: line.id).flatMap { kind in line.status.map { (kind, $0) } }
-            }
+        var lines = study.events.map { (kind: $0.kind, status: ClusterOverview.Status($0.status)) }
+        for line in kinds {
+            if let kind = FaultKind(rawValue: line.id), let status = line.status { lines.append((kind, status)) }
+        }
         let open = lines.filter { acceptance(of: $0.kind, $0.status) == nil }.map(\.status)
         let statuses = open + (capacity == .ok ? [] : [capacity])
         func count(_ status: ClusterOverview.Status) -> Int { statuses.count { $0 == status } }
@@ -181,7 +185,8 @@ struct OverviewReport {
 
     private var kinds: [ClusterOverview.Kind] {
         FaultKind.allCases.filter { $0.applies(to: state) }.map { kind in
-            let (verdict, remark) = (study.verdict(of: kind), headline.remark(on: kind))
+            let verdict = study.verdict(of: kind)
+            let remark = headline.remark(on: kind)
             var line = ClusterOverview.Kind(
                 id: kind.rawValue, verdict: VerdictValue(verdict), simulated: study.results[kind] != nil,
                 remark: remark, status: remark == nil ? nil : status(ofRemarkOn: kind, verdict))
@@ -196,7 +201,8 @@ struct OverviewReport {
     }
 
     func event(_ event: OverviewEvent) -> ClusterOverview.Event {
-        let (result, aftermath) = (event.result, event.result.aftermath)
+        let result = event.result
+        let aftermath = event.result.aftermath
         let fix: ClusterOverview.EventWithFix? = event.fix.map(eventWithFix)
         var line = ClusterOverview.Event(
             id: event.kind.rawValue, words: event.phrase, subject: event.subjects.first, subjects: event.subjects,
@@ -235,13 +241,18 @@ struct OverviewReport {
 
     /// With `--strict` nothing is assumed: the same facts are listed as missing.
     private var assumptions: [EvidenceGap] {
-        let chosenRoles = EvidenceGap(id: "roles", text: "rehearse apply has made the roles safe", command: nil)
+        var gaps: [EvidenceGap] = []
         let assumed = state.assumptions.filter { $0 != .writeHealth || study.assessment.overload == nil }
-        return (state.isStrict ? [] : assumed.map(evidence.assumption)) + evidence.vouched
-            + PlatformAssumptions(model).all + (model.evidence.hasChosenRoles ? [chosenRoles] : [])
-            + [datasetAssumption, model.workload?.demand.unexplainedClause].compactMap {
-                $0.map { EvidenceGap(id: "dataset", text: $0, command: nil) }
-            }
+        if !state.isStrict { gaps += assumed.map(evidence.assumption) }
+        gaps += evidence.vouched
+        gaps += PlatformAssumptions(model).all
+        if model.evidence.hasChosenRoles {
+            gaps.append(EvidenceGap(id: "roles", text: "rehearse apply has made the roles safe", command: nil))
+        }
+        for case let text? in [datasetAssumption, model.workload?.demand.unexplainedClause] {
+            gaps.append(EvidenceGap(id: "dataset", text: text, command: nil))
+        }
+        return gaps
     }
 
     private var datasetAssumption: String? {
@@ -249,9 +260,8 @@ struct OverviewReport {
         if workload.isSizeKnown {
             let source = workload.demand.provenance.first { $0.path == "writes" }?.source
             let isLight = model.environment.load <= SystemModel.defaultLoad && source != "--set"
-            return isLight
-                ? "each shard takes \(Phrase.amount(model.environment.load)) writes a second (--set demand.writes)"
-                : nil
+            guard isLight else { return nil }
+            return "each shard takes \(Phrase.amount(model.environment.load)) writes a second (--set demand.writes)"
         }
         guard let fullest = model.fullest else {
             return "the dataset is empty, since no limit bounds it (set demand.keys)"
@@ -260,6 +270,7 @@ struct OverviewReport {
             + "\(Phrase.amount(fullest.environment.load)) writes a second per shard (set demand.keys and demand.writes)"
     }
 
+    /// The p5 and p95 of the downtime after a master's crash.
     private var crashDowntime: Bounds? {
         guard let summary = Summary((study.results[.crash] ?? []).flatMap(\.runs).map(\.downtime)) else { return nil }
         let quantiles = [0.05, 0.95].map { summary.unboundedQuantileEstimate($0).value.inMilliseconds }
@@ -285,8 +296,10 @@ extension ClusterOverview.Event.Ending {
             self = .never
         } else if !event.result.isDown {
             self = .alone
+        } else if event.rescue == nil, event.kind.isLasting {
+            self = .withTheFault
         } else {
-            self = event.rescue == nil && event.kind.isLasting ? .withTheFault : .afterAction
+            self = .afterAction
         }
     }
 }

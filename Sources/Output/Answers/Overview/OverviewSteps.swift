@@ -29,15 +29,20 @@ extension OverviewSurvey {
         }
     }
 
-    /// Adds the result of a step to a report.
+    /// Adds the result of a step to a report. Steps run on several threads, so they only read the report. Their
+    /// additions are applied afterwards, on one thread and in a fixed order.
     private typealias Addition = @Sendable (inout OverviewReport) -> Void
 
     private var hasAvailabilityTarget: Bool { objective != nil || !gate.availabilityTargets.isEmpty }
 
     /// Today's year comes before the plan, which takes longest, so that an interruption is unlikely to lose it.
     private func laterSteps(_ model: SystemModel) -> [LaterStep] {
-        var steps: [LaterStep] = scope == .gate || onlyEvents != nil ? [] : [.year]
-        if hasAvailabilityTarget { steps = [.availability] }
+        var steps: [LaterStep] = []
+        if hasAvailabilityTarget {
+            steps.append(.availability)
+        } else if scope != .gate, onlyEvents == nil {
+            steps.append(.year)
+        }
         if scope == .everything { steps += [.plan, .clients, .findings] }
         if findsBreakingPoints, scope != .gate || model.workload?.isSizeKnown == false { steps.append(.breakingPoints) }
         // A story of a large cluster has thousands of lines.
@@ -45,34 +50,48 @@ extension OverviewSurvey {
         return steps
     }
 
-    /// After an interruption, the report has the steps that were finished.
+    private func kindsToSimulate(in state: ClusterState) -> [FaultKind] {
+        if scope == .gate { return gate.kinds(in: state) }
+        return onlyEvents ?? FaultKind.allCases
+    }
+
+    /// Runs all simulations, and adds their results. After an interruption, the report has the finished steps.
+    ///
+    /// - Parameters:
+    ///   - overrides: the `--set` options, with which the planner reads its patches back.
+    ///   - onEvents: called once the events are final, before the later steps begin.
     func complete(_ report: inout OverviewReport, _ overrides: [String], onEvents: (OverviewReport) -> Void)
         throws(Interrupted)
     {
         let assessment = report.study.assessment
-        let kinds = scope == .gate ? gate.kinds(in: assessment.state) : onlyEvents ?? FaultKind.allCases
-        report.pending = kinds.filter(report.study.hasEvents)
+        report.pending = kindsToSimulate(in: assessment.state).filter(report.study.hasEvents)
         let later = laterSteps(assessment.model)
-        let others = (gate.conditions.isEmpty ? 0 : 1) + (scope == .gate ? 0 : 1)
-        let progress = StepCounter(total: report.pending.count + later.count + others, host: options.host)
+        var stepCount = report.pending.count + later.count
+        // The gate and the search for manual recoveries are one step each.
+        if !gate.conditions.isEmpty { stepCount += 1 }
+        if scope != .gate { stepCount += 1 }
+        let progress = StepCounter(total: stepCount, host: options.host)
         // Findings need no simulation, so an interrupted overview has them too.
         var lacksFindings = later.contains(.findings)
         defer { if lacksFindings { report.problems = Self.problems(report.loaded) } }
         try addEvents(to: &report, progress)
         onEvents(report)
 
-        let (early, outlook) = (report, YearOutlook(assessment))
+        let early = report
+        let outlook = YearOutlook(assessment)
         let additions = assessment.effort.finishedResults(of: later) { step in
             progress.begin(step.name)
             defer { progress.end(step.name) }
             return try addition(of: step, to: early, outlook, overrides)
         }
+        // An interrupted step has no addition.
         for case let add? in additions { add(&report) }
         if additions.contains(where: { $0 == nil }) { throw Interrupted() }
         lacksFindings = false
         try addYearAfterPlan(to: &report)
     }
 
+    /// Judges the gate, simulates the pending events, and finds the manual recovery from those that stay down.
     private func addEvents(to report: inout OverviewReport, _ progress: StepCounter) throws(Interrupted) {
         let state = report.study.assessment.state
         if !gate.conditions.isEmpty {
@@ -83,7 +102,10 @@ extension OverviewSurvey {
             let clientGate = ClientGate(limit: Double(limit), named: clients)
             report.clientCondition = try clientGate.condition(report.study.assessment, report.evidence)
         }
-        defer { report.pending = report.pending.filter { [study = report.study] in study.results[$0] == nil } }
+        defer {
+            let simulated = report.study.results
+            report.pending.removeAll { simulated[$0] != nil }
+        }
         try report.study.simulate(report.pending) { progress.begin($0.phrase(in: state)) }
         report.study.apply(report.requirements)
         // The line of an event that fails with a full dataset names the size at which it does.
@@ -95,6 +117,9 @@ extension OverviewSurvey {
         progress.endAll()
     }
 
+    /// Runs one step.
+    ///
+    /// - Parameter early: the report with its events, but without any later step.
     private func addition(of step: LaterStep, to early: OverviewReport, _ outlook: YearOutlook?, _ overrides: [String])
         throws(Interrupted) -> Addition
     {
@@ -103,7 +128,8 @@ extension OverviewSurvey {
         case .availability:
             let study = today.hasYear ? try AvailabilityStudy(today, years: nil) : nil
             return { [targets = gate.availabilityTargets, objective] report in
-                (report.availability, report.year) = ((targets, study), study?.expected)
+                report.availability = (targets, study)
+                report.year = study?.expected
                 report.objective = objective ?? targets.max()
             }
         case .plan:
@@ -161,11 +187,19 @@ extension OverviewSurvey {
 
 /// Numbers the steps of a study as they begin, and shows the oldest that is still running.
 private final class StepCounter: Sendable {
+    private struct State {
+        var begun: Int = 0
+        /// The names of the unfinished steps, the oldest first.
+        var running: [String] = []
+    }
     private let total: Int
     private let host: any StudyHost
-    private let state = Mutex<(begun: Int, running: [String])>((0, []))
+    private let state = Mutex(State())
 
-    init(total: Int, host: any StudyHost) { (self.total, self.host) = (total, host) }
+    init(total: Int, host: any StudyHost) {
+        self.total = total
+        self.host = host
+    }
 
     func begin(_ name: String) {
         state.withLock { state in

@@ -8,7 +8,10 @@ struct PlatformAssumptions {
     private let model: SystemModel
     private let upgrade: UpgradeProcedure
 
-    init(_ model: SystemModel) { (self.model, upgrade) = (model, UpgradeProcedure(model)) }
+    init(_ model: SystemModel) {
+        self.model = model
+        upgrade = UpgradeProcedure(model)
+    }
 
     var all: [EvidenceGap] {
         let texts: [(id: String, text: String?)] = [
@@ -39,7 +42,8 @@ struct PlatformAssumptions {
         let timings = model.environment.kubernetes
         guard timings.isDNSCacheAssumed else {
             let seconds = Int((Double(timings.dnsLifetime) / 1e9).rounded())
-            return seconds == 0 ? nil : "only the start scripts put the pods' names into the DNS cache of \(seconds) s"
+            guard seconds != 0 else { return nil }
+            return "only the start scripts put the pods' names into the DNS cache of \(seconds) s"
         }
         return "the DNS cache keeps answers for 30 s (add CoreDNS's ConfigMap to the input)"
     }
@@ -65,7 +69,8 @@ struct PlatformAssumptions {
 
     /// The end of drains that hang, as sentences.
     var blockedDrain: String {
-        let (service, minute) = (upgrade.service?.rawValue ?? "kubectl", Int64(60_000_000_000))
+        let service = upgrade.service?.rawValue ?? "kubectl"
+        let minute = Int64(60_000_000_000)
         let byHand = "The forecast assumes that you then force them."
         return switch upgrade.blockedDrain {
         case .forced(let limit): "\(service) forces them after \(limit / minute) min."

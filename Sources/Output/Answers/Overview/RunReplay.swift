@@ -12,7 +12,10 @@ struct RunReplay: Sendable {
     private let input: ClusterInput
     private let seed: Int
 
-    init(_ input: ClusterInput, seed: Int) { (self.input, self.seed) = (input, seed) }
+    init(_ input: ClusterInput, seed: Int) {
+        self.input = input
+        self.seed = seed
+    }
 
     func command(_ kind: FaultKind, subject: String?, run: Int) -> String {
         CommandText.of("timeline", arguments(kind, subject: subject, run: run), input.overrides)
@@ -32,7 +35,8 @@ extension TimelineResult {
         let kind = try Gate.kind(named: event, .start(of: "--event"), among: [])
         let loaded = try options.input.loadForSimulation()
         let assessment = Assessment(ClusterState(loaded.model), options.effort())
-        let (state, faults) = (assessment.state, assessment.faults(of: kind, inRun: run))
+        let state = assessment.state
+        let faults = assessment.faults(of: kind, inRun: run)
         guard !faults.isEmpty else { throw UsageError("--event \(kind.rawValue) does not apply to this cluster") }
         let matching = faults.filter { subject == nil || state.subject(of: $0) == subject }
         guard matching.count == 1 else {

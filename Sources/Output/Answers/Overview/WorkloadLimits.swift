@@ -15,7 +15,8 @@ extension LoadedModel {
     /// counts as full, but only for its files.
     func limitsExceeded(moreThanIn other: LoadedModel) -> [String] {
         let fullest = WorkloadModel(other.model)?.fullest
-        guard let amounts = fullest ?? (demand == nil ? nil : model.workload?.demand) else { return [] }
+        let stated = demand == nil ? nil : model.workload?.demand
+        guard let amounts = fullest ?? stated else { return [] }
         func limits(of loaded: LoadedModel) -> [LimitUse] {
             CapacityModel(
                 loaded.model, directives: loaded.acceptedSizingDirectives, volumeBytes: loaded.dataVolumeBytes,
@@ -27,12 +28,13 @@ extension LoadedModel {
         let exceeded = limits(of: self).filter {
             $0.isViolated && (fullest == nil || $0.name == "storage.volume")
         }
-        let before = exceeded.isEmpty ? [] : limits(of: other)
-        return exceeded.filter { limit in
-            !before.contains { $0.name == limit.name && $0.ratio > 1 && 1.1 * $0.ratio > limit.ratio }
-        }.map { "the \($0.subject) is too small (see rehearse capacity)" }
+        guard !exceeded.isEmpty else { return [] }
+        let before = limits(of: other)
+        let worsened = exceeded.filter { limit in
+            !before.contains { old in old.name == limit.name && old.ratio > 1 && 1.1 * old.ratio > limit.ratio }
+        }
+        return worsened.map { "the \($0.subject) is too small (see rehearse capacity)" }
     }
-
 }
 
 extension LimitUse {
@@ -42,7 +44,8 @@ extension LimitUse {
     /// "the volume of redis-0 is full". The state in brackets is left out, because it may have changed by then.
     var reached: String {
         if let loss { return "losing \(loss.worker) would exhaust the \(loss.resource)" }
-        return "the \(subject.replacing(/\s\([a-zA-Z ]+\)$/, with: "")) is \(unit == .bytes ? "full" : "reached")"
+        let name = subject.replacing(/\s\([a-zA-Z ]+\)$/, with: "")
+        return "the \(name) is \(unit == .bytes ? "full" : "reached")"
     }
 }
 

@@ -30,9 +30,10 @@ struct CurrentDowntime {
     /// - Parameter mayBeCutOff: a server that is cut off sees the majority as failing.
     private static func unreplacedMasters(_ state: ClusterState, mayBeCutOff: Bool) -> String {
         let down = state.situations.likeliest.losing { _ in false }.mastersLost.map { state.servers[$0].id }
-        let isAll = state.model.conf.requireFullCoverage || state.presentHarm == .noQuorum
-        return "\(isAll ? "all writes are refused" : "some slots refuse writes") now: \(masters(down)) down, "
-            + "and no replica takes over" + (mayBeCutOff ? " (according to one server: check another one too)" : "")
+        let stopsAllWrites = state.model.conf.requireFullCoverage || state.presentHarm == .noQuorum
+        let effect = stopsAllWrites ? "all writes are refused" : "some slots refuse writes"
+        let caveat = mayBeCutOff ? " (according to one server: check another one too)" : ""
+        return "\(effect) now: \(masters(down)) down, and no replica takes over\(caveat)"
     }
 
     private static func refusal(_ state: ClusterState) -> String {

@@ -7,7 +7,6 @@ import SystemModel
 /// The metadata that lets a report be built from a result alone: how to reproduce it, its assumptions, its limitations
 /// and its validation.
 struct ResultEnvelope {
-
     /// The name in the format identifier: `run` in `rehearse.run/v1`.
     let name: String
     /// The shell command, without options that only affect formatting.
@@ -53,10 +52,10 @@ struct ResultEnvelope {
 
     /// Records the platform and the source of the roles.
     mutating func addDetails(of loaded: LoadedModel, _ arguments: [String]) {
-        let isKubernetes = if case .kubernetes = loaded.model.deployment { true } else { false }
-        platform = isKubernetes ? .kubernetes : .processes
+        platform = loaded.model.kubernetes == nil ? .processes : .kubernetes
         let notice = RoleNotice(name, loaded, arguments: arguments, settings: settings)
-        (roles, advisedOnlyIf) = (notice.source, notice.condition.forAdvice)
+        roles = notice.source
+        advisedOnlyIf = notice.condition.forAdvice
     }
 
     var header: ResultHeader {
@@ -78,7 +77,6 @@ struct ResultEnvelope {
         change.onlyIf = advisedOnlyIf
         return ChangeAdvice(bestChange: nil, conditionalChange: change)
     }
-
 }
 
 private typealias ModelAssumption = Assumption

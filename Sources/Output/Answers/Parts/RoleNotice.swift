@@ -39,8 +39,10 @@ struct RoleNotice {
         var source = RoleSource(
             source: loaded.model.evidence.roles.source.rawValue, outage: CurrentDowntime(state)?.sentence)
         guard areAssumed else { return source }
-        (source.notice, source.survivedOnlyIf) = (notice, Nullable(condition.sentence))
-        (source.command, source.query) = (command, query)
+        source.notice = notice
+        source.survivedOnlyIf = Nullable(condition.sentence)
+        source.command = command
+        source.query = query
         source.replicas = loaded.model.evidence.roles.knowsReplicas ? nil : "assumed"
         return source
     }
@@ -52,11 +54,8 @@ struct RoleNotice {
     /// The notice in one line; nil if the roles are known.
     var text: String? {
         guard areAssumed else { return nil }
-        return
-            ([notice] + [condition.sentence].compactMap(\.self) + [
-                "To use the real roles: \(command)"
-            ])
-            .joined(separator: " ")
+        let sentences: [String?] = [notice, condition.sentence, "To use the real roles: \(command)"]
+        return sentences.compactMap(\.self).joined(separator: " ")
     }
 
     /// Whether no pod runs and the files don't give the replica counts. If pods run, the survival condition states that
@@ -68,12 +67,12 @@ struct RoleNotice {
     private var notice: String {
         let model = loaded.model
         let names = (0..<min(model.shape.masters, 4)).map(StandardFaults(model).name(of:))
-        let masters =
-            model.shape.masters > names.count ? "\(names[0]) and \(model.shape.masters - 1) others" : Phrase.list(names)
-        return "Roles are assumed: \(masters) "
-            + "\(model.shape.masters == 1 ? "is master" : "are the masters"), as redis-cli --cluster create "
-            + "assigns them."
-            + (assumesReplicasOfManifests ? " The files don't confirm that the other pods are their replicas." : "")
+        var masters = Phrase.list(names)
+        if model.shape.masters > names.count { masters = "\(names[0]) and \(model.shape.masters - 1) others" }
+        let predicate = model.shape.masters == 1 ? "is master" : "are the masters"
+        var notice = "Roles are assumed: \(masters) \(predicate), as redis-cli --cluster create assigns them."
+        if assumesReplicasOfManifests { notice += " The files don't confirm that the other pods are their replicas." }
+        return notice
     }
 
     /// A command that queries any server and then repeats the analysis.
@@ -113,22 +112,24 @@ struct RoleCondition {
         guard applies else { return nil }
         let risks = state.occupiedWorkers.sorted().map { (worker: $0, risk: state.risk(of: .loseWorker($0))) }
         let quorum = Quorum(of: state.situations.likeliest.shards.count)
-        let majority =
-            "it holds \(quorum.tolerated == 0 ? "none" : "at most \(quorum.tolerated)") of the \(quorum.voters) masters"
+        let tolerated = quorum.tolerated == 0 ? "none" : "at most \(quorum.tolerated)"
+        let majority = "it holds \(tolerated) of the \(quorum.voters) masters"
         let isOneFatal = risks.contains { state.verdict(of: .loseWorker($0.worker)).harm == .noQuorum }
         let certain = isOneFatal ? " With so few workers, one always holds too many masters: its loss is fatal." : ""
         let crowded = risks.filter(\.risk.mayLoseQuorum).map(\.worker)
-        guard !mayLackReplicas else {
+        if mayLackReplicas {
             // Without replicas any worker with a master on it is fatal.
-            let first = "Losing any one worker is survived only if every master has a replica on another worker"
-            return (crowded.isEmpty ? "\(first)." : "\(first), and losing \(names(crowded)) only if \(majority), too.")
-                + certain
+            var text = "Losing any one worker is survived only if every master has a replica on another worker"
+            if !crowded.isEmpty { text += ", and losing \(names(crowded)) only if \(majority), too" }
+            return "\(text).\(certain)"
         }
         let doubtful = risks.filter { $0.risk.mayLoseQuorum || $0.risk.mayLoseShard }.map(\.worker)
-        let conditions =
-            (crowded.isEmpty ? [] : [majority])
-            + (risks.contains(where: \.risk.mayLoseShard) ? ["it does not hold a master and all its replicas"] : [])
         guard !doubtful.isEmpty else { return nil }
+        var conditions: [String] = []
+        if !crowded.isEmpty { conditions.append(majority) }
+        if risks.contains(where: \.risk.mayLoseShard) {
+            conditions.append("it does not hold a master and all its replicas")
+        }
         return "Losing \(names(doubtful)) is survived only if \(conditions.joined(separator: ", and ")).\(certain)"
     }
 

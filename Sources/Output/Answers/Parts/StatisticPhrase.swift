@@ -39,6 +39,10 @@ extension Quantity.Kind {
 
     /// The same value as a cell of a table.
     func cell(_ value: Double) -> JSONValue {
-        self == .duration ? .milliseconds(value) : .rounded(value, decimals: self == .event ? 6 : 3)
+        switch self {
+        case .event: .rounded(value, decimals: 6)
+        case .duration: .milliseconds(value)
+        case .amount: .rounded(value, decimals: 3)
+        }
     }
 }

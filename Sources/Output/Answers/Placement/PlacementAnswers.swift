@@ -22,9 +22,9 @@ extension PlaceResult {
         let distribution =
             trials.map { study.distribution(trials: $0, seed: UInt64(seed), limit: 0) }
             ?? study.likely(seed: UInt64(seed))
-        let drawn = trials.map { ["--trials", "\($0)", "--seed", "\(seed)"] } ?? []
+        let samplingOptions = trials.map { ["--trials", "\($0)", "--seed", "\(seed)"] } ?? []
         let envelope = ResultEnvelope(
-            "place", arguments: input.paths + drawn, loaded: loaded, scenario: nil, settings: input.overrides)
+            "place", arguments: input.paths + samplingOptions, loaded: loaded, scenario: nil, settings: input.overrides)
         return PlacementReport(
             model: loaded.model, version: deployment.version, roster: deployment.roster, distribution: distribution,
             seed: seed, envelope: envelope
@@ -46,9 +46,9 @@ extension PodPlacementResult {
         warn(of: pod, in: objects, path, version, host)
         let scheduler = Scheduler(version: version)
         let decision = scheduler.evaluate(pod: pod, in: objects, explainingAll: true)
-        var rng = RandomStream(seed: UInt64(seed), runNumber: 0, purpose: .scheduler, entity: 0)
+        var random = RandomStream(seed: UInt64(seed), runNumber: 0, purpose: .scheduler, entity: 0)
         let report = DecisionReport(
-            pod: pod, rules: rules, decision: decision, chosen: scheduler.choose(decision, random: &rng))
+            pod: pod, rules: rules, decision: decision, chosen: scheduler.choose(decision, random: &random))
         return report.result
     }
 

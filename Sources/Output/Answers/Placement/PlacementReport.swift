@@ -7,7 +7,10 @@ import Wording
 
 @testable import Results
 
-/// Where the pods can be scheduled, and the consequences for masters and replicas.
+/// The result of `place`: where the pods can be scheduled, and the consequences for masters and replicas.
+///
+/// An assignment has one placement for each server. The masters come first, so a shard's number is also the index of
+/// its master.
 struct PlacementReport {
     let model: SystemModel
     let version: KubernetesVersion
@@ -17,49 +20,66 @@ struct PlacementReport {
     let envelope: ResultEnvelope
 
     /// A named property of placements, with its probability.
-    private struct Claim {
+    private struct Property {
+        /// Its key in the result.
         let name: String
         let text: String
         let probability: Double
+        /// The probability as a ratio of integers, if it is known exactly.
         let fraction: Fraction?
     }
 
     private var shape: ClusterShape { model.shape }
 
-    /// The statements about Redis. The pods' ordinals at creation decide which are masters.
-    private var claims: [Claim] {
-        var claims = [
-            claim("masterBesideOwnReplica", "a master shares a worker with its own replica", masterBesideOwnReplica),
-            claim("majorityOnOneNode", "one worker holds so many masters that its loss leaves no quorum") {
-                split($0).contains { !Quorum(of: shape.masters).isKept(losing: $0) }
-            },
-            claim("somePodPending", "a pod stays Pending") { $0.contains { $0.node == nil } },
-        ]
-        if let zones {
-            claims += [
-                claim("shardInOneZone", "a \(zones.kind) holds a master and all its replicas", zones.holdsShard),
-                claim(
-                    "majorityInOneZone", "one \(zones.kind) holds so many masters that its loss leaves no quorum",
-                    zones.holdsMajority),
-            ]
+    // MARK: Properties of placements
+
+    private var properties: [Property] {
+        let somePodPending = property("somePodPending", "a pod stays Pending") { assignment in
+            assignment.contains { $0.node == nil }
         }
-        let splits = Set(distribution.outcomes.map { split($0.assignment) }).sorted { $1.lexicographicallyPrecedes($0) }
-        for parts in splits where parts.reduce(0, +) == shape.masters {
-            let name = parts.map(String.init).joined(separator: "-")
-            claims.append(claim("split \(name)", "the masters are split \(name)") { split($0) == parts })
+        var properties = [masterBesideOwnReplica, majorityOnOneWorker, somePodPending]
+        if let zones { properties += [shardInOneZone(zones), majorityInOneZone(zones)] }
+        return properties + masterSplits
+    }
+
+    private var masterBesideOwnReplica: Property {
+        property("masterBesideOwnReplica", "a master shares a worker with its own replica", hasMasterBesideReplica)
+    }
+
+    private var majorityOnOneWorker: Property {
+        property("majorityOnOneNode", "one worker holds so many masters that its loss leaves no quorum") { assignment in
+            mastersPerWorker(assignment).contains { !Quorum(of: shape.masters).isKept(losing: $0) }
         }
-        return claims
+    }
+
+    private func shardInOneZone(_ zones: ZonePlacement) -> Property {
+        property("shardInOneZone", "a \(zones.kind) holds a master and all its replicas", zones.holdsShard)
+    }
+
+    private func majorityInOneZone(_ zones: ZonePlacement) -> Property {
+        let text = "one \(zones.kind) holds so many masters that its loss leaves no quorum"
+        return property("majorityInOneZone", text, zones.holdsMajority)
+    }
+
+    /// One property for each way in which all masters are split among workers, such as 2-1. The most uneven is first.
+    private var masterSplits: [Property] {
+        let splits: Set<[Int]> = Set(distribution.outcomes.map { mastersPerWorker($0.assignment) })
+        let complete = splits.filter { $0.reduce(0, +) == shape.masters }
+        return complete.sorted { $1.lexicographicallyPrecedes($0) }.map { split in
+            let name = split.map(String.init).joined(separator: "-")
+            return property("split \(name)", "the masters are split \(name)") { mastersPerWorker($0) == split }
+        }
     }
 
     private var zones: ZonePlacement? { ZonePlacement(model) }
 
-    private func claim(_ name: String, _ text: String, _ holds: ([Placement]) -> Bool) -> Claim {
-        Claim(
+    private func property(_ name: String, _ text: String, _ holds: ([Placement]) -> Bool) -> Property {
+        Property(
             name: name, text: text, probability: distribution.probability(where: holds),
             fraction: distribution.fraction(where: holds))
     }
 
-    private func masterBesideOwnReplica(_ assignment: [Placement]) -> Bool {
+    private func hasMasterBesideReplica(_ assignment: [Placement]) -> Bool {
         assignment.indices.contains { index in
             guard let master = shape.master(of: index), master < assignment.count, let node = assignment[index].node
             else { return false }
@@ -68,7 +88,7 @@ struct PlacementReport {
     }
 
     /// The master count of each worker that has a master, in descending order.
-    private func split(_ assignment: [Placement]) -> [Int] {
+    private func mastersPerWorker(_ assignment: [Placement]) -> [Int] {
         let nodes = assignment.prefix(shape.masters).compactMap(\.node)
         return Set(nodes).map { node in nodes.count { $0 == node } }.sorted(by: >)
     }
@@ -77,20 +97,21 @@ struct PlacementReport {
 
     /// The answer for today's placement, if the files show it, and for pods that are recreated.
     var answer: String {
-        let claims = claims
-        let anew = claims.first { $0.name == "masterBesideOwnReplica" }?.probability ?? 0
-        let quorum = claims.first { $0.name == "majorityOnOneNode" }?.probability ?? 0
-        let ofZones = claims.first { $0.name == "shardInOneZone" }.map { claim in
-            ", and \(claim.text) in \(Phrase.percent(claim.probability))"
+        guard let situation = model.placedPods else { return "When the pods are created, \(risksOfNewPods)." }
+        let today = [risksToday(situation), zones?.present, otherLossesText(situation)].compactMap(\.self)
+        return "\(today.joined(separator: " ")) If the pods are recreated, \(risksOfNewPods)."
+    }
+
+    private var risksOfNewPods: String {
+        let sharedWorker = masterBesideOwnReplica
+        var text = "\(sharedWorker.text) in \(Phrase.percent(sharedWorker.probability)) of placements"
+        if let sharedZone = zones.map(shardInOneZone) {
+            text += ", and \(sharedZone.text) in \(Phrase.percent(sharedZone.probability))"
         }
-        let future =
-            "a master shares a worker with its own replica in \(Phrase.percent(anew)) of placements" + (ofZones ?? "")
-            + (quorum > 0 ? ", and the loss of one worker leaves no quorum in \(Phrase.percent(quorum))" : "")
-            + (isPairingAssumed ? ", if the master-replica pairs are as assumed" : "")
-        guard let situation = model.placedPods else { return "When the pods are created, \(future)." }
-        let today = [PlacementReport.displayName(situation, name), zones?.present, otherLossesText(situation)]
-            .compactMap(\.self)
-        return "\(today.joined(separator: " ")) If the pods are recreated, \(future)."
+        let quorumLoss = majorityOnOneWorker.probability
+        if quorumLoss > 0 { text += ", and the loss of one worker leaves no quorum in \(Phrase.percent(quorumLoss))" }
+        if isPairingAssumed { text += ", if the master-replica pairs are as assumed" }
+        return text
     }
 
     /// The verdict for workers that hold neither a whole shard nor too many masters, unless their loss is survived.
@@ -103,14 +124,8 @@ struct PlacementReport {
         }
         guard let needs = Verdict.worst(of: verdicts.map(\.verdict))?.needs, !needs.isEmpty else { return nil }
         let text = MissingEvidenceText(state: state, rolesCommand: nil)
-        return
-            "This does not prove that the cluster is safe. Unknown: "
-            + "\(needs.map { text.gap($0).text }.joined(separator: "; "))."
-    }
-
-    /// The pods' placement according to the files.
-    private var pinned: [String?]? {
-        if case .kubernetes(let deployment) = model.deployment { deployment.placement } else { nil }
+        let unknown = needs.map { text.gap($0).text }.joined(separator: "; ")
+        return "This does not prove that the cluster is safe. Unknown: \(unknown)."
     }
 
     private func name(_ server: Int) -> String { roster.name(of: server) }
@@ -119,31 +134,49 @@ struct PlacementReport {
     private var sets: String { roster.sets.map(\.name).joined(separator: ", ") }
 
     /// "Right now, redis-app-0 and redis-app-3 share node1; node2 holds 2 of 3 masters."
-    private static func displayName(_ situation: Situation, _ name: (Int) -> String) -> String {
-        let nodes = situation.workers
-        let copies = situation.shards.map { $0.filter { nodes[$0] != nil } }
-        let together = copies.compactMap { shard -> String? in
-            guard shard.count > 1, let node = nodes[shard[0]], shard.allSatisfy({ nodes[$0] == node }) else {
-                return nil
-            }
-            return "\(shard.map(name).joined(separator: " and ")) share \(node)"
+    private func risksToday(_ situation: Situation) -> String {
+        var risks = shardsOnOneWorker(situation)
+        if let risk = mastersWithoutReplica(situation) { risks.append(risk) }
+        if let risk = workerWithMajority(situation) { risks.append(risk) }
+        if risks.isEmpty { return "Right now, no worker holds a whole shard or a majority of the masters." }
+        return "Right now, \(risks.joined(separator: "; "))."
+    }
+
+    /// For each shard, the servers that have a worker.
+    private func placedServers(_ situation: Situation) -> [[Int]] {
+        situation.shards.map { servers in servers.filter { situation.workers[$0] != nil } }
+    }
+
+    private func shardsOnOneWorker(_ situation: Situation) -> [String] {
+        let clauses = placedServers(situation).compactMap { servers -> String? in
+            guard servers.count > 1, let worker = situation.workers[servers[0]],
+                servers.allSatisfy({ situation.workers[$0] == worker })
+            else { return nil }
+            return "\(servers.map(name).joined(separator: " and ")) share \(worker)"
         }
-        let alone = copies.indices.filter { copies[$0].count < 2 }.map { name(copies[$0].first ?? $0) }
-        let (masters, count) = (situation.masters.compactMap { nodes[$0] }, situation.shards.count)
-        let crowded = Set(masters).sorted().first { !situation.losing(worker: $0).hasMajority }
-        let majority = crowded.map { node in
-            "\(node) holds \(masters.count { $0 == node }) of \(count) masters"
-                + (masters.count < count ? ", with \(count - masters.count) down already" : "")
+        if clauses.count > 3 { return ["\(clauses.count) masters share a worker with all their replicas"] }
+        return clauses
+    }
+
+    private func mastersWithoutReplica(_ situation: Situation) -> String? {
+        var masters: [String] = []
+        for (shard, servers) in placedServers(situation).enumerated() where servers.count < 2 {
+            masters.append(name(servers.first ?? shard))
         }
-        var facts = together.count > 3 ? ["\(together.count) masters share a worker with all their replicas"] : together
-        if !alone.isEmpty {
-            facts.append(
-                "no replica can take over from \(alone.count > 3 ? "\(alone.count) masters" : Phrase.list(alone, "or"))"
-            )
-        }
-        facts += majority.map { [$0] } ?? []
-        if facts.isEmpty { return "Right now, no worker holds a whole shard or a majority of the masters." }
-        return "Right now, \(facts.joined(separator: "; "))."
+        guard !masters.isEmpty else { return nil }
+        let subject = masters.count > 3 ? "\(masters.count) masters" : Phrase.list(masters, "or")
+        return "no replica can take over from \(subject)"
+    }
+
+    private func workerWithMajority(_ situation: Situation) -> String? {
+        let mastersWorkers = situation.masters.compactMap { situation.workers[$0] }
+        let worker = Set(mastersWorkers).sorted().first { !situation.losing(worker: $0).hasMajority }
+        guard let worker else { return nil }
+        let held = mastersWorkers.count { $0 == worker }
+        let down = situation.shards.count - mastersWorkers.count
+        var clause = "\(worker) holds \(held) of \(situation.shards.count) masters"
+        if down > 0 { clause += ", with \(down) down already" }
+        return clause
     }
 
     /// The pairing of masters and replicas decides which placement is bad, and the files may not give it.
@@ -155,7 +188,9 @@ struct PlacementReport {
     // MARK: Machine-readable result
 
     var result: PlaceResult {
-        let claims = claims.map { ($0.name, probability($0.probability, $0.fraction, phrase: $0.text)) }
+        let probabilities = properties.map { property in
+            (property.name, probability(property.probability, property.fraction, phrase: property.text))
+        }
         let zones = (zones?.domains ?? []).map { domain in
             PlaceResult.Zone(kind: domain.kind, label: domain.key, value: domain.name, machines: domain.workers)
         }
@@ -169,7 +204,7 @@ struct PlacementReport {
         return PlaceResult(
             header: envelope.header, model: model.name, set: envelope.settings, answer: answer, today: today,
             statefulSet: sets, kubernetes: version.rawValue, exact: distribution.isExact, trials: distribution.trials,
-            seed: distribution.isExact ? nil : UInt64(seed), probabilities: OrderedMap(claims), zones: zones,
+            seed: distribution.isExact ? nil : UInt64(seed), probabilities: OrderedMap(probabilities), zones: zones,
             placements: distribution.outcomes.indices.map(placement), pods: hasUsualNames ? nil : roster.names,
             controller: controller == .statefulSet ? nil : controller.rawValue.lowercased(),
             pending: reasons.isEmpty ? nil : reasons, provenance: envelope.provenance)
@@ -189,8 +224,9 @@ struct PlacementReport {
             notCreated: absent.isEmpty ? nil : absent)
     }
 
+    /// The pods' placement according to the files; nil if they don't show it.
     private var today: ServerPlacement? {
-        guard case .kubernetes(let deployment) = model.deployment, let pinned else { return nil }
+        guard let deployment = model.kubernetes, let pinned = deployment.placement else { return nil }
         return ServerPlacement(model, on: deployment.objects.nodes.map(\.name), pinned, probability: 1)
     }
 

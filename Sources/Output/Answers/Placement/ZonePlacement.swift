@@ -49,20 +49,29 @@ struct ZonePlacement {
     /// loss has no effect.
     var present: String? {
         guard let situation else { return nil }
-        let facts = domains.compactMap { domain -> String? in
-            let (verdict, alone) = (situation.losing(domain), domain.workers.map { situation.losing(worker: $0) })
-            var facts = verdict.shardsWithoutCopy.filter { shard in
-                !alone.contains { $0.shardsWithoutCopy.contains(shard) }
-            }.map { shard in Phrase.list(situation.shards[shard].map(name)) }
-            if !verdict.hasMajority, !verdict.mastersLost.isEmpty, alone.allSatisfy(\.hasMajority) {
-                facts.append("\(verdict.mastersLost.count) of \(model.shape.masters) masters")
-            }
-            return facts.isEmpty ? nil : "\(domain.name) holds \(facts.joined(separator: ", and "))"
+        let risks = domains.compactMap { risk(ofLosing: $0, in: situation) }
+        guard !risks.isEmpty else { return nil }
+        var list = risks.prefix(4).joined(separator: "; ")
+        if risks.count > 4 { list += "; and \(risks.count - 4) more" }
+        var text = "But a whole \(kind) can be lost too: \(list)."
+        if let separation = model.separation(of: situation, domains: everyDomain) {
+            text += " Let \(separation.displayName(name)) instead (rehearse advise has the commands)."
         }
-        guard !facts.isEmpty else { return nil }
-        let told = facts.prefix(4).joined(separator: "; ") + (facts.count > 4 ? "; and \(facts.count - 4) more" : "")
-        let apart = model.separation(of: situation, domains: everyDomain)
-        let better = apart.map { " Let \($0.displayName(name)) instead (rehearse advise has the commands)." } ?? ""
-        return "But a whole \(kind) can be lost too: \(told).\(better)"
+        return text
+    }
+
+    /// The shards and the quorum that are lost with a domain, but not with any single one of its workers.
+    private func risk(ofLosing domain: FaultDomain, in situation: Situation) -> String? {
+        let domainLoss = situation.losing(domain)
+        let workerLosses = domain.workers.map { situation.losing(worker: $0) }
+        let lostShards = domainLoss.shardsWithoutCopy.filter { shard in
+            !workerLosses.contains { $0.shardsWithoutCopy.contains(shard) }
+        }
+        var held = lostShards.map { shard in Phrase.list(situation.shards[shard].map(name)) }
+        if !domainLoss.hasMajority, !domainLoss.mastersLost.isEmpty, workerLosses.allSatisfy(\.hasMajority) {
+            held.append("\(domainLoss.mastersLost.count) of \(model.shape.masters) masters")
+        }
+        guard !held.isEmpty else { return nil }
+        return "\(domain.name) holds \(held.joined(separator: ", and "))"
     }
 }

@@ -64,20 +64,28 @@ struct PlanReport {
     private var text: DeficitText { DeficitText(state: state) }
 
     var fixes: [ClusterOverview.Fix] {
-        let roles = RoleCondition(state).forAdvice.map { "This helps only if \($0)." }
+        let roleCondition = RoleCondition(state).forAdvice
+        // The regression that the user's own steps cause is shown with the last of them.
         let lastForced = plan.steps.lastIndex { plan.goal.forced.contains($0.fix.kind) }
         return plan.steps.enumerated().map { index, step in
-            let isListedLate = plan.fixes.firstIndex { $0.title == step.fix.title } ?? index < index
-            let order = isListedLate && !step.fix.steps.isEmpty ? "Run its commands before any pod restarts." : nil
-            let conditions = [step.fix.names == nil ? nil : roles, step.fix.condition, order].compactMap(\.self)
+            var conditions: [String] = []
+            if step.fix.names != nil, let roleCondition { conditions.append("This helps only if \(roleCondition).") }
+            if let condition = step.fix.condition { conditions.append(condition) }
+            // Steps are not listed in the order in which they are applied. Only repairs share a kind, and they are
+            // first in both orders.
+            let indexAsApplied = plan.fixes.lastIndex { $0.kind == step.fix.kind } ?? index
+            if indexAsApplied < index, !step.fix.steps.isEmpty {
+                conditions.append("Run its commands before any pod restarts.")
+            }
             let regression = index == lastForced ? plan.tradeOff.map(text.clause) : nil
             var fix = ClusterOverview.Fix(
                 id: index + 1, title: step.fix.title, price: regression ?? tradeOff(of: step.fix),
                 condition: conditions.isEmpty ? nil : conditions.joined(separator: " "),
                 apply: reader.instructions(for: step.fix))
-            (fix.key, fix.benefit) = (step.fix.kind.traits.id, benefit(of: step))
-            fix.saves = savings.first { $0.steps.last == fix.id }.map {
-                .init(minutesPerYear: ($0.seconds / 60).rounded(decimals: 4), steps: $0.steps)
+            fix.key = step.fix.kind.traits.id
+            fix.benefit = benefit(of: step)
+            if let saving = savings.first(where: { $0.steps.last == fix.id }) {
+                fix.saves = .init(minutesPerYear: (saving.seconds / 60).rounded(decimals: 4), steps: saving.steps)
             }
             return fix
         }
@@ -95,19 +103,20 @@ struct PlanReport {
 
     private func tradeOff(of fix: Proposal) -> String? {
         let isShorter = plan.after.model.conf.nodeTimeout < state.model.conf.nodeTimeout
-        return fix.kind == .nodeTimeout && isShorter ? "more false failovers; see rehearse node-timeout" : nil
+        guard fix.kind == .nodeTimeout, isShorter else { return nil }
+        return "more false failovers; see rehearse node-timeout"
     }
 
     var summary: PlanSummary {
         var summary = PlanSummary()
-        (summary.goal, summary.left) = (
-            conditions, capacityLeft + plan.left.filter { !$0.deficit.isOfCapacity }.map(leftover) + domainsLeft
-        )
+        summary.goal = conditions
+        summary.left = capacityLeft + plan.left.filter { !$0.deficit.isOfCapacity }.map(leftover) + domainsLeft
         summary.meetsGoal = summary.left.isEmpty
         summary.notes = plan.inapplicable.map {
             "--with \($0.kind.traits.id) does not apply: \($0.obstacle.reason)."
         }
-        (summary.offers, summary.safer) = (plan.offers.map(offer), plan.safer.map(offer))
+        summary.offers = plan.offers.map(offer)
+        summary.safer = plan.safer.map(offer)
         guard !plan.steps.isEmpty else { return summary }
         var cautions = plan.trades.map { "Trade-off: \(text.clause($0))." }
         if let roles = plan.steps.firstIndex(where: { $0.fix.kind == .safeRoles }) {
@@ -130,17 +139,18 @@ struct PlanReport {
                     + "\(shortcut.map(\.title).joined(separator: "; ")). To get them: --goal lose-worker")
         }
         summary.year = yearAfter.map(YearSummary.init)
-        summary.withoutNewWorkers = plan.withoutNewWorkers.map(reach)
+        summary.withoutNewWorkers = plan.withoutNewWorkers.map(sentenceWithoutNewWorkers)
         let restart = today.knownResults(of: .rollingRestart).worst?.downtime.p50.value
         summary.rollout = FixRollout(plan.fixes, of: reader.loaded).sentence(cost: cost, restartDowntime: restart)
         if let cost, cost.failure == nil {
-            (summary.rolloutSeconds, summary.rolloutDowntimeSeconds) = (cost.seconds, cost.downtime)
+            summary.rolloutSeconds = cost.seconds
+            summary.rolloutDowntimeSeconds = cost.downtime
             summary.rolloutClients = cost.clients?.map { ClientWait(client: $0.client, seconds: $0.seconds) }
         }
         return summary
     }
 
-    // MARK: What is left
+    // MARK: Unmet conditions
 
     private func leftover(_ left: Plan.Leftover) -> PlanSummary.Leftover {
         func ids(_ kinds: [Proposal.Kind]) -> String { kinds.map(\.traits.id).joined(separator: ",") }
@@ -171,9 +181,8 @@ struct PlanReport {
         guard let left = plan.left.first(where: \.deficit.isOfCapacity), let overload = plan.after.overload else {
             return []
         }
-        let reason =
-            overload.isAssumed
-            ? "Lower maxmemory, or state the workload." : "rehearse capacity lists the sizes that it needs."
+        var reason = "rehearse capacity lists the sizes that it needs."
+        if overload.isAssumed { reason = "Lower maxmemory, or state the workload." }
         return [
             .init(
                 id: MissingEvidence.capacity.rawValue, status: left.deficit.status, finding: overload.clause,
@@ -185,9 +194,8 @@ struct PlanReport {
     private func remedy(for deficit: Deficit) -> String {
         let after = plan.after.state
         switch deficit.kind {
-        case .loseNFS:
-            return after.kubernetes == nil
-                ? "Use redundant NFS or other storage." : "See what-if storage=local --patch."
+        case .loseNFS where after.kubernetes == nil: return "Use redundant NFS or other storage."
+        case .loseNFS: return "See what-if storage=local --patch."
         case .storageStall: return "Only volumes that are not on NFS avoid that."
         case _ where after.kubernetes?.placement?.contains(nil) == true:
             return "A pod is Pending. Fix that first: rehearse check says how."
@@ -208,29 +216,31 @@ struct PlanReport {
 
     /// A cluster in one zone, or on one host, has no event for the loss of that place.
     private var domainsLeft: [PlanSummary.Leftover] {
-        [FaultKind.loseWorker, .loseZone].filter { kind in
-            plan.goal.events.contains(kind) && !plan.events.contains { $0.kind == kind }
-                && plan.after.state.faults(of: kind).count == 1 && plan.after.state.verdict(of: kind).harm != nil
-        }.prefix(1).map { kind in
+        let after = plan.after.state
+        for kind in [FaultKind.loseWorker, .loseZone] where plan.goal.events.contains(kind) {
+            let hasEvent = plan.events.contains { $0.kind == kind }
+            guard !hasEvent, after.faults(of: kind).count == 1, after.verdict(of: kind).harm != nil else { continue }
             let domainNoun = kind == .loseZone ? "zone" : "host"
-            return .init(
+            let leftover = PlanSummary.Leftover(
                 id: kind.rawValue, status: .warn, finding: "all servers are in one \(domainNoun)",
                 reason: "That needs servers in three \(domainNoun)s.")
+            return [leftover]
         }
+        return []
     }
 
     // MARK: Other plans
 
-    private func reach(_ misses: [Deficit]) -> String {
+    /// - Parameter misses: the deficits of the best plan on today's workers.
+    private func sentenceWithoutNewWorkers(_ misses: [Deficit]) -> String {
         let further = misses.filter { miss in !plan.left.contains { $0.deficit.id == miss.id } }
         let parts = [ClusterOverview.Status.down, .warn, .unknown].compactMap { status -> String? in
             let ids = further.filter { $0.status == status }.map(\.id)
             return ids.isEmpty ? nil : "\(Phrase.list(ids)) \(status.rawValue.uppercased())"
         }
         let lead = "On today's \(Phrase.count(state.usableWorkers.count, "worker")) (--skip \(PlanRequest.newWorkers))"
-        return parts.isEmpty
-            ? "\(lead), the points that are left would be worse."
-            : "\(lead), the best plan leaves \(parts.joined(separator: ", and "))."
+        if parts.isEmpty { return "\(lead), the points that are left would be worse." }
+        return "\(lead), the best plan leaves \(parts.joined(separator: ", and "))."
     }
 
     private func offer(_ fix: Proposal) -> PlanSummary.Offer {
@@ -274,7 +284,8 @@ extension BestChange {
             guard let after = plan.events.first(where: { $0.kind == today.kind })?.result else { return nil }
             guard !today.hangs, !after.hangs else { return nil }
             // The order of evictions decides a drain's downtime, so its median may show nothing.
-            let (label, quantile) = today.kind.evictsPods ? ("p90", \Durations.p90) : ("p50", \Durations.p50)
+            let label = today.kind.evictsPods ? "p90" : "p50"
+            let quantile = today.kind.evictsPods ? \Durations.p90 : \Durations.p50
             return Measure(
                 name: "some slot takes no writes\(name), \(label)", unit: .duration,
                 before: today.downtime[keyPath: quantile], after: after.downtime[keyPath: quantile])

@@ -49,9 +49,8 @@ package struct PlannedPatch {
 
     /// The files of the folder, and the lines that describe them.
     func contents(of folder: String) -> (files: [PatchFolder.File], summary: [String]) {
-        let kept = Proposal(
-            kind: .connection, title: "Keep the running settings", files: FixRollout(fixes, of: reader.loaded).keptFiles
-        )
+        let keptFiles = FixRollout(fixes, of: reader.loaded).keptFiles
+        let kept = Proposal(kind: .connection, title: "Keep the running settings", files: keptFiles)
         let files = reader.files(with: [kept] + fixes)
         let layout = PatchLayout(files, reader.loaded, outcome: reader.outcome(of: fixes))
         let rollout = PatchRollout(
@@ -72,9 +71,7 @@ package struct PlannedPatch {
         -> [String]
     {
         let changed = layout.changedPaths.joined(separator: ", ")
-        var lines = [
-            "\(folder): " + (changed.isEmpty ? "no file changes" : "changed: \(changed)")
-        ]
+        var lines = [changed.isEmpty ? "\(folder): no file changes" : "\(folder): changed: \(changed)"]
         if files.values != nil {
             lines.append("values.yaml has values for \(files.owner.displayName): add them to your own.")
         }
@@ -90,15 +87,18 @@ package struct PlannedPatch {
             lines.append("The patch is incomplete without that, so its preview passes no gate.")
         }
         lines += [omission, steps.sentence(cost: reader.cost(of: fixes))].compactMap(\.self)
-        let forecast =
-            input.arguments.contains(where: SourceFile.isPiped)
-            ? "run the same command with \(Phrase.shellQuoted(folder)) after the input"
-            : CommandText.of(
-                preview.command, input.paths + [folder] + input.demandOption + preview.options + acceptance,
-                input.overrides)
+        lines.append("To preview the result: \(previewInstruction(for: folder))")
         let apply = "rehearse apply \(Phrase.shellQuoted(folder))"
-        let recovery = steps.recovery.isEmpty ? [] : ["To end the outage, without a restart: \(apply) --recover"]
-        return lines + ["To preview the result: \(forecast)"] + recovery
-            + ["To apply it: read \(folder)/\(PatchIndex.readmeName), and run \(apply)"]
+        if !steps.recovery.isEmpty { lines.append("To end the outage, without a restart: \(apply) --recover") }
+        lines.append("To apply it: read \(folder)/\(PatchIndex.readmeName), and run \(apply)")
+        return lines
+    }
+
+    private func previewInstruction(for folder: String) -> String {
+        if input.arguments.contains(where: SourceFile.isPiped) {
+            return "run the same command with \(Phrase.shellQuoted(folder)) after the input"
+        }
+        let arguments: [String] = input.paths + [folder] + input.demandOption + preview.options + acceptance
+        return CommandText.of(preview.command, arguments, input.overrides)
     }
 }

@@ -10,8 +10,9 @@ package struct ReplayInputs {
     package let model: SystemModel
     /// The model's path, or nil for built-in defaults.
     let modelPath: String?
-    /// The `--set` options, and the directives that keep the values which those options give them.
+    /// The `--set` options.
     let overrides: [String]
+    /// The keys of those options. They keep their values, whatever a recording shows.
     package let held: Set<String>
     /// The model's files, then the recordings that were read.
     private(set) var files: [InputFile]

@@ -22,12 +22,17 @@ package struct ReplayReport {
         comparison: ReplayComparison, paths: [String], inputs: ReplayInputs, options: ReplayOptions, unreadable: Int,
         scene: RecordedScene?
     ) {
-        (self.comparison, self.paths, self.inputs) = (comparison, paths, inputs)
-        (self.options, self.unreadable, self.scene) = (options, unreadable, scene)
+        self.comparison = comparison
+        self.paths = paths
+        self.inputs = inputs
+        self.options = options
+        self.unreadable = unreadable
+        self.scene = scene
     }
 
     package var result: ReplayResult {
-        let (judgement, agreement) = (comparison.judgement, comparison.agreement)
+        let judgement = comparison.judgement
+        let agreement = comparison.agreement
         let numbers = ["--runs", "\(options.runCount)", "--seed", "\(options.seed)"]
         let envelope = ResultEnvelope(
             "replay", arguments: inputs.arguments + numbers, inputs: inputs.files, settings: inputs.overrides,
@@ -43,7 +48,7 @@ package struct ReplayReport {
             pointsTo: comparison.explanation.map { .init(ifOnly: $0.clause, gain: $0.gain.finite(decimals: 3)) },
             environment: inputs.modelPath ?? "built-in defaults", seed: UInt64(options.seed),
             replications: options.runCount, complete: comparison.isComplete, unreadable: unreadable,
-            recordings: zip(paths, comparison.replays).map { ReplayedRecording(path: $0, $1) },
+            recordings: zip(paths, comparison.replays).map { path, replay in ReplayedRecording(path: path, replay) },
             stages: agreement.stages.map(stage), transitions: agreement.kinds.map(kind),
             bands: agreement.bands.map(band),
             scene: scene?.timeline, provenance: envelope.provenance)

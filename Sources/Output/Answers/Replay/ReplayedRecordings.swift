@@ -53,7 +53,8 @@ extension ReplayedRecording {
     private static func transition(_ finding: RecordingReplay.ComparedViewChange, of replay: RecordingReplay)
         -> Transition
     {
-        let (viewChange, names) = (finding.seen.viewChange, replay.reconstruction.names)
+        let viewChange = finding.seen.viewChange
+        let names = replay.reconstruction.names
         let timing = Timing(
             after: finding.seen.after.inMilliseconds, before: finding.seen.before.inMilliseconds,
             rank: finding.rank?.finite(decimals: 6), predicted: finding.prediction.inResults)

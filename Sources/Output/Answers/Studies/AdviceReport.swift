@@ -31,7 +31,8 @@ struct AdviceReport {
     private var onlyIf: String? { RoleCondition(state).forAdvice }
 
     init(_ today: Assessment, _ reader: FilePatchReader, _ request: PlanRequest) {
-        (table, study) = (SafetyTable(today.state), OverviewStudy(today))
+        table = SafetyTable(today.state)
+        study = OverviewStudy(today)
         loaded = reader.loaded
         do {
             try study.simulate(FaultKind.allCases)
@@ -40,8 +41,8 @@ struct AdviceReport {
                 rescue = try study.intervention(after: worst.fault, recoveryRate: worst.survived.value)
                     .map { .init(machine: worst.name, intervention: OperatorAction($0)) }
             }
-            let (verb, loss): (String, Fault.MasterFault) =
-                state.kubernetes == nil ? ("kill", .crash) : ("delete", .deletePod)
+            let verb = state.kubernetes == nil ? "kill" : "delete"
+            let loss: Fault.MasterFault = state.kubernetes == nil ? .crash : .deletePod
             lostServers = try SampleSize(model).lostServers.map { server in
                 .init("\(verb) \(model.name(ofProcess: server))", try today.result(of: .master(loss, server)))
             }
@@ -79,7 +80,8 @@ struct AdviceReport {
 extension AdviceReport {
     func result(_ options: StudyOptions, _ request: PlanRequest, arguments: [String]) -> AdviseResult {
         let envelope = options.envelope("advise", loaded, arguments: arguments)
-        let (losses, answer) = (study.losses, answer(accepting: Set(request.accepted.keys)))
+        let losses = study.losses
+        let answer = answer(accepting: Set(request.accepted.keys))
         // The rules alone may miss a failure that the simulation finds.
         let isSimulated = !pending.contains(.loseWorker) && !pending.contains(.loseZone)
         let all = isSimulated ? losses.losses + losses.domains : []
@@ -96,7 +98,10 @@ extension AdviceReport {
             faults: lostWorkers + lostServers + others.map { .init($0.phrase, $0.result) }, proposals: proposals,
             proposed: proposed, rescue: rescue, provenance: envelope.provenance)
 
-        if !isSimulated { (result.survivesAnyMachine, result.survivesAnyZone) = (nil, nil) }
+        if !isSimulated {
+            result.survivesAnyMachine = nil
+            result.survivesAnyZone = nil
+        }
         result.plan = plan?.summary
         return result
     }
@@ -164,12 +169,13 @@ extension AdviceReport {
 
     /// The plan's steps, and then the offers.
     private var proposals: [ProposedChange] {
-        let planned = zip(steps, plan?.plan.steps ?? []).enumerated().map { index, pair in
-            let (judged, benefit) = (pair.0, plan?.benefit(of: pair.1))
-            return ProposedChange(
-                alone: evaluation(judged.alone, step: index + 1, benefit: benefit),
-                afterEarlierSteps: steps.count > 1 ? evaluation(judged.inPlan, step: index + 1, benefit: benefit) : nil
-            )
+        var planned: [ProposedChange] = []
+        for (judged, step) in zip(steps, plan?.plan.steps ?? []) {
+            let number = planned.count + 1
+            let benefit = plan?.benefit(of: step)
+            var change = ProposedChange(alone: evaluation(judged.alone, step: number, benefit: benefit))
+            if steps.count > 1 { change.afterEarlierSteps = evaluation(judged.inPlan, step: number, benefit: benefit) }
+            planned.append(change)
         }
         return planned + offers.map { ProposedChange(alone: evaluation($0, step: nil, benefit: nil)) }
     }
@@ -182,7 +188,8 @@ extension AdviceReport {
             outlook: [outlook(judged), fix.condition].compactMap(\.self).joined(separator: " "),
             reservation: reservation(judged), apply: plan?.reader.instructions(for: fix) ?? [],
             measures: judged.measures.map(measure))
-        (evaluation.key, evaluation.benefit) = (fix.kind.traits.id, benefit)
+        evaluation.key = fix.kind.traits.id
+        evaluation.benefit = benefit
         return evaluation
     }
 
@@ -211,8 +218,10 @@ extension AdviceReport {
         // A measure is decisive if it is the only one that is better, or the only one that is worse. An improvement is
         // not decisive if the proposal harms anyway, because that verdict is based on survival.
         let decisive = judged.measures.first { measure in
-            measure.effect != .none && judged.measures.count { $0.effect == measure.effect } == 1
-                && !(measure.effect == .better && judged.verdict == .harms) && isEstimated(measure.dependsOn)
+            if measure.effect == .none { return false }
+            if measure.effect == .better, judged.verdict == .harms { return false }
+            let isOnlyOne = judged.measures.count { $0.effect == measure.effect } == 1
+            return isOnlyOne && isEstimated(measure.dependsOn)
         }
         guard let decisive, let section = decisive.dependsOn else { return nil }
         return
@@ -243,9 +252,7 @@ extension AdviseResult {
     /// - Parameter arguments: the options of the plan, for the command that reproduces the result.
     package static func answer(
         _ options: StudyOptions, plan request: PlanRequest, risks: Gate = Gate(), arguments: [String] = []
-    ) throws
-        -> Answer<Self>
-    {
+    ) throws -> Answer<Self> {
         let loaded = try options.input.loadForSimulation()
         let options = options.withDefaultRuns(to: loaded.model)
         let reader = options.input.patchReader(of: loaded)

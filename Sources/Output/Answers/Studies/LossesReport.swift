@@ -39,17 +39,18 @@ struct LossesReport {
     }
 
     private var answer: String {
-        let plain = study.rows.filter { $0.protection == .none }
-        guard let worst = plain.max(by: { $0.lost.value < $1.lost.value }) else { return "No results yet." }
+        let unprotected = study.rows.filter { $0.protection == .none }
+        guard let worst = unprotected.max(by: { $0.lost.value < $1.lost.value }) else { return "No results yet." }
         guard worst.lost.value > 0 else { return "None of these faults loses an acknowledged write." }
-        func with(_ protection: WriteLossStudy.Protection) -> String {
+        func lostWrites(with protection: WriteLossStudy.Protection) -> String {
             let row = study.rows.first { $0.fault == worst.fault && $0.protection == protection }
             return row.map { Phrase.small($0.lost.value) } ?? "unknown"
         }
         return
             "The worst of these faults (\(worst.fault)) loses \(Phrase.small(worst.lost.value)) acknowledged writes on "
-            + "average. It loses \(with(.minReplicas)) with min-replicas-to-write 1, \(with(.minReplicasSoon)) if "
-            + "min-replicas-max-lag is also set to 2, and \(with(.wait)) with WAIT 1 after each write."
+            + "average. It loses \(lostWrites(with: .minReplicas)) with min-replicas-to-write 1, "
+            + "\(lostWrites(with: .minReplicasSoon)) if min-replicas-max-lag is also set to 2, "
+            + "and \(lostWrites(with: .wait)) with WAIT 1 after each write."
     }
 
     var result: LossesResult {

@@ -15,7 +15,8 @@ extension MaintenanceResult.Operation {
     /// - Parameter fixes: the steps that were applied to the assessed cluster.
     init?(_ fault: Fault, with fixes: Set<Proposal.Kind>, in cluster: Assessment) throws(Interrupted) {
         guard let work = fault.maintenance, let deployment = cluster.model.kubernetes else { return nil }
-        let (result, model) = (try cluster.result(of: fault), cluster.model)
+        let result = try cluster.result(of: fault)
+        let model = cluster.model
         let runs = result.runs
 
         var end = MaintenanceResult.End.done
@@ -25,8 +26,11 @@ extension MaintenanceResult.Operation {
         guard let worstSlot = Durations(runs.map(\.outcome.worstSlotOutage)),
             let aftermath = Aftermath(runs.map(\.outcome), hasRecovered: hasRecovered)
         else { return nil }
-        let (hasPDB, hasHook) = (fixes.contains(.disruptionBudget), fixes.contains(.handOver))
-        let safeguards = (hasPDB ? ["a PodDisruptionBudget"] : []) + (hasHook ? ["CLUSTER FAILOVER first"] : [])
+        let hasPDB = fixes.contains(.disruptionBudget)
+        let hasHook = fixes.contains(.handOver)
+        var safeguards: [String] = []
+        if hasPDB { safeguards.append("a PodDisruptionBudget") }
+        if hasHook { safeguards.append("CLUSTER FAILOVER first") }
         let name = fault.kind == .drain ? "draining \(fault.domainName)" : work.name
         let duration = end == .nothingReplaced ? nil : Durations(runs.compactMap(\.work?.duration))
         self.init(
@@ -46,7 +50,7 @@ extension MaintenanceResult.Operation {
         return (0..<model.shape.nodes).map { pod in
             func mean(_ spansOfRuns: [[UnservedSpan]]) -> EstimateValue {
                 let totals = spansOfRuns.map { spans in
-                    spans.filter { $0.server == pod }.reduce(0.0) { $0 + Double($1.until - $1.from) }
+                    spans.filter { $0.server == pod }.reduce(0.0) { sum, span in sum + Double(span.until - span.from) }
                 }
                 return EstimateValue(duration: Summary(totals)?.meanEstimate() ?? Estimate(exactly: 0))
             }

@@ -42,23 +42,24 @@ struct MaintenanceReport {
             if fault.kind.evictsPods { choices += choices.map { $0.union([.disruptionBudget]) } }
             return choices.compactMap { fixes in planner.assessment(with: fixes).map { (fault, fixes, $0) } }
         }
-        return planner.today.effort.finishedResults(of: cases) { fault, fixes, cluster in
+        let operations = planner.today.effort.finishedResults(of: cases) { fault, fixes, cluster in
             try MaintenanceResult.Operation(fault, with: fixes, in: cluster)
-        }.compactMap { $0 ?? nil }
+        }
+        // The outer nil is an interruption, and the inner one a fault without an operation.
+        return operations.compactMap { $0 ?? nil }
     }
 
     /// The overview's verdict on each event.
     func answer(_ study: OverviewStudy) -> String {
-        let (headline, state) = (OverviewHeadline(study: study, pending: []), study.assessment.state)
+        let headline = OverviewHeadline(study: study, pending: [])
+        let state = study.assessment.state
         // The overview's runs take similar workers in turn, so a worker's own runs may show more.
         let drained = try? drains.map(study.assessment.result(of:))
         let all = (study.events + EventGrouping(assessment: study.assessment).events(drained ?? [])).worstFirst
         let sentences = Self.events.compactMap { kind -> String? in
             let events = study.results[kind] == nil ? [] : all.filter { $0.kind == kind }
-            guard
-                let event = events.first(where: { $0.problem() != nil })
-                    ?? study.events.first(where: { $0.kind == kind })
-            else {
+            let problematic = events.first { $0.problem() != nil }
+            guard let event = problematic ?? study.events.first(where: { $0.kind == kind }) else {
                 return kind.isExpected(in: state.model) ? "UNKNOWN \(kind.rawValue): not simulated." : nil
             }
             let gaps = MissingEvidenceText(state: state, rolesCommand: nil).joined(event.verdict.needs).map(\.text)
@@ -78,7 +79,8 @@ struct MaintenanceReport {
     /// The hook, unless an operator would undo it. For a chart, this also says where the hook goes.
     var hook: [String] {
         guard loaded.model.shape.isReplicated else { return [] }
-        let (lines, owner) = (FailoverHook.lines(for: loaded.model), loaded.owner)
+        let lines = FailoverHook.lines(for: loaded.model)
+        let owner = loaded.owner
         switch owner {
         case .user: return lines
         case .chart:
@@ -113,7 +115,7 @@ extension MaintenanceResult {
             try? study.simulate(MaintenanceReport.events)
             let operations = report.operations
             let plan = try? planner.plan(for: Set(MaintenanceReport.events))
-            let events = MaintenanceReport.events.compactMap { kind -> (FaultResult, String)? in
+            let events = MaintenanceReport.events.compactMap { kind -> (result: FaultResult, name: String)? in
                 guard let worst = study.results[kind]?.worst, let work = worst.faults[0].maintenance else { return nil }
                 let name = kind == .drain ? "worst drain" : work.name
                 return (worst, " during \(kind == .rollingRestart ? "a" : "the") \(name)")

@@ -55,14 +55,20 @@ struct RestartReport {
         let races = curves.map(RestartReport.race)
         guard let first = races.first else { return "No results yet." }
         let timeout = Phrase.setting(Double(loaded.model.conf.nodeTimeout) * 1e6)
-        let isAlike = races.allSatisfy { $0 == first }
-        let sentences = isAlike ? [first] : zip(curves, races).map { "\(phrase($0.how)), \($1)" }
-        return "With a node timeout of \(timeout)\(isAlike ? "," : ":") \(sentences.joined(separator: "; "))."
-            + (asModelled.map { " \($0)" } ?? "")
+        var text = "With a node timeout of \(timeout)"
+        if races.allSatisfy({ $0 == first }) {
+            text += ", \(first)."
+        } else {
+            let clauses = zip(curves, races).map { curve, race in "\(phrase(curve.how)), \(race)" }
+            text += ": \(clauses.joined(separator: "; "))."
+        }
+        if let asModelled { text += " \(asModelled)" }
+        return text
     }
 
     /// Fractions of runs beyond which an outcome is treated as certain for planning.
-    private static let (seldom, nearlyAlways) = (0.05, 0.95)
+    private static let seldom: Double = 0.05
+    private static let nearlyAlways: Double = 0.95
 
     /// "a master that is back within 6 s keeps its slots, one that is away for 8 s loses them to its replica (...)".
     private static func race(_ curve: RestartRace.Curve) -> String {
@@ -94,9 +100,11 @@ struct RestartReport {
     private var notes: [String] {
         let isKubernetes = StandardFaults(loaded.model).isKubernetes
         let returns =
-            isKubernetes
-            ? "A deleted pod comes back with a new address; a restarted container keeps its address."
-            : "A server that restarts on the same host keeps its address; on another host it gets a new one."
+            if isKubernetes {
+                "A deleted pod comes back with a new address; a restarted container keeps its address."
+            } else {
+                "A server that restarts on the same host keeps its address; on another host it gets a new one."
+            }
         return [
             returns,
             "Without a failover, the downtime also includes the loading of the data, and 2 s in which a restarted "
@@ -136,14 +144,15 @@ extension RestartResult {
     package static func answer(_ options: StudyOptions, times: DurationList?) throws -> Answer<Self> {
         let loaded = try options.input.loadForSimulation()
         let timeout = loaded.model.conf.nodeTimeout * 1_000_000
-        let multiples = [2, 4, 6, 8, 9, 10, 11, 12, 13, 14, 16, 20]
-        let asked = times?.values ?? multiples.map { timeout / 10 * Int64($0) }
+        let tenthsOfTimeout: [Int64] = [2, 4, 6, 8, 9, 10, 11, 12, 13, 14, 16, 20]
+        let asked = times?.values ?? tenthsOfTimeout.map { timeout / 10 * $0 }
         let reader = options.input.patchReader(of: loaded)
         return options.study(total: nil) { effort in
             let race = RestartRace(loaded.model, times: asked, effort)
             let runs = options.withDefaultRuns(to: loaded.model).runCount
             let today = Assessment(ClusterState(loaded.model), effort.with(runCount: runs))
-            let (deleted, crashed) = (try? today.results(of: .deletePod).worst, try? today.results(of: .crash).worst)
+            let deleted = try? today.results(of: .deletePod).worst
+            let crashed = try? today.results(of: .crash).worst
             var best: BestChange?
             if effort.runCount >= ScenarioEffect.leastRuns, let event = deleted ?? crashed,
                 let plan = try? Planner(today, reader: reader).plan(for: [event.kind])

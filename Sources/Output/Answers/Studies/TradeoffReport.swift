@@ -21,16 +21,21 @@ struct TradeoffReport {
         options.ending(tradeoff.bestChange(for: loaded.model))
     }
 
+    private var downtimeNote: String {
+        guard StandardFaults(loaded.model).isKubernetes else {
+            return "The downtime is that of a master that is killed and stays down."
+        }
+        return "The downtime is that of a master that hangs. A deleted pod may be back before the "
+            + "timeout: see rehearse restart."
+    }
+
     private var notes: [String] {
         var notes = [
             "The best trade-off is the knee of the curve: a shorter timeout saves little downtime and "
                 + "causes many more false failovers, and a longer one does the opposite. Your current timeout "
                 + "is kept if it is nearly as good. Fewer than \(TimeoutTradeoff.negligible) false "
                 + "failovers a month count as none.",
-            StandardFaults(loaded.model).isKubernetes
-                ? "The downtime is that of a master that hangs. A deleted pod may be back before the "
-                    + "timeout: see rehearse restart."
-                : "The downtime is that of a master that is killed and stays down.",
+            downtimeNote,
             "A false failover replaces a master that was only slow.",
             "Set the rates and durations of pauses in environment.disturbances; rehearse check --verbose lists them.",
         ]
@@ -52,8 +57,7 @@ struct TradeoffReport {
         let now = Phrase.setting(Double(loaded.model.conf.nodeTimeout) * 1e6)
         guard tradeoff.points.count >= 3 else {
             return "Can't find the best trade-off with \(Phrase.count(tradeoff.points.count, "timeout")): pass at "
-                + "least 3 with "
-                + "--timeouts (the model has \(now))."
+                + "least 3 with --timeouts (the model has \(now))."
         }
         guard let index = tradeoff.knee else {
             let ends = [tradeoff.points[0], tradeoff.points[tradeoff.points.count - 1]].map { point in
@@ -72,7 +76,7 @@ struct TradeoffReport {
         }
         let rare =
             quiet.map { " \(seconds($0)) is the shortest timeout with less than one false failover a month." } ?? ""
-        return move(from: present, to: point) + rare
+        return recommendation(from: present, to: point) + rare
     }
 
     /// The result for the model's own timeout, if it was tried.
@@ -80,20 +84,23 @@ struct TradeoffReport {
         tradeoff.points.first { $0.timeout == loaded.model.conf.nodeTimeout }
     }
 
-    private func move(from present: TimeoutTradeoff.Point, to knee: TimeoutTradeoff.Point) -> String {
+    private func recommendation(from present: TimeoutTradeoff.Point, to knee: TimeoutTradeoff.Point) -> String {
         func outage(_ point: TimeoutTradeoff.Point) -> String { Phrase.duration(point.outage.p50.value) }
-        func wrong(_ point: TimeoutTradeoff.Point) -> String { Phrase.small(point.falseFailovers.total.value) }
+        func monthlyRate(_ point: TimeoutTradeoff.Point) -> String { Phrase.small(point.falseFailovers.total.value) }
         guard knee.timeout != present.timeout else {
             return
                 "Keep \(seconds(present)): it costs \(outage(present)) of downtime per failure and "
-                + "\(wrong(present)) false failovers a month, and no other timeout is a clearly better trade-off."
+                + "\(monthlyRate(present)) false failovers a month, "
+                + "and no other timeout is a clearly better trade-off."
         }
         let time = Phrase.duration((present.outage.p50.value - knee.outage.p50.value).magnitude)
         let failovers = Phrase.small((present.falseFailovers.total.value - knee.falseFailovers.total.value).magnitude)
         let change =
-            knee.timeout < present.timeout
-            ? "saves \(time) of downtime per failure and costs \(failovers) more false failovers a month"
-            : "saves \(failovers) false failovers a month and costs \(time) more downtime per failure"
+            if knee.timeout < present.timeout {
+                "saves \(time) of downtime per failure and costs \(failovers) more false failovers a month"
+            } else {
+                "saves \(failovers) false failovers a month and costs \(time) more downtime per failure"
+            }
         return "Going from \(seconds(present)) to \(seconds(knee)) \(change)."
     }
 

@@ -37,12 +37,11 @@ struct AlternativeCluster {
         settings = alternative.settings
         draft = try Self.draft(of: settings, question, today)
         self.input = input.replacing(overrides: AlternativeReader.merging(input.overrides, with: settings.map(\.text)))
-        let stepNames =
-            Proposal.Kind.allCases.filter(question.steps.contains).map(\.traits.id)
-            + (question.takesPlan ? ["the plan"] : [])
+        var stepNames = Proposal.Kind.allCases.filter(question.steps.contains).map(\.traits.id)
+        if question.takesPlan { stepNames.append("the plan") }
+        let labelWords = alternative.varied.isEmpty ? alternative.typed + stepNames : alternative.varied
         description = DiffResult.Alternative(
-            label: (alternative.varied.isEmpty ? alternative.typed + stepNames : alternative.varied).joined(
-                separator: " "),
+            label: labelWords.joined(separator: " "),
             settings: settings.map { .init(name: $0.label, before: $0.before, after: $0.after) },
             assumptions: draft.assumptions, events: question.chains.map(\.text))
         if !alternative.varied.isEmpty {
@@ -94,15 +93,24 @@ struct AlternativeCluster {
         guard case .option(let text) = problem.location else {
             return "\(problem.location): \(problem.what): \(problem.why)"
         }
-        let index = settings.firstIndex { $0.text == text || $0.name.key.map { text.hasPrefix("\($0)=") } == true } ?? 0
+        let culprit = settings.firstIndex { setting in
+            if setting.text == text { return true }
+            guard let key = setting.name.key else { return false }
+            return text.hasPrefix("\(key)=")
+        }
+        let index = culprit ?? 0
         let setting = settings[index]
-        let unchanged = setting.before.map { "\(setting.name.text)=\($0)" }
-        let isUsable = unchanged.flatMap { try? input.replacing(overrides: [$0]).read() } != nil
+        // Today's value is suggested, if the model can be read with it.
+        var correction: [String] = []
+        if let before = setting.before {
+            let unchanged = "\(setting.name.text)=\(before)"
+            if (try? input.replacing(overrides: [unchanged]).read()) != nil { correction = [unchanged] }
+        }
         throw question.error(
-            at: question.changes[index].position, "\(problem.why); \(problem.instead)",
-            use: isUsable ? [unchanged ?? ""] : [])
+            at: question.changes[index].position, "\(problem.why); \(problem.instead)", use: correction)
     }
 
+    /// Records why the alternative can't run, if pods stay Pending or the workload does not fit, and what to ask next.
     private mutating func findObstacle(_ question: WhatIfQuestion, today: LoadedModel) {
         if draft.changesObjects, let pending = PendingPods(in: loaded.model, comparedWith: today.model) {
             description.obstacle = pending.reason
@@ -117,7 +125,7 @@ struct AlternativeCluster {
         // Every event fails on servers that can't hold their workload, so only one that is asked for is simulated.
         let overload = Overload(loaded.model)
         let isNewlyOverloaded = overload?.isCertain == true && Overload(today.model)?.isCertain != true
-        guard loaded.isTooLargeToSimulate || isNewlyOverloaded && question.chains.isEmpty else { return }
+        guard loaded.isTooLargeToSimulate || (isNewlyOverloaded && question.chains.isEmpty) else { return }
         description.obstacle =
             overload?.clause ?? "a shard would take more than \(WorkloadModel.maxHours) hours to copy and load"
         description.next = CommandText.followUp("capacity", input.arguments, input.overrides)

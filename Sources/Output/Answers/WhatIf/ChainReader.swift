@@ -52,11 +52,14 @@ struct ChainReader {
             }
         }
         whole.timeline.sort { $0.at < $1.at }
-        let placed = chain.reduce(loaded) { $0.withLayout(forScenario: $1.derived?.scenario ?? $1.name) }
+        let placed = chain.reduce(loaded) { model, event in
+            model.withLayout(forScenario: event.derived?.scenario ?? event.name)
+        }
         let needsWrites = whole.timeline.contains { $0.action.kind == .storageFault }
         return .scenario(whole, on: needsWrites ? placed.withWrites.model : placed.model)
     }
 
+    /// Nil unless the overview has the same event, whose runs can then be used.
     private func simulationOfOverview(_ event: AskedEvent) -> Simulation? {
         guard let kind = FaultKind(rawValue: event.name),
             !(loaded.isScenarioGiven && loaded.firstScenario == event.name)
@@ -66,7 +69,7 @@ struct ChainReader {
         guard event.parameters.count == 1 else { return nil }
         let fault = faults.first { fault in
             if case .loseDomain(let domain) = fault {
-                return [domain.kind, domain.name] == [parameter.name, parameter.value]
+                return domain.kind == parameter.name && domain.name == parameter.value
             }
             return kind != .loseZone && parameter.name == "node" && fault.workers == [parameter.value]
         }
@@ -93,9 +96,8 @@ struct ChainReader {
             throw question.error(at: event.position, "the cluster has no replicas", use: [name])
         }
         do { return try loaded.scenario(named: name) } catch {
-            let reason =
-                loaded.scenarioNames.contains(name)
-                ? "\(error)" : "the cluster has no such event: \(error.diagnostics[0].why)"
+            let exists = loaded.scenarioNames.contains(name)
+            let reason = exists ? "\(error)" : "the cluster has no such event: \(error.diagnostics[0].why)"
             throw question.error(at: event.positions, reason, use: [loaded.firstScenario])
         }
     }
@@ -110,7 +112,10 @@ struct ChainReader {
         let declared = template.parameters.map(\.name)
         let place = template.parameters.first { ["node", "zone"].contains($0.name) }
         let hitsOneServer = template.timeline.count == 1 && template.timeline[0].action.hitting(.all) != nil
-        var extras = (hitsOneServer ? ["pod"] : []) + (hitsOneServer || place != nil ? ["count"] : [])
+        // The parameters that `what-if` supports although the scenario does not declare them.
+        var extras: [String] = []
+        if hitsOneServer { extras.append("pod") }
+        if hitsOneServer || place != nil { extras.append("count") }
         if template.timeline.count == 1, !template.timeline[0].action.drainedWorkers.isEmpty { extras.append("for") }
         extras.removeAll(where: declared.contains)
         var overrides: [String] = []
@@ -153,6 +158,7 @@ struct ChainReader {
         return scenarios
     }
 
+    /// Records the choices that were made for the user.
     private mutating func describe(_ event: AskedEvent, _ template: Scenario, victims: [String]) {
         if !victims.isEmpty {
             assumptions.append(
@@ -172,12 +178,11 @@ struct ChainReader {
         }
     }
 
+    /// The `--set` option for one parameter of a scenario, after checking that the scenario accepts it.
     private func override(
         _ parameter: AskedEvent.Parameter, of event: AskedEvent, _ template: Scenario, extras: [String]
-    )
-        throws(QuestionError) -> String
-    {
-        guard let standard = template.parameters.first(where: { $0.name == parameter.name })?.value else {
+    ) throws(QuestionError) -> String {
+        guard let defaultValue = template.parameters.first(where: { $0.name == parameter.name })?.value else {
             let names = template.parameters.map(\.name) + extras
             if parameter.name == "for", extras.contains("pod") {
                 let freeze = event.derived?.hitsReplicas == true ? "freeze-replica" : "freeze-master"
@@ -191,15 +196,16 @@ struct ChainReader {
                 at: parameter.position, reason, use: parameter.position == event.position ? [event.name] : [])
         }
         let endless = ["forever", "never"]
-        let isTime =
-            (endless.contains(standard) || standard != "0" && AmountUnit.duration.parse(standard) != nil)
-            && !endless.contains(parameter.value)
-        let text =
-            "scenario.\(parameter.name)=\(isTime ? AmountUnit.duration.text(try duration(parameter)) : parameter.value)"
+        let takesDuration =
+            endless.contains(defaultValue) || (defaultValue != "0" && AmountUnit.duration.parse(defaultValue) != nil)
+        var value = parameter.value
+        if takesDuration, !endless.contains(value) { value = AmountUnit.duration.text(try duration(parameter)) }
+        let text = "scenario.\(parameter.name)=\(value)"
         do { _ = try loaded.scenario(named: template.name, overrides: [text]) } catch {
             let problem = error.diagnostics[0]
             throw question.error(
-                at: parameter.position, "\(problem.why); \(problem.instead)", use: ["\(parameter.name)=\(standard)"])
+                at: parameter.position, "\(problem.why); \(problem.instead)", use: ["\(parameter.name)=\(defaultValue)"]
+            )
         }
         return text
     }
@@ -214,24 +220,25 @@ struct ChainReader {
     }
 
     /// The worker or zone whose loss is worst after the earlier ones, by the rules of quorum and replicas.
-    private func nextPlace(_ kind: String, preferring standard: String, besides used: [String], for event: AskedEvent)
+    private func nextPlace(
+        _ kind: String, preferring defaultValue: String, besides used: [String], for event: AskedEvent
+    )
         throws(QuestionError) -> String
     {
         let workers = state.servers.compactMap(\.worker.value) + state.usableWorkers
-        let names = [standard] + (kind == "zone" ? state.zones.map(\.name) : workers)
+        let names = [defaultValue] + (kind == "zone" ? state.zones.map(\.name) : workers)
         let situation = state.situations.likeliest
-        func harm(_ name: String) -> [Int] {
+        func harm(_ name: String) -> (fatal: Int, lostShards: Int, lostMasters: Int) {
             let lost = (used + [name]).flatMap { place in state.zones.first { $0.name == place }?.workers ?? [place] }
             let loss = situation.losing { situation.workers[$0].map(lost.contains) ?? false }
-            return [loss.recovers ? 0 : 1, loss.shardsWithoutCopy.count, loss.mastersLost.count]
+            return (loss.recovers ? 0 : 1, loss.shardsWithoutCopy.count, loss.mastersLost.count)
         }
         let unused = names.filter { !used.contains($0) }
         // If the scheduler places the pods, the scenario's own choice is the best.
-        let worst =
-            state.situations.isKnown ? unused.max { harm($0).lexicographicallyPrecedes(harm($1)) } : unused.first
+        let worst = state.situations.isKnown ? unused.max { harm($0) < harm($1) } : unused.first
         guard let name = worst else {
             throw question.error(
-                at: event.positions, "no other \(kind) is left", use: [event.name, "\(kind)=\(standard)"])
+                at: event.positions, "no other \(kind) is left", use: [event.name, "\(kind)=\(defaultValue)"])
         }
         return name
     }

@@ -25,19 +25,20 @@ struct TradeOffs {
     init(today: WhatIfSide.Results) { self.today = today }
 
     func figures(with other: WhatIfSide.Results) throws(Interrupted) -> [DiffResult.Figure] {
-        let models = [today, other].map(\.report.loaded.model)
         func count(_ id: String, _ kind: Figure.Kind, _ words: String, _ value: (SystemModel) -> Int) -> Figure {
-            let values = models.map { Double(value($0)) }
-            var figure = Self.figure(id, words, from: values[0], to: values[1], differs: values[0] != values[1])
+            let before = Double(value(today.report.loaded.model))
+            let after = Double(value(other.report.loaded.model))
+            var figure = Self.figure(id, words, from: before, to: after, differs: before != after)
             figure.kind = kind
             return figure
         }
-        return [try falseFailovers(with: other)].compactMap(\.self) + shardsDown(with: other) + lostWrites(with: other)
-            + [
-                count("tiedPods", .tradeOff, "pods tied to their worker", \.podsTiedToWorkers),
-                count("workers", .resource, "workers to run", \.workerCount),
-                count("servers", .resource, "servers to run", \.shape.nodes),
-            ]
+        let figures: [Figure?] = [
+            try falseFailovers(with: other), shardsDown(with: other), lostWrites(with: other),
+            count("tiedPods", .tradeOff, "pods tied to their worker", \.podsTiedToWorkers),
+            count("workers", .resource, "workers to run", \.workerCount),
+            count("servers", .resource, "servers to run", \.shape.nodes),
+        ]
+        return figures.compactMap(\.self)
     }
 
     private static func figure(_ id: String, _ words: String, from before: Double, to after: Double, differs: Bool)
@@ -86,38 +87,40 @@ struct TradeOffs {
     }
 
     /// The mean for the event in which it changes most. Lost writes can be counted only once a cluster has recovered.
-    private func lostWrites(with other: WhatIfSide.Results) -> [Figure] {
-        guard [today, other].contains(where: { $0.report.loaded.model.environment.load > 0 }) else { return [] }
+    private func lostWrites(with other: WhatIfSide.Results) -> Figure? {
+        guard [today, other].contains(where: { $0.report.loaded.model.environment.load > 0 }) else { return nil }
         let figures = today.outcomes.keys.sorted().compactMap { id -> Figure? in
-            let means = [today, other].compactMap { side -> Estimate? in
+            func mean(_ side: WhatIfSide.Results) -> Estimate? {
                 guard let runs = side.outcomes[id], !runs.contains(where: \.unservedAtHorizon) else { return nil }
                 return Summary(runs.map(\.writesLost))?.meanEstimate(atLeast: 0)
             }
-            guard means.count == 2 else { return nil }
+            guard let before = mean(today), let after = mean(other) else { return nil }
             return Self.figure(
                 "writesLost", today.outcomes.count == 1 ? "lost writes" : "lost writes in \(id)",
-                from: means[0].value.rounded(), to: means[1].value.rounded(),
-                differs: Self.differ(means[0], means[1], by: 1))
+                from: before.value.rounded(), to: after.value.rounded(),
+                differs: Self.differ(before, after, by: 1))
         }
-        func rank(_ figure: Figure) -> [Double] {
+        // A regression counts most, then the size of the change, and then the number itself.
+        func rank(_ figure: Figure) -> (regression: Int, change: Double, after: Double) {
+            let before = figure.before.value ?? 0
             let after = figure.after.value ?? 0
-            return [
-                figure.verdict == .worse ? 1 : 0, figure.differs ? abs(after - (figure.before.value ?? 0)) : 0, after,
-            ]
+            let change = figure.differs ? abs(after - before) : 0
+            return (figure.verdict == .worse ? 1 : 0, change, after)
         }
-        return [figures.max { rank($0).lexicographicallyPrecedes(rank($1)) }].compactMap(\.self)
+        return figures.max { rank($0) < rank($1) }
     }
 
     /// Tells a partial outage from a total one. One run is too few to show a difference, unless a setting explains it.
-    private func shardsDown(with other: WhatIfSide.Results) -> [Figure] {
-        guard let before = today.shardsDown, let after = other.shardsDown else { return [] }
-        let models = [today, other].map(\.report.loaded.model)
-        let differs = before != after && models[0].conf.requireFullCoverage != models[1].conf.requireFullCoverage
-        guard differs || before == after else { return [] }
+    private func shardsDown(with other: WhatIfSide.Results) -> Figure? {
+        guard let before = today.shardsDown, let after = other.shardsDown else { return nil }
+        let old = today.report.loaded.model
+        let new = other.report.loaded.model
+        let differs = before != after && old.conf.requireFullCoverage != new.conf.requireFullCoverage
+        guard differs || before == after else { return nil }
         var figure = Self.figure(
             "shardsDown", "shards down at the peak", from: Double(before), to: Double(after), differs: differs)
-        figure.before.text += " of \(models[0].shape.masters)"
-        figure.after.text += " of \(models[1].shape.masters)"
-        return before + after > 0 ? [figure] : []
+        figure.before.text += " of \(old.shape.masters)"
+        figure.after.text += " of \(new.shape.masters)"
+        return before + after > 0 ? figure : nil
     }
 }

@@ -30,9 +30,7 @@ package enum WhatIfFolder {
     static func make(
         for alternative: AlternativeCluster, in cluster: inout DiffResult.Cluster, vouched: [String: String],
         _ options: StudyOptions
-    )
-        throws -> WhatIfFolder?
-    {
+    ) throws -> WhatIfFolder? {
         let draft = alternative.draft
         do {
             if let reason = alternative.description.obstacle ?? draft.unwritable { throw NoSafeWay(reason) }
@@ -59,6 +57,7 @@ package enum WhatIfFolder {
         return nil
     }
 
+    /// Edits the manifests or values in memory, and plans that change as `diff --patch` would.
     private static func changeFolder(of draft: InputDraft, vouched: [String: String], _ options: StudyOptions) throws
         -> ChangeFolder
     {
@@ -91,8 +90,8 @@ package enum WhatIfFolder {
         }
 
         // The edited files must have the effect by themselves. Only a version that environment.yaml states is replaced.
-        let kept = AlternativeReader.merging(options.input.absoluteOverrides, with: draft.overrides).dropLast(
-            draft.overrides.count)
+        let merged = AlternativeReader.merging(options.input.absoluteOverrides, with: draft.overrides)
+        let kept = merged.dropLast(draft.overrides.count)
         let after = try change.after(overrides: kept + draft.overrides.filter { $0.hasPrefix("engine=") })
         var fields = FieldAccount(from: draft.today, to: after, change: change, renderings: renderings)
         fields.vouched = vouched

@@ -35,16 +35,18 @@ struct WhatIfHeadline {
         if alternative.events.count == 1, let event = events.first {
             var today = event.before.text == event.after.text ? ", as today" : ", much as today"
             if event.differs { today = " (today: \(event.before.text))" }
-            let costs = clauses(.worse, in: cluster, hasEvents: false)
-            return "with \(change), \(event.id) \(event.after.effect ?? event.after.text)\(today)"
-                + (costs.isEmpty ? "" : ", \(event.verdict == .worse ? "and" : "but") \(Phrase.list(costs))")
+            let costs = clauses(.worse, in: cluster, includesEvents: false)
+            let effect = "with \(change), \(event.id) \(event.after.effect ?? event.after.text)\(today)"
+            if costs.isEmpty { return effect }
+            let conjunction = event.verdict == .worse ? "and" : "but"
+            return "\(effect), \(conjunction) \(Phrase.list(costs))"
         }
         return "with \(change), \(balance(of: cluster))"
     }
 
     private func balance(of cluster: DiffResult.Cluster) -> String {
-        let gains = Phrase.list(clauses(.better, in: cluster, hasEvents: true))
-        let costs = Phrase.list(clauses(.worse, in: cluster, hasEvents: true))
+        let gains = Phrase.list(clauses(.better, in: cluster, includesEvents: true))
+        let costs = Phrase.list(clauses(.worse, in: cluster, includesEvents: true))
         let isInDoubt = cluster.unknown?.isEmpty == false || cluster.alternative?.missing.isEmpty == false
         let doubt = isInDoubt ? " as far as is known" : ""
         switch (gains.isEmpty, costs.isEmpty) {
@@ -59,17 +61,20 @@ struct WhatIfHeadline {
     }
 
     /// The two most important changes in one direction.
-    private func clauses(_ direction: DiffResult.Change.Direction, in cluster: DiffResult.Cluster, hasEvents: Bool)
+    private func clauses(_ direction: DiffResult.Change.Direction, in cluster: DiffResult.Cluster, includesEvents: Bool)
         -> [String]
     {
         let figures = (cluster.figures ?? []).filter { $0.verdict == direction }
         let events = figures.filter { $0.kind == .event }
         let verb = direction == .worse ? "rise" : "fall"
         var clauses: [String] = []
-        if hasEvents, let first = events.first {
-            let subject = events.count == 2 ? "\(first.id) and \(events[1].id)" : "\(events.count) events"
-            clauses.append(
-                events.count == 1 ? "\(first.id) gets \(direction.rawValue)" : "\(subject) get \(direction.rawValue)")
+        if includesEvents {
+            switch events.count {
+            case 0: break
+            case 1: clauses.append("\(events[0].id) gets \(direction.rawValue)")
+            case 2: clauses.append("\(events[0].id) and \(events[1].id) get \(direction.rawValue)")
+            default: clauses.append("\(events.count) events get \(direction.rawValue)")
+            }
         }
         if direction == .worse, let others = cluster.alternative?.otherRegressions.count, others > 0 {
             clauses.append("\(Phrase.count(others, "other event")) \(others == 1 ? "gets" : "get") worse")
