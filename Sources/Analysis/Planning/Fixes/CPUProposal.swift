@@ -19,11 +19,15 @@ package struct CPUProposal: Sendable {
     }
 
     var proposal: Proposal {
-        let changes = [("limits", limit), ("requests", request)].compactMap { name, change in
-            change.map { "\(name).cpu \(Self.text($0.then)) instead of \($0.now > 0 ? Self.text($0.now) : "none")" }
+        func clause(_ field: String, _ change: Change) -> String {
+            let today = change.now > 0 ? Self.text(change.now) : "none"
+            return "\(field) \(Self.text(change.then)) instead of \(today)"
         }
+        var changes: [String] = []
+        if let limit { changes.append(clause("limits.cpu", limit)) }
+        if let request { changes.append(clause("requests.cpu", request)) }
         return Proposal(
-            kind: .moreProcessor, title: changes.joined(separator: ", and "), files: files, steps: room)
+            kind: .moreProcessor, title: changes.joined(separator: ", and "), files: files, steps: notes)
     }
 
     private static func text(_ milli: Int) -> String { milli % 1000 == 0 ? "\(milli / 1000)" : "\(milli)m" }
@@ -39,12 +43,12 @@ package struct CPUProposal: Sendable {
             return .container([.init("resources", .map(resources))])
         }
         guard edits.contains(where: { $0 != edits[0] }) else { return FileChange([edits[0]]) }
-        return FileChange(zip(deployment.roster.sets, edits).map { .only($0.name, $1) })
+        return FileChange(zip(deployment.roster.sets, edits).map { workload, edit in .only(workload.name, edit) })
     }
 
-    /// The files often show only one namespace's pods.
-    private var room: [Step] {
-        request == nil
-            ? [] : [.note("a pod stays Pending if no worker has that much CPU free: see kubectl describe nodes")]
+    /// The files often show only one namespace's pods, so the free CPU of the workers is not known.
+    private var notes: [Step] {
+        guard request != nil else { return [] }
+        return [.note("a pod stays Pending if no worker has that much CPU free: see kubectl describe nodes")]
     }
 }

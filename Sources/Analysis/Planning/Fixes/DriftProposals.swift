@@ -17,10 +17,11 @@ extension Proposals {
     /// is set to a worker's even share, with which every pod can always restart on its own worker. A preference keeps
     /// the pods even within that limit.
     var hostnameSpread: Proposal? {
-        guard let roster, let deployment = faults.model.kubernetes, deployment.version == .current,
+        guard let roster, let deployment = model.kubernetes, deployment.version == .current,
             !isSpread(roster, over: Self.hostname), state.usableWorkers.count > 2
         else { return nil }
-        let (pods, workers) = (model.shape.nodes, state.usableWorkers.count)
+        let pods = model.shape.nodes
+        let workers = state.usableWorkers.count
         let podsPerWorker = (pods + workers - 1) / workers
         // With a larger skew, a drain moves some pods, and they would lose their hostPath files.
         let mustStay = deployment.files.contains { $0.identity == .worker }
@@ -60,14 +61,17 @@ extension Proposals {
     /// With one pod per worker, no assignment of roles makes a worker fatal.
     var workerPerPod: Proposal? {
         let missing = model.shape.nodes - state.usableWorkers.count
-        guard let placement = faults.model.kubernetes.map(\.placement), (1...Self.maxAddedWorkers).contains(missing),
+        guard let placement = model.kubernetes.map(\.placement), (1...Self.maxAddedWorkers).contains(missing),
             !state.assumesWorkers
         else { return nil }
-        var (grown, names): (SystemModel, [String]) = (model, [])
+        var grown: SystemModel = model
+        var names: [String] = []
         for _ in 0..<missing {
-            names.append(newWorker(besides: names))
-            grown = grown.withAnotherWorker(named: names[names.count - 1])
+            let name = newWorker(besides: names)
+            names.append(name)
+            grown = grown.withAnotherWorker(named: name)
         }
+        // Adding a worker discards the placement, but running pods stay where they are.
         if case .kubernetes(var deployment) = grown.deployment {
             deployment.placement = placement
             grown.deployment = .kubernetes(deployment)

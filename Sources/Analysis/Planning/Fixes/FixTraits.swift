@@ -37,17 +37,25 @@ package struct FixTraits: Sendable {
 
     private init(layout id: String, _ stage: Stage = .layout, cures: [FaultKind]) {
         self.stage = stage
-        (self.id, self.cures, affects, changesLayout) = (id, cures, nil, true)
+        self.id = id
+        self.cures = cures
+        affects = nil
+        changesLayout = true
     }
 
     private init(_ id: String, _ stage: Stage, cures: [FaultKind], affects: [FaultKind]?) {
-        (self.id, self.cures, self.affects, changesLayout) = (id, cures, affects, false)
+        self.id = id
+        self.cures = cures
+        self.affects = affects
+        changesLayout = false
         self.stage = stage
     }
 
     /// One line for each kind of fix.
     fileprivate init(_ kind: Proposal.Kind) {
-        let (losses, evictions, stops) = (Self.losses, Self.evictions, Self.stops)
+        let losses = Self.losses
+        let evictions = Self.evictions
+        let stops = Self.stops
         self =
             switch kind {
             case .connection: Self(layout: "repair", .repair, cures: FaultKind.allCases)

@@ -8,7 +8,7 @@ import SystemModel
 extension Proposals {
     /// Nil if the pods already fail over before they stop, unless they do so with our first hook.
     var handOver: Proposal? {
-        guard let deployment = faults.model.kubernetes, model.shape.isReplicated else { return nil }
+        guard let deployment = model.kubernetes, model.shape.isReplicated else { return nil }
         let shortfall = FailoverHook.shortfall(for: model)
         if deployment.hasOutdatedHook, FailoverHook.pause(for: model) > 0 {
             let caution = "It replaces the whole script, so repeat any edits that you have made in it."
@@ -24,7 +24,7 @@ extension Proposals {
     }
 
     var announceAddress: Proposal? {
-        guard faults.model.kubernetes?.clientEndpoint == .savedAddress else { return nil }
+        guard model.kubernetes?.clientEndpoint == .savedAddress else { return nil }
         return Proposal(
             kind: .announceAddress, title: "Announce the pod's IP, so that clients don't get an old address",
             files: FileChange([.announcePodAddress]))
@@ -32,7 +32,7 @@ extension Proposals {
 
     /// Valkey 9 hands over by itself, so it needs no hook and no restart.
     var shutdownFailover: Proposal? {
-        guard let deployment = faults.model.kubernetes, !deployment.handsOver, model.shape.isReplicated,
+        guard let deployment = model.kubernetes, !deployment.handsOver, model.shape.isReplicated,
             model.engine.rules.handsOverAtShutdown, !model.conf.failoverAtShutdown,
             deployment.stops.allSatisfy({ $0.signalReachesServer && !$0.sendsShutdown })
         else { return nil }
@@ -59,14 +59,14 @@ extension Proposals {
 
     /// Stops the next pod only once the previous one has its data again; nil if that is already so.
     var dataBeforeNext: Proposal? {
-        guard let deployment = faults.model.kubernetes, !deployment.waitsForSync, model.shape.isReplicated else {
+        guard let deployment = model.kubernetes, !deployment.waitsForSync, model.shape.isReplicated else {
             return nil
         }
         return Proposal(kind: .dataBeforeNext, title: "Add a \(SyncProbe.summary)", files: SyncProbe.change(for: model))
     }
 
     var disruptionBudget: Proposal? {
-        guard let deployment = faults.model.kubernetes, !deployment.hasPDB else { return nil }
+        guard let deployment = model.kubernetes, !deployment.hasPDB else { return nil }
         let budget = deployment.oneAtATime
         let object: Fragment = [
             "apiVersion": .string(deployment.budgetVersion), "kind": "PodDisruptionBudget",

@@ -20,6 +20,13 @@ struct NewReplicas {
         let masters: [Int]
     }
 
+    /// One way in which the scheduler may place all pods.
+    private struct Sample {
+        let placements: [Placement]
+        /// Its relative probability.
+        let weight: Int
+    }
+
     /// Existing pods stay in place; `grown` adds one for each. Nil if their placement is unknown.
     init?(of grown: SystemModel, beside before: SystemModel, domains: [FaultDomain]) {
         let masters = before.shape.masters
@@ -27,12 +34,12 @@ struct NewReplicas {
             let placement = old.placement,
             case .kubernetes(let deployment) = grown.deployment
         else { return nil }
-        let (draws, cordons) = NewReplicas.steered(grown, deployment, beside: before, on: placement)
+        let (samples, cordons) = NewReplicas.steered(grown, deployment, beside: before, on: placement)
         self.cordons = cordons
         let zones = deployment.objects.nodes.reduce(into: [String: Set<String>]()) { zones, node in
             zones[node.name] = Set(domains.filter { $0.workers.contains(node.name) }.map(\.name))
         }
-        func meet(_ new: Int, _ master: Int, _ placements: [Placement]) -> (worker: Bool, zone: Bool) {
+        func sharing(_ new: Int, _ master: Int, _ placements: [Placement]) -> (worker: Bool, zone: Bool) {
             guard let one = placements[masters + new].node, let other = placements[master].node else {
                 return (false, false)
             }
@@ -40,67 +47,71 @@ struct NewReplicas {
         }
         // A shared zone costs less than a shared worker, whatever the probabilities.
         func sharingCost(_ new: Int, _ master: Int, _ placements: [Placement]) -> Int {
-            let shared = meet(new, master, placements)
+            let shared = sharing(new, master, placements)
             let workerCost = shared.worker ? 20 : 0
             let zoneCost = shared.zone ? 1 : 0
             return workerCost + zoneCost
         }
         let costs = (0..<masters).map { new in
             (0..<masters).map { master in
-                draws.reduce(0) { sum, draw in
-                    sum + draw.weight * sharingCost(new, master, draw.placements)
+                samples.reduce(0) { sum, sample in
+                    sum + sample.weight * sharingCost(new, master, sample.placements)
                 }
             }
         }
         // If each shard has its own StatefulSet, a new pod follows the master of its set unless that is worse.
         let step = deployment.roster.sets.count == masters ? 0 : 1
         let inTurn = (0..<masters).map { ($0 + step) % masters }
-        let pairs = cordons.isEmpty ? NewReplicas.cheapest(costs, from: inTurn) : inTurn
-        func totalCost(_ placements: [Placement]) -> Int {
-            pairs.enumerated().reduce(0) { sum, pair in
-                sum + sharingCost(pair.offset, pair.element, placements)
-            }
-        }
+        let masterOfReplica = cordons.isEmpty ? NewReplicas.cheapest(costs, from: inTurn) : inTurn
         // The advice reports the likeliest placement, not a lucky one.
-        guard let likeliest = draws.first?.placements else { return nil }
-        let isApart = totalCost(likeliest) == 0
-        mayShareWithMasters = draws.contains { draw in
-            pairs.enumerated().contains {
-                let met = meet($0.offset, $0.element, draw.placements)
-                return met.worker || met.zone && isApart
+        guard let likeliest = samples.first?.placements else { return nil }
+        let isApart = masterOfReplica.enumerated().allSatisfy { replica, master in
+            sharingCost(replica, master, likeliest) == 0
+        }
+        mayShareWithMasters = samples.contains { sample in
+            masterOfReplica.enumerated().contains { replica, master in
+                let shared = sharing(replica, master, sample.placements)
+                return shared.worker || (shared.zone && isApart)
             }
         }
-        model = grown.settled(at: likeliest, beside: masters)
+        model = grown.pinned(at: likeliest, beside: masters)
         situation = Situation(
             workers: likeliest.map(\.node),
             shards: (0..<masters).map { master in
-                [master] + pairs.indices.filter { pairs[$0] == master }.map { masters + $0 }
+                [master] + masterOfReplica.indices.filter { masterOfReplica[$0] == master }.map { masters + $0 }
             })
     }
 
     /// The new pods' possible places, with cordons if these help. The scheduler only prefers to spread a set, and a new
     /// disk can tie a pod to its place permanently.
     private static func steered(
-        _ grown: SystemModel, _ deployment: KubernetesDeployment, beside before: SystemModel, on homes: [String?]
-    ) -> (draws: [(placements: [Placement], weight: Int)], cordons: [Cordon]) {
-        let (masters, roster) = (homes.indices, deployment.roster)
+        _ grown: SystemModel, _ deployment: KubernetesDeployment, beside before: SystemModel,
+        on mastersWorkers: [String?]
+    ) -> (samples: [Sample], cordons: [Cordon]) {
+        let masters = mastersWorkers.indices
+        let roster = deployment.roster
         let free = placements(of: grown, beside: before, cordons: [])
         let isSetPerShard =
             roster.sets.count == masters.count
             && masters.allSatisfy { roster.seats[$0].set == roster.seats[masters.count + $0].set }
-        let mayMeet = free.contains { draw in masters.contains { draw.placements[masters.count + $0].node == homes[$0] }
+        let mayShareWorker = free.contains { sample in
+            masters.contains { master in sample.placements[masters.count + master].node == mastersWorkers[master] }
         }
-        guard isSetPerShard, mayMeet else { return (free, []) }
-        let (occupied, usable) = (Set(homes.compactMap(\.self)).sorted(), deployment.usableWorkers)
-        let residents = occupied.map { worker in masters.filter { homes[$0] == worker } }
+        guard isSetPerShard, mayShareWorker else { return (free, []) }
+        let occupied = Set(mastersWorkers.compactMap(\.self)).sorted()
+        let usable = deployment.usableWorkers
+        let residents = occupied.map { worker in masters.filter { mastersWorkers[$0] == worker } }
         // A worker that is cordoned already must stay so.
-        let ofOwn = zip(occupied, residents).map { Cordon(workers: [$0].filter(usable.contains), masters: $1) }
+        let ownWorkers = zip(occupied, residents).map { worker, masters in
+            Cordon(workers: [worker].filter(usable.contains), masters: masters)
+        }
         // If room is short, the first pods could fill the others' only places. Each group then gets one uncordoned
         // worker.
         let inTurn = residents.indices.map { index in
             Cordon(workers: usable.filter { $0 != occupied[(index + 1) % occupied.count] }, masters: residents[index])
         }
-        for cordons in [ofOwn] + (occupied.count > 1 ? [inTurn] : []) {
+        let choices = occupied.count > 1 ? [ownWorkers, inTurn] : [ownWorkers]
+        for cordons in choices {
             let steered = placements(of: grown, beside: before, cordons: cordons)
             if steered.allSatisfy({ $0.placements.allSatisfy { $0.node != nil } }) { return (steered, cordons) }
         }
@@ -111,51 +122,55 @@ struct NewReplicas {
     /// zones did not count, then with random tie-breaks.
     private static func placements(
         of grown: SystemModel, beside before: SystemModel, cordons: [Cordon]
-    ) -> [(placements: [Placement], weight: Int)] {
+    ) -> [Sample] {
         let old = before.shape.nodes
-        let draws = max(4, min(24, 400 / max(1, grown.shape.nodes - old)))
-        var rng = RandomStream(seed: 1, runNumber: 0, purpose: .scheduler, entity: 0)
+        let sampleCount = max(4, min(24, 400 / max(1, grown.shape.nodes - old)))
+        var random = RandomStream(seed: 1, runNumber: 0, purpose: .scheduler, entity: 0)
         let order = cordons.isEmpty ? nil : cordons.flatMap(\.masters).map { old + $0 }
         let closed = Dictionary(
             uniqueKeysWithValues: cordons.flatMap { cordon in cordon.masters.map { (old + $0, cordon.workers) } })
         func isOpen(_ worker: String, to pod: Int) -> Bool { closed[pod]?.contains(worker) != true }
         func emptiest(_ pod: Int, _ decision: Decision, _ placements: [Placement]) -> String? {
-            let taken = placements.compactMap(\.node).reduce(into: [:]) { $0[$1, default: 0] += 1 }
-            func rank(_ verdict: NodeVerdict) -> (Int, Int, String) {
-                (-(verdict.score("InterPodAffinity") ?? 0), taken[verdict.node] ?? 0, verdict.node)
+            var podCounts: [String: Int] = [:]
+            for worker in placements.compactMap(\.node) { podCounts[worker, default: 0] += 1 }
+            func rank(_ verdict: NodeVerdict) -> (affinityPenalty: Int, pods: Int, name: String) {
+                (-(verdict.score("InterPodAffinity") ?? 0), podCounts[verdict.node] ?? 0, verdict.node)
             }
-            return decision.nodes.filter { $0.feasible && isOpen($0.node, to: pod) }.min {
-                rank($0) < rank($1)
-            }?.node
+            let allowed = decision.nodes.filter { $0.feasible && isOpen($0.node, to: pod) }
+            return allowed.min { rank($0) < rank($1) }?.node
         }
-        return [(grown.placements(beside: before, in: order, emptiest), draws / 2)]
-            + (0..<draws).map { _ in
-                let drawn = grown.placements(beside: before, in: order) { pod, decision, placements in
-                    let tied = decision.tied.filter { isOpen($0, to: pod) }
-                    return tied.isEmpty
-                        ? emptiest(pod, decision, placements) : tied[Int(rng.next() % UInt64(tied.count))]
-                }
-                return (drawn, 1)
+        let likeliest = grown.placements(beside: before, in: order, emptiest)
+        var samples = [Sample(placements: likeliest, weight: sampleCount / 2)]
+        for _ in 0..<sampleCount {
+            let drawn = grown.placements(beside: before, in: order) { pod, decision, placements in
+                let tied = decision.tied.filter { isOpen($0, to: pod) }
+                if tied.isEmpty { return emptiest(pod, decision, placements) }
+                return tied[Int(random.next() % UInt64(tied.count))]
             }
+            samples.append(Sample(placements: drawn, weight: 1))
+        }
+        return samples
     }
 
-    /// Assigns a master to each replica, by swapping pairs until no swap helps.
+    /// Assigns a master to each replica, by swapping the masters of two replicas until no swap helps.
+    ///
+    /// - Parameter costs: indexed by replica, and then by master.
     private static func cheapest(_ costs: [[Int]], from start: [Int]) -> [Int] {
-        var pairs = start
+        var masterOfReplica = start
         var isBetter = true
         while isBetter {
             isBetter = false
-            for one in pairs.indices {
-                for other in pairs.indices.dropFirst(one + 1)
-                where costs[one][pairs[other]] + costs[other][pairs[one]]
-                    < costs[one][pairs[one]] + costs[other][pairs[other]]
-                {
-                    pairs.swapAt(one, other)
+            for one in masterOfReplica.indices {
+                for other in masterOfReplica.indices.dropFirst(one + 1) {
+                    let current: Int = costs[one][masterOfReplica[one]] + costs[other][masterOfReplica[other]]
+                    let swapped: Int = costs[one][masterOfReplica[other]] + costs[other][masterOfReplica[one]]
+                    guard swapped < current else { continue }
+                    masterOfReplica.swapAt(one, other)
                     isBetter = true
                 }
             }
         }
-        return pairs
+        return masterOfReplica
     }
 }
 
@@ -163,7 +178,7 @@ extension SystemModel {
     /// Adds pods to a running cluster. The old pods stay where they are, and the scheduler places the new ones.
     func scheduledAlongside(_ before: SystemModel) -> SystemModel {
         guard case .kubernetes(let old) = before.deployment, let placement = old.placement else { return self }
-        return settled(
+        return pinned(
             at: placements(beside: before) { _, decision, _ in decision.tied.first }, beside: placement.count)
     }
 
@@ -183,8 +198,9 @@ extension SystemModel {
             let placement = old.placement
         else { return [] }
         let study = deployment.placementStudy
-        var placements = deployment.roster.seats.indices.map { pod in
-            placement.indices.contains(pod) ? placement[pod].map { Placement.node($0) } ?? .notCreated : .notCreated
+        var placements = deployment.roster.seats.indices.map { pod -> Placement in
+            guard placement.indices.contains(pod), let worker = placement[pod] else { return .notCreated }
+            return .node(worker)
         }
         for pod in order ?? Array(placements.indices.dropFirst(placement.count)) {
             let decision = study.recreate(pod: pod, given: placements)
@@ -195,7 +211,8 @@ extension SystemModel {
         return placements
     }
 
-    fileprivate func settled(at placements: [Placement], beside count: Int) -> SystemModel {
+    /// A copy with these placements. The volumes of all pods after the first `count` are tied to their workers.
+    fileprivate func pinned(at placements: [Placement], beside count: Int) -> SystemModel {
         guard case .kubernetes(var kubernetes) = deployment else { return self }
         kubernetes.placement = placements.map(\.node)
         kubernetes.pinVolumes(of: count..<placements.count, to: placements.map(\.node))

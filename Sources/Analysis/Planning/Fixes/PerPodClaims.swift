@@ -55,18 +55,19 @@ struct PerPodClaims {
             needs.flatMap { need in
                 let set = deployment.roster.sets[need.set]
                 let mount: Fragment = ["name": .string(need.volume), "mountPath": .string(need.home.directory)]
-                let room: FileChange.Edit =
+                let mounting: FileChange.Edit =
                     need.home.volume.map { .withoutVolume($0) } ?? .containerItem("volumeMounts", mount)
-                return ([room] + edits(claiming: need.volume, of: set)).map { FileChange.Edit.only(set.name, $0) }
+                return ([mounting] + edits(claiming: need.volume, of: set)).map { FileChange.Edit.only(set.name, $0) }
             })
     }
 
     private func edits(claiming volume: String, of set: StatefulSet) -> [FileChange.Edit] {
         let storage = storageClass
-        let spec = Fragment.map(
-            (storage.isDefault ? [] : [.init("storageClassName", .string(storage.name))]) + [
-                .init("accessModes", ["ReadWriteOnce"]), .init("resources", ["requests": ["storage": "1Gi"]]),
-            ])
+        var entries: [Fragment.Entry] = []
+        if !storage.isDefault { entries.append(.init("storageClassName", .string(storage.name))) }
+        entries.append(.init("accessModes", ["ReadWriteOnce"]))
+        entries.append(.init("resources", ["requests": ["storage": "1Gi"]]))
+        let spec = Fragment.map(entries)
         guard set.controller == .deployment else {
             return [.workloadItem("volumeClaimTemplates", ["metadata": ["name": .string(volume)], "spec": spec])]
         }
@@ -84,10 +85,12 @@ struct PerPodClaims {
     // MARK: Model changes
 
     private var changed: SystemModel {
-        var (model, kubernetes) = (model, deployment)
+        var model = model
+        var kubernetes = deployment
         let storage = storageClass
         if !kubernetes.objects.storageClasses.contains(storage) { kubernetes.objects.storageClasses.append(storage) }
-        let (needs, names) = (needs, deployment.roster.sets.map(\.name))
+        let needs = needs
+        let names = deployment.roster.sets.map(\.name)
         kubernetes.changeRoster { roster in
             roster.changeSets { set in
                 guard let need = needs.first(where: { names[$0.set] == set.name }) else { return }
@@ -117,7 +120,8 @@ struct PerPodClaims {
     /// controller fails to give a running pod the claim that it lacks, and does not look at later pods
     /// (processReplica). So it replaces none by itself, and the pods must be deleted from ordinal 0 up.
     private var steps: [Step] {
-        let (shell, roster) = (ServerShell(model), deployment.roster)
+        let shell = ServerShell(model)
+        let roster = deployment.roster
         let sets = needs.map { roster.sets[$0.set] }
         let rejoin =
             "each pod returns with a new ID: CLUSTER FORGET the old ID, add the pod as a replica, and wait for its sync"
@@ -129,21 +133,19 @@ struct PerPodClaims {
                 )
             ]
         }
-        let deletions = sets.map { Step(shown: [shell.command("delete statefulset", [$0.name, "--cascade=orphan"])]) }
-        let hasReplicas = (0..<model.shape.masters).allSatisfy(model.shape.hasReplicas)
-        let replacement: [Step] =
-            hasReplicas
-            ? []
-            : [.manual("a master without a replica loses its data with its pod: back it up, then replace the pods")]
-        return [
+        var steps: [Step] = [
             .hint("claims can't be added to an existing StatefulSet: delete it but keep its pods, then apply this")
         ]
-            + deletions + [
-                .applyingFiles,
-                .hint(
-                    "delete one pod at a time, from ordinal 0 up; for a master, first run CLUSTER FAILOVER"
-                ),
-                .hint(rejoin),
-            ] + replacement
+        steps += sets.map { Step(shown: [shell.command("delete statefulset", [$0.name, "--cascade=orphan"])]) }
+        steps += [
+            .applyingFiles,
+            .hint("delete one pod at a time, from ordinal 0 up; for a master, first run CLUSTER FAILOVER"),
+            .hint(rejoin),
+        ]
+        if !(0..<model.shape.masters).allSatisfy(model.shape.hasReplicas) {
+            steps.append(
+                .manual("a master without a replica loses its data with its pod: back it up, then replace the pods"))
+        }
+        return steps
     }
 }

@@ -7,7 +7,7 @@ import SystemModel
 /// Rules for the scheduler.
 extension Proposals {
     private var antiAffinity: PodAffinityTerm? {
-        faults.model.kubernetes.map {
+        model.kubernetes.map {
             PodAffinityTerm(labelSelector: $0.serverSelector, topologyKey: "kubernetes.io/hostname")
         }
     }
@@ -16,19 +16,18 @@ extension Proposals {
     var hasWorkerForEachPod: Bool { state.usableWorkers.count >= model.shape.nodes || state.assumesWorkers }
 
     var requiredAntiAffinity: Proposal? {
-        guard var term = antiAffinity, let deployment = faults.model.kubernetes else { return nil }
+        guard var term = antiAffinity, let deployment = model.kubernetes else { return nil }
         let existing = deployment.roster.sets.flatMap(\.template.spec.affinity.podAnti.required)
+        var title = "Add required anti-affinity, so that no two pods share a worker"
         if let own = existing.first {
             // The user's rule stays, except that it no longer applies to Jobs.
             term.labelSelector = own.labelSelector
             guard !deployment.hookJobs.isEmpty, existing.allSatisfy({ $0 == term }) else { return nil }
             term.labelSelector = own.labelSelector?.excludingJobs
+            title = "Keep the chart's Job out of the required anti-affinity"
         }
         return Proposal(
-            kind: .requiredAntiAffinity,
-            title: existing.isEmpty
-                ? "Add required anti-affinity, so that no two pods share a worker"
-                : "Keep the chart's Job out of the required anti-affinity",
+            kind: .requiredAntiAffinity, title: title,
             layout: model.changingSets { $0.template.spec.affinity.podAnti.required = [term] }.rolledOut,
             files: FileChange([.pod([.init("affinity", Self.required(term))])]),
             condition: state.assumesWorkers ? "This needs at least \(model.shape.nodes) workers." : nil)
@@ -51,7 +50,8 @@ extension Proposals {
 extension ClusterState {
     /// The input has neither workers nor pods.
     var assumesWorkers: Bool {
-        (!situations.isKnown || model.evidence.hasChosenRoles && !knowsPlacement) && !model.evidence.workers.isKnown
+        let lacksPods = !situations.isKnown || (model.evidence.hasChosenRoles && !knowsPlacement)
+        return lacksPods && !model.evidence.workers.isKnown
     }
 }
 

@@ -43,8 +43,13 @@ package struct Proposal: Sendable {
         kind: Kind, title: String, layout: SystemModel? = nil, files: FileChange = FileChange(), steps: [Step] = [],
         names: [String]? = nil, condition: String? = nil
     ) {
-        (self.kind, self.title, self.layout, self.files, self.steps) = (kind, title, layout, files, steps)
-        (self.names, self.condition) = (names, condition)
+        self.kind = kind
+        self.title = title
+        self.layout = layout
+        self.files = files
+        self.steps = steps
+        self.names = names
+        self.condition = condition
     }
 
     /// Commands or YAML, as they are typed.
@@ -52,7 +57,8 @@ package struct Proposal: Sendable {
     /// - Parameter describe: how to make a file change; by default, in the workload's manifest.
     package func instructions(for model: SystemModel, describe: ((FileChange) -> [String])? = nil) -> [String] {
         func lines(_ change: FileChange) -> [String] {
-            change.isEmpty ? [] : describe?(change) ?? change.lines(template: model.podTemplate)
+            if change.isEmpty { return [] }
+            return describe?(change) ?? change.lines(template: model.podTemplate)
         }
         // The running servers need these changes before any pod restarts with the new files.
         let isLiveFirst = kind == .appendOnly || kind == .moreMemory

@@ -14,7 +14,10 @@ struct Proposals {
     private let processor: CPUProposal?
 
     init(_ state: ClusterState, homes: [DataDirectory] = [], processor: CPUProposal? = nil) {
-        (model, self.state, self.homes, self.processor) = (state.model, state, homes, processor)
+        model = state.model
+        self.state = state
+        self.homes = homes
+        self.processor = processor
         faults = StandardFaults(model)
         shell = ServerShell(model)
     }
@@ -23,7 +26,7 @@ struct Proposals {
     func proposal(_ kind: Proposal.Kind) -> Proposal? {
         switch kind {
         case .connection: nextRepair
-        case .anotherReplica: lacksPods || model.kubernetes?.placement?.contains(nil) == true ? nil : anotherReplica
+        case .anotherReplica: hasMissingOrPendingPod ? nil : anotherReplica
         case .anotherWorker: anotherWorker
         case .spareWorker: spareWorker
         case .shardSpread: shardSpread
@@ -51,6 +54,9 @@ struct Proposals {
         }
     }
 
+    var hasMissingOrPendingPod: Bool { lacksPods || model.kubernetes?.placement?.contains(nil) == true }
+
+    /// The most urgent repair that the cluster needs.
     private var nextRepair: Proposal? {
         Repair(model)?.proposal ?? reconnectedServers ?? acceptedWrites ?? runningServers ?? finishedMigrations
             ?? failoverAllowed ?? workingReplicas ?? finishedRollout
@@ -58,7 +64,7 @@ struct Proposals {
 
     var situations: Situations { state.situations }
 
-    var roster: PodRoster? { faults.model.kubernetes?.roster }
+    var roster: PodRoster? { model.kubernetes?.roster }
 
     /// Each server is named after the one that has its role in the situation.
     func names(in situation: Situation) -> [String] {

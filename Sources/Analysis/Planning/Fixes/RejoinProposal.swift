@@ -10,7 +10,7 @@ extension Proposals {
     /// change the addresses that clients are redirected to. A name must also fit into 45 characters, and stays wrong
     /// for as long as it is cached, even after a single pod has restarted.
     var rejoin: Proposal? {
-        guard let deployment = faults.model.kubernetes, model.shape.nodes > 1, !deployment.hasRejoinHook,
+        guard let deployment = model.kubernetes, model.shape.nodes > 1, !deployment.hasRejoinHook,
             deployment.announced.allSatisfy({ $0 == .podAddress })
         else { return nil }
         let roster = deployment.roster
@@ -40,7 +40,11 @@ extension Proposals {
 
     /// A Service's name is a DNS label: up to 63 characters, without dots, that begin with a letter.
     private static func serviceName(for workload: String) -> String {
-        let plain = workload.map { $0.isASCII && ($0.isLowercase || $0.isNumber) ? $0 : "-" }
-        return (plain.first?.isLetter == true ? "" : "r") + String(plain.prefix(55)) + "-rejoin"
+        let label = workload.prefix(55).map { character -> Character in
+            let isAllowed = character.isASCII && (character.isLowercase || character.isNumber)
+            return isAllowed ? character : "-"
+        }
+        let prefix = label.first?.isLetter == true ? "" : "r"
+        return "\(prefix)\(String(label))-rejoin"
     }
 }

@@ -26,32 +26,36 @@ struct Relocation: Sendable, Equatable {
         domains: [FaultDomain] = [],
         keepsShards: Bool = false, limit: Int = 500
     ) {
-        func fatal(_ situation: Situation) -> Int {
+        func fatalLosses(_ situation: Situation) -> Int {
             workers.count { !situation.losing(worker: $0).recovers }
                 + domains.count { !situation.losing($0).recovers }
         }
+        func cost(_ relocation: Relocation) -> (fatalLosses: Int, steps: Int) {
+            (fatalLosses(relocation.result), relocation.steps)
+        }
         let replicas = movable ?? situation.replicas
-        let even = situation.workers.count / max(1, workers.count)
-        let share = min(domains.isEmpty ? even : max(1, even), replicas.count)
-        guard share > 0 else { return nil }
+        var moveCount = situation.workers.count / max(1, workers.count)
+        if !domains.isEmpty { moveCount = max(1, moveCount) }
+        moveCount = min(moveCount, replicas.count)
+        guard moveCount > 0 else { return nil }
         var best: Relocation?
         var seen = 0
+        // Visits every combination of `moveCount` replicas.
         func visit(_ chosen: [Int], from next: Int) {
             guard seen < limit else { return }
-            guard chosen.count < share else {
+            guard chosen.count < moveCount else {
                 seen += 1
                 let candidate = Relocation(
                     moving: chosen, of: situation, to: worker, among: workers, domains: domains,
                     keepsShards: keepsShards)
-                if best.map({ (fatal(candidate.result), candidate.steps) < (fatal($0.result), $0.steps) }) ?? true {
-                    best = candidate
-                }
+                if let best, cost(best) <= cost(candidate) { return }
+                best = candidate
                 return
             }
             for index in replicas.indices.dropFirst(next) { visit(chosen + [replicas[index]], from: index + 1) }
         }
         visit([], from: 0)
-        guard let best, fatal(best.result) < fatal(situation) else { return nil }
+        guard let best, fatalLosses(best.result) < fatalLosses(situation) else { return nil }
         self = best
     }
 

@@ -14,34 +14,39 @@ extension Proposals {
 
     var anotherReplica: Proposal? {
         guard !hasEnoughReplicas else { return nil }
-        if let deployment = faults.model.kubernetes, let resource = deployment.resource {
+        if let deployment = model.kubernetes, let resource = deployment.resource {
             return deployment.clusterOperator == nil ? nil : self.replicas(addedTo: resource)
         }
         // A second pod of a Deployment would share the first one's claim.
         guard roster?.sets.contains(where: { $0.controller == .deployment }) != true else { return nil }
         let (larger, workers) = withRoom(model.withAnotherReplica())
-        let first = NewReplicas(of: larger, beside: model, domains: faults.domains)
-        let settled = first?.model ?? larger.scheduledAlongside(model)
+        // Nil unless these are the cluster's first replicas.
+        let firstReplicas = NewReplicas(of: larger, beside: model, domains: faults.domains)
+        let scheduled = firstReplicas?.model ?? larger.scheduledAlongside(model)
         let count = model.shape.masters
         let newServers = (0..<count).map { model.shape.nodes + $0 }
         // Each new server follows a master on another worker, as far as possible.
-        let situation = first?.situation ?? Situations(settled).likeliest
-        let apart =
-            first == nil && situations.isKnown
-            ? model.separation(of: situation, domains: faults.domains) : nil
-        let chosen = first?.situation ?? apart?.result
-        let changed = chosen.map(settled.placed) ?? settled
+        let situation = firstReplicas?.situation ?? Situations(scheduled).likeliest
+        let mayReassign = firstReplicas == nil && situations.isKnown
+        let apart = mayReassign ? model.separation(of: situation, domains: faults.domains) : nil
+        let chosen = firstReplicas?.situation ?? apart?.result
+        let changed = chosen.map(scheduled.placed) ?? scheduled
         let shards = (chosen ?? situation).shards
         let pairs = newServers.enumerated().map { index, server in
             (server: server, master: shards.first { $0.contains(server) }?.first ?? index)
         }
-        var steps = workers.map { join($0, in: settled) }
-        steps +=
-            faults.isKubernetes
-            ? scaling(to: settled, pairs, first?.cordons ?? []) : starting(pairs, situation, in: settled)
-        if first?.mayShareWithMasters == true {
+        var steps = workers.map { join($0, in: scheduled) }
+        if faults.isKubernetes {
+            steps += scaling(to: scheduled, pairs, firstReplicas?.cordons ?? [])
+        } else {
+            steps += starting(pairs, situation, in: scheduled)
+        }
+        var condition: String?
+        if firstReplicas?.mayShareWithMasters == true {
+            let zone = faults.domains.isEmpty ? "" : ", or in its zone"
+            condition = "This works only if the scheduler puts no new pod on its master's worker\(zone)."
             if pairs.allSatisfy({ situation.workers[$0.server] != situation.workers[$0.master] }) {
-                steps.append(ServerShell(settled).separation.as(.scaling))
+                steps.append(ServerShell(scheduled).separation.as(.scaling))
             }
             steps.append(
                 .note(
@@ -49,17 +54,15 @@ extension Proposals {
             )
         }
         steps += shell.replicate(moves: apart?.moves.filter { !newServers.contains($0.replica) } ?? [])
-        steps += ServerShell(settled).awaitSync(newServers).map { $0.as(.scaling) }
+        steps += ServerShell(scheduled).awaitSync(newServers).map { $0.as(.scaling) }
         var proposal = Proposal(
             kind: .anotherReplica, title: replicaTitle(newWorkers: workers.count), layout: changed, steps: steps,
             names: chosen.map { chosen in
-                let faults = StandardFaults(settled)
-                return chosen.serversByPosition(in: settled.shape).map { $0.map(faults.name(of:)) ?? "" }
+                let faults = StandardFaults(scheduled)
+                return chosen.serversByPosition(in: scheduled.shape).map { $0.map(faults.name(of:)) ?? "" }
             },
-            condition: first?.mayShareWithMasters == true
-                ? "This works only if the scheduler puts no new pod on its master's worker"
-                    + (faults.domains.isEmpty ? "." : ", or in its zone.") : nil)
-        proposal.filesAfterSteps = replicaCounts(of: settled)
+            condition: condition)
+        proposal.filesAfterSteps = replicaCounts(of: scheduled)
         return proposal
     }
 
@@ -69,27 +72,28 @@ extension Proposals {
         let hasFirstRoles = (0..<model.shape.masters).allSatisfy { faults.name(of: $0).hasSuffix("-leader-\($0)") }
         guard model.hasFixedShards || hasFirstRoles else { return nil }
         let (larger, workers) = withRoom(model.withAnotherReplica())
-        let settled = larger.scheduledAlongside(model)
-        let shape = settled.shape
-        let (type, spec): (String, Fragment) =
-            switch resource.release.kind {
-            case .valkeyOperator: ("valkeycluster.valkey.io", ["replicas": .plain("\(shape.replicasPerMaster)")])
-            case .redisOperator:
-                (
-                    "rediscluster.redis.redis.opstreelabs.in",
-                    ["redisFollower": ["replicas": .plain("\(shape.nodes - shape.masters)")]]
-                )
-            }
+        let scheduled = larger.scheduledAlongside(model)
+        let shape = scheduled.shape
+        let type: String
+        let spec: Fragment
+        switch resource.release.kind {
+        case .valkeyOperator:
+            type = "valkeycluster.valkey.io"
+            spec = ["replicas": .plain("\(shape.replicasPerMaster)")]
+        case .redisOperator:
+            type = "rediscluster.redis.redis.opstreelabs.in"
+            spec = ["redisFollower": ["replicas": .plain("\(shape.nodes - shape.masters)")]]
+        }
         // The other changes restart pods, so they wait until the replicas can take over.
         let scaling: [Step] = [
             shell.scale(resource: "\(type)/\(resource.name)", patch: ["spec": spec]),
             .manual("wait until the operator has added the replicas, and they are in sync"),
         ]
         var proposal = Proposal(
-            kind: .anotherReplica, title: replicaTitle(newWorkers: workers.count), layout: settled,
-            steps: workers.map { join($0, in: settled) } + scaling,
+            kind: .anotherReplica, title: replicaTitle(newWorkers: workers.count), layout: scheduled,
+            steps: workers.map { join($0, in: scheduled) } + scaling,
             condition: "The scheduler may put a new pod beside its master: run Rehearse again afterwards.")
-        proposal.filesAfterSteps = replicaCounts(of: settled)
+        proposal.filesAfterSteps = replicaCounts(of: scheduled)
         return proposal
     }
 
@@ -97,13 +101,13 @@ extension Proposals {
         let replicas = model.shape.replicasPerMaster
         let counts = Set((0..<model.shape.masters).map { model.shape.replicas(of: $0).count })
         let title = counts.count > 1 || replicas == 0 ? "Add a replica" : "Run \(replicas + 1) replicas"
-        let domainNoun =
+        let workers =
             switch newWorkers {
             case 0: ""
             case 1: ", on one more worker"
             default: ", on \(newWorkers) more workers"
             }
-        return "\(title) for each master\(domainNoun)"
+        return "\(title) for each master\(workers)"
     }
 
     private func replicaCounts(of grown: SystemModel) -> FileChange {
@@ -115,7 +119,8 @@ extension Proposals {
     private func withRoom(_ larger: SystemModel) -> (model: SystemModel, workers: [String]) {
         let waiting = larger.podsWithoutNode(beside: model)
         guard waiting > 0 else { return (larger, []) }
-        var (roomier, workers) = (larger, [String]())
+        var roomier = larger
+        var workers = [String]()
         func add(_ count: Int) {
             for _ in 0..<count {
                 workers.append(newWorker(besides: workers))
@@ -125,15 +130,17 @@ extension Proposals {
         add(1)
         let left = roomier.podsWithoutNode(beside: model)
         // Each new worker takes as many pods as the first one.
-        let share = waiting - left
-        guard share > 0 else { return (larger, []) }
-        add((left + share - 1) / share)
-        return left == 0 || roomier.podsWithoutNode(beside: model) == 0 ? (roomier, workers) : (larger, [])
+        let podsPerWorker = waiting - left
+        guard podsPerWorker > 0 else { return (larger, []) }
+        add((left + podsPerWorker - 1) / podsPerWorker)
+        guard left == 0 || roomier.podsWithoutNode(beside: model) == 0 else { return (larger, []) }
+        return (roomier, workers)
     }
 
     private func grownSets(of changed: SystemModel) -> [StatefulSet] {
         guard let roster, let larger = changed.kubernetes?.roster else { return [] }
-        return larger.sets.filter { set in !roster.sets.contains { ($0.name, $0.replicas) == (set.name, set.replicas) }
+        return larger.sets.filter { set in
+            !roster.sets.contains { $0.name == set.name && $0.replicas == set.replicas }
         }
     }
 
@@ -153,10 +160,10 @@ extension Proposals {
     private func scaling(to changed: SystemModel, _ pairs: [Pair], _ cordons: [NewReplicas.Cordon]) -> [Step] {
         guard let grown = changed.kubernetes else { return [] }
         let shell = ServerShell(changed)
-        let isByHand = !grown.objects.persistentVolumes.isEmpty && !grown.makesVolumes
-        let volumes =
-            isByHand
-            ? [Step.manual("create \(model.shape.masters) more PersistentVolumes, like the existing ones")] : []
+        var volumes: [Step] = []
+        if !grown.objects.persistentVolumes.isEmpty, !grown.makesVolumes {
+            volumes.append(.manual("create \(model.shape.masters) more PersistentVolumes, like the existing ones"))
+        }
         let steered = cordons.flatMap { cordon in
             let scaled = cordon.masters.map { shell.scale(grown.roster.set(of: $0)) }
             let started = cordon.masters.map { shell.awaitStart(model.shape.nodes + $0) }
@@ -167,10 +174,11 @@ extension Proposals {
         // One at a time and in order: under OrderedReady a pod that is not Ready until it joins holds up the next.
         let joins = pairs.sorted { grown.roster.seats[$0.server].ordinal < grown.roster.seats[$1.server].ordinal }
             .flatMap { shell.add($0.server, asReplicaOf: $0.master) }
-        let steps =
-            (cordons.isEmpty ? grownSets(of: changed).map(shell.scale) : steered)
-            + [.hint("add each new pod as soon as it is Running; it may not become Ready before that")] + joins
-            + [.hint("set the same replica count in the manifest, or the next kubectl apply removes the new pods")]
+        var steps: [Step] = cordons.isEmpty ? grownSets(of: changed).map(shell.scale) : steered
+        steps.append(.hint("add each new pod as soon as it is Running; it may not become Ready before that"))
+        steps += joins
+        steps.append(
+            .hint("set the same replica count in the manifest, or the next kubectl apply removes the new pods"))
         return volumes + steps.map { $0.as(.scaling) }
     }
 }

@@ -8,7 +8,7 @@ import Wording
 extension Proposals {
     /// For servers that are down, except pods without a worker; nil if there is none.
     var runningServers: Proposal? {
-        let placement = faults.model.kubernetes?.placement
+        let placement = model.kubernetes?.placement
         let broken = model.servers.down.filter { server in placement.map { $0[server] != nil } ?? true }
         guard !broken.isEmpty else { return nil }
         var repaired = model
@@ -26,21 +26,25 @@ extension Proposals {
         let queries = broken.filter { !lost.servers.contains($0) }.map {
             shell.command("describe pod", [faults.name(of: $0)])
         }
-        let others: [Step] =
-            queries.isEmpty ? [] : [.manual("fix the errors in the pod events; \(next)", details: queries)]
+        var steps = lost.steps
+        if !queries.isEmpty { steps.append(.manual("fix the errors in the pod events; \(next)", details: queries)) }
         // A master and its replica that get new addresses together may not find each other.
-        let reconnection = lost.servers.count > 1 && broken == model.servers.down ? shell.reconnection : []
-        return running(broken, in: repaired, steps: lost.steps + others + reconnection)
+        if lost.servers.count > 1, broken == model.servers.down { steps += shell.reconnection }
+        return running(broken, in: repaired, steps: steps)
     }
 
     /// A master that was replaced comes back as a replica. If several could replace it, the worst one is assumed.
     private func running(_ servers: [Int], in repaired: SystemModel, steps: [Step]) -> Proposal {
-        let whole = Situations(repaired).likeliest
-        let ways = situations.all.map { way in
-            way.situation.masters.filter { !whole.masters.contains($0) }.reduce(whole) { $0.promoting($1) }
+        let original = Situations(repaired).likeliest
+        let outcomes = situations.all.map { possibility -> Situation in
+            let promoted = possibility.situation.masters.filter { !original.masters.contains($0) }
+            return promoted.reduce(original) { situation, replica in situation.promoting(replica) }
         }
-        func fatal(_ way: Situation) -> Int { faults.workers.count { !way.losing(worker: $0).recovers } }
-        let after = ways.max { fatal($0) < fatal($1) }.flatMap { $0 == whole ? nil : $0 }
+        func fatalWorkers(_ situation: Situation) -> Int {
+            faults.workers.count { !situation.losing(worker: $0).recovers }
+        }
+        let worst = outcomes.max { fatalWorkers($0) < fatalWorkers($1) }
+        let after = worst == original ? nil : worst
         return Proposal(
             kind: .connection, title: "Get \(displayName(servers)) running again",
             layout: after.map(repaired.placed) ?? repaired,
@@ -49,12 +53,12 @@ extension Proposals {
 
     /// A StatefulSet has yet to create some pod, or the dump lacks it.
     var lacksPods: Bool {
-        guard let deployment = faults.model.kubernetes else { return false }
+        guard let deployment = model.kubernetes else { return false }
         let existing = Set(deployment.objects.pods.map(\.name))
         return model.servers.down.contains { !existing.contains(deployment.roster.name(of: $0)) }
     }
 
-    /// Nil if there is no such server.
+    /// Nil if every replica can replace its master.
     var workingReplicas: Proposal? {
         let impaired = model.impairedReplicas
         guard !impaired.isEmpty else { return nil }
@@ -67,10 +71,11 @@ extension Proposals {
             repaired.servers[replica].directives["cluster-replica-no-failover"] = nil
         }
         // Servers that are not replicas yet were assigned a master regardless of their worker.
-        let (unlisted, empty) = (servers(.notAdded), servers(.emptyMaster))
+        let unlisted = servers(.notAdded)
+        let empty = servers(.emptyMaster)
         let situation = Situations(repaired).likeliest
-        let isFree = !(unlisted + empty).isEmpty && situations.isKnown
-        let apart = isFree ? model.separation(of: situation, domains: faults.domains) : nil
+        let mayChooseMasters = !(unlisted + empty).isEmpty && situations.isKnown
+        let apart = mayChooseMasters ? model.separation(of: situation, domains: faults.domains) : nil
         func master(_ server: Int) -> Int {
             (apart?.result ?? situation).shards.first { $0.contains(server) }?.first ?? 0
         }

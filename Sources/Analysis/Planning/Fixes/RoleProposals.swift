@@ -14,7 +14,7 @@ extension Proposals {
         return Proposal(
             kind: .replicasElsewhere,
             title:
-                "Reassign \(displayName(apart.moves.map(\.replica))) to masters \(domainNoun(now)) (CLUSTER REPLICATE)",
+                "Reassign \(displayName(apart.moves.map(\.replica))) to masters \(location(now)) (CLUSTER REPLICATE)",
             layout: model.placed(apart.result), steps: shell.replicate(moves: apart.moves),
             names: names(in: apart.result))
     }
@@ -45,9 +45,9 @@ extension Proposals {
     }
 
     /// Where the new masters must be, as a phrase: on other workers if a shard shares one, otherwise in other zones.
-    private func domainNoun(_ situation: Situation) -> String {
-        let isOnOne = faults.occupied.contains { !situation.losing(worker: $0).shardsWithoutCopy.isEmpty }
-        if !isOnOne, let kind = faults.domains.first?.kind { return "in other \(kind)s" }
+    private func location(_ situation: Situation) -> String {
+        let hasShardOnOneWorker = faults.occupied.contains { !situation.losing(worker: $0).shardsWithoutCopy.isEmpty }
+        if !hasShardOnOneWorker, let kind = faults.domains.first?.kind { return "in other \(kind)s" }
         return faults.isKubernetes ? "on other workers" : "on other hosts"
     }
 }

@@ -22,7 +22,7 @@ package struct Safeguards {
         hasFailback: Bool
     ) {
         let proposals = Proposals(ClusterState(model))
-        let selector = proposals.faults.model.kubernetes?.serverSelector
+        let selector = proposals.model.kubernetes?.serverSelector
         func spread(over key: String) -> FileChange.Edit {
             let constraint = TopologySpreadConstraint(maxSkew: 1, topologyKey: key, labelSelector: selector)
             return .podItem("topologySpreadConstraints", constraint.fragment)

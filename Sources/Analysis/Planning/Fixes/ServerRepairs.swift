@@ -42,17 +42,20 @@ extension Proposals {
         func servers(_ refusal: WriteRefusal) -> [Int] {
             (0..<model.shape.nodes).filter { model.servers[$0].writeRefusal.value == refusal }
         }
-        let (full, unsaved) = (servers(.outOfMemory), servers(.cannotSave))
+        let full = servers(.outOfMemory)
+        let unsaved = servers(.cannotSave)
         guard !(full + unsaved).isEmpty else { return nil }
         var repaired = model
         for server in full + unsaved { repaired.servers[server].writeRefusal = Fact(nil, .option) }
-        let title =
-            full.isEmpty
-            ? "Fix the failing saves on \(displayName(unsaved))"
-            : "Raise maxmemory on \(displayName(full)), or delete keys"
-        let steps =
-            (full.isEmpty ? [] : raisingMaxmemory(of: full))
-            + unsaved.map { Step.manual("check the log of \(faults.name(of: $0)) to see why saves fail, and fix it") }
+        var title = "Fix the failing saves on \(displayName(unsaved))"
+        var steps: [Step] = []
+        if !full.isEmpty {
+            title = "Raise maxmemory on \(displayName(full)), or delete keys"
+            steps = raisingMaxmemory(of: full)
+        }
+        steps += unsaved.map {
+            Step.manual("check the log of \(faults.name(of: $0)) to see why saves fail, and fix it")
+        }
         return Proposal(kind: .connection, title: title, layout: repaired, steps: steps)
     }
 

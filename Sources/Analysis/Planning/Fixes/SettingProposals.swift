@@ -10,12 +10,10 @@ extension Proposals {
     var minReplicas: Proposal? {
         guard model.shape.isReplicated else { return nil }
         let now = (0..<model.shape.nodes).map { model.conf(of: $0).minReplicasToWrite }.max() ?? 0
-        let other = now == 0 ? 1 : 0
-        let warning =
-            now == 0 ? [] : [Step.note("a master failure may lose more acknowledged writes: see rehearse losses")]
-        return setting(
-            .minReplicas, "min-replicas-to-write", "\(other)",
-            title: "min-replicas-to-write \(other)" + (now == 0 ? "" : " instead of \(now)"), warning)
+        let name = "min-replicas-to-write"
+        if now == 0 { return setting(.minReplicas, name, "1", title: "\(name) 1") }
+        let warning = Step.note("a master failure may lose more acknowledged writes: see rehearse losses")
+        return setting(.minReplicas, name, "0", title: "\(name) 0 instead of \(now)", [warning])
     }
 
     var failoverAllowed: Proposal? {

@@ -65,9 +65,7 @@ extension Proposals {
     private var usesDeployments: Bool { roster?.sets.contains { $0.controller == .deployment } ?? false }
 
     private var obstacleToAnotherReplica: StepObstacle {
-        if lacksPods || model.kubernetes?.placement?.contains(nil) == true {
-            return .impossible("a pod is missing or Pending")
-        }
+        if hasMissingOrPendingPod { return .impossible("a pod is missing or Pending") }
         if hasEnoughReplicas {
             return .needless("each master has \(Self.spelled(model.shape.replicasPerMaster)) replicas already")
         }

@@ -7,6 +7,7 @@ import Wording
 
 /// More workers.
 extension Proposals {
+    /// Adds a third worker or a worker in a third zone, or uses an empty worker, and moves replicas there.
     var anotherWorker: Proposal? {
         // With two zones, one always holds the majority.
         let zones = faults.domains.filter { $0.key == faults.domains.first?.key }
@@ -38,7 +39,7 @@ extension Proposals {
     /// One of the zones, if there are two workers in separate zones. Such zones are not fault domains yet, but a third
     /// worker in one would make it one.
     private var zoneOfTwoWorkers: FaultDomain? {
-        let workers = faults.model.kubernetes?.objects.nodes.filter { faults.workers.contains($0.name) } ?? []
+        let workers = model.kubernetes?.objects.nodes.filter { faults.workers.contains($0.name) } ?? []
         guard workers.count == 2 else { return nil }
         return KubernetesNode.zoneKeys.lazy.compactMap { key -> FaultDomain? in
             guard let one = workers[0].labels[key], let other = workers[1].labels[key], one != other else { return nil }
@@ -48,7 +49,7 @@ extension Proposals {
 
     /// A name that no worker has.
     func newWorker(besides others: [String]) -> String {
-        let taken = (faults.model.kubernetes?.objects.nodes.map(\.name) ?? []) + others
+        let taken = (model.kubernetes?.objects.nodes.map(\.name) ?? []) + others
         return (1...(taken.count + 1)).map { "node\($0)" }.first { !taken.contains($0) } ?? "another-node"
     }
 
@@ -69,7 +70,7 @@ extension Proposals {
 
     /// Moves replicas to a worker that has none of the pods, such as the last one of a round of drains.
     private var emptyWorker: Proposal? {
-        guard let deployment = faults.model.kubernetes, let placement = deployment.placement,
+        guard let deployment = model.kubernetes, let placement = deployment.placement,
             state.survivalProbability(of: state.faults(of: .loseWorker) + state.domains.map(Fault.loseDomain)) < 1
         else { return nil }
         let empty = deployment.objects.nodes.filter { node in
@@ -77,12 +78,11 @@ extension Proposals {
         }
         // Only the first empty worker of each zone is tried.
         var tried: [KubernetesNode] = []
-        for node in empty
-        where !tried.contains(where: { ($0.zone, $0.unschedulable) == (node.zone, node.unschedulable) }) {
+        for node in empty {
+            if tried.contains(where: { $0.zone == node.zone && $0.unschedulable == node.unschedulable }) { continue }
             tried.append(node)
-            let (state, preparation) =
-                node.unschedulable ? ("cordoned", [shell.uncordon(node.name)]) : ("empty", [])
-            let title = "Use the \(state) worker \(node.name)"
+            let preparation: [Step] = node.unschedulable ? [shell.uncordon(node.name)] : []
+            let title = "Use the \(node.unschedulable ? "cordoned" : "empty") worker \(node.name)"
             if let found = relocation(to: node.name, title, in: model.uncordoning(node.name), preparation) {
                 return found
             }
@@ -90,11 +90,15 @@ extension Proposals {
         return nil
     }
 
+    /// Nil if no move of replicas to that worker makes fewer losses fatal.
+    ///
+    /// - Parameter join: the steps that make the worker usable.
     private func relocation(
         to worker: String, _ title: String, in grown: SystemModel, _ join: [Step]
     ) -> Proposal? {
         guard case .kubernetes(let deployment) = grown.deployment else { return nil }
-        let (now, study) = (situations.likeliest, deployment.placementStudy)
+        let now = situations.likeliest
+        let study = deployment.placementStudy
         let placement = now.workers.map { $0.map(Placement.node) ?? .notCreated }
         let movable = now.replicas.filter { pod in
             study.recreate(pod: pod, given: placement).nodes.contains { $0.node == worker && $0.feasible }
@@ -125,10 +129,9 @@ extension Proposals {
     /// Adds a worker like the fullest one whose pods fit nowhere else, so that they can move when it is drained or
     /// lost.
     var spareWorker: Proposal? {
-        guard let deployment = faults.model.kubernetes, let placement = deployment.placement else { return nil }
-        let (study, assignment) = (
-            deployment.placementStudy, placement.map { $0.map { Placement.node($0) } ?? .notCreated }
-        )
+        guard let deployment = model.kubernetes, let placement = deployment.placement else { return nil }
+        let study = deployment.placementStudy
+        let assignment = placement.map { $0.map { Placement.node($0) } ?? .notCreated }
         func isStranding(_ worker: String) -> Bool {
             let left = assignment.map { $0.node == worker ? .notCreated : $0 }
             return placement.indices.contains { pod in
@@ -144,7 +147,7 @@ extension Proposals {
     }
 
     private func spareWorker(for worker: String) -> Proposal? {
-        guard let deployment = faults.model.kubernetes,
+        guard let deployment = model.kubernetes,
             var node = deployment.objects.nodes.first(where: { $0.name == worker })
         else { return nil }
         let taken = Set(deployment.objects.nodes.map(\.name))
@@ -180,11 +183,11 @@ extension SystemModel {
     fileprivate var strandsPods: Bool {
         guard case .kubernetes(let deployment) = deployment, let placement = deployment.placement else { return false }
         let study = deployment.placementStudy
-        return placement.indices.contains { pod in
-            let left = placement.enumerated().map { other, node in
-                other == pod ? .notCreated : node.map { Placement.node($0) } ?? .notCreated
-            }
-            return !study.recreate(pod: pod, given: left).nodes.contains(where: \.feasible)
+        let assignment: [Placement] = placement.map { worker in worker.map(Placement.node) ?? .notCreated }
+        return assignment.indices.contains { pod in
+            var withoutPod = assignment
+            withoutPod[pod] = .notCreated
+            return !study.recreate(pod: pod, given: withoutPod).nodes.contains(where: \.feasible)
         }
     }
 }

@@ -18,10 +18,12 @@ struct WorkerRecovery {
         }.map(\.name)
         let stranded = down.filter { placement[$0].map(workers.contains) ?? false }
         guard !stranded.isEmpty else { return }
-        (servers, names) = (stranded, workers)
+        servers = stranded
+        names = workers
         let pods = stranded.map { Phrase.shellQuoted(model.name(ofProcess: $0)) }.joined(separator: " ")
         var commands = [ServerShell(model).kubectl("delete pod", "\(pods) --force --grace-period=0")]
-        var (moved, withoutNodes) = (deployment, deployment)
+        var moved = deployment
+        var withoutNodes = deployment
         moved.reschedule(stranded)
         withoutNodes.remove(workers: workers)
         func placesAll(_ changed: KubernetesDeployment) -> Bool {

@@ -8,7 +8,7 @@ extension Proposals {
     static let firstReleaseWithMatchLabelKeys = KubernetesRelease(major: 1, minor: 27)
 
     var zoneSpread: Proposal? {
-        guard let roster, let deployment = faults.model.kubernetes, deployment.version == .current,
+        guard let roster, let deployment = model.kubernetes, deployment.version == .current,
             let first = faults.domains.first, !isSpread(roster, over: first.key)
         else { return nil }
         var constraint = TopologySpreadConstraint(
@@ -28,7 +28,7 @@ extension Proposals {
 
     /// If replicas can't get other masters, the pods of each shard have to move apart.
     var shardSpread: Proposal? {
-        guard model.hasFixedShards, model.shape.isReplicated, let deployment = faults.model.kubernetes,
+        guard model.hasFixedShards, model.shape.isReplicated, let deployment = model.kubernetes,
             deployment.simulatedRelease >= Self.firstReleaseWithMatchLabelKeys
         else { return nil }
         let hasZones = state.zones.count > 1 && state.workersWithoutZone.isEmpty

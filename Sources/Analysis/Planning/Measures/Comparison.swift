@@ -17,18 +17,23 @@ struct Comparison {
         for kind in FaultKind.allCases where kinds.contains(kind) && EventGrouping(assessment: before).isShown(kind) {
             guard let names = names(of: kind) else { continue }
             if let noun = names.lost {
-                let (old, new) = (before.state.survival(of: kind), after.state.survival(of: kind))
+                let old = before.state.survival(of: kind)
+                let new = after.state.survival(of: kind)
                 measures.append(rate("any one \(noun) may be lost", old, new))
             }
             // Replicas that are never promoted count as having no worker, which would mislead here.
             if kind == .loseWorker, before.state.kubernetes != nil, before.model.impairedReplicas.isEmpty {
                 measures.append(rate("every pod has a node", before.state.scheduledRate, after.state.scheduledRate))
             }
-            let (old, new) = (try before.results(of: kind, runs: runs), try after.results(of: kind, runs: runs))
+            let old = try before.results(of: kind, runs: runs)
+            let new = try after.results(of: kind, runs: runs)
             guard let oldWorst = old.worst, let newWorst = new.worst else { continue }
             // A change may make some workers safe to lose, and leave the worst one as it is.
-            let (oldCounted, newCounted) = names.lost == nil ? ([oldWorst], [newWorst]) : (old, new)
-            measures.append(rate(names.recovery, oldCounted.recovery, newCounted.recovery))
+            if names.lost == nil {
+                measures.append(rate(names.recovery, [oldWorst].recovery, [newWorst].recovery))
+            } else {
+                measures.append(rate(names.recovery, old.recovery, new.recovery))
+            }
             if kind == .drain { measures += drainMeasures(old, new) }
             // Work that hangs has caused no downtime yet, so there is nothing to compare.
             guard !oldWorst.hangs, !newWorst.hangs else { continue }
@@ -58,9 +63,11 @@ struct Comparison {
             + [Measure(name: name, unit: .share, before: pending(old), after: pending(new))]
     }
 
-    /// The parts of the measures' IDs in JSON; nil for an event without measures.
+    /// The parts of the measures' IDs in JSON, which `MeasureNames` translates for display: the event, the ID of its
+    /// recovery rate, and the thing that is lost for good, if any. Nil for an event without measures.
     private func names(of kind: FaultKind) -> (event: String, recovery: String, lost: String?)? {
-        let (zone, hasPods) = (before.state.domainKindsText, before.state.kubernetes != nil)
+        let zone = before.state.domainKindsText
+        let hasPods = before.state.kubernetes != nil
         return switch kind {
         case .loseWorker: ("a lost machine", "recovers from the loss of a machine", "machine")
         case .loseZone: ("the loss of a \(zone)", "recovers from the loss of a \(zone)", zone)

@@ -31,9 +31,11 @@ package struct JudgedProposal {
 extension JudgedProposal.Verdict {
     /// No gain makes up for surviving fewer faults.
     init(_ measures: [Measure]) {
-        let (effects, survival) = (measures.map(\.effect), measures.filter { !$0.isBetterWhenSmaller }.map(\.effect))
+        let effects = measures.map(\.effect)
+        let survival = measures.filter { !$0.isBetterWhenSmaller }.map(\.effect)
         switch (effects.contains(.better), effects.contains(.worse)) {
-        case (true, true): self = survival.contains(.worse) && !survival.contains(.better) ? .harms : .costs
+        case (true, true) where survival.contains(.worse) && !survival.contains(.better): self = .harms
+        case (true, true): self = .costs
         case (true, false): self = .helps
         case (false, true): self = .harms
         case (false, false): self = .useless
@@ -47,12 +49,14 @@ extension Planner {
         alone: JudgedProposal, inPlan: JudgedProposal
     ) {
         let fix = plan.steps[index].fix
-        let (whole, none) = (pool[plan.recipe], pool[Recipe()])
-        let without = fix.kind == .connection ? none : pool[plan.recipe.removing(fix.kind)]
-        return (
-            try judge(fix, from: none, to: pool[plan.recipe.filter { $0 == fix.kind }]),
-            try judge(fix, from: without, to: fix.kind == .connection ? pool[Recipe(kinds: [.connection])] : whole)
-        )
+        let whole = pool[plan.recipe]
+        let unchanged = pool[Recipe()]
+        // All other steps build on the repairs, so those are judged without them.
+        let isRepair = fix.kind == .connection
+        let without = isRepair ? unchanged : pool[plan.recipe.removing(fix.kind)]
+        let alone = try judge(fix, from: unchanged, to: pool[plan.recipe.filter { $0 == fix.kind }])
+        let with = isRepair ? pool[Recipe(kinds: [.connection])] : whole
+        return (alone: alone, inPlan: try judge(fix, from: without, to: with))
     }
 
     /// The changes that are no part of a plan because they have a trade-off, each judged on top of the plan.

@@ -13,16 +13,18 @@ extension OverviewStudy {
         let all = plan.events.filter { $0.kind == event.kind }
         let own = all.filter { $0.subjects.contains(where: event.subjects.contains) }
         // After a change of roles another worker may be the worst.
-        let isWorstOfKind = events.first { $0.kind == event.kind }?.phrase == event.phrase
+        let isWorstOfKind = events.first { $0.kind == event.kind }?.result.faults == event.result.faults
         let lines: [OverviewEvent] = isWorstOfKind || own.isEmpty ? all : own
         guard let after = lines.first(where: { $0.problem() != nil }) ?? lines.first,
             let step = plan.step(curing: event.kind)
         else { return nil }
-        let (now, then) = (plan.goal.problem(of: event), plan.goal.problem(of: after))
-        let isBetter =
-            now != nil && then == nil || event.problem() != nil && after.problem() == nil
-            || now?.isDown == true && then?.isDown == false || after.isQuicker(than: event)
-        return isBetter ? OverviewEvent.Fix(step: step, after: after) : nil
+        let now = plan.goal.problem(of: event)
+        let then = plan.goal.problem(of: after)
+        let meetsGoal = now != nil && then == nil
+        let endsProblem = event.problem() != nil && after.problem() == nil
+        let endsDown = now?.isDown == true && then?.isDown == false
+        guard meetsGoal || endsProblem || endsDown || after.isQuicker(than: event) else { return nil }
+        return OverviewEvent.Fix(step: step, after: after)
     }
 }
 

@@ -17,7 +17,9 @@ package struct ScenarioEffect {
         package var outage: Double
 
         package init(hasRecovered: Bool, isFullyRecovered: Bool, outage: Double) {
-            (self.hasRecovered, self.isFullyRecovered, self.outage) = (hasRecovered, isFullyRecovered, outage)
+            self.hasRecovered = hasRecovered
+            self.isFullyRecovered = isFullyRecovered
+            self.outage = outage
         }
 
         package init(_ outcome: Outcome) {
@@ -55,10 +57,10 @@ package struct ScenarioEffect {
             share("nothing is missing at the end", \.isFullyRecovered),
         ]
         measure = measures.compactMap(\.self).first { $0.effect == .better } ?? downtime
-        let order = after.indices.sorted { (after[$0].outage, $0) < (after[$1].outage, $1) }
+        let runsByDowntime = after.indices.sorted { after[$0].outage < after[$1].outage }
         example = BestChange.Example(
             model: plan.after.model, scenario: scenario, names: plan.fixes.compactMap(\.names).last,
-            runNumber: order[order.count / 2], outage: then.p50.value)
+            runNumber: runsByDowntime[runsByDowntime.count / 2], outage: then.p50.value)
     }
 }
 

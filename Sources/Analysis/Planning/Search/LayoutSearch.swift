@@ -19,6 +19,7 @@ struct LayoutSearch {
     private var latest: Recipe?
     private var hasFoundOne = false
     private var hasFoundSafeOne = false
+    /// The probability that some pod is Pending before any change. No layout may raise it.
     private let unplacedPods: Double
     private let mostWorkers: Int
 
@@ -32,8 +33,11 @@ struct LayoutSearch {
     init(from start: Recipe, _ builder: FixBuilder, _ goal: PlanGoal, _ effort: Effort) {
         let base = start.adding(Proposal.Kind.all(in: .repair).filter { !goal.skipped.contains($0) })
         mostWorkers = goal.maxNewWorkers.map { builder.sequence(base).cost.workers + $0 } ?? .max
-        (self.builder, self.goal, self.effort) = (builder, goal, effort)
-        (frontier, seen) = ([base], [base])
+        self.builder = builder
+        self.goal = goal
+        self.effort = effort
+        frontier = [base]
+        seen = [base]
         unplacedPods = builder.sequence(base).layout.unplacedProbability
     }
 
@@ -76,6 +80,7 @@ struct LayoutSearch {
         return latest
     }
 
+    /// Adds the layouts with one more fix to the frontier.
     private mutating func extend(_ parent: Recipe) {
         for kind in Self.kinds where !goal.skipped.contains(kind) {
             let child = parent.adding([kind])
@@ -102,11 +107,15 @@ struct LayoutSearch {
         return best
     }
 
-    /// A worker fails far more often than a zone.
+    /// The weighted severity of the lasting losses; 0 if all are survived. Each weight exceeds the highest severity of
+    /// the next loss, because a server fails far more often than a worker, and a worker than a zone.
     private func risk(of state: ClusterState) -> Int {
-        let weights: [(FaultKind, Int)] = [(.freeze, 36), (.loseWorker, 6), (.loseZone, 1)]
-        return weights.filter { goal.events.contains($0.0) || goal.availability != nil }
-            .reduce(0) { $0 + $1.1 * state.severity(byRulesOf: $1.0).rawValue }
+        let weights: [(loss: FaultKind, weight: Int)] = [(.freeze, 36), (.loseWorker, 6), (.loseZone, 1)]
+        var risk = 0
+        for (loss, weight) in weights where goal.events.contains(loss) || goal.availability != nil {
+            risk += weight * state.severity(byRulesOf: loss).rawValue
+        }
+        return risk
     }
 }
 
@@ -150,12 +159,13 @@ extension ClusterState {
         job.reassignsReplicas = true
         let withJob = ClusterState(model.configured { $0.environment.operations.failback = job })
         guard let year = try withJob.yearByRules(effort) else { return true }
-        let exposures: [(FaultKind, Estimate?)] = [
-            (.loseWorker, year.workerExposure), (.loseZone, domains.isEmpty ? nil : year.zoneExposure),
-        ]
-        return exposures.allSatisfy { kind, exposure in
-            severity(byRulesOf: kind) >= .down || exposure?.value ?? 0 < Self.tolerableExposure
+        func staysSurvivable(_ loss: FaultKind, exposure: Estimate?) -> Bool {
+            let isFatalAlready = severity(byRulesOf: loss) >= .down
+            return isFatalAlready || (exposure?.value ?? 0) < Self.tolerableExposure
         }
+        let zoneExposure = domains.isEmpty ? nil : year.zoneExposure
+        return staysSurvivable(.loseWorker, exposure: year.workerExposure)
+            && staysSurvivable(.loseZone, exposure: zoneExposure)
     }
 
     /// A few years in which events take no time and every stop moves a role. Only their exposure is meaningful.

@@ -31,7 +31,8 @@ struct LeftoverCauses {
         -> Plan.Leftover.Cause?
     {
         guard case .event(_, let problem) = miss, !problem.isOfCapacity else { return nil }
-        let (examiner, plan) = (search.examiner, result.candidate)
+        let examiner = search.examiner
+        let plan = result.candidate
         // The later kinds are the cheaper ones.
         for kind in kinds.reversed() {
             let larger = search.pool[plan.recipe.adding(goal.withCompanions([kind]))]

@@ -88,7 +88,10 @@ package struct Plan: Sendable {
     package internal(set) var tradeOff: Deficit?
 
     init(goal: PlanGoal, recipe: Recipe, after: Assessment, year: YearForecast?) {
-        (self.goal, self.recipe, self.after, self.year) = (goal, recipe, after, year)
+        self.goal = goal
+        self.recipe = recipe
+        self.after = after
+        self.year = year
     }
 
     /// In the order in which they are applied.

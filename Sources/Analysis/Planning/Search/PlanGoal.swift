@@ -42,22 +42,23 @@ package struct PlanGoal: Sendable {
 
     /// The way in which an event misses the goal; nil if it does not.
     package func problem(of event: OverviewEvent) -> OverviewEvent.Problem? {
-        let explicit = limits[event.kind].flatMap { event.problem(within: $0) }
-        let problem = explicit ?? (relaxed.contains(event.kind) ? nil : event.problem())
-        var ifFull = event.result.failureIfFull
-        if let run = ifFull, run.harm == nil, relaxed.contains(event.kind),
-            run.downtime <= limits[event.kind] ?? 0
-        {
-            ifFull = nil
-        }
-        let doubt =
-            event.verdict.needs.contains(.capacity) ? .mayNotFit : ifFull.map { OverviewEvent.Problem(ifFull: $0) }
-        // A gate only asks about writes and keys.
+        var problem = limits[event.kind].flatMap { event.problem(within: $0) }
+        if problem == nil, !relaxed.contains(event.kind) { problem = event.problem() }
         switch problem {
         case .drifts?, .leavesServerMissing?:
-            return gated.contains(event.kind) ? doubt : problem
-        default: return problem ?? doubt
+            // A gate only asks about writes and keys.
+            return gated.contains(event.kind) ? possibleProblem(of: event) : problem
+        default: return problem ?? possibleProblem(of: event)
         }
+    }
+
+    /// A problem that the event has only with a workload that the input does not confirm.
+    private func possibleProblem(of event: OverviewEvent) -> OverviewEvent.Problem? {
+        if event.verdict.needs.contains(.capacity) { return .mayNotFit }
+        guard let run = event.result.failureIfFull else { return nil }
+        let meetsRelaxedLimit = relaxed.contains(event.kind) && run.downtime <= (limits[event.kind] ?? 0)
+        if run.harm == nil, meetsRelaxedLimit { return nil }
+        return OverviewEvent.Problem(ifFull: run)
     }
 }
 

@@ -37,19 +37,22 @@ extension Planner {
         frugal.maxNewWorkers = try neededWorkers(for: goal, from: baseline)
         let (search, result) = try confirmedSearch(for: frugal)
         var choice = Choice(search: search, result: result)
-        let (examiner, plan) = (search.examiner, result.candidate)
+        let examiner = search.examiner
+        let plan = result.candidate
         var mayGain = result.rejected != nil
         for miss in try examiner.misses(of: plan) where !mayGain {
             mayGain = try search.dependsOnLayout(miss, plan) || miss == .unprovenPlacement
         }
         guard goal.maxNewWorkers == nil, mayGain else { return choice }
         let generous = PlanSearch(pool: pool, examiner: Examiner(goal, baseline: baseline, thorough: examiner.thorough))
-        let larger = try generous.bestCandidate().0
+        let (larger, _) = try generous.bestCandidate()
         let count = larger.sequence.cost.workers - plan.sequence.cost.workers
         guard count > 0, let kind = larger.sequence.fixes.map(\.kind).last(where: Proposal.Kind.addingWorkers.contains)
         else { return choice }
-        let gains = try zip(examiner.grades(of: plan), examiner.grades(of: larger))
-            .filter { $0.missesMore(than: $1) }.compactMap(\.0.miss)
+        var gains: [Deficit] = []
+        for (grade, gradeWithWorkers) in try zip(examiner.grades(of: plan), examiner.grades(of: larger)) {
+            if grade.missesMore(than: gradeWithWorkers), let miss = grade.miss { gains.append(miss) }
+        }
         if gains.contains(where: goal.isEssential) {
             let (search, result) = try confirmedSearch(for: goal)
             return Choice(search: search, result: result)
@@ -79,6 +82,7 @@ extension Planner {
         var limited = goal
         limited.maxNewWorkers = 0
         let examiner = Examiner(limited, baseline: baseline, thorough: choice.search.examiner.thorough)
-        return try examiner.misses(of: PlanSearch(pool: pool, examiner: examiner).bestCandidate().0)
+        let (best, _) = try PlanSearch(pool: pool, examiner: examiner).bestCandidate()
+        return try examiner.misses(of: best)
     }
 }

@@ -43,11 +43,12 @@ struct FixSequence {
         fixes.append(fix)
         // Only the reader knows the workers that it assumes, and the settings with which fewer losses are fatal.
         let relaxesRules = fix.kind == .minReplicas && layout.servers.contains { $0.conf.value.minReplicasToWrite > 0 }
-        let needsReader = relaxesRules || fix.layout != nil && layout.assumesWorkers
+        let needsReader = relaxesRules || (fix.layout != nil && layout.assumesWorkers)
         guard let model = needsReader ? reader.read(fixes)?.model : fix.layout else { return }
         let before = layout.kubernetes?.placement
         layout = ClusterState(model, isStrict: layout.isStrict)
-        let schedulesPods = fix.files.restartsPods || fix.kind == .anotherReplica && layout.kubernetes?.resource != nil
+        let operatorAddsPods = fix.kind == .anotherReplica && layout.kubernetes?.resource != nil
+        let schedulesPods = fix.files.restartsPods || operatorAddsPods
         if schedulesPods, layout.kubernetes?.placement != before { followsRollout = true }
     }
 
@@ -67,9 +68,10 @@ struct PlanCost: Comparable {
     let steps: Int
 
     static func < (one: Self, other: Self) -> Bool {
-        (one.workers, one.pods, one.fileChanges, one.steps) < (
-            other.workers, other.pods, other.fileChanges, other.steps
-        )
+        if one.workers != other.workers { return one.workers < other.workers }
+        if one.pods != other.pods { return one.pods < other.pods }
+        if one.fileChanges != other.fileChanges { return one.fileChanges < other.fileChanges }
+        return one.steps < other.steps
     }
 }
 
@@ -83,13 +85,17 @@ final class FixBuilder: Sendable {
     /// A cluster has at most one repair of each sort.
     private static let mostRepairs = 8
 
-    init(_ today: ClusterState, _ reader: any PatchReader) { (self.today, self.reader) = (today, reader) }
+    init(_ today: ClusterState, _ reader: any PatchReader) {
+        self.today = today
+        self.reader = reader
+    }
 
     /// Why the files can't take a fix; nil if they can, or if it was not tried.
     func obstacle(to kind: Proposal.Kind) -> String? { obstacles.withLock { $0[kind] } }
 
     func isPlainEdit(_ fix: Proposal) -> Bool { reader.isPlainEdit(fix.files) }
 
+    /// Builds the sequence without the recipe's last kind, and appends that kind's fix.
     func sequence(_ recipe: Recipe) -> FixSequence {
         if let sequence = known.withLock({ $0[recipe] }) { return sequence }
         guard let last = Proposal.Kind.allCases.last(where: recipe.kinds.contains) else { return FixSequence(today) }
@@ -101,9 +107,11 @@ final class FixBuilder: Sendable {
             let sizes = reader.sizes(after: self.sequence(unsized).fixes)
             if let sizes = sizes.flatMap(ifPossible) { sequence.append(sizes, reader) }
         }
-        for _ in 0..<(last == .connection ? Self.mostRepairs : 1) {
+        let mostFixes = last == .connection ? Self.mostRepairs : 1
+        for _ in 0..<mostFixes {
+            let isFirstRepair = last == .connection && sequence.fixes.isEmpty
             // Only a person can remove a defect from the files, and nothing else can be judged before that.
-            guard today.model.defect == nil || last == .connection && sequence.fixes.isEmpty,
+            guard today.model.defect == nil || isFirstRepair,
                 let fix = fix(last, after: sequence, nodeTimeout: recipe.nodeTimeout),
                 !sequence.fixes.contains(where: { $0.title == fix.title })
             else { break }
@@ -145,10 +153,13 @@ final class FixBuilder: Sendable {
     private func ifPossible(_ fix: Proposal) -> Proposal? {
         let kind = fix.kind
         let blocksRollout = today.model.restartsPods(for: fix.files) && !today.model.crossedReplicas.isEmpty
-        let crossed =
-            blocksRollout ? "the operator can't restart pods while replicas follow other shards' masters" : nil
-        let refusal = (crossed ?? today.kubernetes?.login.obstacle(toRunning: kind.commands))
-            .map { "the step \(kind.traits.id) is withheld, because \($0)" }
+        let reason: String? =
+            if blocksRollout {
+                "the operator can't restart pods while replicas follow other shards' masters"
+            } else {
+                today.kubernetes?.login.obstacle(toRunning: kind.commands)
+            }
+        let refusal = reason.map { "the step \(kind.traits.id) is withheld, because \($0)" }
         guard let obstacle = refusal ?? reader.obstacle(to: fix.files + fix.filesAfterSteps) else { return fix }
         obstacles.withLock { $0[kind] = obstacle }
         return nil

@@ -23,9 +23,11 @@ struct Scoreboard {
         let ifFull: Int
 
         static func < (one: Self, other: Self) -> Bool {
-            (one.regressions, one.down, one.warn, one.drifts, one.ifFull) < (
-                other.regressions, other.down, other.warn, other.drifts, other.ifFull
-            )
+            if one.regressions != other.regressions { return one.regressions < other.regressions }
+            if one.down != other.down { return one.down < other.down }
+            if one.warn != other.warn { return one.warn < other.warn }
+            if one.drifts != other.drifts { return one.drifts < other.drifts }
+            return one.ifFull < other.ifFull
         }
     }
 
@@ -44,6 +46,7 @@ struct Scoreboard {
     ///
     /// - Parameter candidates: at least one.
     mutating func best(of candidates: [Candidate], countingRegressions: Bool) throws(Interrupted) -> Candidate {
+        precondition(!candidates.isEmpty, "the best of no candidates is undefined")
         while true {
             let ranks = candidates.map(scoreSoFar).map { score in
                 var rank = score.misses
@@ -52,14 +55,20 @@ struct Scoreboard {
             }
             let lowest = ranks.min()
             let leaders = candidates.indices.filter { ranks[$0] == lowest }.map { candidates[$0] }
-            // A check that others have failed is the likeliest to rule a candidate out.
-            let likelyFailures =
-                (countingRegressions ? checks { $0.regression != nil } : []) + checks { $0.miss != nil }
-            let questions = leaders.map { leader in
-                likelyFailures.first(where: ungraded(leader).contains).map { ($0, leader) }
-            }
             if ungraded(leaders[0]).isEmpty { return leaders[0] }
-            if questions[0] == nil { _ = try score(of: leaders[0]) } else { try grade(questions.compactMap(\.self)) }
+            // A check that others have failed is the likeliest to rule a candidate out.
+            var likelyFailures: [Check] = []
+            if countingRegressions { likelyFailures += checks { $0.regression != nil } }
+            likelyFailures += checks { $0.miss != nil }
+            func nextQuestion(for candidate: Candidate) -> Examiner.Question? {
+                likelyFailures.first(where: ungraded(candidate).contains).map { (check: $0, candidate: candidate) }
+            }
+            if nextQuestion(for: leaders[0]) == nil {
+                // It has had all such checks, so it gets its remaining grades at once.
+                _ = try score(of: leaders[0])
+            } else {
+                try grade(leaders.compactMap(nextQuestion))
+            }
         }
     }
 
