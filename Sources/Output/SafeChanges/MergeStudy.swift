@@ -12,11 +12,12 @@ import Survival
 package import SystemModel
 import Wording
 
-/// What happens to a running cluster if new manifests are simply applied.
+/// The effects on a running cluster if new manifests are simply applied, as when their pull request is merged.
 package struct MergeStudy {
     @Indirect private(set) var today: LoadedModel
     @Indirect private(set) var after: LoadedModel
     @Indirect package private(set) var change: ClusterChange
+    /// The operator or Job that moves slots when the number of pods changes; nil if nothing does.
     package let mover: SlotMover?
     /// The sets that get a new pod template.
     package let templates: Set<String>
@@ -57,8 +58,11 @@ package struct MergeStudy {
             return set.replacedOrdinals.contains(new.roster.seats[pod].ordinal)
         }
         guard restartedPods > 0 || !replaced.isEmpty || !recreated.isEmpty || change.changesSize else { return nil }
-        (self.templates, mover) = (templates, SlotMover(from: today, to: after))
-        (self.today, self.after, self.change) = (today, after, change)
+        self.templates = templates
+        mover = SlotMover(from: today, to: after)
+        self.today = today
+        self.after = after
+        self.change = change
     }
 
     // MARK: Versions and settings
@@ -67,10 +71,10 @@ package struct MergeStudy {
 
     /// In any container of the servers' pods.
     var changesImages: Bool {
-        let images = [today, after].map {
-            Set($0.model.kubernetes?.roster.sets.flatMap(\.template.spec.containers).map(\.image) ?? [])
+        func images(of loaded: LoadedModel) -> Set<String> {
+            Set(loaded.model.kubernetes?.roster.sets.flatMap(\.template.spec.containers).map(\.image) ?? [])
         }
-        return images[0] != images[1]
+        return images(of: today) != images(of: after)
     }
 
     private var oneWay: String? { builder.oneWay }
@@ -82,6 +86,7 @@ package struct MergeStudy {
         return "\(lost.joined(separator: "; ")); add what the running servers have to the files first"
     }
 
+    /// Whether some old pod could not make a full resync from a new master.
     private var strandsReplicas: Bool { oldRevisions.contains { !$0.dataFormat.canSync(from: after.model.dataFormat) } }
 
     /// A clause if the image changes, and the simulated versions may not be the real ones.
@@ -91,7 +96,9 @@ package struct MergeStudy {
         }
         let unclear = [after.model, today.model].first { model in
             let image = ImageVersion(of: model.versionName)
-            return !image.agrees(with: model.engine) || image.written?.contains(".") != true && !builder.changesVersion
+            guard image.agrees(with: model.engine) else { return true }
+            let hasMinorVersion = image.written?.contains(".") == true
+            return !hasMinorVersion && !builder.changesVersion
         }
         return unclear.map { "\($0.versionName) is simulated as \($0.engine.rawValue), which its tag does not confirm" }
     }
@@ -124,22 +131,34 @@ package struct MergeStudy {
 
     package func result(_ effort: Effort) throws(Interrupted) -> RolloutResult {
         var merge = try simulate(change, effort)
+        // A restart without the change is simulated only if there is a harm to compare with it.
         var restart: MergeRuns?
         if merge.hasManyStrays { restart = try plainRestart(effort) }
         let strayRemark = merge.excuseStrays(usual: restart)
-        var result = try summary(of: merge, change)
+        let effects = try effects(of: merge)
+        var result = summary(of: effects)
+        let simulatedHarms = result.harms.indices
         result.atNextRestart = restartedPods == 0 && !change.changesSize
         // The runs leave out the moves of slots, and the pods that come or go with them.
         if mover != nil { result.clients = nil }
         var remarks = mover?.addCost(of: change, to: &result) ?? []
         remarks += [strayRemark].compactMap(\.self)
         if restart == nil, !result.harms.isEmpty { restart = try plainRestart(effort) }
-        if let usual = restart {
-            compare(&result, withHarmsOfRestart: try summary(of: usual, change).harms)
+        if let restart {
+            let usual = try self.effects(of: restart)
+            let usualHarms = summary(of: usual).harms.map(\.id)
+            for (index, damage) in result.harms.enumerated() where usualHarms.contains(damage.id) {
+                result.harms[index].ofAnyRestart = true
+                // If the change does not cause the restart, only the harm that it adds counts.
+                guard result.atNextRestart, simulatedHarms.contains(index), hasSameExtent(damage.id, effects, usual)
+                else { continue }
+                result.harms[index].accepted = "a restart does that without this change too"
+            }
         }
         if after.model.defect == .refusedReplicas {
             result.add(.neverFinishes, "never finishes (\(Defect.refusedReplicas.rawValue))")
-            (result.seconds, result.exposureSeconds) = (nil, nil)
+            result.seconds = nil
+            result.exposureSeconds = nil
         }
         if let damage = DataFit(change)?.damage { result.harms.append(damage) }
         let losesData = result.harms.contains { [.lostKeys, .doesNotFit].contains($0.id) && $0.accepted == nil }
@@ -171,18 +190,26 @@ package struct MergeStudy {
         return try simulate(restart, effort)
     }
 
-    private func compare(_ result: inout RolloutResult, withHarmsOfRestart usual: [RolloutResult.Damage]) {
-        for (index, damage) in result.harms.enumerated() {
-            result.harms[index].ofAnyRestart = usual.contains { $0.id == damage.id }
-            // If the change does not cause the restart, only the harm that it adds counts.
-            guard result.atNextRestart, usual.contains(where: { $0.words == damage.words }) else { continue }
-            result.harms[index].accepted = "a restart does that without this change too"
+    /// Whether a harm that two simulations both have is equally large in them.
+    private func hasSameExtent(_ harm: RolloutResult.Damage.Name, _ one: RolloutEffects, _ other: RolloutEffects)
+        -> Bool
+    {
+        switch harm {
+        case .lostKeys: min(one.lostShards, change.shards) == min(other.lostShards, change.shards)
+        case .emptiedReplicas: one.emptiedReplicas == other.emptiedReplicas
+        case .unownedSlots: one.unownedSlots == other.unownedSlots
+        case .neverFinishes: one.cost.failure == other.cost.failure
+        // This harm comes from the sizes, not from a simulation.
+        case .doesNotFit: false
         }
     }
 
+    /// Predicates such as "restarts 6 pods".
     func actions(restarting pods: Int) -> [String] {
-        [("restarts", pods), ("adds", change.addedPods.count), ("deletes", change.removedPods.count)]
-            .filter { $0.1 > 0 }.map { "\($0.0) \(Phrase.count($0.1, "pod"))" }
+        let actions: [(verb: String, pods: Int)] = [
+            ("restarts", pods), ("adds", change.addedPods.count), ("deletes", change.removedPods.count),
+        ]
+        return actions.filter { $0.pods > 0 }.map { "\($0.verb) \(Phrase.count($0.pods, "pod"))" }
     }
 
     func sizeRemark(_ result: RolloutResult) -> [String] {
@@ -203,8 +230,12 @@ package struct MergeStudy {
         return MergeRuns(runs)
     }
 
-    private func summary(of merge: MergeRuns, _ change: ClusterChange) throws(Interrupted) -> RolloutResult {
+    private func effects(of merge: MergeRuns) throws(Interrupted) -> RolloutEffects {
         guard let effects = RolloutEffects(ofRuns: merge.runs) else { throw Interrupted() }
-        return RolloutResult(effects, restartedPods: restartedPods, shards: change.shards)
+        return effects
+    }
+
+    private func summary(of effects: RolloutEffects) -> RolloutResult {
+        RolloutResult(effects, restartedPods: restartedPods, shards: change.shards)
     }
 }
