@@ -1,22 +1,38 @@
-/// The display names of a change's measures. Their names in JSON are an interface and stay as they are.
+/// Translates the IDs of a change's measures into display names.
+///
+/// The IDs look like sentences, but they are a frozen part of the JSON formats, and a saved result has nothing else to
+/// identify a measure. Each has a fixed part, and may have an argument such as a worker's name or a quantile.
 package enum MeasureNames {
-    /// Name prefixes and their display text; the first match is used.
-    private static let prefixes = [
-        ("all is well again after ", "recovery rate after "), ("all is well again", "recovery rate"),
-        ("nothing is missing at the end", "all pods and replicas are back"),
-        ("some slot takes no writes", "write downtime"),
-        ("recovers from the loss of ", "recovery rate after the loss of "),
-        ("outage of a lost machine", "downtime when a worker or host is lost"),
-        ("outage of a deleted master", "downtime when a master's pod is deleted"),
-        ("outage of a master that hangs", "downtime when a master hangs"),
-        ("outage of a dead master", "downtime when a master dies"), ("outage of ", "downtime during "),
-        ("every pod has a node", "all pods are scheduled"), ("some pod has no node", "a pod stays Pending"),
-        ("times today's demand that fit", "capacity, as a multiple of today's workload"),
+    /// An ID and its display name. In both, `*` stands for the argument.
+    private typealias Pattern = (id: String, name: String)
+
+    /// The first match is used.
+    private static let patterns: [Pattern] = [
+        ("all is well again*", "recovery rate*"),
+        ("nothing is missing at the end*", "all pods and replicas are back*"),
+        ("some slot takes no writes*", "write downtime*"),
+        ("recovers from the loss of *", "recovery rate after the loss of *"),
+        ("outage of a lost machine*", "downtime when a worker or host is lost*"),
+        ("outage of a deleted master*", "downtime when a master's pod is deleted*"),
+        ("outage of a master that hangs*", "downtime when a master hangs*"),
+        ("outage of a dead master*", "downtime when a master dies*"),
+        ("outage of *", "downtime during *"),
+        ("every pod has a node*", "all pods are scheduled*"),
+        ("some pod has no node*", "a pod stays Pending*"),
+        ("times today's demand that fit*", "capacity, as a multiple of today's workload*"),
+        ("* may be lost", "survives the loss of *"),
+        ("* is ever done", "* completes"),
     ]
 
-    package static func of(_ name: String) -> String {
-        if let (old, new) = prefixes.first(where: { name.hasPrefix($0.0) }) { return new + name.dropFirst(old.count) }
-        if name.hasSuffix(" may be lost") { return "survives the loss of \(name.dropLast(" may be lost".count))" }
-        return name.hasSuffix(" is ever done") ? "\(name.dropLast(" is ever done".count)) completes" : name
+    /// An ID that matches no pattern is its own display name.
+    package static func of(_ id: String) -> String {
+        for pattern in patterns {
+            let prefix = pattern.id.prefix { $0 != "*" }
+            let suffix = pattern.id.dropFirst(prefix.count + 1)
+            guard id.hasPrefix(prefix), id.hasSuffix(suffix) else { continue }
+            let argument = id.dropFirst(prefix.count).dropLast(suffix.count)
+            return pattern.name.replacing("*", with: argument)
+        }
+        return id
     }
 }

@@ -21,6 +21,7 @@ extension ClusterSimulation {
         defer { recorder.keepsStory = false }
         prepare(index)
         run(until: faultTime - 1)
+        // The views just before the fault are the baseline for the changes that each line shows.
         recorder.views = (0..<count).map { nodes[$0].clusterView(bus) }
         let initialNodeLines = recorder.views.enumerated().map { process, view in
             (process: process, line: view.nodes.first { $0.flags.has(.myself) }?.text ?? "")
@@ -29,62 +30,75 @@ extension ClusterSimulation {
         finish(at: horizon)
         let recorded = stepLines + recorder.story.filter { $0.time >= 0 }
         // A process runs ahead of the others by the length of a save, so lines are not recorded in order.
-        let lines = recorded.enumerated().sorted { ($0.element.time, $0.offset) < ($1.element.time, $1.offset) }
+        // The sort is stable, so lines with the same time keep their order.
+        let lines = recorded.sorted { $0.time < $1.time }
         return Story(
-            initialNodeLines: initialNodeLines, lines: mergingChangedLines(lines.map(\.element)), outcome: outcome,
-            end: horizon - faultTime,
-            missing: missing)
+            initialNodeLines: initialNodeLines, lines: mergingChangedLines(lines), outcome: outcome,
+            end: horizon - faultTime, missing: missing)
     }
 
     /// With more servers than this, a shared observation is reported only for the first.
     private static let maxReporters = 60
 
     private var missing: [String] {
-        (pods?.stuckPods ?? []) + mastersWithoutReplica.map { "\(model.name(ofProcess: $0)) has no replica in sync" }
-            + (pods?.isDraining == true ? ["the drain is blocked by a PDB"] : [])
+        var missing: [String] = pods?.stuckPods ?? []
+        missing += mastersWithoutReplica.map { "\(model.name(ofProcess: $0)) has no replica in sync" }
+        if pods?.isDraining == true { missing.append("the drain is blocked by a PDB") }
+        return missing
     }
 
     /// One packet may produce several sentences; the lines that it changed go after the last.
     private func mergingChangedLines(_ recorded: [StoryLine]) -> [StoryLine] {
         var lines = recorded
-        for index in lines.indices.dropLast()
-        where lines[index].time == lines[index + 1].time && lines[index].process == lines[index + 1].process {
-            lines[index + 1].changedLines = lines[index].changedLines + lines[index + 1].changedLines
+        for index in lines.indices.dropLast() {
+            let next = index + 1
+            guard lines[index].time == lines[next].time, lines[index].process == lines[next].process else { continue }
+            lines[next].changedLines = lines[index].changedLines + lines[next].changedLines
             lines[index].changedLines = []
         }
         return lines
     }
 
     /// Records the log message, and the lines of this observer's CLUSTER NODES that changed since its last entry.
-    func trace(_ observation: Observation, by p: Int, at after: Int64) {
+    ///
+    /// - Parameter time: ns after the fault.
+    func trace(_ observation: Observation, by observer: Int, at time: Int64) {
+        // There are no views before the fault.
         guard recorder.keepsStory, recorder.views.count == count else { return }
         let sentence = self.sentence(observation)
-        let deduplicationKey = sentence == nil ? nil : SharedObservation(observation)
-        var changes: [(before: String, after: String)] = []
+        let shared = sentence == nil ? nil : SharedObservation(observation)
+        let changes: [(before: String, after: String)]
         if count <= ClusterSimulation.maxReporters {
-            changes = changedLines(p)
-        } else if sentence == nil || deduplicationKey.map({ recorder.isCounted($0, after, p) }) == true {
-            return
+            changes = changedLines(observer)
         } else {
-            changes = changedLines(p, about: [processes[p].nodeID, observation.subject].filter { $0 != noNode })
+            // In a large cluster, only log messages get lines, and repeats are counted on the first observer's line.
+            guard sentence != nil else { return }
+            if let shared, recorder.isCounted(shared, time, observer) { return }
+            let involved = [processes[observer].nodeID, observation.subject].filter { $0 != noNode }
+            changes = changedLines(observer, about: involved)
         }
         guard sentence != nil || !changes.isEmpty else { return }
         var line = StoryLine(
-            time: after, process: p, text: sentence ?? "sees the cluster change", changedLines: changes)
-        line.deduplicationKey = deduplicationKey.map { deduplicationKey in
-            let subject = deduplicationKey.subject == noNode ? "" : " \(name(of: deduplicationKey.subject))"
-            return
-                "\(deduplicationKey.kind)\(subject)\(deduplicationKey.value == 0 ? "" : " \(deduplicationKey.value)")"
-        }
+            time: time, process: observer, text: sentence ?? "sees the cluster change", changedLines: changes)
+        line.deduplicationKey = shared.map(deduplicationKey(of:))
         recorder.keep(line)
     }
 
+    /// A text that is the same for all servers that make this observation, so that a page can merge their lines.
+    private func deduplicationKey(of observation: SharedObservation) -> String {
+        var key = "\(observation.kind)"
+        if observation.subject != noNode { key += " \(name(of: observation.subject))" }
+        if observation.value != 0 { key += " \(observation.value)" }
+        return key
+    }
+
+    /// The observer's lines of CLUSTER NODES that have changed since they were last reported. Marks them as reported.
     /// Ping, pong and link fields change all the time, so a line that differs only in those is omitted.
     ///
     /// - Parameter ids: the nodes whose lines are wanted; the others are reported later, if at all. Nil means all.
-    private func changedLines(_ p: Int, about ids: [NodeID]? = nil) -> [(before: String, after: String)] {
-        let earlier = recorder.views[p]
-        let view = nodes[p].clusterView(bus)
+    private func changedLines(_ observer: Int, about ids: [NodeID]? = nil) -> [(before: String, after: String)] {
+        let earlier = recorder.views[observer]
+        let view = nodes[observer].clusterView(bus)
         let wanted = ids?.map { bus.names[Int($0)] }
         var subjects: [NodeName] = []
         for transition in view.transitions(since: earlier) {
@@ -92,7 +106,7 @@ extension ClusterSimulation {
             if let wanted, !wanted.contains(transition.subject) { continue }
             if !subjects.contains(transition.subject) { subjects.append(transition.subject) }
         }
-        recorder.views[p] = wanted == nil ? view : earlier.replacing(subjects, from: view)
+        recorder.views[observer] = wanted == nil ? view : earlier.replacing(subjects, from: view)
         return subjects.map { (before: earlier[$0]?.text ?? "", after: view[$0]?.text ?? "") }
     }
 
